@@ -80,7 +80,8 @@ target_compile_definitions(client_library_test PRIVATE RELEASED_BOT="$<TARGET_FI
 add_dependencies(client_library_test released_bot)
 node_test(admin_test)
 
-add_test(NAME web_parts_test COMMAND ${CMAKE_SOURCE_DIR}/web/client/test/run.sh)
+add_test(NAME web_parts_test
+  COMMAND ${CMAKE_SOURCE_DIR}/web/test/run.sh client/test/parts.test.ts)
 set_tests_properties(web_parts_test PROPERTIES LABELS pure TIMEOUT 60)
 
 # For clients in other languages.

@@ -1,0 +1,55 @@
+// A real parleyd for tests, from the folder in PARLEY_BIN.
+
+import { spawn, type ChildProcess } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+
+export const program = (name: string): string => join(process.env.PARLEY_BIN ?? "../build/bin", name);
+
+/** Keeps its port and its data when it is killed and started again. */
+export class Node {
+  readonly dataDir = mkdtempSync(join(tmpdir(), "parley-web-"));
+  port = 0;
+  /** For `parleyctl --connect`. */
+  admin = "";
+  private process: ChildProcess | undefined;
+
+  constructor(private readonly options: string[] = []) {
+    process.once("exit", () => this.process?.kill("SIGKILL"));
+  }
+
+  get url(): string {
+    return `http://127.0.0.1:${this.port}`;
+  }
+
+  async start(): Promise<this> {
+    const { stdout } = this.process = spawn(program("parleyd"), [
+      "--data-dir", this.dataDir, "--listen", `127.0.0.1:${this.port}`,
+      "--admin-listen", "127.0.0.1:0", "--http-listen", "none", ...this.options,
+    ], { stdio: ["ignore", "pipe", "ignore"] });
+    const ports = new Map<string | undefined, number>();
+    for await (const line of createInterface(stdout)) {
+      const [, what, port] = /(\w+) on .*127\.0\.0\.1:(\d+)/.exec(line) ?? [];
+      ports.set(what, Number(port));
+      if (ports.has("clients") && ports.has("parleyctl")) {
+        this.port = ports.get("clients")!;
+        this.admin = `127.0.0.1:${ports.get("parleyctl")}`;
+        return this;
+      }
+    }
+    throw new Error(`parleyd ${this.options.join(" ")} did not start`);
+  }
+
+  async kill(signal: NodeJS.Signals = "SIGKILL"): Promise<void> {
+    if (this.process?.kill(signal))
+      await once(this.process, "exit");
+  }
+
+  async remove(): Promise<void> {
+    await this.kill();
+    rmSync(this.dataDir, { recursive: true });
+  }
+}
