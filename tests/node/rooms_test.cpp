@@ -78,6 +78,14 @@ conversation_id make_live_room(device& owner, std::vector<std::string_view> othe
   return owner.ask<wire::change>(what)->room;
 }
 
+/// A login is answered before the inbox has subscribed. The room's first event comes after that.
+void wait_until_listening(device& member, conversation_id room) {
+  member.take("the room's first event", [room](const received& x) {
+    auto message = x.as<wire::message>();
+    return message != nullptr && message->conversation == room;
+  });
+}
+
 } // namespace
 
 BOOST_FIXTURE_TEST_SUITE(rooms_test, one_node)
@@ -160,7 +168,7 @@ BOOST_AUTO_TEST_CASE(what_is_out_of_bounds_is_refused) {
 BOOST_AUTO_TEST_CASE(a_reader_who_is_slow_is_told_how_much_of_a_live_room_there_was) {
   auto live = make_live_room(ada, {"bob"});
   device slow{node, "bob", bob.token(), {}, 4096};
-  slow.settle();
+  wait_until_listening(slow, live);
   auto before = node.resident();
   constexpr uint64_t written = 4000;
   std::string body(8000, '.');
@@ -194,7 +202,7 @@ BOOST_AUTO_TEST_CASE(a_live_room_goes_on_at_another_node) {
     ++counter;
     return who.refusal(wire::send{live, {}, counter, 0, {{}, "x"}}) == ec::none;
   };
-  bob.push<wire::conversation>();
+  wait_until_listening(bob, live);
   BOOST_TEST(written(ada));
   BOOST_TEST(bob.push<wire::live_message>()->what.sender_name == "ada");
   nodes[1].kill();
