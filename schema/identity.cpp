@@ -54,14 +54,18 @@ bool is_name_char(char c) {
 } // namespace
 
 std::optional<std::string> normalize_name(std::string_view name) {
+  std::optional<std::string> result; // Made in place: every send by name comes here.
   if (name.empty() || name.size() > limits::name_bytes)
-    return std::nullopt;
-  std::string result{name};
-  for (auto& c : result)
-    if (c >= 'A' && c <= 'Z')
-      c = static_cast<char>(c - 'A' + 'a');
-  if (!std::all_of(result.begin(), result.end(), is_name_char))
-    return std::nullopt;
+    return result;
+  for (auto& c : result.emplace(name)) {
+    if (is_name_char(c))
+      continue;
+    if (c < 'A' || c > 'Z') {
+      result.reset();
+      break;
+    }
+    c = static_cast<char>(c - 'A' + 'a');
+  }
   return result;
 }
 

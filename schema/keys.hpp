@@ -8,6 +8,8 @@
 #include <optional>
 #include <string_view>
 
+#include <endian.h>
+
 // clang-format off
 //
 // The grammar of keys. DO NOT CHANGE: it is on disk.
@@ -85,8 +87,9 @@ public:
   }
 
   key& number(uint64_t x) noexcept {
-    for (int shift = 56; shift >= 0; shift -= 8)
-      byte(static_cast<uint8_t>(x >> shift));
+    x = htobe64(x);
+    std::memcpy(&bytes_[size_], &x, sizeof x);
+    size_ += sizeof x;
     return *this;
   }
 
