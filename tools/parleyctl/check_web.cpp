@@ -103,8 +103,8 @@ private:
   std::string uploaded() {
     constexpr size_t bytes = 2 << 20;
     auto x = said(client_.Put("/v1/files", std::string(bytes, 'x'), "application/octet-stream"));
-    if (x.status == 0) // Refused and closed while the body was written: ask with the header alone.
-      x = said(client_.Put("/v1/files", {{"Content-Length", std::to_string(bytes)}}, "", ""));
+    if (x.status == 0) // Refused and closed while the body was written: send its first byte only.
+      x = said(client_.Put("/v1/files", {{"Content-Length", std::to_string(bytes)}}, "x", ""));
     if (x.status == 401)
       return {};
     if (x.status == 413)
