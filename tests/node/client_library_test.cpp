@@ -28,11 +28,16 @@ namespace {
 /// What the application hears.
 struct listener final : client::events {
   std::vector<seq_t> messages;
+  std::vector<seq_t> sent;
   size_t losses = 0;
   bool refused = false;
 
   void on_refused(const wire::error&) override {
     refused = true;
+  }
+
+  void on_sent(const client::sent_message& x) override {
+    sent.push_back(x.seq);
   }
 
   void on_offline(std::string_view, std::chrono::milliseconds) override {
@@ -117,13 +122,23 @@ struct fixture {
             .password = password};
   }
 
+  void freeze_node() {
+    node.signal(SIGSTOP);
+    siginfo_t stopped{};
+    BOOST_REQUIRE(::waitid(P_PID, static_cast<id_t>(node.pid()), &stopped, WSTOPPED | WNOWAIT)
+                  == 0);
+  }
+
   template <class Done>
-  void wait(const std::string& what, Done done) {
-    wait_until(what, [&] {
-      context.restart();
-      context.run_for(std::chrono::milliseconds{10});
-      return done();
-    });
+  void wait(const std::string& what, Done done, std::chrono::milliseconds limit = patience) {
+    wait_until(
+      what,
+      [&] {
+        context.restart();
+        context.run_for(std::chrono::milliseconds{10});
+        return done();
+      },
+      limit);
   }
 };
 
@@ -136,9 +151,7 @@ BOOST_AUTO_TEST_CASE(who_stops_it_when_a_request_is_lost_has_stopped_it) {
   client::client ada{context, options_of("ada"), heard};
   ada.start();
   wait("she is logged in", [&] { return ada.online(); });
-  node.signal(SIGSTOP);
-  siginfo_t stopped{};
-  BOOST_REQUIRE(::waitid(P_PID, static_cast<id_t>(node.pid()), &stopped, WSTOPPED | WNOWAIT) == 0);
+  freeze_node();
   ada.devices([&](const wire::error& error, const wire::devices&) {
     BOOST_TEST((error.code == ec::retry));
     ada.stop();
@@ -149,6 +162,31 @@ BOOST_AUTO_TEST_CASE(who_stops_it_when_a_request_is_lost_has_stopped_it) {
   node.signal(SIGCONT);
   BOOST_TEST(heard.losses == 0u); // Or it would come back.
   BOOST_TEST(!ada.online());
+}
+
+BOOST_AUTO_TEST_CASE(as_another_device_it_stores_each_message_once_and_misses_none) {
+  register_person(node, "ada");
+  auto bob = import_person(node, "bob");
+  client::client ada{context, options_of("ada"), heard};
+  ada.start();
+  wait("she is logged in", [&] { return ada.online(); });
+  bob.text_stored("ada", "one");
+  wait("she has it", [&] { return !heard.messages.empty(); });
+  freeze_node();
+  BOOST_TEST((ada.send_to("bob", {{}, "its answer is lost"}).code == ec::none));
+  context.poll();
+  node.signal(SIGCONT);
+  BOOST_TEST(bob.message()->seq == 2u);
+  ada.stop();
+  BOOST_TEST((ada.send_to("bob", {{}, "has not left"}).code == ec::none));
+  bob.text_stored("ada", "while she is nobody");
+  ada.start(password);
+  wait("she has caught up", [&] { return heard.messages.size() == 2; });
+  wait(
+    "both are stored", [&] { return heard.sent.size() == 2; }, limits::answer_within + patience);
+  BOOST_TEST(heard.sent == (std::vector<seq_t>{2, 4}));
+  BOOST_TEST(heard.messages == (std::vector<seq_t>{1, 3}));
+  BOOST_TEST(bob.history(bob.with("ada")).size() == 4u);
 }
 
 BOOST_AUTO_TEST_CASE(another_title_does_not_bring_a_new_device_what_is_old) {

@@ -1,11 +1,8 @@
 #include "tools/client/client.hpp"
 
-#include "schema/codec.hpp"
 #include "schema/limits.hpp"
+#include "tests/tools/scripted_node.hpp"
 
-#include <asio/io_context.hpp>
-#include <asio/ip/tcp.hpp>
-#include <asio/write.hpp>
 #include <boost/test/unit_test.hpp>
 
 // The client library, without a node.
@@ -39,28 +36,12 @@ BOOST_AUTO_TEST_CASE(refuses_at_once_what_no_node_takes) {
 
 BOOST_AUTO_TEST_CASE(keeps_to_the_limits_that_a_node_names) {
   asio::io_context context;
-  asio::ip::tcp::acceptor node{context, {asio::ip::address_v4::loopback(), 0}};
+  testing::scripted_node node{context};
   nobody hears;
-  auto port = node.local_endpoint().port();
-  client::client ada{
-    context, {.nodes = {{"127.0.0.1", port}}, .name = "ada", .token = "token"}, hears};
+  client::client ada{context, {.nodes = {node.where()}, .name = "ada", .token = "token"}, hears};
   ada.start();
-  asio::ip::tcp::socket link{context};
-  auto hears_client = [&] {
-    while (!link.is_open() || link.available() == 0)
-      context.run_one();
-  };
-  node.async_accept(link, [](auto) {});
-  hears_client();
-  std::string hello(link.available(), 0);
-  link.read_some(asio::buffer(hello));
-  frame bytes{hello};
-  auto asked = wire::decode_client(bytes);
-  wire::welcome welcome{};
-  welcome.max_text_bytes = 3;
-  auto answer = wire::encode_answer(asked->request, welcome);
-  asio::write(link, asio::buffer(answer.bytes()));
-  hears_client(); // It logs in, and so has read the welcome.
+  node.welcome.max_text_bytes = 3;
+  node.let_in();
   BOOST_TEST((ada.send_to("bob", {{}, "hey"}).code == ec::none));
   BOOST_TEST((ada.send_to("bob", {{}, "hello"}).code == ec::too_large));
 }

@@ -105,7 +105,8 @@ public:
   void start();
 
   /// The same after a token or password was refused, with another password. What waits to be
-  /// sent or asked goes on waiting.
+  /// sent or asked goes on waiting. A message that had left is looked for in history first, so that
+  /// it is stored once.
   void start(std::string_view password);
 
   /// Disconnects and stays so. Unacknowledged messages are kept for `start`.

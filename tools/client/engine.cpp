@@ -200,6 +200,7 @@ void engine::send_messages(steady_time now) {
     if (!has_credit(bytes))
       return;
     auto out = c.out.take(now);
+    sent_at_ = now;
     auto number = ++last_request_;
     write(number, request_of(number, c.id, c.peer, *out), {&c, out->counter, bytes, {}, false});
     ready_.pop_front(); // Conversations take turns.
@@ -273,6 +274,12 @@ void engine::woken() {
 }
 
 void engine::look_after(conversation& c, steady_time now) {
+  if (c.out.doubts_since() && !c.searching) {
+    if (c.in_doubt_until > now)
+      wake_at(c.in_doubt_until);
+    else
+      find_sent(c, 1);
+  }
   if (auto at = c.out.wakes_at()) {
     if (*at > now)
       wake_at(*at);

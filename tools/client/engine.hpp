@@ -22,8 +22,9 @@ namespace parley::client {
 ///
 ///   engine_session.cpp   from connecting to being online, and back
 ///   engine_tokens.cpp    which token goes to which node
-///   simulated_node.cpp           sending, and looking after time
+///   engine.cpp           sending, and looking after time
 ///   engine_receive.cpp   answers and pushes
+///   engine_takeover.cpp  going on as another device
 ///   engine_presence.cpp  who is online, and whether one is oneself
 ///
 ///   start -> connect -> hello -> (register) -> login -> online -+
@@ -82,6 +83,8 @@ private:
     bool ready = false;
     bool ack_due = false;
     bool reading = false;
+    bool searching = false;     ///< For what a former device sent ...
+    steady_time in_doubt_until; ///< ... which may arrive until then.
   };
 
   /// A request that is not answered: a send, or something with a handler.
@@ -103,7 +106,7 @@ private:
   void on_frame(std::string_view bytes) override;
   void on_disconnected(const std::string& why) override;
 
-  // Connecting; in client_session.cpp.
+  // Connecting; in engine_session.cpp.
   void connect();
   const address& next_node() const;
   connection::speech speech() const noexcept;
@@ -131,9 +134,15 @@ private:
   void send_answered(conversation& c, uint64_t counter, const wire::server_body& body);
   void pushed(const wire::server_frame& x, std::string_view bytes);
   void received(const wire::message& x, std::string_view bytes);
+  void hand_over(const wire::message& x);
   void deliver_waiting(conversation& c);
   void read_missing(conversation& c, steady_time now);
   void history_came(conversation& c, receive_order::range hole, const wire::server_body& body);
+
+  // Going on as another device.
+  void take_over(device_id former);
+  void find_sent(conversation& c, seq_t from);
+  void sent_found(conversation& c, const wire::server_body& body);
 
   // Presence.
   void presence_forgotten();
@@ -173,6 +182,8 @@ private:
 
   user_id user_;
   device_id device_;
+  std::set<device_id> former_devices_;     ///< That this client was before.
+  std::chrono::microseconds node_clock_{}; ///< Minus the steady one.
   std::string token_;
   node_identity here_;                      ///< That this connection is with.
   std::vector<token_source::offer> offers_; ///< For it.
@@ -209,6 +220,7 @@ private:
 
   steady_time received_at_;
   steady_time pinged_at_;
+  steady_time sent_at_; ///< When the last message left.
   steady_time phase_since_;
   steady_time wakes_at_ = steady_time::max();
   bool turn_scheduled_ = false;

@@ -83,7 +83,7 @@ void engine::received(const wire::message& x, std::string_view bytes) {
     ack_due_.push_back(&c);
   }
   if (verdict == receive_order::verdict::deliver) {
-    app_.on_message(x);
+    hand_over(x);
     deliver_waiting(c);
   } else if (verdict == receive_order::verdict::wait) {
     read_missing(c, received_at_);
@@ -92,10 +92,16 @@ void engine::received(const wire::message& x, std::string_view bytes) {
   }
 }
 
+/// To the node, what this client wrote as a former device is another device's.
+void engine::hand_over(const wire::message& x) {
+  if (x.counter == 0 || !former_devices_.contains(x.device))
+    app_.on_message(x);
+}
+
 void engine::deliver_waiting(conversation& c) {
   while (auto next = c.in.next(received_at_)) {
     if (auto x = wire::decode_server(*next))
-      app_.on_message(std::get<wire::message>(x->body));
+      hand_over(std::get<wire::message>(x->body));
     if (!c.ack_due && online()) {
       c.ack_due = true;
       ack_due_.push_back(&c);
@@ -144,7 +150,7 @@ void engine::history_came(conversation& c, receive_order::range hole,
       skip_to(message->seq);
       auto own = message->device == device_ && message->counter != 0;
       if (c.in.read(message->seq, record, now) == receive_order::verdict::deliver && !own)
-        app_.on_message(*message);
+        hand_over(*message);
     }
     if (page->records.empty() && page->head >= hole.to)
       skip_to(hole.to + 1);

@@ -188,7 +188,10 @@ void engine::logged_in(const wire::session& x) {
   phase_ = phase::online;
   tries_ = 0;
   user_ = x.user;
-  device_ = x.device;
+  node_clock_ =
+    std::chrono::microseconds{x.time}
+    - std::chrono::duration_cast<std::chrono::microseconds>(received_at_.time_since_epoch());
+  take_over(std::exchange(device_, x.device));
   if (!x.token.empty())
     token_ = x.token;
   token_accepted();

@@ -3,6 +3,7 @@
 #include "schema/limits.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace parley::client {
 
@@ -21,7 +22,8 @@ uint64_t send_queue::push(message what, time_us now) {
 }
 
 const send_queue::message* send_queue::peek(steady_time now) const {
-  if (in_flight_ >= limits::credit_sends || in_flight_ == messages_.size() || now < not_before_)
+  if (in_flight_ >= limits::credit_sends || in_flight_ == messages_.size() || now < not_before_
+      || doubts_since())
     return nullptr;
   return &*std::find_if(messages_.begin(), messages_.end(),
                         [](const message& x) { return !x.in_flight; });
@@ -34,6 +36,7 @@ std::optional<send_queue::outgoing> send_queue::take(steady_time now) {
   auto index = find(waiting->counter);
   auto& next = messages_[index];
   next.in_flight = true;
+  next.left_at = next.left_at.value_or(now);
   ++in_flight_;
   return outgoing{next.counter, index == 0 ? 0 : messages_[index - 1].counter, &next};
 }
@@ -60,6 +63,27 @@ void send_queue::disconnected() {
     x.in_flight = false;
   in_flight_ = 0;
   not_before_ = {};
+}
+
+void send_queue::doubt(device_id former) {
+  for (auto& x : messages_)
+    if (x.left_at && !x.left_as)
+      x.left_as = former;
+}
+
+std::optional<steady_time> send_queue::doubts_since() const {
+  return !messages_.empty() && messages_.front().left_as ? messages_.front().left_at : std::nullopt;
+}
+
+bool send_queue::is_in_doubt(device_id sender, uint64_t counter) const {
+  auto index = find(counter);
+  return index != messages_.size() && sender && messages_[index].left_as == sender;
+}
+
+void send_queue::end_doubt() {
+  for (auto& x : messages_)
+    if (std::exchange(x.left_as, {}))
+      x.left_at.reset();
 }
 
 std::optional<steady_time> send_queue::wakes_at() const {

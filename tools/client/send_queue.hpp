@@ -34,6 +34,8 @@ public:
     std::string body;
     bool in_flight = false;
     frame special{}; ///< Instead of kind and body, if it is there: a whole request.
+    std::optional<steady_time> left_at{}; ///< For the first time.
+    device_id left_as{};                  ///< A former device, under which it may have been stored.
 
     size_t bytes() const noexcept {
       return kind.size() + body.size() + special.size_bytes();
@@ -73,6 +75,18 @@ public:
 
   /// Everything that was in flight must be repeated.
   void disconnected();
+
+  /// The client is no longer the device `former`, so the node would not recognise a repeat. What
+  /// has left is in doubt, and nothing goes out until `end_doubt`.
+  void doubt(device_id former);
+
+  /// When the first message in doubt left; nothing if there is none.
+  std::optional<steady_time> doubts_since() const;
+
+  bool is_in_doubt(device_id sender, uint64_t counter) const;
+
+  /// What is still in doubt was not stored, and goes out anew.
+  void end_doubt();
 
   /// When a postponed message may go again, if one waits for that.
   std::optional<steady_time> wakes_at() const;
