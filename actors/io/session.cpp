@@ -24,7 +24,7 @@ void session_state::start(caf::io::connection_handle connection, directory_ptr d
   behind_proxy_ = behind_proxy;
   connection_ = connection;
   dir_ = std::move(directory);
-  ++dir_->connections;
+  surplus_ = ++dir_->connections > dir_->connections_max;
   dir_->meters.add(counted::connections);
   id_ = dir_->next_session(thread);
   come_from(self->remote_addr(connection_));
@@ -34,8 +34,6 @@ void session_state::start(caf::io::connection_handle connection, directory_ptr d
   book.open(id_, session_actor{self}, this);
   if (book.draining())
     self->send(self, drain{}); // Accepted just before.
-  if (address_ == nullptr || dir_->connections.load() > dir_->connections_max)
-    refuse();
 }
 
 /// Limits count for where the client is. Behind a proxy that is known with the first request,
@@ -43,14 +41,23 @@ void session_state::start(caf::io::connection_handle connection, directory_ptr d
 void session_state::come_from(const std::string& address) {
   if (address_ != nullptr)
     dir_->address_limits.leave(*address_, now());
-  address_ = dir_->address_limits.come(address, now(), dir_->web.trusts(address));
+  address_ =
+    surplus_ ? nullptr : dir_->address_limits.come(address, now(), dir_->web.trusts(address));
   core.emplace(*dir_, *this, id_, address_);
+  if (address_ == nullptr)
+    refuse(limits::farewell_heard_for); // Its first request shows in which protocol to refuse it.
 }
 
-void session_state::refuse() {
+void session_state::refuse(time after) {
   parcel refusal{id_, {}, {}, ec::too_many_connections};
   if (!core->take(refusal))
-    self->send(self, std::move(refusal));
+    self->delayed_send(self, after, std::move(refusal));
+}
+
+void session_state::pass_on(std::string_view frames) {
+  if (address_ == nullptr && !frames.empty())
+    refuse({});
+  core->receive(frames);
 }
 
 session_state::~session_state() {
@@ -81,7 +88,7 @@ void session_state::receive(std::string_view bytes) {
       behind_proxy_ ? dir_->web_behind_proxy : dir_->web, thread().web,
       self->remote_addr(connection_), std::to_string(id_.value), now());
   if (!web_)
-    return core->receive(bytes);
+    return pass_on(bytes);
   std::vector<char> frames;
   auto goes_on = web_->receive(bytes, now(), frames, *unsent_);
   serve_web(goes_on, std::move(frames));
@@ -90,15 +97,12 @@ void session_state::receive(std::string_view bytes) {
 /// Takes what the web connection has to say to the core, and back, until neither has anything.
 void session_state::serve_web(bool goes_on, std::vector<char> frames) {
   do {
-    if (web_->changed_client()) {
+    if (web_->changed_client())
       come_from(web_->client());
-      if (address_ == nullptr)
-        refuse();
-    }
     if (auto advice = web_->take_advice(); !advice.empty())
       log::info("event=web-refused peer={} text={}", web_->client(), advice);
     flush();
-    core->receive({frames.data(), frames.size()}); // None if it was a pong: the client is there.
+    pass_on({frames.data(), frames.size()}); // None if it was a pong: the client is there.
     if (unsent_ == nullptr)
       return;
     frames.clear();
@@ -191,10 +195,13 @@ void session_state::close_soon(ec why) {
   self->delayed_send(self, limits::farewell_heard_for, drain{});
 }
 
-/// As WebSockets end; from then on the client is not answered any more.
+/// As WebSockets end, or as the answer to an open request; from then on the client is not answered
+/// any more.
 void session_state::say_why(ec why) {
   if (!web_ || unsent_ == nullptr)
     return;
+  if (std::vector<char> unasked; web_->finish())
+    web_->go_on(now(), unasked, *unsent_);
   web_->close(why, *unsent_);
   self->flush(connection_);
 }

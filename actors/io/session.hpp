@@ -77,7 +77,8 @@ private:
   void serve_web(bool goes_on, std::vector<char> frames);
   void go_on_soon();
   void come_from(const std::string& address);
-  void refuse();
+  void refuse(time after);
+  void pass_on(std::string_view frames);
   void say_why(ec why);
   peer_book::kind_of_address addresses() const;
   io_thread& thread() const;
@@ -91,6 +92,7 @@ private:
   core::address_limits::entry* address_ = nullptr;
   std::unique_ptr<core::web_connection> web_; ///< None: the client speaks frames over TCP.
   bool silent_ = true;                        ///< The client has said nothing yet.
+  bool surplus_ = false;                      ///< The node had all the connections that it takes.
   bool behind_proxy_ = false;                 ///< It must speak HTTP.
   bool reads_ = true;                         ///< As far as the web connection can work on it.
   std::chrono::milliseconds patience_{};      ///< Until the client is likely to have read more ...
