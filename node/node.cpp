@@ -159,6 +159,8 @@ status node::rule_web(const node_options& options) {
   auto chat = options.no_chat ? nullptr : std::make_shared<const core::web_page>(plain, packed);
   for (auto rules : {&dir_->web, &dir_->web_behind_proxy}) {
     rules->chat = chat;
+    rules->library = {"text/javascript", client_library().plain, client_library().packed};
+    rules->sign_in_url = options.sign_in_url;
     rules->request_key = request_key;
     rules->address = advertised_web(options, dir_->advertised);
     rules->nodes = [this] { return dir_->peers.client_addresses({}, 0, &node_info::web); };

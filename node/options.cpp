@@ -253,6 +253,16 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   app.add_option("--jwt-issuer", out.jwt.issuer, "Who must have issued them; by default anybody");
   app.add_option("--jwt-audience", out.jwt.audience,
                  "For whom they must be; by default for anybody");
+  app
+    .add_option("--sign-in-url", out.sign_in_url,
+                "The page of your app that signs people in to the web chat")
+    ->type_name("URL")
+    ->needs("--jwt-key")
+    ->check([](const std::string& x) -> std::string {
+      return x.starts_with("https://") || x.starts_with("http://")
+               ? ""
+               : "must begin with https:// or http://";
+    });
   app.add_option("--connections", out.connections, "Connections of clients at a time")
     ->check(CLI::Range(size_t{1}, limits::connections))
     ->capture_default_str();
@@ -283,6 +293,7 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   app
     .add_option("--disk-reserve", reserve_mib,
                 "Free MiB below which writes are refused (storage_full)")
+    ->check(CLI::Range(uint64_t{0}, UINT64_MAX >> 20))
     ->capture_default_str();
   app.add_option("--file-limit", out.file_mib, "MiB that one file may have")
     ->check(CLI::Range(uint64_t{1}, limits::file_bytes_max >> 20))
@@ -299,6 +310,7 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
                  .add_option("--cache", out.cache_mib,
                              "MiB for recently read blocks; by default at most an eighth of the "
                              "memory that the node may use")
+                 ->check(CLI::Range(uint64_t{0}, UINT64_MAX >> 20))
                  ->capture_default_str();
   std::vector<std::string_view> levels;
   levels.reserve(log::levels.size());

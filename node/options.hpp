@@ -90,6 +90,7 @@ struct node_options {
   login_rules logins{};                              ///< How many devices, and for how long.
   jwt_rules jwt{};                                   ///< Its key is read from ...
   std::filesystem::path jwt_key;                     ///< ... this file, if there is one.
+  std::string sign_in_url; ///< Where people get such a token for the web chat.
 
   size_t connections = limits::connections;                         ///< Of clients, at a time ...
   size_t connections_per_address = limits::connections_per_address; ///< ... and from one address.

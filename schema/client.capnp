@@ -58,6 +58,11 @@ struct Content {
     size @2 :UInt64;
     hash @3 :Data;
     # SHA-256 of the bytes.
+    width @4 :UInt32;
+    height @5 :UInt32;
+    # Of a picture or film, in pixels, so that clients can leave room for it; 0: not known.
+    preview @6 :Data;
+    # A tiny picture to show until the file is loaded.
   }
 
   struct Location {
@@ -281,7 +286,7 @@ struct Profile {
   # How a user wants to be shown.
   displayName @0 :Text;
   avatar @1 :Text;
-  # Where a picture is, in words that clients agree on; to nodes it is only text.
+  # Where a picture is. `file:` and a SHA-256 in hexadecimal digits names a file of the user (getAvatar).
 }
 
 enum DeviceKind {
@@ -378,6 +383,7 @@ struct ClientFrame {
     # For service accounts: all of them, ordered by id.
     closeAccount @51 :Text;
     # Nobody logs in any more, and the user leaves all rooms. Empty: one's own. Answered by done.
+    getAvatar @52 :GetAvatar;
   }
 
   struct Page {
@@ -544,6 +550,13 @@ struct ClientFrame {
     # The hash is not known yet: any 32 bytes name the upload until then.
     found @5 :Data;
     # With the last piece of such an upload: the hash.
+  }
+
+  struct GetAvatar {
+    # A piece of the file that a user's profile names. Answered by filePiece.
+    name @0 :Text;
+    hash @1 :Data;
+    offset @2 :UInt64;
   }
 
   struct GetFile {

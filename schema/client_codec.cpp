@@ -202,6 +202,10 @@ std::optional<client_body> read_body(schema::ClientFrame::Reader x) {
       return get_file{read_id<conversation_id>(y.getConversation()), y.getSeq(), y.getOffset(),
                       y.getAbout()};
     }
+    case which::GET_AVATAR: {
+      auto y = x.getGetAvatar();
+      return get_avatar{view(y.getName()), view(y.getHash()), y.getOffset()};
+    }
     case which::KEEP_FILE: {
       auto y = read_cursor(x.getKeepFile());
       return keep_file{y.conversation, y.seq};

@@ -300,6 +300,13 @@ struct client_writer {
       y.setFound(as_data(x.found));
   }
 
+  void operator()(const get_avatar& x) {
+    auto y = out.initGetAvatar();
+    set_text(y.initName(count_of(x.name)), x.name);
+    y.setHash(as_data(x.hash));
+    y.setOffset(x.offset);
+  }
+
   void operator()(const get_file& x) {
     auto y = out.initGetFile();
     write_id(y.initConversation(), x.conversation);

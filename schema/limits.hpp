@@ -408,6 +408,12 @@ inline constexpr auto jwt_leeway = 60s;
 inline constexpr size_t display_name_bytes = 128;
 inline constexpr size_t avatar_bytes = 512;
 
+/// A file that is served as somebody's picture: every list of chats loads dozens of them.
+inline constexpr size_t avatar_file_bytes = 256 << 10;
+
+/// The preview of a picture, which is stored and pushed with its message: some 32 by 32 pixels.
+inline constexpr size_t preview_bytes = 1 << 10;
+
 /// Of these a user's last ones are kept, and shown in one answer of some 40 KB.
 inline constexpr size_t online_sessions_kept = 1024;
 
@@ -537,6 +543,10 @@ inline constexpr auto session_tick = 500ms;
 
 /// ... so that each of them does every five seconds.
 inline constexpr size_t session_tick_shares = 10;
+
+/// Requests for which a session makes room when a second one follows to the same room or inbox.
+/// Growing one by one would move each of them again.
+inline constexpr size_t usual_burst = 16;
 
 /// Timers of rooms and inboxes ring at multiples of this: many share a tick.
 inline constexpr std::chrono::microseconds timer_grain = 20ms;

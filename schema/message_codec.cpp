@@ -3,7 +3,8 @@
 namespace parley::wire {
 
 file read_file(schema::Content::File::Reader x) {
-  return {view(x.getName()), view(x.getType()), x.getSize(), view(x.getHash())};
+  return {view(x.getName()), view(x.getType()), x.getSize(),         view(x.getHash()),
+          x.getWidth(),      x.getHeight(),     view(x.getPreview())};
 }
 
 void write_file(schema::Content::File::Builder out, const file& x) {
@@ -11,6 +12,10 @@ void write_file(schema::Content::File::Builder out, const file& x) {
   set_text(out.initType(count_of(x.type)), x.type);
   out.setSize(x.size);
   out.setHash(as_data(x.hash));
+  out.setWidth(x.width);
+  out.setHeight(x.height);
+  if (!x.preview.empty())
+    out.setPreview(as_data(x.preview));
 }
 
 namespace {

@@ -35,6 +35,9 @@ inline constexpr uint16_t format_with_changes_from_anywhere = 10;
 /// Nodes that cannot read this one do not know requests without a connection that stays.
 inline constexpr uint16_t format_with_quiet_logins = 10;
 
+/// Nodes that cannot read this one neither keep nor serve the file that a profile names.
+inline constexpr uint16_t format_with_avatars = 10;
+
 /// Before this one results of sends always had a digest of what was sent: a recall leaves it.
 inline constexpr uint16_t format_without_digests = 10;
 

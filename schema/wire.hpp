@@ -35,6 +35,9 @@ struct file {
   std::string_view type;
   uint64_t size = 0;
   std::string_view hash;
+  uint32_t width = 0; ///< Of a picture, in pixels; 0: not known.
+  uint32_t height = 0;
+  std::string_view preview{}; ///< A tiny picture.
 };
 
 /// Degrees north and east.
@@ -516,7 +519,7 @@ struct revoke {
 /// How a user wants to be shown.
 struct profile {
   std::string_view display_name;
-  std::string_view avatar{}; ///< Where a picture is; only text to nodes.
+  std::string_view avatar{}; ///< Where a picture is; may name a file (avatar.hpp).
 };
 
 struct set_profile {
@@ -525,6 +528,13 @@ struct set_profile {
 
 struct ask_profile {
   std::string_view name; ///< Empty: oneself.
+};
+
+/// Asks for a piece of the file that a user's profile names.
+struct get_avatar {
+  std::string_view name;
+  std::string_view hash; ///< So that pieces of two pictures never mix.
+  uint64_t offset = 0;
 };
 
 struct read_online_times {
@@ -554,7 +564,7 @@ using client_body = one_of<std::variant<
   keep_file, change_contact, list_contacts, set_presence, ask_presence, change_conversation,
   list_readers, list_devices, revoke, set_profile, ask_profile, read_online_times, search,
   broadcast, read_notices, confirm_notices, prove, quiet_login, ticket_login, act_for,
-  list_accounts, list_rooms, close_account>>;
+  list_accounts, list_rooms, close_account, get_avatar>>;
 
 struct client_frame {
   uint64_t request = 0;

@@ -1,19 +1,20 @@
 #!/bin/sh
-# Makes the web chat one file, and one that is compressed:
+# Makes the web chat one file and the library another, and a compressed copy of each:
 #
-#   web/build.sh ESBUILD OUT.html
+#   web/build.sh ESBUILD CHAT.html LIBRARY.js
 set -eu
 cd "$(dirname "$0")/chat"
-build() { # ESBUILD SOURCE FORMAT
-  "$1" "$2" --bundle --minify --target=es2021 --log-level=warning --tsconfig=tsconfig.json \
-    --jsx-factory=h --format="$3"
+esbuild=$1
+bundle() {
+  "$esbuild" --bundle --minify --target=es2022 --charset=utf8 --log-level=warning "$@"
 }
 {
   cat index.html
   printf '<style>'
-  "$1" style.css --minify --log-level=warning | tr -d '\n'
+  bundle style.css
   printf '</style>\n<body>\n<script type="module">'
-  build "$1" src/main.tsx esm | tr -d '\r'
+  bundle src/main.tsx --format=esm --tsconfig=tsconfig.json
   printf '</script>\n'
 } >"$2"
-gzip -9nc "$2" >"$2.gz"
+bundle ../client/src/index.ts --format=esm >"$3"
+gzip -9nkf "$2" "$3"

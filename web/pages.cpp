@@ -1,23 +1,26 @@
 #include "web/pages.hpp"
 
 // The assembler puts the files into the program.
-asm(".section .rodata\n"
-    "parley_chat_plain: .incbin \"" CHAT_PAGE "\"\n"
-    "parley_chat_packed: .incbin \"" CHAT_PAGE ".gz\"\n"
-    "parley_chat_end: .byte 0\n"
-    ".globl parley_chat_plain, parley_chat_packed, parley_chat_end\n"
-    ".text\n");
+#define PARLEY_EMBED(name, path) \
+  asm(".pushsection .rodata\n" \
+      ".globl " #name "_plain, " #name "_packed, " #name "_end\n" \
+      "" #name "_plain: .incbin \"" path "\"\n" \
+      "" #name "_packed: .incbin \"" path ".gz\"\n" \
+      "" #name "_end: .byte 0\n" \
+      ".popsection\n"); \
+  extern "C" const char name##_plain[], name##_packed[], name##_end[]
 
-extern "C" {
-extern const char parley_chat_plain[];
-extern const char parley_chat_packed[];
-extern const char parley_chat_end[];
-}
+PARLEY_EMBED(parley_chat, CHAT_PAGE);
+PARLEY_EMBED(parley_library, LIBRARY);
 
 namespace parley {
 
 page_bytes chat_page() noexcept {
   return {{parley_chat_plain, parley_chat_packed}, {parley_chat_packed, parley_chat_end}};
+}
+
+page_bytes client_library() noexcept {
+  return {{parley_library_plain, parley_library_packed}, {parley_library_packed, parley_library_end}};
 }
 
 } // namespace parley

@@ -4,12 +4,16 @@
 
 namespace parley {
 
-/// The web chat: one HTML file, and the same compressed with gzip.
+/// A file, and the same compressed with gzip.
 struct page_bytes {
   std::string_view plain;
   std::string_view packed;
 };
 
+/// The web chat: one HTML file.
 page_bytes chat_page() noexcept;
+
+/// The JavaScript library: one module.
+page_bytes client_library() noexcept;
 
 } // namespace parley

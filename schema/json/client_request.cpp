@@ -235,6 +235,10 @@ struct request_json {
             {{"conversation", in_hex(x.conversation)}, {"seq", x.seq}, {"offset", x.offset}}};
   }
 
+  named_json operator()(const get_avatar& x) const {
+    return {"get_avatar", {{"name", x.name}, {"sha256", to_hex(x.hash)}, {"offset", x.offset}}};
+  }
+
   named_json operator()(const keep_file& x) const {
     return {"keep_file", {{"conversation", in_hex(x.conversation)}, {"seq", x.seq}}};
   }

@@ -18,8 +18,13 @@ std::string_view user_in(fields& in, std::string_view field) {
 namespace {
 
 file read_file(fields in) {
-  file result{in.need<std::string_view>("name"), in.get<std::string_view>("type"),
-              in.need<uint64_t>("size"), in.get_bytes("sha256")};
+  file result{in.need<std::string_view>("name"),
+              in.get<std::string_view>("type"),
+              in.need<uint64_t>("size"),
+              in.get_bytes("sha256"),
+              in.get<uint32_t>("width"),
+              in.get<uint32_t>("height"),
+              in.get_bytes("preview")};
   in.get<std::string_view>("url"); // As messages have it: somebody sends the file on.
   in.end();
   return result;

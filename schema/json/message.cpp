@@ -21,6 +21,10 @@ struct thing_json {
   void operator()(const file& x) const {
     out["file"] = {
       {"name", x.name}, {"type", x.type}, {"size", x.size}, {"sha256", to_hex(x.hash)}};
+    if (x.width != 0 || x.height != 0)
+      out["file"].update({{"width", x.width}, {"height", x.height}});
+    if (!x.preview.empty())
+      out["file"]["preview"] = to_hex(x.preview);
   }
 
   void operator()(const location& x) const {

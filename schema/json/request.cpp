@@ -303,6 +303,10 @@ constexpr std::pair<std::string_view, reader> members[]{
      return get_file{in.need<conversation_id>("conversation"), in.need<seq_t>("seq"),
                      in.get<uint64_t>("offset")};
    }},
+  {"get_avatar",
+   [](fields& in) -> client_body {
+     return get_avatar{user_in(in, "name"), in.get_bytes("sha256"), in.get<uint64_t>("offset")};
+   }},
   {"keep_file",
    [](fields& in) -> client_body {
      return keep_file{in.need<conversation_id>("conversation"), in.need<seq_t>("seq")};

@@ -20,7 +20,7 @@ parley_test(NAME tls_test SOURCES core/net/tls_test.cpp LIBS parley_tls OpenSSL:
 
 parley_test(NAME web_test
   SOURCES core/web/http_parts_test.cpp core/web/http_reader_test.cpp core/web/network_test.cpp
-          core/web/routes_test.cpp core/web/web_connection_test.cpp
+          core/web/json_stream_test.cpp core/web/routes_test.cpp core/web/web_connection_test.cpp
           core/net/websocket_client_test.cpp core/net/websocket_test.cpp
   LIBS parley_web)
 

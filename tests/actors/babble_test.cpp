@@ -156,7 +156,7 @@ struct babbler : client_fixture {
   }
 
   wire::client_body body() {
-    switch (below(45)) {
+    switch (below(46)) {
       case 0:
         return wire::hello{chance(95) ? wire::protocol_version : 7, "babbler", name()};
       case 1:
@@ -269,6 +269,8 @@ struct babbler : client_fixture {
                           : wire::list_rooms{conversation(), static_cast<uint32_t>(number())};
       case 43:
         return chance(5) ? wire::client_body{wire::close_account{name()}} : wire::ping{};
+      case 44:
+        return wire::get_avatar{name(), name(), number()};
       default:
         return wire::broadcast{number(), number(), content()};
     }

@@ -227,6 +227,7 @@ const std::vector<probe> probes{
   plain(wire::list_accounts{}),
   plain(wire::list_rooms{}),
   plain(wire::close_account{}),
+  plain(wire::get_avatar{"kit", hash}),
 };
 
 bool may(standing who, const wire::client_body& what, const std::optional<permission>& in_room) {

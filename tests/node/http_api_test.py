@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 """The HTTP API as programs use it."""
-import hashlib
 import http.client
 import re
 import threading
@@ -70,7 +69,7 @@ class HttpApiTest(unittest.TestCase):
                 needed = [x["name"] for x in what.get("parameters", []) if x["required"]]
                 body = what.get("requestBody", {}).get("content", {}) \
                     .get("application/json", {}).get("example")
-                if f"{method} {path}" in LEFT_OUT or "/file" in path \
+                if f"{method} {path}" in LEFT_OUT or re.search("/file|/avatar", path) \
                         or not all(values[x] for x in needed) \
                         or ("requestBody" in what and body is None):
                     continue
@@ -140,6 +139,21 @@ class HttpApiTest(unittest.TestCase):
         self.assertEqual(ask(connection, "GET", "/v1/me", token=self.bob).json["name"], "bob")
         connection.close()
 
+    def test_users_of_one_connection_write_into_their_own_chats(self) -> None:
+        self.node.register("yan")
+        connection = http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=30)
+        path = "/v1/conversations/@yan/messages"
+        for seq, token in ((1, self.ada), (1, self.bob), (2, self.ada)):
+            said = ask(connection, "POST", path, {"text": "hi"}, token)
+            self.assertEqual(said.json.get("seq"), seq, said.bytes)
+        connection.close()
+
+    def test_any_page_may_load_the_library(self) -> None:
+        said = self.node.ask("GET", "/parley-1.js", Origin="https://app.example.org")
+        self.assertEqual((said.status, said.fields["Access-Control-Allow-Origin"]), (200, "*"))
+        self.assertEqual(self.node.ask("GET", "/parley-1.js",
+                                       If_None_Match=said.fields["ETag"]).status, 304)
+
     def test_history_comes_in_pages(self) -> None:
         room = self.node.ask("POST", "/v1/rooms", {"title": "pages"}, self.ada).json["room"]
         for i in range(5):
@@ -166,61 +180,6 @@ class HttpApiTest(unittest.TestCase):
             self.assertGreater(len(said.bytes), 1 << 16)
             self.assertNotIn("Connection", said.fields)
         connection.close()
-
-    def test_files_go_up_and_down(self) -> None:
-        content = bytes(range(256)) * 2000
-        up = self.node.ask("PUT", "/v1/files", content, self.ada)
-        self.assertEqual(up.status, 201, up.bytes)
-        self.assertEqual(up.json, {"sha256": hashlib.sha256(content).hexdigest(),
-                                   "size": len(content)})
-        file = {"name": "naïve.html", "type": "text/html", **up.json}
-        sent = self.node.ask("POST", "/v1/conversations/@bob/messages", {"file": file}, self.ada)
-        self.assertEqual(sent.status, 201, sent.bytes)
-        path = f"/v1/conversations/@ada/messages/{sent.json['seq']}/file"
-        whole = self.node.ask("GET", path, token=self.bob)
-        self.assertEqual(whole.bytes, content)
-        self.assertEqual(whole.fields["Content-Type"], "application/octet-stream")
-        self.assertTrue(whole.fields["Content-Disposition"].startswith("attachment"))
-        part = self.node.ask("GET", path, token=self.bob, Range="bytes=70000-70009")
-        self.assertEqual((part.status, part.bytes), (206, content[70000:70010]))
-        self.assertEqual(part.fields["Content-Range"], f"bytes 70000-70009/{len(content)}")
-        head = self.node.ask("HEAD", path, token=self.bob)
-        self.assertEqual((head.bytes, head.fields["Content-Length"]), (b"", str(len(content))))
-        self.assertEqual(self.node.ask("GET", path, token=self.bob,
-                                       If_None_Match=head.fields["ETag"]).status, 304)
-
-        page = self.node.ask("GET", "/v1/conversations/@ada/messages", token=self.bob).json
-        shown = page["messages"][-1]["file"]
-        again = self.node.ask("POST", f"{path}/keep", token=self.bob)
-        self.assertEqual(again.status, 200, again.bytes)
-        sent_on = self.node.ask("POST", "/v1/conversations/@bob/messages", {"file": shown},
-                                self.bob)
-        self.assertEqual(sent_on.status, 201, sent_on.bytes)
-        url = shown["url"]
-        self.assertEqual(self.node.ask("GET", url).bytes, content)
-        other = url.replace(f"/{sent.json['seq']}/file", f"/{sent.json['seq'] + 1}/file")
-        self.assertEqual(self.node.ask("GET", other).status, 401)
-        self.assertEqual(self.node.ask("GET", url[:-1] + ("0" if url[-1] != "0" else "1")).status,
-                         401)
-
-    def test_a_file_goes_on_where_it_broke(self) -> None:
-        content = bytes(range(256)) * 1000
-        path = f"/v1/files/{hashlib.sha256(content).hexdigest()}?size={len(content)}&from="
-
-        def put(begin: int, end: int) -> Any:
-            said = self.node.ask("PUT", path + str(begin), content[begin:end], self.ada)
-            self.assertEqual(said.status, 200, said.bytes)
-            return said.json
-        self.assertEqual(put(0, 100_000), {"held": 100_000, "stored": False})
-        self.assertEqual(put(0, 0)["held"], 100_000)
-        self.assertTrue(put(100_000, len(content))["stored"])
-        file = {"name": "a.bin", "size": len(content), "sha256": path[10:74]}
-        sent = self.node.ask("POST", "/v1/conversations/@bob/messages", {"file": file}, self.ada)
-        self.assertEqual(sent.status, 201, sent.bytes)
-
-    def test_an_empty_file_is_a_file(self) -> None:
-        up = self.node.ask("PUT", "/v1/files", b"", self.ada, Content_Length="0")
-        self.assertEqual(up.json["size"], 0)
 
     def test_an_api_key_may_do_what_its_scopes_say(self) -> None:
         made = self.node.ctl("key", "add", "shop", "web", "--scope", "send")
@@ -311,6 +270,19 @@ class HttpApiTest(unittest.TestCase):
         allowed = self.node.ask("OPTIONS", "/v1/me", Origin="http://localhost:5173")
         self.assertEqual(allowed.status, 204)
         self.assertEqual(allowed.fields["Access-Control-Allow-Origin"], "http://localhost:5173")
+
+
+class FullNodeTest(unittest.TestCase):
+    """It has all the connections that it takes."""
+
+    def test_the_next_client_is_refused_in_http(self) -> None:
+        with Node("--connections", "1") as node:
+            first = http.client.HTTPConnection("127.0.0.1", node.port, timeout=30)
+            self.assertEqual(ask(first, "GET", "/v1/limits").status, 200)
+            said = node.ask("GET", "/v1/limits")
+            self.assertEqual((said.status, said.json["code"]), (429, "too_many_connections"))
+            self.assertEqual(said.fields["Connection"], "close")
+            first.close()
 
 
 class TlsNodeTest(unittest.TestCase):

@@ -12,6 +12,7 @@ import time
 from typing import Any, NamedTuple
 
 BIN = os.environ["PARLEY_BIN"]
+PATIENCE = 60  # Seconds.
 
 
 class Answer(NamedTuple):

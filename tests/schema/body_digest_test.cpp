@@ -28,6 +28,8 @@ BOOST_AUTO_TEST_SUITE(body_digest_test)
 BOOST_AUTO_TEST_CASE(golden_digests) {
   BOOST_TEST(digest_of(wire::content{"kind", "hello"}) == digest_of("kind", "hello"));
   BOOST_TEST(digest({wire::file{"a", "b", 3, "c"}, 4, {"bob"}, "eve"}) == 9357733199421174245ull);
+  BOOST_TEST(digest({wire::file{"a", "b", 3, "c", 640, 480, "tiny"}, 4, {"bob"}, "eve"})
+             == 9357733199421174245ull);
   BOOST_TEST(digest(7, wire::revision_kind::edit, "hello") == 4069983830637292073ull);
 }
 

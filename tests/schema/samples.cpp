@@ -144,6 +144,13 @@ std::vector<wire::client_frame> client_samples() {
     wire::put_file{"a name of thirty-two bytes .....", 77, 64, "the last bytes", true,
                    "a hash of thirty-two bytes ....."},
     wire::get_file{room, 5, 0, true},
+    wire::get_avatar{"bob", "a hash of thirty-two bytes .....", 64},
+    wire::send{room,
+               {},
+               7,
+               0,
+               with({}, {wire::file{"a.png", "image/png", 77, "a hash of thirty-two bytes .....",
+                                    640, 480, "tiny"}})},
   };
   std::vector<wire::client_frame> result;
   result.reserve(bodies.size());

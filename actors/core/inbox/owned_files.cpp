@@ -1,5 +1,6 @@
 #include "actors/core/inbox/owned_files.hpp"
 
+#include "schema/avatar.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
 
@@ -189,8 +190,11 @@ void owned_files::on(const unneeded_file& x) {
                 auto kept = first<record::kept_file>(found, 0);
                 auto used = first<record::file_usage>(found, 1);
                 effect change;
-                if (kept && used && kept->names == 0
-                    && state_.now.trusted() >= kept->since + rules_.grace.count()) {
+                if (kept && is_avatar(kept->file)) {
+                  kept->since = state_.now.trusted();
+                  change.put(keys::kept_file(state_.id, x.file), record::encode(*kept));
+                } else if (kept && used && kept->names == 0
+                           && state_.now.trusted() >= kept->since + rules_.grace.count()) {
                   change.erase(keys::kept_file(state_.id, x.file));
                   used->bytes -= std::min(used->bytes, kept->file.size);
                   used->files -= std::min<uint64_t>(used->files, 1);
@@ -198,6 +202,11 @@ void owned_files::on(const unneeded_file& x) {
                 }
                 return {std::move(change), [] {}};
               });
+}
+
+bool owned_files::is_avatar(const file_ref& file) const {
+  auto named = state_.account ? avatar_file(state_.account->profile.avatar) : std::nullopt;
+  return named && named->hash == file.hash;
 }
 
 // -- one change after the other ---------------------------------------------------------

@@ -16,6 +16,8 @@ namespace parley::core {
 ///   relay: naming_change -----> names + 1, or - 1; 0: the grace begins
 ///   file replicator: unneeded_file ----> the grace is over: no row any more
 ///
+/// The grace of the user's picture begins anew whenever it is over.
+///
 /// A change reads the rows that it changes first, so one follows the other.
 class owned_files {
 public:
@@ -55,6 +57,7 @@ private:
   void answer(const asker& to, const file_ref& file);
   void refuse(const asker& to, const complaint& why);
   effect renamed(const naming_change& x, const rows& found) const;
+  bool is_avatar(const file_ref& file) const;
   void change_rows(std::vector<query> read, std::function<decision(const rows&)> decide);
   void next_change();
 

@@ -14,8 +14,11 @@ public:
 
   /// Users whom this one has blocked are told no more than the name.
   void decide(const waiting_request& x, const wire::ask_profile& body);
+  void decide(const waiting_request& x, const wire::get_avatar& body);
 
 private:
+  wire::profile shown_to(user_id asker) const;
+
   inbox_state& state_;
   inbox_io& io_;
   presence& people_;

@@ -32,6 +32,8 @@ struct thing_check {
       return over(limits::file_name_bytes, "bytes in the name of a file");
     if (x.type.size() > limits::kind_bytes)
       return over(limits::kind_bytes, "bytes in the type of a file");
+    if (x.preview.size() > limits::preview_bytes)
+      return over(limits::preview_bytes, "bytes in the preview of a picture");
     if (x.name.empty() || !is_utf8(x.name) || !is_utf8(x.type))
       return ec::bad_text;
     return x.hash.size() == limits::file_hash_bytes ? ec::none : ec::malformed;
@@ -119,7 +121,7 @@ struct body_check {
   }
 
   complaint operator()(const wire::ticket_login& x) const {
-    return normalize_name(x.name) ? ec::none : ec::wrong_credentials;
+    return normalize_name(x.name) && x.file.seq != 0 ? ec::none : ec::wrong_credentials;
   }
 
   complaint operator()(const wire::act_for& x) const {
@@ -158,6 +160,10 @@ struct body_check {
 
   complaint operator()(const wire::ask_profile& x) const {
     return x.name.empty() || normalize_name(x.name) ? ec::none : ec::bad_name;
+  }
+
+  complaint operator()(const wire::get_avatar& x) const {
+    return normalize_name(x.name) ? ec::none : ec::bad_name;
   }
 
   complaint operator()(const wire::read_online_times& x) const {

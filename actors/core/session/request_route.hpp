@@ -17,6 +17,11 @@ public:
 
   decider of(const origin& from, const wire::client_body& x);
 
+  /// The same name means another chat from now on.
+  void change_user() noexcept {
+    last_peer_.clear();
+  }
+
 private:
   struct by_contents;
 

@@ -163,6 +163,11 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
                                {.format = record::format_with_quiet_logins,
                                 .audited = "close-account",
                                 .scopes = scope::users}),
+  row_for<wire::get_avatar>("getAvatar", right::user, by::named_inbox,
+                            {.format = record::format_with_avatars,
+                             .paged = true,
+                             .moves_piece = true,
+                             .scopes = scope::send}),
 }};
 
 constexpr bool in_order(const decltype(request_table)& table) {

@@ -2,6 +2,7 @@
 
 #include "actors/core/session/request_check.hpp"
 #include "actors/core/session/requests.hpp"
+#include "schema/avatar.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
@@ -25,6 +26,16 @@ ec outcome_of(const frame& answer) {
 /// Whether who asks is somebody else from its answer on.
 bool logs_in(const wire::client_body& x) {
   return wire::is_any<wire::login, wire::quiet_login, wire::ticket_login, wire::act_for>(x);
+}
+
+/// What a ticket must name to allow a request; nothing if no ticket does.
+std::optional<wire::cursor> ticket_for(const wire::client_body& x) {
+  if (auto wanted = std::get_if<wire::get_file>(&x))
+    return wire::cursor{wanted->conversation, wanted->seq};
+  auto name = normalize_name(named_user(x));
+  if (name && wire::is_any<wire::ask_profile, wire::get_avatar>(x))
+    return avatar_place(user_of(*name));
+  return std::nullopt;
 }
 
 } // namespace
@@ -175,10 +186,8 @@ complaint session::check(const request& x) const {
 
 /// Who came with an API key, or a ticket, may not do all that the user may.
 bool session::allows(const request& x) const {
-  if (who_->file.seq != 0) {
-    auto wanted = std::get_if<wire::get_file>(&x.body);
-    return wanted != nullptr && wire::cursor{wanted->conversation, wanted->seq} == who_->file;
-  }
+  if (who_->file.seq != 0)
+    return ticket_for(x.body) == who_->file;
   if (std::holds_alternative<wire::act_for>(x.body)) // Who gets pushes stays who they are.
     return who_->quiet && (who_->scopes & (scope::act | scope::rooms)) != 0;
   if (who_->scopes == scope::all)
@@ -198,10 +207,7 @@ bool session::enter_again(const request& x) {
     return false;
   trusted_as_.clear();
   known->who.session = who_->session;
-  who_ = std::make_shared<const origin>(std::move(known->who));
-  attempts_.change_user();
-  phase_ = phase::logged_in;
-  input_.limit(limits::frame_bytes);
+  become(std::make_shared<const origin>(std::move(known->who)));
   answer(x.number, wire::session{who_->user,
                                  who_->device,
                                  {},
@@ -251,7 +257,10 @@ void session::post(const request_route::decider& to, request&& x) {
     if (mails.empty() || mails.back().to != id
         || !std::holds_alternative<requests>(mails.back().what))
       mails.push_back({id, requests{who_, {}, heard_at_}});
-    std::get<requests>(mails.back().what).items.push_back(std::move(x));
+    auto& items = std::get<requests>(mails.back().what).items;
+    if (items.size() == 1)
+      items.reserve(limits::usual_burst);
+    items.push_back(std::move(x));
   };
   if (auto room = std::get_if<conversation_id>(&to))
     add(to_rooms_, *room);
@@ -343,11 +352,17 @@ void session::write(parcel& x) {
 }
 
 void session::enter(origin_ptr who) {
-  who_ = std::move(who);
+  become(std::move(who));
   node_.meters.add(counted::logins);
+  leave_logins();
+}
+
+/// Over HTTP one connection serves many users: nothing of the last one may stay.
+void session::become(origin_ptr who) {
+  who_ = std::move(who);
   phase_ = phase::logged_in;
   attempts_.change_user();
-  leave_logins();
+  route_.change_user();
   input_.limit(limits::frame_bytes);
 }
 

@@ -108,6 +108,7 @@ private:
   void refuse(const std::vector<uint64_t>& lost);
   void note(uint64_t number, ec outcome);
   void enter(origin_ptr who);
+  void become(origin_ptr who);
   void trust(const frame& answer);
   bool is_dropped(const frame& live);
   void tell_dropped();

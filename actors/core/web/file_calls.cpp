@@ -3,6 +3,7 @@
 #include "actors/core/web/byte_range.hpp"
 #include "actors/core/web/file_links.hpp"
 #include "actors/core/web/http_call.hpp"
+#include "schema/avatar.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
@@ -121,30 +122,43 @@ http_answer head_of(const wire::file& x) {
            {"ETag", "\"" + to_hex(x.hash) + "\""}}};
 }
 
+/// By its first bytes; empty if it is no picture that browsers show.
+std::string_view type_of_picture(std::string_view bytes) {
+  if (bytes.starts_with("\x89PNG"))
+    return "image/png";
+  if (bytes.starts_with("\xff\xd8\xff"))
+    return "image/jpeg";
+  if (bytes.starts_with("GIF8"))
+    return "image/gif";
+  return bytes.starts_with("RIFF") && bytes.find("WEBP") == 8 ? "image/webp" : "";
+}
+
+/// The request for the piece of a file that begins at an offset.
+using piece_request = std::function<wire::client_body(uint64_t)>;
+
 struct download {
-  conversation_id conversation;
-  seq_t seq = 0;
-  byte_range left;
+  piece_request piece_at;
+  byte_range left{};
 };
 
 void get_next(http_call& x, const std::shared_ptr<download>& all) {
   auto& left = all->left;
   if (left.from == left.to)
     return;
-  x.try_to(wire::get_file{all->conversation, all->seq, left.from},
-           [&x, all](const wire::server_body& said) {
-             if (is_busy(said))
-               return x.later([&x, all] { get_next(x, all); });
-             auto piece = std::get_if<wire::file_piece>(&said);
-             if (piece == nullptr || piece->data.empty())
-               return x.break_off(); // The client sees that bytes are missing.
-             auto part = piece->data.substr(0, all->left.to - all->left.from);
-             all->left.from += part.size();
-             x.add_body(part);
-           });
+  x.try_to(all->piece_at(left.from), [&x, all](const wire::server_body& said) {
+    if (is_busy(said))
+      return x.later([&x, all] { get_next(x, all); });
+    auto piece = std::get_if<wire::file_piece>(&said);
+    if (piece == nullptr || piece->data.empty())
+      return x.break_off(); // The client sees that bytes are missing.
+    auto part = piece->data.substr(0, all->left.to - all->left.from);
+    all->left.from += part.size();
+    x.add_body(part);
+  });
 }
 
-void show_file(http_call& x, const std::shared_ptr<download>& all, const wire::file& what) {
+void show_file(http_call& x, const wire::file& what, piece_request piece_at) {
+  auto all = std::make_shared<download>(download{std::move(piece_at)});
   auto head = head_of(what);
   auto tag = head.fields.back().second;
   if (x.asked().field("if-none-match") == tag) {
@@ -170,15 +184,39 @@ void show_file(http_call& x, const std::shared_ptr<download>& all, const wire::f
   x.reply(std::move(head), [&x, all] { get_next(x, all); });
 }
 
-void find_file(http_call& x, const std::shared_ptr<download>& all) {
-  x.try_to(wire::get_file{all->conversation, all->seq, 0, true},
-           [&x, all](const wire::server_body& said) {
-             auto found = std::get_if<wire::file_piece>(&said);
-             if (found != nullptr)
-               show_file(x, all, found->about);
-             else
-               x.reply(said);
-           });
+/// Goes on with an answer of this type. Any other one ends the call.
+template <class Answer, class Then>
+void expect(http_call& x, wire::client_body what, Then then) {
+  x.try_to(std::move(what), [&x, then = std::move(then)](const wire::server_body& said) {
+    if (auto answer = std::get_if<Answer>(&said))
+      then(*answer);
+    else
+      x.reply(said);
+  });
+}
+
+/// With the token of the request, or with its ticket for `place`.
+void log_in_for(http_call& x, const wire::cursor& place, const std::function<void()>& then) {
+  auto ticket = x.arguments().value("ticket", std::string{});
+  if (ticket.empty())
+    return x.log_in(then);
+  std::string proof;
+  auto login = read_ticket(ticket, place, proof);
+  if (!login)
+    return x.refuse(ec::wrong_credentials, "the ticket is malformed");
+  expect<wire::session>(x, *login, [then](const wire::session&) { then(); });
+}
+
+void show_avatar(http_call& x, const wire::user_profile& of) {
+  auto file = avatar_file(of.shown.avatar);
+  if (!file)
+    return x.refuse(ec::unknown_file);
+  auto piece_at = [name = std::string{of.name}, file](uint64_t offset) {
+    return wire::get_avatar{name, file->hash_bytes(), offset};
+  };
+  expect<wire::file_piece>(x, piece_at(0), [&x, file, piece_at](const wire::file_piece& first) {
+    show_file(x, {"avatar", type_of_picture(first.data), first.size, file->hash_bytes()}, piece_at);
+  });
 }
 
 } // namespace
@@ -214,25 +252,25 @@ void upload_part(http_call& x) {
 }
 
 void download_file(http_call& x) {
-  auto all = std::make_shared<download>();
-  auto seq = x.arguments()["seq"].get<std::string>();
-  std::from_chars(seq.data(), seq.data() + seq.size(), all->seq);
-  auto ticket = x.arguments().value("ticket", std::string{});
-  if (ticket.empty())
-    return x.log_in([&x, all] {
-      all->conversation = x.conversation();
-      find_file(x, all);
-    });
-  all->conversation = x.conversation();
-  std::string proof;
-  auto login = read_ticket(ticket, {all->conversation, all->seq}, proof);
-  if (!login)
-    return x.refuse(ec::wrong_credentials, "the ticket is malformed");
-  x.try_to(*login, [&x, all](const wire::server_body& said) {
-    if (std::holds_alternative<wire::session>(said))
-      find_file(x, all);
-    else
-      x.reply(said);
+  auto text = x.arguments()["seq"].get<std::string>();
+  seq_t seq = 0;
+  std::from_chars(text.data(), text.data() + text.size(), seq);
+  log_in_for(x, {x.conversation(), seq}, [&x, seq] {
+    auto in = x.conversation(); // What @bob means depends on the login.
+    expect<wire::file_piece>(x, wire::get_file{in, seq, 0, true},
+                             [&x, in, seq](const wire::file_piece& found) {
+                               show_file(x, found.about, [in, seq](uint64_t offset) {
+                                 return wire::get_file{in, seq, offset};
+                               });
+                             });
+  });
+}
+
+void download_avatar(http_call& x) {
+  auto name = *normalize_name(x.arguments()["name"].get<std::string>().substr(1));
+  log_in_for(x, avatar_place(user_of(name)), [&x, name] {
+    expect<wire::user_profile>(x, wire::ask_profile{name},
+                               [&x](const wire::user_profile& found) { show_avatar(x, found); });
   });
 }
 

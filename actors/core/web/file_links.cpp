@@ -1,5 +1,6 @@
 #include "actors/core/web/file_links.hpp"
 
+#include "schema/avatar.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 
@@ -21,25 +22,43 @@ int64_t end_of_ticket(time_us now) {
 } // namespace
 
 file_links::file_links(std::string user, const wire::session& x)
-    : user_(std::move(user)), device_(x.device), key_(x.ticket_key), until_(end_of_ticket(x.time)) {
+    : user_(std::move(user)), device_(x.device), key_(x.ticket_key), now_(x.time) {
   // nop
 }
 
 void file_links::add_to(nlohmann::json& x) const {
   if (key_.empty() || !x.is_structured())
     return;
-  if (x.is_object() && x.contains("file") && x.contains("conversation") && x.contains("seq")) {
-    auto id = x["conversation"].get<std::string>();
-    auto seq = x["seq"].get<seq_t>();
-    auto conversation = parse_hex<conversation_id>(id).value_or(conversation_id{});
-    auto proof = ticket_proof(key_, conversation, seq, until_);
-    x["file"]["url"] = "/v1/conversations/" + id + "/messages/" + std::to_string(seq)
-                       + "/file?ticket=" + user_ + "~" + in_hex(device_) + "~"
-                       + std::to_string(until_) + "~" + to_hex(proof);
-    return;
-  }
+  // The types tell these from reactions, whose keys users choose.
+  if (x.contains("file") && x["file"].is_object() && x.contains("conversation")
+      && x.contains("seq"))
+    return add_to_message(x);
+  if (x.contains("avatar") && x["avatar"].is_string())
+    return add_to_profile(x);
   for (auto& inner : x)
     add_to(inner);
+}
+
+void file_links::add_to_message(nlohmann::json& x) const {
+  auto id = x["conversation"].get<std::string>();
+  auto seq = x["seq"].get<seq_t>();
+  x["file"]["url"] =
+    "/v1/conversations/" + id + "/messages/" + std::to_string(seq)
+    + "/file?ticket=" + ticket({parse_hex<conversation_id>(id).value_or(conversation_id{}), seq});
+}
+
+/// Another picture has another address, or browsers would show the one in their cache.
+void file_links::add_to_profile(nlohmann::json& x) const {
+  auto name = x["name"].get<std::string>();
+  if (auto file = avatar_file(x["avatar"].get<std::string>()))
+    x["avatar_url"] = "/v1/users/@" + name + "/avatar?v=" + to_hex(file->hash_bytes().substr(0, 8))
+                      + "&ticket=" + ticket(avatar_place(user_of(name)));
+}
+
+std::string file_links::ticket(const wire::cursor& file) const {
+  auto until = end_of_ticket(now_);
+  return user_ + "~" + in_hex(device_) + "~" + std::to_string(until) + "~"
+         + to_hex(ticket_proof(key_, file.conversation, file.seq, until));
 }
 
 std::optional<wire::ticket_login> read_ticket(std::string_view text, const wire::cursor& file,

@@ -5,6 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include <chrono>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -21,14 +22,23 @@ public:
   /// For who has just logged in. Without a key there are no addresses.
   file_links(std::string user, const wire::session& x);
 
-  /// Gives each file in messages a `url`.
+  /// Gives each file in messages a `url`, and a profile that names a file an `avatar_url`.
   void add_to(nlohmann::json& x) const;
 
+  /// Time has passed since the login: a connection may last longer than a ticket.
+  void advance(std::chrono::microseconds by) noexcept {
+    now_ += by.count();
+  }
+
 private:
+  void add_to_message(nlohmann::json& x) const;
+  void add_to_profile(nlohmann::json& x) const;
+  std::string ticket(const wire::cursor& file) const;
+
   std::string user_;
   device_id device_;
   std::string key_;
-  int64_t until_ = 0; ///< In seconds since 1970.
+  time_us now_ = 0;
 };
 
 /// As it stands in the address of `file`; nothing if it is none.

@@ -54,7 +54,7 @@ http_service::progress http_service::begin(std::vector<char>& out) {
   auto header = requests_.header();
   if (header == nullptr)
     return wait_or_refuse(out);
-  goes_on_ = header->goes_on && !ends_;
+  goes_on_ = header->goes_on;
   if (!admits(*header, out))
     return progress::ended;
   if (header->path() == stream_path) {
@@ -113,6 +113,10 @@ bool http_service::admits(const http_request& x, std::vector<char>& out) {
   }
   if (auto why = rules_.refuse_host(x.field("host").value_or("")); !why.empty())
     return advise(421, why);
+  if (x.path() == library_path) {
+    origin_ = "*";
+    return true;
+  }
   if (auto why = rules_.refuse_origin(x, rules_.trusts(peer_)); !why.empty())
     return advise(403, why);
   origin_ = x.field("origin").value_or("");
@@ -155,6 +159,7 @@ bool http_service::answer(http_answer x, std::vector<char>& out) {
                           "Parley-Request, Retry-After");
     x.fields.emplace_back("Vary", "Origin");
   }
+  goes_on_ = goes_on_ && !ends_;
   x.append_to(out, goes_on_);
   return goes_on_;
 }

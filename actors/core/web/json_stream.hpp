@@ -7,6 +7,7 @@
 #include "schema/wire.hpp"
 
 #include <chrono>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -46,6 +47,11 @@ public:
   /// The client answered the last ping: it has all that came before.
   void acknowledge(std::vector<char>& frames);
 
+  /// Called every few seconds.
+  void step(std::chrono::microseconds now) noexcept {
+    links_.advance(now - std::exchange(stepped_at_, now).value_or(now));
+  }
+
 private:
   void hear_one(const nlohmann::json& x, std::vector<char>& frames);
   void add(std::string text);
@@ -56,6 +62,7 @@ private:
   std::vector<std::string> said_;
   wire::json_asker by_;
   file_links links_;
+  std::optional<std::chrono::microseconds> stepped_at_;
   std::string user_;  ///< Who logs in ...
   std::string token_; ///< ... and with what.
   std::string ticket_key_;

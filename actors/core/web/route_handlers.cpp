@@ -229,34 +229,25 @@ void show_chat(http_call& x) {
   if (!page)
     return x.reply(http_answer::problem(404, "unsupported", "this node has no web chat"));
   auto& nodes = x.rules().nodes;
-  http_answer answer{
-    200,
-    {{"Content-Type", "text/html; charset=utf-8"},
-     {"Content-Security-Policy", page->policy(nodes ? nodes() : std::vector<std::string>{})},
-     {"Referrer-Policy", "no-referrer"},
-     {"Cache-Control", "no-cache"},
-     {"Vary", "Accept-Encoding"},
-     {"ETag", page->tag()}}};
-  if (x.asked().field("if-none-match") == page->tag()) {
-    answer.status = 304;
-  } else if (x.asked().lists("accept-encoding", "gzip")) {
-    answer.fields.emplace_back("Content-Encoding", "gzip");
-    answer.body = page->packed();
-  } else {
-    answer.body = page->plain();
-  }
-  x.reply(std::move(answer));
+  x.reply(page->answer(x.asked(), nodes ? nodes() : std::vector<std::string>{}));
+}
+
+void show_library(http_call& x) {
+  x.reply(x.rules().library.answer(x.asked()));
 }
 
 void show_limits(http_call& x) {
   x.ask("hello", json::object(), [&x](const wire::server_body& said) {
     auto all = wire::to_json(said).value;
-    x.reply(200, {{"agent", all["agent"]},
-                  {"features", all["features"]},
-                  {"max_text_bytes", all["max_text_bytes"]},
-                  {"max_body_bytes", limits::web_body_bytes},
-                  {"max_page", limits::page_rows},
-                  {"max_receivers", limits::names_per_request}});
+    json result{{"agent", all["agent"]},
+                {"features", all["features"]},
+                {"max_text_bytes", all["max_text_bytes"]},
+                {"max_body_bytes", limits::web_body_bytes},
+                {"max_page", limits::page_rows},
+                {"max_receivers", limits::names_per_request}};
+    if (!x.rules().sign_in_url.empty())
+      result["sign_in_url"] = x.rules().sign_in_url;
+    x.reply(200, std::move(result));
   });
 }
 

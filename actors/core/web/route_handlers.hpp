@@ -21,6 +21,7 @@ void show_health(http_call& x);
 void show_readiness(http_call& x);
 void show_limits(http_call& x);
 void show_chat(http_call& x);
+void show_library(http_call& x);
 void show_way(http_call& x);
 
 } // namespace parley::core

@@ -11,6 +11,9 @@ namespace parley::core {
 
 class http_call;
 
+/// Pages of any origin may load it. The number rises when programs must change.
+inline constexpr std::string_view library_path = "/parley-1.js";
+
 /// Who may use a route.
 enum class caller : uint8_t { anyone, user };
 

@@ -192,6 +192,8 @@ bool web_connection::step(time now, std::vector<char>& out) {
     requests_->step();
     return !requests_->is_late(now, heard_at_);
   }
+  if (json_)
+    json_->step(now);
   if (now >= std::max(std::min(heard_at_, told_at_), pinged_at_) + limits::web_ping_after) {
     stream_->ping(out);
     pinged_at_ = now;

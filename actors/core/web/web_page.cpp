@@ -21,11 +21,40 @@ std::string name_part(std::string_view page, std::string_view begin, std::string
 
 } // namespace
 
+web_file::web_file(std::string_view type, std::string_view plain, std::string_view packed)
+    : type_(type), plain_(plain), packed_(packed), tag_("\"" + to_hex(hash_of(plain)) + "\"") {
+  // nop
+}
+
+http_answer web_file::answer(const http_request& to) const {
+  http_answer result{200,
+                     {{"Content-Type", std::string{type_} + "; charset=utf-8"},
+                      {"Cache-Control", "no-cache"},
+                      {"Vary", "Accept-Encoding"},
+                      {"ETag", tag_}}};
+  if (to.field("if-none-match") == tag_) {
+    result.status = 304;
+  } else if (to.lists("accept-encoding", "gzip")) {
+    result.fields.emplace_back("Content-Encoding", "gzip");
+    result.body = packed_;
+  } else {
+    result.body = plain_;
+  }
+  return result;
+}
+
 web_page::web_page(std::string_view plain, std::string_view packed)
-    : plain_(plain), packed_(packed), tag_("\"" + to_hex(hash_of(plain)) + "\""),
+    : file_("text/html", plain, packed),
       script_(name_part(plain, "<script type=\"module\">", "</script>")),
       style_(name_part(plain, "<style>", "</style>")) {
   // nop
+}
+
+http_answer web_page::answer(const http_request& to, const std::vector<std::string>& nodes) const {
+  auto result = file_.answer(to);
+  result.fields.emplace_back("Content-Security-Policy", policy(nodes));
+  result.fields.emplace_back("Referrer-Policy", "no-referrer");
+  return result;
 }
 
 std::string web_page::policy(const std::vector<std::string>& nodes) const {

@@ -1,38 +1,44 @@
 #pragma once
 
+#include "actors/core/web/http_answer.hpp"
+#include "actors/core/web/http_request.hpp"
+
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace parley::core {
 
-/// A page in one file, with its script and its style inside.
-class web_page {
+/// A file that is part of the program.
+class web_file {
 public:
+  web_file() = default;
+
   /// `packed`: the same, compressed with gzip.
-  web_page(std::string_view plain, std::string_view packed);
+  web_file(std::string_view type, std::string_view plain, std::string_view packed);
 
-  std::string_view plain() const noexcept {
-    return plain_;
-  }
-
-  std::string_view packed() const noexcept {
-    return packed_;
-  }
-
-  /// Tells one release from another.
-  const std::string& tag() const noexcept {
-    return tag_;
-  }
-
-  /// What browsers let it do: run this script and no other, and talk to `nodes` and the one it came
-  /// from.
-  std::string policy(const std::vector<std::string>& nodes) const;
+  /// Browsers ask each time whether their copy is of this release.
+  http_answer answer(const http_request& to) const;
 
 private:
+  std::string_view type_;
   std::string_view plain_;
   std::string_view packed_;
   std::string tag_;
+};
+
+/// A page in one file, with its script and its style inside.
+class web_page {
+public:
+  web_page(std::string_view plain, std::string_view packed);
+
+  /// Browsers let it run this script and no other, and connect to `nodes` and the one it came from.
+  http_answer answer(const http_request& to, const std::vector<std::string>& nodes) const;
+
+private:
+  std::string policy(const std::vector<std::string>& nodes) const;
+
+  web_file file_;
   std::string script_;
   std::string style_;
 };

@@ -26,6 +26,8 @@ struct web_rules {
   std::function<bool()> healthy{};                   ///< For who watches the node.
   std::function<bool()> ready{};                     ///< For who sends it clients.
   std::shared_ptr<const web_page> chat{};            ///< For who has no client; none: not here.
+  web_file library{};                                ///< For pages.
+  std::string sign_in_url{}; ///< Where the chat sends people for a JSON Web Token.
 
   bool trusts(std::string_view address) const;
 

@@ -35,6 +35,13 @@ BOOST_AUTO_TEST_CASE(a_text_is_utf8_and_not_empty_and_not_too_long) {
   BOOST_TEST((checked(text("\xc3")) == ec::bad_text));
 }
 
+// A session would take it for no ticket, and allow everything.
+BOOST_AUTO_TEST_CASE(a_ticket_for_no_message_is_refused) {
+  BOOST_TEST((checked(wire::ticket_login{"ada", {1}, {{1, 2}, 1}, 0, {}}) == ec::none));
+  BOOST_TEST(
+    (checked(wire::ticket_login{"ada", {1}, {{1, 2}, 0}, 0, {}}) == ec::wrong_credentials));
+}
+
 BOOST_AUTO_TEST_CASE(who_is_over_a_limit_is_told_which_and_what_it_is) {
   auto words = [](wire::client_body x) { return core::check_request(x).text; };
   std::string long_text(limits::text_bytes + 1, 'x');

@@ -1,0 +1,166 @@
+#!/usr/bin/env python3
+"""Files, pictures and avatars over HTTP."""
+import hashlib
+import time
+import unittest
+from typing import Any
+
+from http_node import PATIENCE, Node
+
+PICTURE = b"\x89PNG\r\n\x1a\n" + bytes(range(256)) * 600  # Several pieces.
+
+
+class TwoPeople(unittest.TestCase):
+    """A node of their own for each test."""
+
+    options: tuple[str, ...] = ()
+
+    def setUp(self) -> None:
+        self.node = self.enterContext(Node(*self.options))
+        self.ada = self.node.register("ada")
+        self.bob = self.node.register("bob")
+
+    def upload(self, content: bytes) -> Any:
+        return self.node.ask("PUT", "/v1/files", content, self.ada).json
+
+    def set_avatar(self, content: bytes) -> str:
+        """Ada's. Returns the address that Bob gets."""
+        avatar = "file:" + self.upload(content)["sha256"]
+        self.node.ask("PATCH", "/v1/me", {"avatar": avatar}, self.ada)
+        return str(self.node.ask("GET", "/v1/users/@ada", token=self.bob).json["avatar_url"])
+
+
+class FilesTest(TwoPeople):
+    """Those of messages."""
+
+    def test_files_go_up_and_down(self) -> None:
+        content = bytes(range(256)) * 2000
+        up = self.node.ask("PUT", "/v1/files", content, self.ada)
+        self.assertEqual(up.status, 201, up.bytes)
+        self.assertEqual(up.json, {"sha256": hashlib.sha256(content).hexdigest(),
+                                   "size": len(content)})
+        file = {"name": "naïve.html", "type": "text/html", **up.json}
+        sent = self.node.ask("POST", "/v1/conversations/@bob/messages", {"file": file}, self.ada)
+        self.assertEqual(sent.status, 201, sent.bytes)
+        path = f"/v1/conversations/@ada/messages/{sent.json['seq']}/file"
+        whole = self.node.ask("GET", path, token=self.bob)
+        self.assertEqual(whole.bytes, content)
+        self.assertEqual(whole.fields["Content-Type"], "application/octet-stream")
+        self.assertTrue(whole.fields["Content-Disposition"].startswith("attachment"))
+        part = self.node.ask("GET", path, token=self.bob, Range="bytes=70000-70009")
+        self.assertEqual((part.status, part.bytes), (206, content[70000:70010]))
+        self.assertEqual(part.fields["Content-Range"], f"bytes 70000-70009/{len(content)}")
+        head = self.node.ask("HEAD", path, token=self.bob)
+        self.assertEqual((head.bytes, head.fields["Content-Length"]), (b"", str(len(content))))
+        self.assertEqual(self.node.ask("GET", path, token=self.bob,
+                                       If_None_Match=head.fields["ETag"]).status, 304)
+
+        page = self.node.ask("GET", "/v1/conversations/@ada/messages", token=self.bob).json
+        shown = page["messages"][-1]["file"]
+        again = self.node.ask("POST", f"{path}/keep", token=self.bob)
+        self.assertEqual(again.status, 200, again.bytes)
+        sent_on = self.node.ask("POST", "/v1/conversations/@bob/messages", {"file": shown},
+                                self.bob)
+        self.assertEqual(sent_on.status, 201, sent_on.bytes)
+        url = shown["url"]
+        self.assertEqual(self.node.ask("GET", url).bytes, content)
+        other = url.replace(f"/{sent.json['seq']}/file", f"/{sent.json['seq'] + 1}/file")
+        self.assertEqual(self.node.ask("GET", other).status, 401)
+        self.assertEqual(self.node.ask("GET", url[:-1] + ("0" if url[-1] != "0" else "1")).status,
+                         401)
+
+    def test_a_file_goes_on_where_it_broke(self) -> None:
+        content = bytes(range(256)) * 1000
+        path = f"/v1/files/{hashlib.sha256(content).hexdigest()}?size={len(content)}&from="
+
+        def put(begin: int, end: int) -> Any:
+            said = self.node.ask("PUT", path + str(begin), content[begin:end], self.ada)
+            self.assertEqual(said.status, 200, said.bytes)
+            return said.json
+        self.assertEqual(put(0, 100_000), {"held": 100_000, "stored": False})
+        self.assertEqual(put(0, 0)["held"], 100_000)
+        self.assertTrue(put(100_000, len(content))["stored"])
+        file = {"name": "a.bin", "size": len(content), "sha256": path[10:74]}
+        sent = self.node.ask("POST", "/v1/conversations/@bob/messages", {"file": file}, self.ada)
+        self.assertEqual(sent.status, 201, sent.bytes)
+
+    def test_an_empty_file_is_a_file(self) -> None:
+        up = self.node.ask("PUT", "/v1/files", b"", self.ada, Content_Length="0")
+        self.assertEqual(up.json["size"], 0)
+
+    def test_a_picture_keeps_its_size_and_a_small_preview(self) -> None:
+        path = "/v1/conversations/@bob/messages"
+        file = {"name": "a.png", "width": 640, "height": 480, "preview": "ab" * 1024,
+                **self.upload(PICTURE)}
+        self.assertEqual(self.node.ask("POST", path, {"file": file}, self.ada).status, 201)
+        shown = self.node.ask("GET", path, token=self.ada).json["messages"][0]["file"]
+        self.assertEqual({name: shown[name] for name in file}, file)
+        file["preview"] += "ab"
+        self.assertEqual(self.node.ask("POST", path, {"file": file}, self.ada).status, 413)
+
+    def test_reactions_are_not_taken_for_files(self) -> None:
+        path = "/v1/conversations/@bob/messages"
+        self.node.ask("POST", path, {"text": "hi"}, self.ada)
+        words = ("file", "conversation", "seq", "avatar")
+        for word in words:
+            self.node.ask("PUT", f"{path}/1/reactions?reaction={word}", token=self.ada)
+        shown = self.node.ask("GET", path, token=self.ada).json["messages"][0]
+        self.assertEqual(shown["reactions"], dict.fromkeys(words, 1))
+
+
+class AvatarsTest(TwoPeople):
+    """Files that profiles name."""
+
+    def test_a_token_or_a_ticket_opens_it(self) -> None:
+        url = self.set_avatar(PICTURE)
+        for said in (self.node.ask("GET", url),
+                     self.node.ask("GET", "/v1/users/@ada/avatar", token=self.bob)):
+            self.assertEqual((said.bytes, said.fields["Content-Type"]), (PICTURE, "image/png"))
+        self.assertEqual(self.node.ask("GET", "/v1/users/@ada/avatar").status, 401)
+        self.assertEqual(self.node.ask("GET", url.replace("@ada", "@bob")).status, 401)
+
+    def test_another_picture_has_another_address(self) -> None:
+        self.assertNotEqual(self.set_avatar(PICTURE), self.set_avatar(PICTURE + b"."))
+
+    def test_a_blocked_user_does_not_get_it(self) -> None:
+        url = self.set_avatar(PICTURE)
+        self.node.ask("POST", "/v1/contacts/@bob/block", token=self.ada)
+        self.assertEqual(self.node.ask("GET", url).json["code"], "unknown_file")
+
+    def test_a_hash_does_not_open_the_file_of_another_user(self) -> None:
+        avatar = "file:" + self.upload(PICTURE)["sha256"]
+        url = self.node.ask("PATCH", "/v1/me", {"avatar": avatar}, self.bob).json["avatar_url"]
+        self.assertEqual(self.node.ask("GET", url).json["code"], "unknown_file")
+
+    def test_only_small_pictures_are_shown(self) -> None:
+        self.assertEqual(self.node.ask("GET", self.set_avatar(PICTURE * 2)).status, 413)
+        for content in (b"<svg onload='alert(1)'/>", b""):
+            said = self.node.ask("GET", self.set_avatar(content))
+            self.assertEqual(said.fields["Content-Type"], "application/octet-stream")
+
+
+class CollectingTest(TwoPeople):
+    """A node that soon deletes files which nothing names."""
+
+    options = ("--file-grace", "2")
+
+    def wait_until_collected(self, content: bytes) -> None:
+        path = f"/v1/files/{hashlib.sha256(content).hexdigest()}"
+        until = time.monotonic() + PATIENCE
+        # While the user has the file, the same hash with another size is a conflict.
+        while self.node.ask("PUT", f"{path}?size=1", b"", self.ada).status == 422:
+            self.assertLess(time.monotonic(), until)
+            time.sleep(0.05)
+
+    def test_an_avatar_is_kept_until_it_is_replaced(self) -> None:
+        url = self.set_avatar(PICTURE)
+        for later in (b"one whole round", b"and another"):
+            self.upload(later)
+            self.wait_until_collected(later)
+        self.assertEqual(self.node.ask("GET", url).bytes, PICTURE)
+        self.set_avatar(b"GIF89a")
+        self.wait_until_collected(PICTURE)
+
+
+if __name__ == "__main__":
+    unittest.main()
