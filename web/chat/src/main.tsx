@@ -1,5 +1,13 @@
+// The web chat (docs/chat.md). State lives in plain classes in state/, which call redraw() when they change.
+
 import { h, render } from "preact";
 
-import { App } from "./app.js";
+import { App } from "./shell/app.js";
+import { account } from "./state/account.js";
+import { redraw } from "./state/redraw.js";
 
+account.start();
+addEventListener("hashchange", redraw);
+document.addEventListener("visibilitychange", redraw);
+setInterval(redraw, 60_000); // Days and mutes end without an event.
 render(<App />, document.body);

@@ -1,0 +1,32 @@
+import { Fragment, h } from "preact";
+
+import { enableNotifications, notificationsEnabled, playSound } from "../shell/notifications.js";
+import { ShortcutHelp } from "../shell/shortcuts.js";
+import { preferences, setPreference } from "../state/preferences.js";
+import { languages, t } from "../texts/index.js";
+import { Button, Checkbox, Select } from "../ui/controls.js";
+import { attempt, openOverlay } from "../ui/overlays.js";
+
+const bind = (name: keyof typeof preferences) =>
+  ({ label: t(name), value: preferences[name], change: (value: string) => setPreference(name, value) });
+
+export function LanguageSelect() {
+  const names = Object.entries(languages).map(([tag, texts]): [string, string] => [tag, texts.languageName as string]);
+  return <Select {...bind("language")} options={[["", t("automatic")], ...names]} />;
+}
+
+export function Preferences() {
+  return <>
+    <Select {...bind("theme")} options={[["", t("automatic")], ["light", t("light")], ["dark", t("dark")]]} />
+    <LanguageSelect />
+    <Select {...bind("textSize")}
+      options={[["small", t("small")], ["", t("normal")], ["large", t("large")], ["huge", t("huge")]]} />
+    <Checkbox label={t("notifications")} hint={t("notificationsHint")} checked={notificationsEnabled()}
+      change={on => on ? attempt(enableNotifications()) : setPreference("notifications", "")} />
+    <Checkbox label={t("sound")} checked={preferences.sound !== ""} change={on => {
+      setPreference("sound", on ? "on" : "");
+      playSound();
+    }} />
+    <Button icon="keys" label={t("shortcuts")} action={() => openOverlay(() => <ShortcutHelp />)} />
+  </>;
+}

@@ -1,0 +1,104 @@
+import { Fragment, h } from "preact";
+
+import type { Profile, Visibility } from "../client.js";
+import { Avatar } from "../people/avatar.js";
+import { account } from "../state/account.js";
+import { server } from "../state/server.js";
+import { useSession } from "../state/session.js";
+import { dateAndTime } from "../texts/format.js";
+import { t } from "../texts/index.js";
+import { Button, Select, Tabs } from "../ui/controls.js";
+import { confirmAction, Dialog } from "../ui/dialog.js";
+import { chooseFiles } from "../ui/file_chooser.js";
+import { ErrorLine, Field, Form } from "../ui/form.js";
+import { useLoad } from "../ui/hooks.js";
+import { IconButton } from "../ui/icon.js";
+import { attempt, toast } from "../ui/overlays.js";
+import { cropAvatar } from "../ui/pictures.js";
+import { Preferences } from "./preferences.js";
+
+export function Settings() {
+  return (
+    <Dialog title={t("settings")}>
+      <Tabs panels={{ profile: <OwnProfile />, general: <Preferences />, devices: <Devices />, account: <Account /> }}
+      />
+    </Dialog>
+  );
+}
+
+function OwnProfile() {
+  const { chat, people } = useSession();
+  const profile = people.profile(chat.user);
+  const visibility = useLoad(async () => (await chat.request("ask_presence", { names: [] })).visibility as Visibility);
+  const save = async (change: Partial<Profile>) => {
+    await chat.setProfile(change);
+    await people.reloadProfile(chat.user);
+    toast(t("saved"));
+  };
+  const setPicture = async (file: File) => {
+    const { sha256 } = await chat.upload(await cropAvatar(file));
+    await save({ avatar: `file:${sha256}` });
+  };
+  return <>
+    <div class="portrait">
+      <Avatar user={chat.user} />
+      <Button label={t("choosePicture")}
+        action={() => chooseFiles({ accept: "image/*" }, ([file]) => file && attempt(setPicture(file)))} />
+      {profile?.avatar
+        && <IconButton icon="trash" label={t("removePicture")} onClick={() => attempt(save({ avatar: "" }))} />}
+    </div>
+    <Form inline button={t("save")} submit={value => save({ display_name: value("displayName").trim() })}>
+      <Field name="displayName" label={t("displayName")} defaultValue={profile?.display_name} />
+    </Form>
+    <Select label={t("visibility")} value={visibility.value}
+      options={[["contacts", t("contacts")], ["everyone", t("everyone")], ["nobody", t("nobody")]]}
+      change={value =>
+        attempt(chat.request("set_presence", { visibility: value }).then(visibility.reload), t("saved"))} />
+    <hr />
+    <Button icon="leave" label={t("logOut")} action={() => attempt(account.signOut())} />
+  </>;
+}
+
+function Devices() {
+  const { chat } = useSession();
+  const { value: devices = [], error, reload } = useLoad(() => chat.devices());
+  const revoke = (which: { devices: string[] } | { others: true }) => chat.request("revoke", which).then(reload);
+  return <>
+    <ErrorLine error={error} />
+    <ul>
+      {devices.map(({ device, label, current, online, last_used }) => <li key={device} class="person">
+        <div class="lines">
+          <strong>{label || t("unnamedDevice")}</strong>
+          <small>{current ? t("thisDevice") : online ? t("online") : t("lastSeen", dateAndTime(last_used))}</small>
+        </div>
+        <Button label={t("logOut")}
+          action={() => attempt(current ? account.signOut() : revoke({ devices: [device] }))} />
+      </li>)}
+    </ul>
+    {devices.length > 2 && <Button label={t("logOutOthers")} action={() => attempt(revoke({ others: true }))} />}
+  </>;
+}
+
+function Account() {
+  const { chat } = useSession();
+  const deleteAccount = () => confirmAction({
+    title: t("deleteAccount"), text: t("deleteAccountWarning"), phrase: chat.user,
+    action: () => account.delete(),
+  });
+  return <>
+    {!server.sign_in_url && <>
+      <Form button={t("changePassword")} errorFields={{ wrong_credentials: "old", bad_password: "new" }}
+        submit={async (value, form) => {
+          await chat.request("change_password", { old: value("old"), new: value("new") });
+          form.reset();
+          toast(t("passwordChanged"));
+        }}>
+        <input hidden autocomplete="username" value={chat.user} />
+        <Field name="old" label={t("oldPassword")} autocomplete="current-password" required />
+        <Field name="new" label={t("newPassword")} hint={t("passwordHint")} autocomplete="new-password" required />
+      </Form>
+      <hr />
+    </>}
+    <Button icon="trash" kind="warning" label={t("deleteAccount")} action={deleteAccount} />
+  </>;
+}

@@ -1,0 +1,54 @@
+import { Fragment, h } from "preact";
+import { useEffect } from "preact/hooks";
+
+import type { Presence } from "../client.js";
+import { openChatMenu } from "../list/chat_menu.js";
+import { ChatAvatar } from "../people/avatar.js";
+import { RoomDetails } from "../room/details.js";
+import type { Room } from "../state/room.js";
+import { navigate } from "../state/route.js";
+import { server } from "../state/server.js";
+import { useSession } from "../state/session.js";
+import { dateAndTime } from "../texts/format.js";
+import { t } from "../texts/index.js";
+import { Icon, IconButton } from "../ui/icon.js";
+import { pointOf } from "../ui/menu.js";
+import { openOverlay } from "../ui/overlays.js";
+
+export function Header({ room, searching, toggleSearch }:
+  { room: Room; searching: boolean; toggleSearch: () => void }) {
+  const session = useSession();
+  const { conversation, details } = room;
+  const { peer, info } = conversation;
+  useEffect(() => peer ? session.people.watch(peer) : undefined, [peer]);
+  const isLive = info?.kind === "live";
+  const isMember = !peer && !info?.last_seq;
+  const facts = peer ? [`@${peer}`, describePresence(session.people.presence.get(peer))]
+    : [isMember && details && t("memberCount", details.total), isLive && t("liveRoom")];
+  const openDetails = () => openOverlay(() => <RoomDetails room={room} />);
+  return <>
+    <header class="bar">
+      <IconButton icon="back" label={t("back")} onClick={() => navigate("")} />
+      <ChatAvatar conversation={conversation} />
+      <div class="lines">
+        <h2>{session.titleOf(conversation)}</h2>
+        <small><bdi>{facts.filter(Boolean).join(" · ")}</bdi></small>
+      </div>
+      {server.features.includes("search") && info && !isLive
+        && <IconButton icon="search" label={t("search")} aria-expanded={searching} onClick={toggleSearch} />}
+      {isMember && <IconButton icon="info" label={t("roomDetails")} badge={room.asking.length} onClick={openDetails} />}
+      <IconButton icon="more" label={t("chatOptions")}
+        onClick={event => openChatMenu(pointOf(event), session, conversation)} />
+    </header>
+    {isMember && details?.announcement && <button class="announcement" onClick={openDetails}>
+      <Icon name="announce" label={t("announcement")} /><span dir="auto">{details.announcement}</span>
+    </button>}
+  </>;
+}
+
+/** Users who hide their presence look offline without a time, so that case shows nothing. */
+function describePresence(presence: Presence | undefined): string {
+  if (presence && presence.state !== "offline")
+    return t(presence.state);
+  return presence?.last_seen ? t("lastSeen", dateAndTime(presence.last_seen)) : "";
+}

@@ -1,0 +1,69 @@
+import { h } from "preact";
+import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
+
+import type { Conversation, Shown } from "../client.js";
+import { Composer, focusComposer, type Task } from "../composer/composer.js";
+import { inBackground, throttle } from "../state/background.js";
+import { isMuted } from "../state/chat_list.js";
+import { Room } from "../state/room.js";
+import { useSession } from "../state/session.js";
+import { t, type TextKey } from "../texts/index.js";
+import { Header } from "./header.js";
+import { Search } from "./search.js";
+import { Timeline } from "./timeline.js";
+import { Typing } from "./typing.js";
+
+export function ConversationPane({ conversation }: { conversation: Conversation }) {
+  const session = useSession();
+  const { chat, people } = session;
+  const view = useMemo(() => conversation.view(), []);
+  const [all, setAll] = useState(view.get);
+  useLayoutEffect(() => view.subscribe(setAll), []);
+  const messages = useMemo(() => all.filter(item => item.type !== "tombstone" || item.why === "recalled"), [all]);
+  const room = useRoom(conversation, messages);
+  const [task, setTask] = useState<Task>();
+  const [searching, setSearching] = useState(false);
+
+  const editLast = () => {
+    const message = messages.filter(item => item.type === "message")
+      .filter(({ sender, text, seq }) => sender === chat.user && text && seq > 0).at(-1);
+    if (message)
+      setTask({ kind: "edit", message });
+  };
+  const readOnly = people.contacts.get(conversation.peer ?? "")?.blocked ? "youBlocked" : whyReadOnly(room, messages);
+  return (
+    <section class="pane" aria-label={session.titleOf(conversation)}>
+      <div class="conversation">
+        <Header room={room} searching={searching} toggleSearch={() => setSearching(!searching)} />
+        <Timeline room={room} view={view} messages={messages} begin={readOnly ? undefined : setTask} />
+        <Typing conversation={conversation} />
+        {readOnly ? <p class="read-only" role="status">{t(readOnly)}</p>
+          : <Composer room={room} task={task} setTask={setTask} editLast={editLast} />}
+      </div>
+      {searching && <Search conversation={conversation} close={() => { setSearching(false); focusComposer(); }} />}
+    </section>
+  );
+}
+
+/** Each change of a room is an event in its timeline, and reloads the members and rules. */
+function useRoom(conversation: Conversation, messages: Shown[]): Room {
+  const { chat, online } = useSession();
+  const room = useMemo(() => new Room(chat, conversation), []);
+  const loadSoon = useMemo(() => throttle(100, () => inBackground(room.load())), []);
+  const lastEvent = messages.filter(item => item.type === "event").at(-1)?.seq;
+  useEffect(() => {
+    if (online && !conversation.peer)
+      loadSoon();
+  }, [online, lastEvent]);
+  return room;
+}
+
+function whyReadOnly(room: Room, messages: Shown[]): TextKey | undefined {
+  if (messages.some(item => item.type === "event" && item.event_kind === "dissolved"))
+    return "error_dissolved";
+  if (room.conversation.info?.last_seq)
+    return "error_not_member";
+  if (isMuted(room.me))
+    return "youAreMuted";
+  return room.details?.quiet && !room.isAdmin ? "quiet" : undefined;
+}

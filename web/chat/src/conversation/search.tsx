@@ -1,0 +1,72 @@
+import { h } from "preact";
+import { useEffect, useState } from "preact/hooks";
+
+import type { Conversation, Message } from "../client.js";
+import { openChat } from "../state/route.js";
+import { useSession } from "../state/session.js";
+import { shortTime } from "../texts/format.js";
+import { t } from "../texts/index.js";
+import { summary } from "../texts/summary.js";
+import { More, SearchBox, useInitialFocus } from "../ui/controls.js";
+import { ErrorLine } from "../ui/form.js";
+import { IconButton } from "../ui/icon.js";
+import { isComposing, navigateResults } from "../ui/keyboard.js";
+import { Marked } from "./marked.js";
+
+const pauseMs = 200;
+
+interface Found {
+  messages: Message[];
+  next?: number;
+  error?: unknown;
+}
+
+export function Search({ conversation, close }: { conversation: Conversation; close: () => void }) {
+  const { people: { nameOf } } = useSession();
+  const panel = useInitialFocus();
+  const [{ text, before }, setQuery] = useState({ text: "", before: 0 });
+  const [found, setFound] = useState<Found>();
+  const words = text.match(/[\p{L}\p{N}\p{M}]+/gu) ?? [];
+  useEffect(() => {
+    if (words.length === 0)
+      return setFound(undefined);
+    let current = true;
+    const timer = setTimeout(() => void conversation.search(text, before).then(
+      page => current && setFound({ ...page, messages: [...before ? found!.messages : [], ...page.messages] }),
+      (error: unknown) => current && setFound({ messages: [], error })), pauseMs);
+    return () => {
+      current = false;
+      clearTimeout(timer);
+    };
+  }, [text, before]);
+
+  const show = (seq: number) => {
+    if (getComputedStyle(panel.current!).position === "absolute") // It covers the messages.
+      close();
+    openChat(conversation, seq);
+  };
+  return (
+    <section class="search" role="search" ref={panel}
+      onKeyDown={event => event.key === "Escape" && !isComposing(event) ? close() : navigateResults(event)}>
+      <div class="bar">
+        <SearchBox label={t("search")} value={text} change={text => setQuery({ text, before: 0 })} />
+        <IconButton icon="close" label={t("close")} onClick={close} />
+      </div>
+      <div class="scroller">
+        <ErrorLine error={found?.error} />
+        <small role="status">{!found ? t("searchHint") : !found.next && t("foundCount", found.messages.length)}</small>
+        <ul class="rows">
+          {found?.messages.map(message => <li key={message.seq}>
+            <button class="row" onClick={() => show(message.seq)}>
+              <div class="lines">
+                <div><strong>{nameOf(message.sender)}</strong><time>{shortTime(message.time)}</time></div>
+                <Marked text={summary(message, nameOf)} words={words} />
+              </div>
+            </button>
+          </li>)}
+        </ul>
+        {found?.next && <More count={found.next} load={() => setQuery({ text, before: found.next! })} />}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,66 @@
+import { h } from "preact";
+import { useState } from "preact/hooks";
+
+import type { Shown, View } from "../client.js";
+import { focusComposer, type Task } from "../composer/composer.js";
+import { MessageRow } from "../message/row.js";
+import type { Room } from "../state/room.js";
+import { useSession } from "../state/session.js";
+import { dayName, dayOf } from "../texts/format.js";
+import { locale, t } from "../texts/index.js";
+import { Empty } from "../ui/controls.js";
+import { Icon } from "../ui/icon.js";
+import { moveFocus } from "../ui/keyboard.js";
+import { usePosition } from "./position.js";
+
+interface Props {
+  room: Room;
+  view: View;
+  messages: Shown[];
+  /** Missing where the user cannot write. */
+  begin?: (task: Task) => void;
+}
+
+const groupGapUs = 5 * 60e6;
+
+function continues(before: Shown | undefined, message: Shown): boolean {
+  return before?.sender === message.sender && before.type !== "event" && message.time - before.time < groupGapUs;
+}
+
+/** The list is one stop for the Tab key. Arrows go from message to message. */
+export function Timeline({ room, view, messages, begin }: Props) {
+  const { chat, people } = useSession();
+  const { conversation } = room;
+  const { box, ready, atEnd, marked, readBefore, toEnd, onScroll } = usePosition(conversation, view, messages);
+  const [focusedKey, setFocusedKey] = useState("");
+  const focused = messages.find(item => item.key === focusedKey);
+  const firstUnread = messages.find(item => item.seq > readBefore && item.type !== "event" && item.sender !== chat.user);
+  const bySeq = new Map(messages.map(item => [item.seq, item]));
+  const wording = locale() + people.version;
+
+  const rows = messages.flatMap((message, at) => {
+    const before = messages[at - 1];
+    const startsDay = !before || dayOf(before.time) !== dayOf(message.time);
+    return [
+      startsDay && <li key={`day ${message.key}`} class="day"><h3>{dayName(message.time)}</h3></li>,
+      message === firstUnread && <li key="unread" class="unread-line">{t("unreadLine")}</li>,
+      <MessageRow key={message.key} room={room} message={message} begin={begin} wording={wording}
+        quoted={message.type === "message" && message.reply_to ? bySeq.get(message.reply_to) : undefined}
+        grouped={!startsDay && message !== firstUnread && continues(before, message)}
+        marked={marked > 0 && message.seq === marked} focused={message === focused}
+        isTabStop={message === (focused ?? messages.at(-1))} setFocused={setFocusedKey} />,
+    ].filter(Boolean);
+  });
+  return (
+    <div class="timeline">
+      <div class="scroller" ref={box} onScroll={onScroll}>
+        {ready && messages.length === 0 && <Empty text={t("noMessages")} />}
+        <ol aria-label={t("messages")} aria-busy={!ready} class={conversation.peer ? "" : "with-authors"}
+          onKeyDown={event => event.key === "Escape" ? focusComposer() : moveFocus(event, "[data-seq]")}>{rows}</ol>
+      </div>
+      {!atEnd && <button class="button to-end" onClick={() => { toEnd(); focusComposer(); }}>
+        {conversation.unread > 0 ? t("newCount", conversation.unread) : t("toLatest")}<Icon name="down" />
+      </button>}
+    </div>
+  );
+}

@@ -1,0 +1,55 @@
+import { Fragment, h } from "preact";
+
+import type { Conversation } from "../client.js";
+import { ChatAvatar } from "../people/avatar.js";
+import { isMuted } from "../state/chat_list.js";
+import { chatPath } from "../state/route.js";
+import { useSession } from "../state/session.js";
+import { shortTime } from "../texts/format.js";
+import { t } from "../texts/index.js";
+import { summary } from "../texts/summary.js";
+import { Icon } from "../ui/icon.js";
+import { contextMenu } from "../ui/menu.js";
+import { openChatMenu } from "./chat_menu.js";
+
+const previewLength = 120;
+
+export function ChatRow({ conversation, isOpen, isTabStop }:
+  { conversation: Conversation; isOpen: boolean; isTabStop: boolean }) {
+  const session = useSession();
+  const { pinned, active, unread, mentions } = conversation.info!;
+  const muted = isMuted(conversation.info);
+  const draft = isOpen ? "" : session.draft(conversation).trim().slice(0, previewLength);
+  return (
+    <li>
+      <a class="row" href={chatPath(conversation)} aria-current={isOpen} tabIndex={isTabStop ? 0 : -1}
+        {...contextMenu(at => openChatMenu(at, session, conversation))}>
+        <ChatAvatar conversation={conversation} />
+        <div class="lines">
+          <div>
+            <strong>{session.titleOf(conversation)}</strong>
+            {muted && <Icon name="mute" label={t("muted")} />}
+            {pinned && <Icon name="pin" label={t("pinned")} />}
+            {active > 0 && <time>{shortTime(active)}</time>}
+          </div>
+          <div>
+            <small>{draft ? <><em>{t("draft")}</em> {draft}</> : <LastLine conversation={conversation} />}</small>
+            {mentions > 0 && <b class="badge mentions" role="img" aria-label={t("mentionCount", mentions)}>@</b>}
+            {unread > 0 && <b class={muted ? "badge muted" : "badge"} role="img" aria-label={t("unreadCount", unread)}>
+              {unread > 999 ? "999+" : unread}
+            </b>}
+          </div>
+        </div>
+      </a>
+    </li>
+  );
+}
+
+function LastLine({ conversation: { last, peer } }: { conversation: Conversation }) {
+  const { chat, people: { nameOf } } = useSession();
+  if (!last)
+    return null;
+  const text = summary(last, nameOf).slice(0, previewLength);
+  const author = last.sender === chat.user ? t("you") : nameOf(last.sender);
+  return <>{last.type === "event" || last.sender === peer || !text ? text : t("authorAndText", author, text)}</>;
+}

@@ -1,0 +1,57 @@
+import { h } from "preact";
+import { useState } from "preact/hooks";
+
+import type { FileRef } from "../client.js";
+import { fileSize } from "../texts/format.js";
+import { t } from "../texts/index.js";
+import { Dialog } from "../ui/dialog.js";
+import { Icon } from "../ui/icon.js";
+import { openOverlay } from "../ui/overlays.js";
+import { isPicture, previewUrl } from "../ui/pictures.js";
+
+const maxSide = 320;
+const minSide = 48;
+
+export function Attachment({ file, tabIndex }: { file: FileRef; tabIndex?: number }) {
+  const { url, name, type } = file;
+  const [brokenUrl, setBrokenUrl] = useState("");
+  const onError = () => setBrokenUrl(url ?? "");
+  const usable = url !== brokenUrl;
+  if (usable && isPicture(file))
+    return <Picture file={file} tabIndex={tabIndex} onError={onError} />;
+  const player = { src: url, controls: true, tabIndex, onError, "aria-label": name };
+  return (
+    <div class="attachment">
+      {usable && type.startsWith("video/") && <video {...player} preload="metadata" />}
+      {usable && type.startsWith("audio/") && <audio {...player} preload="none" />}
+      <a class="file" href={url} download={name} target="_blank" tabIndex={tabIndex}>
+        <Icon name="file" />
+        <span class="lines"><strong>{name}</strong><small>{fileSize(file.size)}</small></span>
+      </a>
+    </div>
+  );
+}
+
+/** The frame has its final size before the picture loads. A picture of unknown size is fitted into a fixed frame. */
+function Picture({ file, tabIndex, onError }: { file: FileRef; tabIndex?: number; onError: () => void }) {
+  const [loaded, setLoaded] = useState(false);
+  const sides = [file.width || maxSide, file.height || maxSide * 0.75];
+  const scale = Math.min(1, maxSide / Math.max(...sides));
+  const [width, height] = sides.map(side => Math.max(minSide, Math.round(side * scale)));
+  const backgroundImage = file.preview && !loaded ? `url(${previewUrl(file.preview)})` : "";
+  return (
+    <button class="picture" style={{ width: `${width}px`, aspectRatio: `${width}/${height}`, backgroundImage }}
+      aria-label={file.name} tabIndex={tabIndex} onClick={() => file.url && openOverlay(() => <Viewer file={file} />)}>
+      {file.url && <img loading="lazy" src={file.url} alt="" onLoad={() => setLoaded(true)} onError={onError} />}
+    </button>
+  );
+}
+
+function Viewer({ file: { name, url, size } }: { file: FileRef }) {
+  return (
+    <Dialog title={name} kind="viewer">
+      <img src={url} alt={name} />
+      <a class="button" href={url} download={name} target="_blank">{t("download", fileSize(size))}</a>
+    </Dialog>
+  );
+}

@@ -1,0 +1,92 @@
+import { h } from "preact";
+
+import type { Conversation, Message, Said, Shown } from "../client.js";
+import type { Task } from "../composer/composer.js";
+import { chatPath } from "../state/route.js";
+import { useSession } from "../state/session.js";
+import { clock } from "../texts/format.js";
+import { errorText, t } from "../texts/index.js";
+import { summary } from "../texts/summary.js";
+import { useLoad } from "../ui/hooks.js";
+import { Icon } from "../ui/icon.js";
+import { openOverlay } from "../ui/overlays.js";
+import { Attachment } from "./attachment.js";
+import { Versions } from "./dialogs.js";
+import { RichText } from "./rich_text.js";
+
+export interface MessageProps {
+  conversation: Conversation;
+  message: Shown & Said;
+  tabIndex?: number;
+}
+
+const stateIcons = { refused: "alert", waiting: "clock", sent: "check", delivered: "checks", read: "checks" } as const;
+
+/** Undefined for the messages of others. */
+function stateOf({ waiting, receipt }: Shown): keyof typeof stateIcons | undefined {
+  return waiting ? waiting.refused ? "refused" : "waiting" : receipt;
+}
+
+/** The small print of a message, for screen readers. */
+export function stateText(message: Shown): string {
+  const state = stateOf(message);
+  return [clock(message.time), "edited" in message && t("edited"), state && t(`state_${state}`)]
+    .filter(Boolean).join(", ");
+}
+
+export function Bubble(props: MessageProps & { quoted: Shown | undefined }) {
+  const { people: { nameOf } } = useSession();
+  const { message, tabIndex } = props;
+  const { file, location, forwarded } = message;
+  const text = summary(message, nameOf);
+  const state = stateOf(message);
+  return (
+    <div class="bubble">
+      {forwarded && <small class="forwarded"><Icon name="forward" />{t("forwardedFrom", nameOf(forwarded))}</small>}
+      {message.reply_to && <Quote {...props} />}
+      {file ? <Attachment file={file} tabIndex={tabIndex} />
+        : location ? <a href={`geo:${location.latitude},${location.longitude}`} tabIndex={tabIndex}>{text}</a>
+          : <RichText text={text} mentions={message.mentions} tabIndex={tabIndex} />}
+      <small class="meta">
+        {message.edited && <button tabIndex={tabIndex} onClick={() => openOverlay(() => <Versions {...props} />)}>
+          {t("edited")}
+        </button>}
+        <time aria-hidden="true">{clock(message.time)}</time>
+        {state && <span class={`state-${state}`} title={t(`state_${state}`)} aria-hidden="true">
+          <Icon name={stateIcons[state]} />
+        </span>}
+      </small>
+    </div>
+  );
+}
+
+function Quote({ conversation, message, quoted, tabIndex }: MessageProps & { quoted: Shown | undefined }) {
+  const { chat, people: { nameOf } } = useSession();
+  const seq = message.reply_to!;
+  const { value: page } = useLoad(async () => quoted ? undefined
+    : chat.request<{ messages: Message[] }>("history", { conversation: conversation.id, from: seq, to: seq }),
+  [!quoted]);
+  const original = quoted ?? page?.messages[0];
+  return (
+    <a class="quote lines" href={`${chatPath(conversation)}/${seq}`} tabIndex={tabIndex}>
+      <strong>{original ? nameOf(original.sender) : "…"}</strong>
+      <small dir="auto">{original && summary(original, nameOf).slice(0, 80) || t("earlierMessage")}</small>
+    </a>
+  );
+}
+
+/** Why a message in the outbox does not go out. */
+export function Refusal({ message, begin }: { message: Shown & Said; begin?: (task: Task) => void }) {
+  const { chat } = useSession();
+  const { key, refused, delayed } = message.waiting!;
+  if (!refused)
+    return delayed === "storage_full" ? <p class="error" role="alert">{t("error_storage_full")}</p> : null;
+  return (
+    <p class="error">
+      <span role="alert">{t("notSent", errorText(refused))}</span>
+      {begin && message.text
+        && <button class="link" onClick={() => begin({ kind: "edit", message })}>{t("edit")}</button>}
+      <button class="link" onClick={() => chat.drop(key)}>{t("delete")}</button>
+    </p>
+  );
+}

@@ -1,0 +1,45 @@
+import { h, type ComponentChildren } from "preact";
+
+import type { Conversation } from "../client.js";
+import { useSession } from "../state/session.js";
+import { t } from "../texts/index.js";
+
+/** The same name always gets the same colour. */
+export function hueOf(name: string) {
+  return { "--hue": [...name].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 997, 7) * 47 % 360 };
+}
+
+const initial = (title: string) => [...title][0]?.toUpperCase();
+
+export function Avatar({ user, withPresence = false }: { user: string; withPresence?: boolean }) {
+  const { people } = useSession();
+  const url = people.profile(user)?.avatar_url;
+  const state = withPresence && people.presence.get(user)?.state;
+  return (
+    <span class="avatar" style={hueOf(user)}>
+      <span aria-hidden="true" data-initial={initial(people.nameOf(user))} />
+      {url && <img key={url} src={url} alt="" onError={event => event.currentTarget.hidden = true} />}
+      {state && state !== "offline" && <i class={state} role="img" aria-label={t(state)} />}
+    </span>
+  );
+}
+
+export function ChatAvatar({ conversation: { peer, title } }: { conversation: Conversation }) {
+  return peer ? <Avatar user={peer} withPresence />
+    : <span class="avatar square" style={hueOf(title)} aria-hidden="true" data-initial={initial(title)} />;
+}
+
+/** Anybody can choose any display name, so the row has the user name, too. */
+export function PersonRow({ user, note, children }: { user: string; note?: string; children?: ComponentChildren }) {
+  const { people } = useSession();
+  return (
+    <li class="person">
+      <Avatar user={user} withPresence />
+      <div class="lines">
+        <strong>{people.nameOf(user)}</strong>
+        <small><bdi>@{user}</bdi>{note && ` · ${note}`}</small>
+      </div>
+      {children}
+    </li>
+  );
+}

@@ -1,0 +1,41 @@
+import { Fragment, h } from "preact";
+
+import { RichText } from "../message/rich_text.js";
+import type { Room } from "../state/room.js";
+import { absoluteLink } from "../state/route.js";
+import { t } from "../texts/index.js";
+import { copy } from "../ui/clipboard.js";
+import { Button, Tabs } from "../ui/controls.js";
+import { confirmAction, Dialog } from "../ui/dialog.js";
+import { closeOverlays } from "../ui/overlays.js";
+import { Bans, Members, Requests } from "./members.js";
+import { Rules } from "./rules.js";
+
+export function RoomDetails({ room }: { room: Room }) {
+  return (
+    <Dialog title={room.conversation.title}>
+      <Tabs panels={{
+        members: <Overview room={room} />,
+        banned: room.isAdmin && <Bans room={room} />,
+        manage: room.isAdmin && <Rules room={room} />,
+      }} />
+    </Dialog>
+  );
+}
+
+function Overview({ room }: { room: Room }) {
+  const { conversation, details } = room;
+  const leave = () => confirmAction({
+    title: t("leaveRoom"), text: t("leaveWarning"), action: () => conversation.leaveRoom().then(closeOverlays),
+  });
+  return <>
+    {details?.announcement && <p class="notice"><RichText text={details.announcement} /></p>}
+    <div class="buttons">
+      {details && details.access !== "closed"
+        && <Button icon="link" label={t("copyLink")} action={() => copy(absoluteLink(`#join/${conversation.id}`))} />}
+      <Button icon="leave" kind="warning" label={t("leaveRoom")} action={leave} />
+    </div>
+    {room.asking.length > 0 && <Requests room={room} />}
+    {details && <Members room={room} />}
+  </>;
+}

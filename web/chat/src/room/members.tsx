@@ -1,0 +1,94 @@
+import { Fragment, h } from "preact";
+import { useState } from "preact/hooks";
+
+import type { Chat, Conversation, Member } from "../client.js";
+import { PersonRow } from "../people/avatar.js";
+import { writeTo } from "../people/contacts.js";
+import { splitNames } from "../people/names.js";
+import { isMuted } from "../state/chat_list.js";
+import { rankOf, type Room } from "../state/room.js";
+import { useSession } from "../state/session.js";
+import { t } from "../texts/index.js";
+import { Button, LongList, matches, SearchBox } from "../ui/controls.js";
+import { confirmAction } from "../ui/dialog.js";
+import { Field, Form } from "../ui/form.js";
+import { IconButton } from "../ui/icon.js";
+import { openMenu, openMuteMenu, pointOf, type Point } from "../ui/menu.js";
+import { attempt } from "../ui/overlays.js";
+
+function change(room: Room, name: string, what: Parameters<Conversation["changeMembers"]>[1]): void {
+  attempt(room.conversation.changeMembers([name], what));
+}
+
+export function Members({ room }: { room: Room }) {
+  const { chat, people } = useSession();
+  const [filter, setFilter] = useState("");
+  const { total } = room.details!;
+  const members = room.members.filter(({ name }) => matches(filter, name, people.cachedName(name)))
+    .sort((a, b) => rankOf(b) - rankOf(a) || a.name.localeCompare(b.name));
+  const noteOf = (member: Member) =>
+    [rankOf(member) > 0 && t(`role_${member.role}`), isMuted(member) && t("mutedMember")].filter(Boolean).join(" · ");
+  return <>
+    <NamesForm label={t("inviteByName")} button={t("invite")} submit={names => room.conversation.invite(names)} />
+    <h3>{t("memberCount", total)}</h3>
+    <SearchBox label={t("searchMembers")} value={filter} change={setFilter} />
+    <LongList items={members} loadMore={room.members.length < total && (() => attempt(room.loadAllMembers()))}
+      row={member =>
+        <PersonRow key={member.name} user={member.name} note={noteOf(member)}>
+          {member.name !== chat.user && <IconButton icon="more" label={t("actionsFor", member.name)}
+            onClick={event => openMemberMenu(pointOf(event), chat, room, member)} />}
+        </PersonRow>} />
+  </>;
+}
+
+function openMemberMenu(at: Point, chat: Chat, room: Room, member: Member): void {
+  const { name } = member;
+  const outranks = rankOf(room.me) > rankOf(member);
+  const isAdmin = member.role === "admin";
+  openMenu(at, [
+    ["chat", t("sendMessage"), () => writeTo(chat, name)],
+    room.isOwner && ["shield", t(isAdmin ? "dismissAdmin" : "makeAdmin"),
+      () => change(room, name, { role: isAdmin ? "member" : "admin" })],
+    room.isOwner && ["forward", t("makeOwner"), () => confirmAction({
+      title: t("makeOwner"), text: t("ownerWarning", name), action: () => room.conversation.changeRoom({ owner: name }),
+    })],
+    outranks && (isMuted(member) ? ["bell", t("unmuteMember"), () => change(room, name, { muted_until: 0 })]
+      : ["mute", t("muteMember"), () => openMuteMenu(at, until => change(room, name, { muted_until: until }))]),
+    outranks && ["leave", t("kick"), () => attempt(room.conversation.kick([name]))],
+    outranks && ["ban", t("ban"), () => change(room, name, { change: "ban" })],
+  ]);
+}
+
+export function Requests({ room }: { room: Room }) {
+  return (
+    <div>
+      <h3>{t("joinRequests")}</h3>
+      <LongList items={room.asking} row={({ name }) =>
+        <PersonRow key={name} user={name}>
+          <IconButton icon="check" label={t("accept")} onClick={() => change(room, name, { change: "approve" })} />
+          <IconButton icon="close" label={t("refuse")} onClick={() => change(room, name, { change: "refuse" })} />
+        </PersonRow>} />
+    </div>
+  );
+}
+
+export function Bans({ room }: { room: Room }) {
+  return <>
+    <small>{t("bannedHint")}</small>
+    <NamesForm label={t("banByName")} button={t("ban")}
+      submit={names => room.conversation.changeMembers(names, { change: "ban" })} />
+    <LongList items={room.banned} row={({ name }) =>
+      <PersonRow key={name} user={name}>
+        <Button label={t("unban")} action={() => change(room, name, { change: "unban" })} />
+      </PersonRow>} />
+  </>;
+}
+
+function NamesForm({ label, button, submit }:
+  { label: string; button: string; submit: (names: string[]) => Promise<unknown> }) {
+  return (
+    <Form inline button={button} submit={(value, form) => submit(splitNames(value("name"))).then(() => form.reset())}>
+      <Field name="name" label={label} required />
+    </Form>
+  );
+}

@@ -1,0 +1,37 @@
+import { h } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
+
+import type { Conversation } from "../client.js";
+import { isMuted } from "../state/chat_list.js";
+import { openChat } from "../state/route.js";
+import { useSession } from "../state/session.js";
+import { t } from "../texts/index.js";
+import { summary } from "../texts/summary.js";
+import { notify, playSound } from "./notifications.js";
+
+const linesKept = 5;
+
+/** Reports the messages of others: to screen readers, by notification and by sound. */
+export function Announcer({ open }: { open: Conversation | undefined }) {
+  const session = useSession();
+  const { chat, people: { nameOf } } = session;
+  const [lines, setLines] = useState<{ text: string }[]>([]);
+  useLayoutEffect(() => chat.on("message", message => {
+    const { sender, seq } = message;
+    const conversation = chat.conversation(message.conversation);
+    const { info, peer, title } = conversation;
+    const inSight = conversation === open && !document.hidden;
+    const wanted = !isMuted(info) && seq > (info?.read ?? 0); // Live messages have no seq.
+    if (sender === chat.user || !(inSight || wanted))
+      return;
+    const author = peer || inSight || !title ? nameOf(sender) : t("authorInRoom", nameOf(sender), title);
+    const text = summary(message, nameOf);
+    setLines(before => [...before, { text: t("authorAndText", author, text) }].slice(-linesKept));
+    if (!inSight)
+      playSound();
+    notify(author, { body: text, tag: conversation.id }, () => openChat(conversation, seq));
+  }), [open]);
+  return (
+    <div class="offscreen" role="log" aria-live="polite">{lines.map(line => <p key={line}>{line.text}</p>)}</div>
+  );
+}

@@ -1,0 +1,24 @@
+import { h } from "preact";
+import { useLayoutEffect } from "preact/hooks";
+
+import { SignIn } from "../account/sign_in.js";
+import { account } from "../state/account.js";
+import { preferences } from "../state/preferences.js";
+import { useRedraw } from "../state/redraw.js";
+import { SessionContext } from "../state/session.js";
+import { direction, locale } from "../texts/index.js";
+import { showUnread } from "./notifications.js";
+import { Shell } from "./shell.js";
+
+export function App() {
+  useRedraw();
+  const { session } = account;
+  const { theme, textSize } = preferences;
+  const unread = session?.list.unread ?? 0;
+  useLayoutEffect(() => showUnread(unread), [unread]);
+  useLayoutEffect(() => {
+    Object.assign(document.documentElement, { lang: locale(), dir: direction() });
+    Object.assign(document.documentElement.dataset, { theme, textSize });
+  }, [locale(), theme, textSize]);
+  return session ? <SessionContext.Provider value={session}><Shell /></SessionContext.Provider> : <SignIn />;
+}

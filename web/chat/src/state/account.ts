@@ -1,0 +1,126 @@
+// Signing in and out.
+
+import { Chat, memory, ParleyError, type Credentials, type Options } from "../client.js";
+import { errorCode } from "../texts/index.js";
+import { closeOverlays } from "../ui/overlays.js";
+import { redraw } from "./redraw.js";
+import { navigate } from "./route.js";
+import { loadLimits } from "./server.js";
+import { Session } from "./session.js";
+import { storage } from "./storage.js";
+
+/** After these refusals the stored token is of no use. */
+const needsSignIn = ["revoked", "logged_out", "locked", "login_first", "token_expired", "wrong_credentials"];
+
+class Account {
+  session: Session | undefined;
+  /** The error code that ended the last session. */
+  endedBy = "";
+  checksToken = false;
+
+  start(): void {
+    void loadLimits();
+    addEventListener("hashchange", () => void this.takeToken());
+    void this.takeToken();
+    const user = storage.get("user");
+    if (user && !this.checksToken)
+      this.begin(open({ user }));
+  }
+
+  async signIn(user: string, credentials: Credentials, shared = false): Promise<void> {
+    let used = false; // A device that was logged out must not return with a remembered password.
+    const chat = open({
+      user, anew: true, ...shared && { temporary: true, store: memory() },
+      login: () => used ? Promise.reject(new ParleyError("revoked", "logged out")) : Promise.resolve(credentials),
+    });
+    if (!await chat.settled()) {
+      const { code = "offline", text } = chat.state;
+      await chat.close();
+      throw new ParleyError(code, text);
+    }
+    used = true;
+    storage.persistent = !shared;
+    storage.set("user", chat.user);
+    this.begin(chat);
+  }
+
+  async signOut(): Promise<void> {
+    this.forgetUser();
+    navigate("", "replaceState");
+    await this.end("")?.logout();
+  }
+
+  async delete(): Promise<void> {
+    const { chat } = this.session!;
+    await chat.request("close_account", { name: "" }).catch((error: unknown) => {
+      if (chat.state.code !== "revoked") // The node may close the connection before it answers.
+        throw error;
+    });
+    this.forgetUser();
+    navigate("", "replaceState");
+    this.end("account_deleted");
+    await chat.logout();
+  }
+
+  /** The operator's app sends people back to #jwt/TOKEN. */
+  private async takeToken(): Promise<void> {
+    const jwt = /^#jwt\/(.*)/.exec(location.hash)?.[1];
+    if (jwt === undefined)
+      return;
+    navigate(storage.get("returnTo"), "replaceState");
+    storage.set("returnTo", "");
+    this.checksToken = true;
+    try {
+      await this.end("")?.close();
+      await this.signIn(subjectOf(jwt), { jwt });
+    } catch (error) {
+      this.endedBy = ["", "wrong_credentials"].includes(errorCode(error)) ? "bad_link" : errorCode(error);
+    }
+    this.checksToken = false;
+    redraw();
+  }
+
+  private begin(chat: Chat): void {
+    this.session = new Session(chat);
+    chat.on("state", ({ name, code = "" }) => {
+      if (name !== "refused" || !needsSignIn.includes(code) || chat !== this.session?.chat)
+        return;
+      const revoked = code === "revoked" || code === "wrong_credentials";
+      if (revoked)
+        this.forgetUser();
+      void this.end(revoked ? "revoked" : code)?.close();
+    });
+    redraw();
+  }
+
+  private end(code: string): Chat | undefined {
+    const chat = this.session?.chat;
+    this.session?.uploads.cancelAll();
+    this.session = undefined;
+    this.endedBy = code;
+    closeOverlays();
+    return chat;
+  }
+
+  private forgetUser(): void {
+    storage.set("user", "");
+    storage.removeAll("draft ");
+  }
+}
+
+function open(options: Options): Chat {
+  return new Chat(location.origin, { ...options, label: deviceLabel() });
+}
+
+/** As in "Firefox, Linux". The order matters: browsers name their ancestors, too. */
+function deviceLabel(): string {
+  return [["Firefox", "Edg", "Chrome", "Safari"], ["Android", "iPhone", "iPad", "Windows", "Mac", "Linux"]]
+    .flatMap(names => names.find(name => navigator.userAgent.includes(name)) ?? []).join(", ").replace("Edg", "Edge");
+}
+
+function subjectOf(jwt: string): string {
+  const claims = atob(jwt.split(".")[1]!.replaceAll("-", "+").replaceAll("_", "/"));
+  return (JSON.parse(claims) as { sub: string }).sub;
+}
+
+export const account = new Account();

@@ -1,0 +1,108 @@
+import type { Chat, Contact, Presence, Profile } from "../client.js";
+import { inBackground } from "./background.js";
+import { redraw } from "./redraw.js";
+
+/** Nodes do not push changes of profiles. */
+const profileLifeMs = 10 * 60_000;
+const profilesAtOnce = 20;
+
+/** Profiles, contacts and presence, by user name. */
+export class People {
+  contacts = new Map<string, Contact>();
+  readonly presence = new Map<string, Presence>();
+  /** Rises when a name or a picture may have changed. */
+  version = 0;
+  private readonly profiles = new Map<string, Profile>();
+  private readonly requestedAt = new Map<string, number>();
+  private readonly wanted: string[] = [];
+
+  constructor(private readonly chat: Chat) {
+    chat.on("contact", contact => {
+      this.contacts.set(contact.name, contact);
+      this.changed();
+    });
+    chat.on("presence", presence => this.setPresence(presence));
+    chat.on("push", ({ member }) => member === "presence_forgotten" && this.presence.clear());
+    chat.on("state", ({ name }) => name === "online" ? inBackground(this.refresh()) : this.presence.clear());
+    if (chat.state.name === "online")
+      inBackground(this.refresh());
+  }
+
+  /** The user's remark, else the display name, else the name. */
+  readonly nameOf = (name: string): string => {
+    this.profile(name);
+    return this.cachedName(name);
+  };
+
+  /** The same without loading the profile, to filter long lists. */
+  cachedName(name: string): string {
+    return this.contacts.get(name)?.remark || this.profiles.get(name)?.display_name || name;
+  }
+
+  /** Returns what is cached, and loads what is missing or old. */
+  profile(name: string): Profile | undefined {
+    if (name && Date.now() - (this.requestedAt.get(name) ?? 0) > profileLifeMs) {
+      this.requestedAt.set(name, Date.now());
+      if (this.wanted.push(name) === 1)
+        setTimeout(() => void this.loadWanted());
+    }
+    return this.profiles.get(name);
+  }
+
+  async reloadProfile(name: string): Promise<void> {
+    await this.loadProfile(name);
+    this.changed();
+  }
+
+  /** Follows a user's presence until the result is called. */
+  watch(name: string): () => void {
+    inBackground(this.reloadProfile(name));
+    inBackground(this.chat.watch([name]).then(all => all.forEach(presence => this.setPresence(presence))));
+    return () => {
+      inBackground(this.chat.request("ask_presence", { names: [name], wish: "unwatch" }));
+      if (this.contacts.get(name)?.state !== "contact")
+        this.presence.delete(name);
+    };
+  }
+
+  /** Blocked users are in their own group only. */
+  group(which: Contact["state"] | "blocked"): Contact[] {
+    return [...this.contacts.values()].filter(({ blocked, state }) => (blocked ? "blocked" : state) === which)
+      .sort((a, b) => a.name.localeCompare(b.name));
+  }
+
+  private async refresh(): Promise<void> {
+    this.requestedAt.forEach((_, name) => this.profiles.has(name) || this.requestedAt.delete(name));
+    const before = new Map(this.contacts);
+    const loaded = new Map<string, Contact>();
+    for (const which of ["contacts", "asked", "asking", "blocked"] as const)
+      for (const contact of await this.chat.contacts(which))
+        loaded.set(contact.name, contact);
+    const pushedMeanwhile = [...this.contacts].filter(([name, contact]) => before.get(name) !== contact);
+    this.contacts = new Map([...loaded, ...pushedMeanwhile]);
+    this.changed();
+  }
+
+  private async loadWanted(): Promise<void> {
+    while (this.wanted.length > 0) {
+      const names = this.wanted.slice(0, profilesAtOnce);
+      await Promise.allSettled(names.map(name => this.loadProfile(name)));
+      this.wanted.splice(0, names.length);
+      this.changed();
+    }
+  }
+
+  private async loadProfile(name: string): Promise<void> {
+    this.profiles.set(name, await this.chat.profile(name));
+  }
+
+  private setPresence(presence: Presence): void {
+    this.presence.set(presence.name, presence);
+    redraw();
+  }
+
+  private changed(): void {
+    ++this.version;
+    redraw();
+  }
+}

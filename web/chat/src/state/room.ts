@@ -1,0 +1,82 @@
+import type { Access, Chat, Conversation, Member, Retention, Role } from "../client.js";
+import { redraw } from "./redraw.js";
+
+interface MembersPage {
+  members: Member[];
+  total: number;
+  access: Access;
+  quiet: boolean;
+  announcement: string;
+  keep: Retention;
+  next?: string;
+}
+
+const ranks: Role[] = ["member", "admin", "owner"];
+
+export function rankOf(member: Member | undefined): number {
+  return member ? ranks.indexOf(member.role) : 0;
+}
+
+/** The members and rules of the room that is open. Stays empty for a direct chat. */
+export class Room {
+  details: MembersPage | undefined;
+  me: Member | undefined;
+  members: Member[] = [];
+  asking: Member[] = [];
+  banned: Member[] = [];
+  private wantsAll = false;
+  private loads = 0;
+
+  constructor(private readonly chat: Chat, readonly conversation: Conversation) {}
+
+  get isAdmin(): boolean {
+    return rankOf(this.me) > 0;
+  }
+
+  get isOwner(): boolean {
+    return this.me?.role === "owner";
+  }
+
+  async load(): Promise<void> {
+    const load = ++this.loads;
+    const details = await this.page({ limit: 256 });
+    const members = details.next && this.wantsAll ? await this.conversation.members() : details.members;
+    const me = members.find(member => member.name === this.chat.user) ?? await this.loadOwnRow();
+    const asking = rankOf(me) > 0 ? await this.conversation.members("asking") : [];
+    const banned = rankOf(me) > 0 ? await this.conversation.members("banned") : [];
+    if (load !== this.loads)
+      return;
+    Object.assign(this, { details, members, me, asking, banned });
+    redraw();
+  }
+
+  /** Shows the new rule at once, and the old one again if the node refuses. */
+  async change(rule: { quiet: boolean } | { access: Access } | { keep: Retention }): Promise<void> {
+    const before = this.details!;
+    this.details = { ...before, ...rule };
+    try {
+      await this.conversation.changeRoom(rule);
+    } catch (error) {
+      this.details = before;
+      throw error;
+    }
+  }
+
+  /** A large room loads its first page only, until somebody searches the members. */
+  async loadAllMembers(): Promise<void> {
+    if (this.wantsAll || !this.details?.next)
+      return;
+    this.wantsAll = true;
+    await this.load();
+  }
+
+  /** Pages are ordered by user id, so the page after the preceding id begins with this user. */
+  private async loadOwnRow(): Promise<Member | undefined> {
+    const page = (BigInt(`0x${this.chat.userId}`) - 1n).toString(16).padStart(32, "0");
+    return (await this.page({ page, limit: 1 })).members.find(member => member.name === this.chat.user);
+  }
+
+  private page(fields: { limit: number; page?: string }): Promise<MembersPage> {
+    return this.chat.request<MembersPage>("members", { room: this.conversation.id, ...fields });
+  }
+}

@@ -1,0 +1,60 @@
+import { createContext } from "preact";
+import { useContext } from "preact/hooks";
+
+import type { Chat, Conversation } from "../client.js";
+import { errorText, t } from "../texts/index.js";
+import { toast } from "../ui/overlays.js";
+import { ChatList } from "./chat_list.js";
+import { People } from "./people.js";
+import { redraw } from "./redraw.js";
+import { storage } from "./storage.js";
+import { Uploads } from "./uploads.js";
+
+/** Everything that belongs to the user who is signed in. */
+export class Session {
+  readonly list: ChatList;
+  readonly people: People;
+  readonly uploads: Uploads;
+
+  constructor(readonly chat: Chat) {
+    this.list = new ChatList(chat);
+    this.people = new People(chat);
+    this.uploads = new Uploads(chat);
+    chat.on("state", state => {
+      if (state.code === "kicked") // The offline bar is gone before one can read it.
+        toast(errorText(state));
+      redraw();
+    });
+    chat.on("refused", entry => {
+      if (entry.member !== "send") // A refused message stays in its chat; a refused change has no place there.
+        chat.drop(entry.key);
+    });
+    chat.on("store_failed", () => toast(t("storeFailed")));
+    chat.on("push", ({ member, value }) => {
+      if (member === "dropped")
+        toast(t("dropped", value.count as number));
+    });
+  }
+
+  get online(): boolean {
+    return this.chat.state.name === "online";
+  }
+
+  titleOf({ peer, title }: Conversation): string {
+    return peer ? this.people.nameOf(peer) : title;
+  }
+
+  draft({ id }: Conversation): string {
+    return storage.get(`draft ${this.chat.user} ${id}`);
+  }
+
+  saveDraft({ id }: Conversation, text: string): void {
+    storage.set(`draft ${this.chat.user} ${id}`, text);
+  }
+}
+
+export const SessionContext = createContext<Session | undefined>(undefined);
+
+export function useSession(): Session {
+  return useContext(SessionContext)!;
+}

@@ -1,0 +1,58 @@
+// Times, sizes and lists in the user's language. Times are microseconds since 1970.
+
+import { locale, t } from "./index.js";
+
+const dateFormats = new Map<string, Intl.DateTimeFormat>(); // They are slow to create.
+
+function formatDate(time: number, options: Intl.DateTimeFormatOptions): string {
+  const key = locale() + JSON.stringify(options);
+  if (!dateFormats.has(key))
+    dateFormats.set(key, new Intl.DateTimeFormat(locale(), options));
+  return dateFormats.get(key)!.format(time / 1000);
+}
+
+/** The number of the local day. */
+export function dayOf(time: number): number {
+  const date = new Date(time / 1000);
+  return Math.floor((date.getTime() - date.getTimezoneOffset() * 60_000) / 86_400_000);
+}
+
+const daysAgo = (time: number) => dayOf(Date.now() * 1000) - dayOf(time);
+const yearIfOld = (time: number) => daysAgo(time) > 300 ? "numeric" : undefined;
+
+export function clock(time: number): string {
+  return formatDate(time, { timeStyle: "short" });
+}
+
+export function dateAndTime(time: number): string {
+  return daysAgo(time) === 0 ? clock(time) : formatDate(time, { dateStyle: "medium", timeStyle: "short" });
+}
+
+export function dayName(time: number): string {
+  const name = (["today", "yesterday"] as const)[daysAgo(time)];
+  return name ? t(name) : formatDate(time, { weekday: "long", day: "numeric", month: "long", year: yearIfOld(time) });
+}
+
+export function shortTime(time: number): string {
+  if (daysAgo(time) < 7)
+    return daysAgo(time) < 1 ? clock(time) : formatDate(time, { weekday: "short" });
+  return formatDate(time, { day: "numeric", month: "short", year: yearIfOld(time) });
+}
+
+/** In the largest unit that fits. */
+function inUnits(value: number, units: Record<string, number>, unitDisplay: "short" | "long"): string {
+  const [unit, size] = Object.entries(units).find(([, size]) => value >= size || size === 1)!;
+  return (value / size).toLocaleString(locale(), { style: "unit", unit, unitDisplay, maximumFractionDigits: 1 });
+}
+
+export function fileSize(bytes: number): string {
+  return inUnits(bytes, { gigabyte: 1e9, megabyte: 1e6, kilobyte: 1e3, byte: 1 }, bytes < 1e3 ? "long" : "short");
+}
+
+export function duration(seconds: number): string {
+  return inUnits(seconds, { day: 86_400, hour: 3600, minute: 60, second: 1 }, "long");
+}
+
+export function listOf(items: string[]): string {
+  return new Intl.ListFormat(locale()).format(items);
+}

@@ -1,0 +1,48 @@
+// Looks texts up in the user's language. To add a language, translate en.ts and list the file here.
+
+import { preferences } from "../state/preferences.js";
+import { en, type TextKey, type Texts } from "./en.js";
+import { pseudo, pseudoLocale } from "./pseudo.js";
+import { zh } from "./zh.js";
+
+export type { TextKey };
+
+export const languages: Record<string, Texts> = { en, zh };
+
+const languageOf = (tag: string) => tag.split("-")[0]!;
+
+/** Keeps the browser's region where it fits the language, for the formats of dates. */
+export function locale(): string {
+  const chosen = preferences.language;
+  const fits = (tag: string) => chosen ? languageOf(tag) === chosen : languageOf(tag) in languages;
+  return navigator.languages.find(tag => /^[a-z\d-]+$/i.test(tag) && fits(tag)) ?? (chosen || "en");
+}
+
+export function direction(): "ltr" | "rtl" {
+  return /^(ar|fa|he|ur)\b/.test(locale()) ? "rtl" : "ltr";
+}
+
+/** Puts the values in the places {0}, {1} and so on. The first value selects the plural form. */
+export function t(key: TextKey, ...values: (string | number)[]): string {
+  const tag = locale();
+  const entry = (languages[languageOf(tag)] ?? en)[key];
+  const text = typeof entry === "string" ? entry
+    : entry[new Intl.PluralRules(tag).select(Number(values[0]))] ?? entry.other;
+  return (tag === pseudoLocale ? pseudo(text) : text).replace(/\{(\d)\}/g, (_, at: number) => String(values[at]));
+}
+
+export function hasText(key: string): key is TextKey {
+  return key in en;
+}
+
+export function errorCode(error: unknown): string {
+  const code = (error as { code?: unknown } | undefined)?.code;
+  return typeof code === "string" ? code : "";
+}
+
+/** The node's own texts are English, so errors are translated by code. */
+export function errorText(error: unknown): string {
+  const code = errorCode(error);
+  const key = `error_${code}`;
+  return hasText(key) ? t(key) : t("errorOther") + (code && ` (${code})`);
+}

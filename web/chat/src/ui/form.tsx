@@ -1,0 +1,88 @@
+// Forms keep their values in the DOM, where password managers and input methods expect them.
+
+import { createContext, h, type ComponentChildren } from "preact";
+import { useContext, useId, useRef, useState } from "preact/hooks";
+
+import { errorCode, errorText, t } from "../texts/index.js";
+import { IconButton } from "./icon.js";
+
+export type FormValue = (name: string) => string;
+
+interface FormProps {
+  button: string;
+  submit: (value: FormValue, form: HTMLFormElement) => Promise<unknown>;
+  ready?: (value: FormValue) => boolean;
+  /** By error code, the field beside which the error is shown. Other errors stand above the button. */
+  errorFields?: Record<string, string>;
+  danger?: boolean;
+  inline?: boolean;
+  children?: ComponentChildren;
+}
+
+const Failure = createContext<{ field?: string; error?: unknown }>({});
+
+export function Form({ button, submit, ready, errorFields, danger, inline, children }: FormProps) {
+  const form = useRef<HTMLFormElement>(null);
+  const [busy, setBusy] = useState(false);
+  const [failure, setFailure] = useState<{ field?: string; error?: unknown }>({});
+  const value: FormValue = name => new FormData(form.current ?? undefined).get(name) as string | null ?? "";
+  const onSubmit = (event: Event) => {
+    event.preventDefault();
+    if (busy)
+      return;
+    setBusy(true);
+    setFailure({});
+    submit(value, form.current!).catch((error: unknown) => {
+      const field = errorFields?.[errorCode(error)];
+      setFailure({ field, error });
+      form.current?.querySelector<HTMLElement>(`[name=${field}]`)?.focus();
+    }).finally(() => setBusy(false));
+  };
+  return (
+    <form ref={form} class={inline ? "inline" : "stack"} onSubmit={onSubmit} onInput={() => setFailure({})}>
+      <Failure.Provider value={failure}>{children}</Failure.Provider>
+      {!failure.field && <ErrorLine error={failure.error} />}
+      <button class={`button ${danger ? "danger" : "primary"}`} aria-disabled={busy} disabled={ready && !ready(value)}>
+        {button}
+      </button>
+    </form>
+  );
+}
+
+export function ErrorLine({ error, id }: { error: unknown; id?: string }) {
+  return error ? <p id={id} class="error" role="alert">{errorText(error)}</p> : null;
+}
+
+interface FieldProps {
+  name: string;
+  label: string;
+  hint?: string;
+  defaultValue?: string;
+  /** The values that end in "password" make it a password field. */
+  autocomplete?: string;
+  required?: boolean;
+  autofocus?: boolean;
+  multiline?: boolean;
+}
+
+export function Field({ label, hint, multiline, autocomplete = "off", ...rest }: FieldProps) {
+  const id = useId();
+  const [revealed, setRevealed] = useState(false);
+  const { field, error } = useContext(Failure);
+  const invalid = field === rest.name;
+  const secret = autocomplete.endsWith("password");
+  const props = { ...rest, id, autocomplete, "aria-invalid": invalid, "aria-describedby": `${id}-note` };
+  return (
+    <div class="field">
+      <label for={id}>{label}</label>
+      <div class="control">
+        {multiline ? <textarea {...props} rows={2} />
+          : <input {...props} type={secret && !revealed ? "password" : "text"} autocapitalize="off"
+            spellcheck={false} />}
+        {secret && <IconButton icon={revealed ? "hide" : "eye"} label={t("showPassword")} aria-pressed={revealed}
+          onClick={() => setRevealed(!revealed)} />}
+      </div>
+      {invalid ? <ErrorLine id={`${id}-note`} error={error} /> : <small id={`${id}-note`}>{hint}</small>}
+    </div>
+  );
+}
