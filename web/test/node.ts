@@ -17,7 +17,7 @@ export class Node {
   admin = "";
   private process: ChildProcess | undefined;
 
-  constructor(private readonly options: string[] = []) {
+  constructor(readonly options: string[] = []) {
     process.once("exit", () => this.process?.kill("SIGKILL"));
   }
 

@@ -1,10 +1,11 @@
-// The same for Node, which may have no WebSocket of its own.
+// The entry point for Node, which may have no WebSocket of its own.
 
-import * as chat from "./chat.js";
-import { openSocket } from "./node_socket.js";
+import { Chat, type Options } from "./index.js";
+import { openSocket } from "./wire/node_socket.js";
 
 export * from "./index.js";
 
-export function connect(url: string, options: chat.Options): chat.Chat {
-  return chat.connect(url, { kind: "bot", socket: openSocket, ...options });
+/** Never shares a chat: on a server, one visitor would get another's. */
+export function connect(url: string, options: Options): Chat {
+  return new Chat(url, { kind: "bot", socket: openSocket, ...options });
 }

@@ -1,0 +1,316 @@
+// The object that programs use: one user's conversations, contacts and account.
+
+import type { Options, State } from "../device/contract.js";
+import { httpUrl } from "../device/session.js";
+import { upload, type NamedBlob, type UploadOptions } from "../files/upload.js";
+import { FallbackStore } from "../store/fallback.js";
+import { indexedDb } from "../store/indexed_db.js";
+import { memory } from "../store/memory.js";
+import type { Entry, Identity } from "../store/store.js";
+import { tabStorage } from "../store/tab_storage.js";
+import { Writer } from "../store/writer.js";
+import { Seen } from "../tabs/seen.js";
+import { Tabs } from "../tabs/tabs.js";
+import { getOrAdd, ignore } from "../util/basics.js";
+import { Emitter } from "../util/emitter.js";
+import { inPage } from "../util/page.js";
+import { toError, type ParleyError, type Problem } from "../wire/errors.js";
+import { directId, normalize, userId } from "../wire/ids.js";
+import type {
+  Access, Contact, ConversationInfo, Device, Fields, FileRef, Frame, ListPage, Message, Presence, Profile, Receipt,
+  Said,
+} from "../wire/types.js";
+import { Conversation } from "./conversation.js";
+import { Outbox } from "./outbox.js";
+
+interface Events {
+  state: State;
+  /** What others wrote, and this user on other devices: each once, in order. Every tab gets it. */
+  message: Said;
+  /** The node announced a conversation, or another device changed it. */
+  conversation: ConversationInfo;
+  /** A conversation's row of the list has changed, for any reason. */
+  change: Conversation;
+  contact: Contact;
+  presence: Presence;
+  receipt: Receipt;
+  typing: { conversation: string; user_id: string };
+  /** The node refused a message or a revision for good. A message stays in the views until `drop`. */
+  refused: Entry;
+  /** The store is missing, full or broken. The chat goes on in memory. */
+  store_failed: undefined;
+  /** Every push but messages, as it came. */
+  push: Frame;
+}
+
+export interface ListOptions {
+  limit?: number;
+  which?: "shown" | "hidden" | "all";
+  /** The `next` of the page before. */
+  page?: string;
+}
+
+const logoutTimeout = 5000;
+
+export const storeName = (url: string, user: string): string => `parley ${httpUrl(url)} ${normalize(user)}`;
+
+export class Chat extends Emitter<Events> {
+  readonly user: string;
+  readonly userId: string;
+  readonly url: string;
+  /** @internal */
+  readonly store: FallbackStore;
+  /** @internal */
+  readonly outbox: Outbox;
+  #tabs: Tabs;
+  #seen: Seen;
+  #closing = new AbortController();
+  #conversations = new Map<string, Conversation>();
+  #watched = new Set<string>();
+  #presences = new Map<string, Presence>();
+
+  constructor(url: string, options: Options) {
+    super();
+    const user = this.user = normalize(options.user);
+    this.userId = userId(user);
+    this.url = httpUrl(new URL(url).href);
+    const name = storeName(url, user);
+    const { signal } = this.#closing;
+    const inBrowser = inPage() && !options.store;
+    const temporary = options.temporary || (inBrowser && !navigator.locks);
+    const shared = inBrowser && !temporary;
+    this.store = new FallbackStore(() => options.store ?? (shared ? indexedDb : inBrowser ? tabStorage : memory)(name));
+    this.store.on("failed", () => this.emit("store_failed", undefined));
+    this.#seen = new Seen(shared ? name : undefined, signal);
+    const tabs = this.#tabs = new Tabs(name, this.url, { ...options, user, temporary }, this.store, shared, signal);
+    this.outbox = new Outbox(this.store, tabs, entry => this.conversation(entry.conversation).changed());
+    tabs.on("state", state => this.#onState(state));
+    tabs.on("message", ([message, own]) => this.#onMessage(message, this.#seen.add(message) && !own));
+    tabs.on("done", ([, message]) => message && this.#onMessage(message, false));
+    tabs.on("entry", entry => entry.refused && this.emit("refused", entry));
+    tabs.on("info", info => this.conversation(info.conversation).learn(info));
+    tabs.on("push", push => this.#onPush(push));
+    tabs.on("logout", () => void this.#endAsLoggedOut());
+    void this.#loadList();
+  }
+
+  get state(): State {
+    return this.#tabs.state;
+  }
+
+  /** Waits for the outcome of the current attempt to connect. Returns whether the chat is online. */
+  async settled(): Promise<boolean> {
+    while (this.state.name === "connecting")
+      await new Promise<void>(resolve => {
+        const stop = this.#tabs.on("state", () => resolve(stop()));
+      });
+    return this.state.name === "online";
+  }
+
+  /** Connects now: without the pause while offline, or again after a refusal. */
+  reconnect(): void {
+    this.#tabs.reconnect();
+  }
+
+  // -- conversations -----------------------------------------------------------------------------
+
+  /** A page of the user's conversations. Without a connection, the first page comes from the store. */
+  async list(options: ListOptions = {}): Promise<Conversation[] & { next?: string }> {
+    const { limit, which = "shown", page } = options;
+    const answer = (await this.settled() || page || this.state.name === "refused")
+      && await this.request<ListPage>("conversations", options).catch((error: ParleyError) => {
+        if (page || !error.retryable)
+          throw error;
+      });
+    const { conversations, next }: ListPage = answer || {
+      conversations: (await this.#loadList()).filter(x => which !== (x.hidden ? "shown" : "hidden"))
+        .sort((a, b) => +b.pinned - +a.pinned || b.active - a.active).slice(0, limit),
+    };
+    return Object.assign(conversations.map(x => this.conversation(x.conversation)), next ? { next } : {});
+  }
+
+  /** The direct chat with a user. It need not exist before the first message. */
+  with(name: string): Conversation {
+    const found = this.conversation(directId(this.user, name));
+    found.peer = normalize(name);
+    return found;
+  }
+
+  conversation(id: string): Conversation {
+    return getOrAdd(this.#conversations, id, () => new Conversation(this, id));
+  }
+
+  async createRoom(title: string, members: string[] = [],
+    options?: { access?: Access; live?: boolean }): Promise<Conversation> {
+    const fields = { title, members: members.map(normalize), ...options };
+    return this.conversation((await this.request<{ room: string }>("create_room", fields)).room);
+  }
+
+  /** Removes a refused message from the outbox. */
+  drop(key: string): void {
+    this.outbox.drop(key);
+  }
+
+  /** Uploads a file for a message or an avatar. It resumes after a broken connection. */
+  upload(file: NamedBlob, options?: UploadOptions): Promise<FileRef> {
+    return upload(file, async (path, init) => {
+      if (!await this.settled())
+        throw toError({ code: "offline", ...this.state, retryable: this.state.name !== "refused" });
+      return this.#fetch(path, init, await this.store.read("identity"));
+    }, options);
+  }
+
+  /** Makes the `url` of a file or an avatar absolute. */
+  link(path: string): string {
+    return new URL(path, this.state.url ?? this.url).href;
+  }
+
+  // -- people ------------------------------------------------------------------------------------
+
+  contacts(which: "contacts" | "asking" | "asked" | "blocked" = "contacts"): Promise<Contact[]> {
+    return this.pages("contacts", "contacts", { which });
+  }
+
+  /** `text` is the greeting of a request, or the remark. */
+  async changeContact(name: string,
+    change: "request" | "withdraw" | "accept" | "reject" | "remove" | "block" | "unblock" | "remark",
+    text?: string): Promise<void> {
+    await this.request("change_contact", { name, change, text });
+  }
+
+  profile(name = this.user): Promise<Profile> {
+    return this.request("profile", { name });
+  }
+
+  /** What is left out stays as it is. */
+  async setProfile(changes: { display_name?: string; avatar?: string }): Promise<void> {
+    const { display_name, avatar } = await this.profile();
+    await this.request("set_profile", { display_name, avatar, ...changes });
+  }
+
+  devices(): Promise<Device[]> {
+    return this.pages("devices", "devices", {});
+  }
+
+  /** The presence of these users now. `presence` events follow, also after a reconnect. */
+  async watch(names: string[]): Promise<Presence[]> {
+    names = names.map(normalize);
+    names.forEach(name => this.#watched.add(name));
+    const presences = await this.pages<Presence>("ask_presence", "presences", { names, wish: "watch" });
+    presences.forEach(value => this.#onPush({ member: "presence", value }));
+    return presences;
+  }
+
+  async unwatch(names: string[]): Promise<void> {
+    names = names.map(normalize);
+    names.forEach(name => this.#watched.delete(name));
+    await this.request("ask_presence", { names, wish: "unwatch" });
+  }
+
+  // -- any request -------------------------------------------------------------------------------
+
+  /** A request of docs/wire.md, with the names of JSON. It waits up to 30 s, and is not repeated. */
+  request<T = Fields>(member: string, fields: object = {}): Promise<T> {
+    return this.#tabs.request(member, fields);
+  }
+
+  /** The rows in `field` of all pages of a list. */
+  async pages<T = unknown>(member: string, field: string, fields: object, page?: string): Promise<T[]> {
+    const all: T[] = [];
+    do {
+      const answer = await this.request(member, { ...fields, page });
+      all.push(...answer[field] as T[]);
+      page = answer.next as string | undefined;
+    } while (page);
+    return all;
+  }
+
+  // -- the end -----------------------------------------------------------------------------------
+
+  /** Unsent messages stay in the store. Their promises reject with `closed`. */
+  close(): Promise<void> {
+    return this.end();
+  }
+
+  /** Ends the chat in all tabs, empties the store, and revokes the token if the node can be reached. */
+  async logout(): Promise<void> {
+    this.#tabs.post("logout");
+    await this.#endAsLoggedOut();
+    await new Writer(this.store, ignore).claim(); // A leader that is suspended now can write no more.
+    const identity = await this.store.read("identity");
+    this.#seen.clear();
+    await this.store.clear();
+    const init = { method: "DELETE", keepalive: true, signal: AbortSignal.timeout(logoutTimeout) };
+    if (identity[0]?.token)
+      await this.#fetch("sessions/current", init, identity).catch(ignore);
+  }
+
+  /** @internal */
+  async end(problem: Problem = { code: "closed", text: "closed" }): Promise<void> {
+    this.#closing.abort();
+    const saved = [this.outbox.close(problem), this.#tabs.close(problem)];
+    this.#tabs.emit("state", this.state);
+    await Promise.all(saved);
+  }
+
+  #endAsLoggedOut(): Promise<void> {
+    return this.end({ code: "logged_out", text: "logged out" });
+  }
+
+  #fetch(path: string, init: RequestInit, [identity]: Identity[]): Promise<Response> {
+    return fetch(`${this.state.url ?? this.url}/v1/${path}`,
+      { ...init, headers: { Authorization: `Bearer ${this.user}~${identity?.token}` } });
+  }
+
+  // -- events of the device ----------------------------------------------------------------------
+
+  /** Rows that an event brings during the read are newer than the stored ones. */
+  async #loadList(): Promise<ConversationInfo[]> {
+    const before = new Set([...this.#conversations.values()].map(x => x.info));
+    const rows = await this.store.read("list");
+    for (const row of rows) {
+      const conversation = this.conversation(row.conversation);
+      const { info } = conversation;
+      if (!info || (before.has(info) && row.head + row.read > info.head + info.read))
+        conversation.learn(row);
+    }
+    return rows;
+  }
+
+  #onState(state: State): void {
+    if (state.name === "online") {
+      void this.outbox.load();
+      void this.#loadList();
+      this.#conversations.forEach(x => x.views().forEach(view => void view.refresh()));
+    }
+    if (state.code !== "closed")
+      this.emit("state", state);
+  }
+
+  #onMessage(message: Message, isNews: boolean): void {
+    this.conversation(message.conversation).add(message);
+    if (isNews && message.type === "message")
+      this.emit("message", message);
+  }
+
+  #onPush(push: Frame): void {
+    const { member, value } = push;
+    if (member === "receipt") {
+      this.conversation(value.conversation).receipt(value);
+    } else if (member === "typing") {
+      void this.conversation(value.conversation).typed(value.user_id);
+    } else if (member === "hidden") {
+      this.conversation(value.conversation).views().forEach(view => view.hide(value.seqs));
+    } else if (member === "presence") {
+      this.#presences.set(value.name, value);
+    } else if (member === "presence_forgotten") {
+      this.#presences.forEach(x => this.emit("presence", { ...x, state: "offline" }));
+      this.#presences.clear();
+      if (this.#watched.size)
+        this.watch([...this.#watched]).catch(ignore);
+    }
+    if (["conversation", "contact", "presence", "receipt", "typing"].includes(member))
+      this.emit(member as keyof Events, value as never);
+    this.emit("push", push);
+  }
+}

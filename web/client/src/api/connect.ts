@@ -1,0 +1,36 @@
+import type { Options } from "../device/contract.js";
+import { delay } from "../util/basics.js";
+import { inPage } from "../util/page.js";
+import { Chat, storeName } from "./chat.js";
+
+/** React's StrictMode closes and connects again at once. */
+const closeDelay = 1000;
+
+const shared = new Map<string, SharedChat>();
+
+/** Closes a second after the last of its users did. */
+class SharedChat extends Chat {
+  users = 0;
+
+  override async close(): Promise<void> {
+    this.users = Math.max(this.users - 1, 0);
+    if (this.state.name !== "refused")
+      await delay(closeDelay);
+    if (!this.users)
+      await super.close();
+  }
+}
+
+/** In a page, the same address and user give the same chat, until each `connect` has had its `close`. */
+export function connect(url: string, options: Options): Chat {
+  if (!inPage())
+    return new Chat(url, options);
+  const name = storeName(url, options.user);
+  let chat = shared.get(name);
+  if (!chat || chat.state.name === "refused" || options.anew) {
+    void chat?.end();
+    shared.set(name, chat = new SharedChat(url, options));
+  }
+  ++chat.users;
+  return chat;
+}

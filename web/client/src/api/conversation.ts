@@ -1,0 +1,270 @@
+// One direct chat or room: its row of the list, its views, and what a user can do in it.
+
+import type { NamedBlob, UploadOptions } from "../files/upload.js";
+import type { Entry } from "../store/store.js";
+import { ignore } from "../util/basics.js";
+import { Emitter } from "../util/emitter.js";
+import { normalize, userId } from "../wire/ids.js";
+import { bodyOf, clientId, referencesOf } from "../wire/messages.js";
+import type {
+  Access, Content, ConversationInfo, HistoryPage, Member, Message, Readers, Receipt, Retention, Role, Said, Stored,
+} from "../wire/types.js";
+import type { Chat } from "./chat.js";
+import { View } from "./view.js";
+
+interface ConversationEvents {
+  /** The name of a member who is writing. */
+  typing: string;
+  receipt: Receipt;
+  change: Conversation;
+}
+
+const maxLiveMessages = 1000;
+/** Larger rooms have neither receipts nor typing. */
+const maxMembersWithReceipts = 32;
+
+const toContent = (what: string | Content): Content => typeof what === "string" ? { text: what } : what;
+
+export class Conversation extends Emitter<ConversationEvents> {
+  /** Its row of the list, once that is known. */
+  info: ConversationInfo | undefined;
+  /** The other user of a direct chat. */
+  peer: string | undefined;
+  /** How far the other members are, by user id. */
+  readonly receipts = new Map<string, Receipt>();
+  /** @internal By user id. */
+  readonly names = new Map<string, string>();
+  /** @internal The last messages of a live room, by client id. */
+  readonly live = new Map<string, Message>();
+  /** @internal Keeps views with subscribers alive. Others last as long as the program refers to them. */
+  readonly subscriptions = new Map<unknown, View>();
+  readonly id: string;
+  #views: WeakRef<View>[] = [];
+  #chat: Chat;
+
+  /** @internal */
+  constructor(chat: Chat, id: string) {
+    super();
+    this.#chat = chat;
+    this.id = id;
+  }
+
+  get title(): string {
+    return this.info?.title ?? this.peer ?? "";
+  }
+
+  get unread(): number {
+    return this.info?.unread ?? 0;
+  }
+
+  get last(): Message | undefined {
+    return this.info?.last;
+  }
+
+  /** The name for a user id; empty if it is not known. */
+  nameOf(user: string): string {
+    return this.names.get(user) ?? [this.peer, this.#chat.user].find(name => name && userId(name) === user) ?? "";
+  }
+
+  /** The last messages, and all that follow. */
+  view({ last = 50 } = {}): View {
+    const view = new View(this.#chat, this, last);
+    this.#views.push(new WeakRef(view));
+    return view;
+  }
+
+  /** Stops updating a view now, and not only when it is garbage. */
+  leave(view: View): void {
+    this.#views = this.#views.filter(x => x.deref() !== view);
+  }
+
+  // -- messages ----------------------------------------------------------------------------------
+
+  /** The message is in the views at once, and is sent until it is stored. Rejects if it is refused for good. */
+  send(what: string | Content): Promise<Stored> {
+    return this.#enqueue("send", toContent(what));
+  }
+
+  async sendFile(file: NamedBlob,
+    options: UploadOptions & Pick<Content, "reply_to" | "mentions" | "forwarded"> = {}): Promise<Stored> {
+    return this.send({ ...referencesOf(options), file: await this.#chat.upload(file, options) });
+  }
+
+  /** Sends a message of this conversation to another one, with the name of its author. */
+  async forward(message: Said, to: Conversation): Promise<Stored> {
+    if (message.file)
+      await this.#request("keep_file", { seq: message.edited ?? message.seq });
+    return to.send({ ...bodyOf(message), forwarded: message.forwarded ?? message.sender });
+  }
+
+  /** Keeps `reply_to`, `mentions` and `forwarded` of a message that is in a view, unless `what` has them. */
+  edit(seq: number, what: string | Content): Promise<Stored> {
+    const original = [...this.views().flatMap(view => view.get()), this.last].find(x => x?.seq === seq);
+    return this.#enqueue("revise", { target: seq, change: "edit", ...referencesOf(original ?? {}), ...toContent(what) });
+  }
+
+  /** Deletes a message for everybody. */
+  recall(seq: number): Promise<Stored> {
+    return this.#enqueue("revise", { target: seq, change: "recall" });
+  }
+
+  react(seq: number, reaction: string): Promise<Stored> {
+    return this.#enqueue("revise", { target: seq, change: "react", reaction });
+  }
+
+  unreact(seq: number, reaction: string): Promise<Stored> {
+    return this.#enqueue("revise", { target: seq, change: "unreact", reaction });
+  }
+
+  /** Deletes messages for this user only. */
+  async hide(seqs: number[]): Promise<void> {
+    await this.#request("hide", { seqs });
+  }
+
+  /** Marks everything as read, or everything up to a message. A caller need not wait for it. */
+  read(seq = this.info?.head ?? Number.MAX_SAFE_INTEGER): Promise<void> {
+    const done = Promise.resolve(seq > (this.info?.read ?? 0) && this.#request("read", { seq })).then(ignore);
+    done.catch(ignore);
+    return done;
+  }
+
+  async typing(): Promise<void> {
+    if (this.#chat.state.name === "online")
+      await this.#request("typing", {}).catch(ignore);
+  }
+
+  /** Newest first. `next` is the `before` of the next page. */
+  search(text: string, before = 0): Promise<{ messages: Message[]; next?: number }> {
+    return this.#request("search", { text, before });
+  }
+
+  /** The message as it was sent, then its edits. */
+  async versions(seq: number): Promise<Message[]> {
+    return (await this.#request<HistoryPage>("versions", { seq })).messages;
+  }
+
+  async readers(seq: number): Promise<Readers> {
+    const { next, ...all } = await this.#request<Readers & { next?: string }>("readers", { seq });
+    if (next)
+      all.readers.push(...await this.#chat.pages<string>("readers", "readers", { conversation: this.id, seq }, next));
+    return all;
+  }
+
+  /** Changes one of the user's settings. */
+  async change(what: { pinned: boolean } | { hidden: boolean } | { muted_until: number | "forever" }): Promise<void> {
+    await this.#request("change_conversation", what);
+  }
+
+  // -- rooms -------------------------------------------------------------------------------------
+
+  members(which: "members" | "asking" | "banned" = "members"): Promise<Member[]> {
+    return this.#chat.pages("members", "members", { room: this.id, which });
+  }
+
+  changeRoom(what: { title: string } | { announcement: string } | { access: Access } | { quiet: boolean }
+    | { owner: string } | { keep: Retention } | { dissolve: true }): Promise<void> {
+    return this.#manage("change_room", undefined, what);
+  }
+
+  changeMembers(members: string[], what: { role: Role } | { muted_until: number | "forever" }
+    | { change: "ban" | "unban" | "approve" | "refuse" }): Promise<void> {
+    return this.#manage("change_members", members, what);
+  }
+
+  invite(members: string[]): Promise<void> {
+    return this.#manage("invite", members);
+  }
+
+  kick(members: string[]): Promise<void> {
+    return this.#manage("kick", members);
+  }
+
+  join(): Promise<void> {
+    return this.#manage("join");
+  }
+
+  leaveRoom(): Promise<void> {
+    return this.#manage("leave");
+  }
+
+  // -- events of the device ----------------------------------------------------------------------
+
+  /** @internal */
+  views(): View[] {
+    this.#views = this.#views.filter(x => x.deref());
+    return this.#views.map(x => x.deref()!);
+  }
+
+  /** @internal */
+  changed(): void {
+    this.views().forEach(view => view.changed());
+  }
+
+  /** @internal */
+  learn(info: ConversationInfo): void {
+    this.info = info;
+    if (info.kind === "direct")
+      this.peer ??= info.title;
+    this.emit("change", this);
+    this.#chat.emit("change", this);
+  }
+
+  /** @internal */
+  add(message: Message): void {
+    const { seq, sender_id: user_id } = message;
+    this.names.set(user_id, message.sender);
+    if (seq) {
+      this.views().forEach(view => view.add(message));
+      if (message.type !== "event") // Writing counts as reading.
+        this.receipt({ user_id, delivered: seq, read: seq });
+    } else {
+      if (this.live.set(clientId(message.client_id), message).size > maxLiveMessages)
+        this.live.delete(this.live.keys().next().value!);
+      this.changed();
+    }
+  }
+
+  /** @internal */
+  receipt({ user_id, delivered, read }: Omit<Receipt, "conversation">): void {
+    if (user_id === this.#chat.userId)
+      return;
+    const known = this.receipts.get(user_id);
+    const receipt = {
+      conversation: this.id, user_id,
+      delivered: Math.max(known?.delivered ?? 0, delivered), read: Math.max(known?.read ?? 0, read),
+    };
+    this.receipts.set(user_id, receipt);
+    this.changed();
+    this.emit("receipt", receipt);
+  }
+
+  /** @internal */
+  async typed(user: string): Promise<void> {
+    if (!this.nameOf(user))
+      await this.loadMembers();
+    if (this.nameOf(user))
+      this.emit("typing", this.nameOf(user));
+  }
+
+  /** @internal Loads their names and receipts. */
+  async loadMembers(): Promise<void> {
+    const page = await this.#chat
+      .request<{ members: Member[] }>("members", { room: this.id, limit: maxMembersWithReceipts }).catch(ignore);
+    page?.members.forEach(member => {
+      this.names.set(member.user_id, member.name);
+      this.receipt(member);
+    });
+  }
+
+  #enqueue(member: Entry["member"], fields: Entry["fields"]): Promise<Stored> {
+    return this.#chat.outbox.add({ conversation: this.id, peer: this.peer, member, fields });
+  }
+
+  #request<T>(member: string, fields: object): Promise<T> {
+    return this.#chat.request(member, { conversation: this.id, ...fields });
+  }
+
+  async #manage(member: string, members?: string[], fields?: object): Promise<void> {
+    await this.#chat.request(member, { room: this.id, members: members?.map(normalize), ...fields });
+  }
+}

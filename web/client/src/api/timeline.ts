@@ -1,0 +1,33 @@
+// Turns the records of a conversation into the messages that people see.
+
+import type { ErrorCode, Problem } from "../wire/errors.js";
+import { revised } from "../wire/messages.js";
+import type { Message, Revision } from "../wire/types.js";
+
+export type Shown = Exclude<Message, Revision> & {
+  /** Unique in its view. */
+  key: string;
+  /** Of the user's own stored messages: how far the furthest other member is. */
+  receipt?: "sent" | "delivered" | "read";
+  /** The user's own reactions. */
+  reacted?: string[];
+  /** Not stored yet: on its way, or refused for good. */
+  waiting?: { key: string; refused?: Problem; delayed?: ErrorCode };
+};
+
+/** The messages from seq `from` on, oldest first, with their revisions applied. */
+export function currentMessages(records: Map<number, Message>, from: number, user?: string): Message[] {
+  const messages = new Map<number, Message & Pick<Shown, "reacted">>();
+  for (const x of [...records.values()].filter(x => x.seq >= from).sort((a, b) => a.seq - b.seq))
+    if (x.type === "revision") {
+      const target = messages.get(x.target);
+      const reacted = target?.reacted?.filter(y => x.sender !== user || y !== x.reaction) ?? [];
+      if (x.sender === user && x.change === "react")
+        reacted.push(x.reaction!);
+      if (target)
+        messages.set(x.target, { ...revised(target, x), reacted });
+    } else if (x.type !== "tombstone" || !x.ordinal || x.ordinal !== records.get(x.seq - 1)?.ordinal) {
+      messages.set(x.seq, x); // A tombstone that does not raise the ordinal was an edit of a recalled message.
+    }
+  return [...messages.values()];
+}

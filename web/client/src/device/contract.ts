@@ -1,0 +1,53 @@
+// What a device is given, and what it reports.
+
+import type { Entry, Store } from "../store/store.js";
+import type { OpenSocket } from "../wire/connection.js";
+import type { ErrorCode } from "../wire/errors.js";
+import type { ConversationInfo, Frame, Message } from "../wire/types.js";
+
+export type Credentials = { password: string } | { jwt: string };
+
+export interface Options {
+  user: string;
+  /** Called when no token is stored, or the node refused it. */
+  login?: () => Credentials | Promise<Credentials>;
+  /** Keeps the token, the outbox and the last messages. By default IndexedDB in a page, else memory. */
+  store?: Store;
+  /** The name of this device in the user's list of devices. */
+  label?: string;
+  kind?: "web" | "mobile" | "desktop" | "bot" | "other";
+  /** For a shared computer: the tab is a device of its own, and nothing outlives it. */
+  temporary?: boolean;
+  /** For a sign-in form: calls `login` even if a token is stored. */
+  anew?: boolean;
+  socket?: OpenSocket;
+}
+
+export interface State {
+  name: "connecting" | "online" | "offline" | "refused";
+  text: string;
+  /** Online: the address of the node. */
+  url?: string;
+  /** Offline: seconds until the next attempt. */
+  retryIn?: number;
+  /** Offline or refused: the reason. */
+  code?: ErrorCode;
+}
+
+export const connecting: State = { name: "connecting", text: "connecting" };
+
+/** Plain data, because other tabs get it too. */
+export interface DeviceEvents {
+  state: State;
+  /** In order. A new leader may repeat the last ones. `own`: this device wrote it. */
+  message: [message: Message, own: boolean];
+  /** A row of the list has changed. */
+  info: ConversationInfo;
+  push: Frame;
+  /** An entry of the outbox is new or has changed. */
+  entry: Entry;
+  /** An entry has left the outbox: it was stored as this message, or dropped. */
+  done: [key: string, message?: Message];
+}
+
+export type Emit = <E extends keyof DeviceEvents>(event: E, value: DeviceEvents[E]) => void;

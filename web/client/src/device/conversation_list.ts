@@ -1,0 +1,105 @@
+// Keeps the rows of the list current. Nodes push no row for a new message, so unread messages are counted here.
+// Where the count is in doubt, the row is requested.
+
+import { ignore } from "../util/basics.js";
+import { revised, tombstone } from "../wire/messages.js";
+import type { ConversationInfo, Message } from "../wire/types.js";
+import type { Session } from "./session.js";
+
+export class ConversationList {
+  #session: Session;
+  #user: string;
+  #onChange: (row: ConversationInfo) => void;
+  #rows: Map<string, ConversationInfo>;
+  /** The last messages of conversations that have no row yet. */
+  #early = new Map<string, Message>();
+  #stale = new Set<string>();
+
+  constructor(session: Session, user: string, rows: ConversationInfo[], onChange: (row: ConversationInfo) => void) {
+    this.#session = session;
+    this.#user = user;
+    this.#onChange = onChange;
+    this.#rows = new Map(rows.map(row => [row.conversation, row]));
+  }
+
+  /** Takes a row from the node. Messages may have overtaken it. */
+  learn(row: ConversationInfo): void {
+    const id = row.conversation;
+    const known = this.#rows.get(id) ?? row;
+    const { head, read, unread, mentions, active, last = this.#early.get(id) } = known;
+    this.#early.delete(id);
+    this.#stale.delete(id);
+    if (row.head < Math.max(head, last?.seq ?? 0) || row.read < read) {
+      this.#stale.add(id);
+      this.#set({ ...row, head, read, unread, mentions, active, last });
+    } else {
+      this.#set({ ...row, last: row.last?.type === "revision" ? last ?? row.last : row.last ?? last });
+    }
+  }
+
+  /** Takes the next message of its conversation. */
+  add(message: Message): void {
+    const { conversation: id, seq, type } = message;
+    if (!this.#rows.has(id)) {
+      if (!this.#stale.has(id))
+        this.#request(id);
+      this.#early.set(id, message);
+      return void this.#stale.add(id);
+    }
+    const row = { ...this.#rows.get(id)! };
+    const own = message.sender === this.#user;
+    const written = type === "message" || type === "revision";
+    if (message.type === "revision")
+      row.last &&= revised(row.last, message);
+    else if (seq > (row.last?.seq ?? 0))
+      row.last = message;
+    if (seq > row.head ? !written || seq > row.head + 1 : own && seq > row.read)
+      this.#stale.add(id);
+    if (seq > row.head) {
+      row.head = seq;
+      row.active = message.time;
+      row.hidden &&= type !== "message";
+      if (own && written) {
+        row.read = seq;
+        row.unread = row.mentions = 0;
+      } else if (message.type === "message" && seq > row.read) {
+        ++row.unread;
+        if (message.mentions?.includes(this.#user))
+          ++row.mentions;
+      }
+    }
+    this.#set(row);
+  }
+
+  hide(id: string, seqs: number[]): void {
+    const row = this.#rows.get(id);
+    if (row?.last && seqs.includes(row.last.seq))
+      this.#set({ ...row, last: tombstone(row.last, "hidden") });
+  }
+
+  /** Other devices may have read, pinned or muted while this one was away. */
+  connected(): void {
+    if (this.#rows.size)
+      this.#session.request("conversations", { limit: 256 }).catch(ignore);
+  }
+
+  tick(): void {
+    this.#stale.forEach(id => this.#request(id));
+  }
+
+  clear(): void {
+    this.#rows.clear();
+    this.#stale.clear();
+  }
+
+  /** The read cursor never moves back, so this only asks. The answer comes to `learn`. */
+  #request(conversation: string): void {
+    this.#session.request("read", { conversation, seq: 0 })
+      .catch((error: { retryable: boolean }) => error.retryable || this.#stale.delete(conversation));
+  }
+
+  #set(row: ConversationInfo): void {
+    this.#rows.set(row.conversation, row);
+    this.#onChange(row);
+  }
+}

@@ -1,0 +1,139 @@
+// One device of a user, put together from its parts. It runs in the leading tab only.
+//
+//   outbox -> Sender -> Session <-> node
+//               |          |
+//               +----> Receiver -> ConversationList, MessageCache, events
+
+import { MessageCache } from "../store/message_cache.js";
+import { clearing, type Store } from "../store/store.js";
+import type { Writer } from "../store/writer.js";
+import { ignore, randomId } from "../util/basics.js";
+import { userId } from "../wire/ids.js";
+import type { Fields, Frame, HistoryPage, Message } from "../wire/types.js";
+import type { Emit, Options, State } from "./contract.js";
+import { ConversationList } from "./conversation_list.js";
+import { Receiver } from "./receiver.js";
+import { Sender } from "./sender.js";
+import { Session } from "./session.js";
+
+/** A tab may close after it has saved an entry and before it has told the leader. */
+const ticksPerOutboxScan = 5;
+
+export const loadDevice = (store: Store) =>
+  Promise.all([store.read("identity"), store.read("cursors"), store.read("list"), store.read("size")]);
+
+export class Device {
+  readonly session: Session;
+  readonly sender: Sender;
+  #receiver: Receiver;
+  #list: ConversationList;
+  #cache: MessageCache;
+  #writer: Writer;
+  #emit: Emit;
+  #ticker: ReturnType<typeof setInterval>;
+  #ticks = 0;
+  #away = false;
+
+  constructor(url: string, options: Options, store: Store, writer: Writer,
+    [[identity], cursors, rows, [size]]: Awaited<ReturnType<typeof loadDevice>>, emit: Emit) {
+    const { user } = options;
+    this.#writer = writer;
+    this.#emit = emit;
+    identity ??= { word: randomId() + randomId(), devices: [], counter: 0 };
+    const session = this.session = new Session(url, options, identity, writer, {
+      state: state => this.#onState(state),
+      frame: (frame, isPush) => this.#onFrame(frame, isPush),
+      resume: () => this.#receiver.resume(),
+      reset: () => this.#reset(),
+    });
+    this.sender = new Sender(session, store, writer, { sender: user, sender_id: userId(user) }, emit,
+      message => this.#receiver.add(message));
+    this.#receiver = new Receiver(session, writer, cursors, message => this.#deliver(message));
+    this.#cache = new MessageCache(store, writer, size);
+    this.#list = new ConversationList(session, user, rows, row => {
+      void writer.write(["list", row.conversation, row]);
+      emit("info", row);
+    });
+    this.#ticker = setInterval(() => this.#tick(), 1000);
+    this.#tick();
+    session.connect();
+  }
+
+  async request(member: string, fields: Fields): Promise<unknown> {
+    if (member === "set_presence" && fields.state)
+      this.#away = fields.state === "away";
+    const answer = await this.session.request(member, fields);
+    if (member === "history" && fields.back && !fields.to && !fields.until)
+      (answer as HistoryPage).messages.forEach(message => this.#cache.add(message));
+    if (member === "hide")
+      this.#onFrame({ member: "hidden", value: fields } as Frame, true);
+    return answer;
+  }
+
+  setAway(away: boolean): void {
+    this.request("set_presence", { state: away ? "away" : "active" }).catch(ignore);
+  }
+
+  close(): void {
+    clearInterval(this.#ticker);
+    this.session.close();
+  }
+
+  #tick(): void {
+    this.session.tick();
+    if (this.#ticks++ % ticksPerOutboxScan === 0)
+      void this.sender.load();
+    if (this.session.online) {
+      this.sender.pump();
+      this.#receiver.tick();
+      this.#list.tick();
+    }
+  }
+
+  #onState(state: State): void {
+    this.#writer.after(() => this.#emit("state", state));
+    if (state.name !== "online")
+      return this.#receiver.disconnected();
+    this.#onFrame({ member: "presence_forgotten", value: {} }, true);
+    this.#tick();
+    this.#list.connected();
+  }
+
+  #onFrame(frame: Frame, isPush: boolean): void {
+    const { member, value } = frame;
+    if (member === "message")
+      return this.#receiver.add(value, true);
+    if (member === "live")
+      return this.#deliver(value);
+    if (member === "conversations") {
+      value.conversations.forEach(row => this.#list.learn(row));
+    } else if (member === "conversation") {
+      this.#list.learn(value);
+      if (value.next)
+        this.#receiver.reaches(value.conversation, value.next - 1);
+    } else if (member === "change" && value.seq) {
+      this.#receiver.reaches(value.room, value.seq);
+    } else if (member === "hidden") {
+      this.#cache.erase(value.conversation, value.seqs, "hidden");
+      this.#list.hide(value.conversation, value.seqs);
+    } else if (member === "presence_forgotten" && this.#away) {
+      this.setAway(true);
+    }
+    if (isPush)
+      this.#emit("push", frame);
+  }
+
+  #deliver(message: Message): void {
+    if (message.seq) { // Messages of live rooms have none.
+      this.#cache.add(message);
+      this.#list.add(message);
+    }
+    this.#emit("message", [message, this.session.identity.devices.includes(message.client_id?.device ?? "")]);
+  }
+
+  #reset(): void {
+    this.#receiver.clear();
+    this.#list.clear();
+    void this.#writer.write(...clearing(["cursors", "list", "messages"]));
+  }
+}

@@ -1,0 +1,25 @@
+import type { Entry } from "../store/store.js";
+import { ParleyError, rethrowRetryable } from "../wire/errors.js";
+import { clientId } from "../wire/messages.js";
+import type { HistoryPage, Message } from "../wire/types.js";
+import type { Session } from "./session.js";
+
+/** Milliseconds for which a request of a closed connection may still be carried out. */
+const lateArrival = 15_000;
+/** Microseconds by which the clocks of two nodes may differ. */
+const clockSkew = 60e6;
+
+/** Looks in history for an entry that left under another device id. Fails as retryable while it is too early. */
+export async function findSent(session: Session, entry: Entry): Promise<Message | undefined> {
+  const wait = lateArrival - (session.now() - entry.tried!) / 1000;
+  if (wait > 0)
+    throw new ParleyError("retry", "", true, wait);
+  for (let from = 1; ;) {
+    const page = await session.request<HistoryPage>("history",
+      { conversation: entry.conversation, from, since: entry.since! - clockSkew, limit: 256 }).catch(rethrowRetryable);
+    const found = page?.messages.find(x => clientId(x.client_id) === clientId(entry));
+    if (found || !page?.more)
+      return found;
+    from = page.messages.at(-1)!.seq + 1;
+  }
+}

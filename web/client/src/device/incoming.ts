@@ -1,0 +1,53 @@
+// Puts the messages of one conversation in order, and finds the holes (docs/client.md, "Receiving").
+
+import type { Message } from "../wire/types.js";
+
+/** The answer to a send may come this much later than the push of the next message. */
+const holeTimeout = 1000;
+
+export class Incoming {
+  /** The last seq that was pushed on this connection. No higher one may be acknowledged. */
+  pushed = 0;
+  /** When the hole behind `held` is to be read from history. */
+  readAt = 0;
+  #waiting = new Map<number, Message>();
+
+  constructor(
+    /** Everything up to here was handed over, or is not for this device. */
+    public held = 0,
+    /** The last seq that is known to exist. */
+    public head = 0,
+  ) {}
+
+  /** Returns the messages to hand over now. */
+  add(message: Message, now: number): Message[] {
+    if (this.held && this.head <= this.held)
+      this.readAt = now + holeTimeout;
+    this.head = Math.max(this.head, message.seq);
+    return this.fill([message], 0);
+  }
+
+  /** The conversation reaches `head`, and what is missing up to there will not be pushed. */
+  reaches(head: number): void {
+    this.head = Math.max(this.head, head);
+    if (head > this.held)
+      this.readAt = 0;
+  }
+
+  /** Takes all that history has up to `end`. Returns the messages to hand over now. */
+  fill(messages: Message[], end: number): Message[] {
+    for (const message of messages)
+      if (message.seq > this.held)
+        this.#waiting.set(message.seq, message);
+    this.held = Math.max(this.held, end);
+    while (this.#waiting.has(this.held + 1))
+      ++this.held;
+    const ready = [...this.#waiting.values()].filter(x => x.seq <= this.held).sort((a, b) => a.seq - b.seq);
+    ready.forEach(x => this.#waiting.delete(x.seq));
+    return ready;
+  }
+
+  isOverdue(now: number): boolean {
+    return this.head > this.held && now >= this.readAt;
+  }
+}

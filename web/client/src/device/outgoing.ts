@@ -1,0 +1,27 @@
+// The order in which the entries of one conversation leave (docs/client.md, "Sending").
+
+import type { Entry } from "../store/store.js";
+
+export class Outgoing {
+  /** In the order of writing. */
+  readonly entries = new Set<Entry>();
+  /** Nothing leaves before this time. */
+  notBefore = 0;
+
+  /** The next entry to send, and the counter of the unanswered one before it. */
+  next(inFlight: Set<Entry>, device: string, now: number): [entry: Entry, previous: number] | undefined {
+    let previous = 0;
+    for (const entry of now < this.notBefore ? [] : this.entries) {
+      if (!inFlight.has(entry))
+        return [entry, previous];
+      if (entry.device !== device) // It is being looked for in history, and may have to go out again.
+        return;
+      previous = entry.counter!;
+    }
+  }
+}
+
+/** Entries that have left keep the order of their counters. They stand before all others. */
+export function inSendingOrder(entries: Entry[]): Entry[] {
+  return entries.sort((a, b) => (a.since ?? Infinity) - (b.since ?? Infinity) || (a.key < b.key ? -1 : 1));
+}

@@ -1,0 +1,131 @@
+// Hands over the messages of all conversations, fills holes from history, and acknowledges.
+//
+// Only history decides that a seq is skipped. The `next` of an announcement cannot: it also jumps over what
+// was written while the device was logged out.
+
+import type { Rows } from "../store/store.js";
+import type { Writer } from "../store/writer.js";
+import { getOrAdd, ignore, steadyTime } from "../util/basics.js";
+import { rethrowRetryable } from "../wire/errors.js";
+import type { HistoryPage, ListPage, Message } from "../wire/types.js";
+import { Incoming } from "./incoming.js";
+import type { Session } from "./session.js";
+
+/** As many cursors as fit into a login. */
+const maxResumed = 192;
+
+export class Receiver {
+  #session: Session;
+  #writer: Writer;
+  #deliver: (message: Message) => void;
+  /** The most recently active ones are last. */
+  #conversations = new Map<string, Incoming>();
+  #reading = new Set<string>();
+  #unacknowledged = new Set<string>();
+  #catchingUp = false;
+
+  constructor(session: Session, writer: Writer, cursors: Rows["cursors"][], deliver: (message: Message) => void) {
+    this.#session = session;
+    this.#writer = writer;
+    this.#deliver = deliver;
+    for (const [id, held, head] of cursors)
+      this.#conversations.set(id, new Incoming(held, head));
+  }
+
+  /** Takes a pushed message, or one that this device sent. */
+  add(message: Message, isPush?: boolean): void {
+    const id = message.conversation;
+    const incoming = this.#of(id);
+    this.#conversations.delete(id);
+    this.#conversations.set(id, incoming);
+    if (isPush)
+      incoming.pushed = Math.max(incoming.pushed, message.seq);
+    this.#handOver(id, incoming.add(message, steadyTime()));
+  }
+
+  reaches(id: string, head: number): void {
+    this.#of(id).reaches(head);
+    this.#handOver(id, []);
+  }
+
+  resume(): object[] {
+    return [...this.#conversations].map(([conversation, { held }]) => ({ conversation, seq: held }))
+      .filter(x => x.seq).slice(-maxResumed);
+  }
+
+  disconnected(): void {
+    this.#conversations.forEach(incoming => incoming.pushed = 0);
+  }
+
+  clear(): void {
+    this.#conversations.clear();
+  }
+
+  /** Starts the reads that are due, or have failed before. */
+  tick(): void {
+    this.#conversations.forEach((_, id) => this.#checkHole(id));
+    if (this.#session.identity.behind && !this.#catchingUp) {
+      this.#catchingUp = true;
+      void this.#catchUp().catch(ignore).then(() => this.#catchingUp = false);
+    }
+  }
+
+  #of(id: string): Incoming {
+    return getOrAdd(this.#conversations, id, () => new Incoming());
+  }
+
+  #handOver(id: string, messages: Message[]): void {
+    const { held, head } = this.#of(id);
+    if (!this.#unacknowledged.size)
+      queueMicrotask(() => this.#acknowledge());
+    this.#unacknowledged.add(id);
+    void this.#writer.write(["cursors", id, [id, held, head]]);
+    messages.forEach(this.#deliver);
+    this.#checkHole(id);
+  }
+
+  /** Uses no timer, because hidden pages run theirs once a minute. */
+  #acknowledge(): void {
+    const { online } = this.#session;
+    const cursors = [...this.#unacknowledged].map(conversation => {
+      const { held, pushed } = this.#of(conversation);
+      return { conversation, seq: Math.min(held, pushed) };
+    }).filter(x => x.seq);
+    this.#unacknowledged.clear();
+    if (cursors[0])
+      this.#writer.after(() => online?.acknowledge(cursors));
+  }
+
+  #checkHole(id: string): void {
+    if (this.#of(id).isOverdue(steadyTime()) && !this.#reading.has(id)) {
+      this.#reading.add(id);
+      void this.#readHole(id).catch(ignore).then(() => this.#reading.delete(id));
+    }
+  }
+
+  async #readHole(conversation: string): Promise<void> {
+    const incoming = this.#of(conversation);
+    let from: number;
+    do {
+      from = incoming.held + 1;
+      const to = incoming.head;
+      const since = incoming.held ? 0 : this.#session.identity.since;
+      const { messages = [], more, head = to }: Partial<HistoryPage> = await this.#session
+        .request<HistoryPage>("history", { conversation, from, to, since, limit: 256 }).catch(rethrowRetryable) ?? {};
+      this.#handOver(conversation, incoming.fill(messages, more ? messages.at(-1)!.seq : Math.min(to, head)));
+    } while (incoming.held >= from && incoming.isOverdue(steadyTime()));
+  }
+
+  /** Turns what was written while the device was logged out into holes. They are stored with the cursors. */
+  async #catchUp(): Promise<void> {
+    let page: string | undefined;
+    do {
+      const answer = await this.#session.request<ListPage>("conversations", { which: "all", limit: 256, page });
+      for (const { conversation, head, active } of answer.conversations)
+        if (active >= this.#session.identity.since!)
+          this.reaches(conversation, head);
+      page = answer.next;
+    } while (page);
+    this.#session.update({ behind: false });
+  }
+}

@@ -1,0 +1,204 @@
+// Keeps a device logged in: connects, detects dead connections, and reconnects (docs/client.md, "Coming back").
+
+import type { Identity } from "../store/store.js";
+import type { Writer } from "../store/writer.js";
+import { backoff, ignore, steadyTime, type Timer } from "../util/basics.js";
+import { Connection, type OnFrame, type Socket } from "../wire/connection.js";
+import { interrupted, ParleyError, toProblem, type Problem } from "../wire/errors.js";
+import type { Frame } from "../wire/types.js";
+import { connecting, type Credentials, type Options, type State } from "./contract.js";
+
+const maxSilence = 30_000;
+const pingTimeout = 15_000;
+const pingTimeoutOnWake = 3000;
+/** The wall clock gains this much on the steady one only if the machine slept or the clock was set. */
+const clockLeap = 2000;
+
+interface Owner {
+  state(state: State): void;
+  frame: OnFrame;
+  resume(): object[];
+  /** Another deployment answers at this address, so what is stored of conversations is void. */
+  reset(): void;
+}
+
+export class Session {
+  /** The connection, while it is logged in. */
+  online: Connection | undefined;
+  #connection: Connection | undefined;
+  #url: string;
+  #options: Options;
+  #writer: Writer;
+  #owner: Owner;
+  #nodes: string[] = [];
+  #untried: string[] = [];
+  #failures = 0;
+  #retry: Timer | undefined;
+  #skipBackoff = false;
+  #credentials: Credentials | undefined; // Kept until a node has accepted or refused them.
+  #problem: Problem | undefined;
+  /** The login of a lost connection, or of the page before, may arrive late and replace this one. */
+  #expectsLateLogin = true;
+  #closed = false;
+  #nodeClock = 0;
+  #wallClock = Date.now() - steadyTime();
+
+  constructor(url: string, options: Options, public identity: Identity, writer: Writer, owner: Owner) {
+    this.#url = url;
+    this.#options = options;
+    this.#writer = writer;
+    this.#owner = owner;
+  }
+
+  /** Microseconds by the node's clock. */
+  now(): number {
+    return Math.round(this.#nodeClock + steadyTime() * 1000);
+  }
+
+  update(changes: Partial<Identity>): void {
+    void this.#writer.write(["identity", "me", this.identity = { ...this.identity, ...changes }]);
+  }
+
+  request<T>(member: string, fields?: object): Promise<T> {
+    return this.online?.request(member, fields) ?? Promise.reject(interrupted());
+  }
+
+  connect(): void {
+    clearTimeout(this.#retry);
+    this.#retry = this.#problem = undefined;
+    this.#skipBackoff = false;
+    this.#owner.state(connecting);
+    this.update({});
+    this.#writer.after(() => this.#closed || this.#open().catch((error: unknown) => this.#retryOrRefuse(
+      error instanceof ParleyError ? toProblem(error) : { code: "offline", text: String(error), retryable: true })));
+  }
+
+  /** The network may have changed: connects at once, or tests the connection. */
+  wake(): void {
+    if (this.#retry)
+      this.connect();
+    else
+      this.#ping(pingTimeoutOnWake);
+  }
+
+  tick(): void {
+    const before = this.#wallClock;
+    this.#wallClock = Date.now() - steadyTime();
+    if (Math.abs(this.#wallClock - before) > clockLeap)
+      this.wake();
+    else if (this.#connection && steadyTime() - this.#connection.receivedAt > maxSilence)
+      this.#ping(this.online ? pingTimeout : 0);
+  }
+
+  close(): void {
+    this.#closed = true;
+    clearTimeout(this.#retry);
+    this.#connection?.close();
+  }
+
+  async #open(): Promise<void> {
+    const { user, login, label, kind = "web", temporary, anew,
+      socket = (url, protocol) => new WebSocket(url, protocol) as Socket } = this.#options;
+    const { token, word } = this.identity;
+    if ((anew || !token) && !(this.#credentials ??= await login?.()))
+      throw new ParleyError("login_first", "log in first");
+    if (this.#closed)
+      return;
+    const url = this.#untried.shift() ?? this.#url;
+    if (url === this.#url)
+      this.#learn(this.#nodes);
+    const connection = this.#connection = new Connection(
+      socket(`${url.replace(/^http/, "ws")}/v1/stream`, "parley.json.1"),
+      (frame, isPush) => {
+        this.#receive(frame, url);
+        this.#owner.frame(frame, isPush);
+      },
+      () => this.#lost());
+    const proof = this.#credentials ? { ...this.#credentials, ...temporary ? { temporary } : { device: word } }
+      : { token, resume: this.#owner.resume() };
+    connection.request("hello", { agent: "parley-chat", user }).catch(ignore);
+    connection.request("login", { name: user, label, kind, ...proof }).catch(ignore);
+  }
+
+  #receive({ member, value }: Frame, url: string): void {
+    const { deployment, devices, since, token, behind } = this.identity;
+    if (member === "welcome") {
+      this.#learn(value.nodes);
+      if (deployment && deployment !== value.deployment)
+        this.#owner.reset();
+      this.update({ deployment: value.deployment });
+    } else if (member === "session" && !this.online) {
+      this.#nodeClock = value.time - steadyTime() * 1000;
+      this.update({
+        token: value.token ?? token,
+        devices: [...new Set([value.device, ...devices])].slice(0, 16),
+        since: since || value.time,
+        // A device that was logged out starts at the end of each conversation, even if it gets its old id.
+        behind: behind || Boolean(since && value.token),
+      });
+      this.#failures = 0;
+      this.#credentials = this.#options.anew = undefined;
+      this.online = this.#connection;
+      this.#owner.state({ name: "online", text: "online", url });
+    } else if (member === "closing" || (member === "error" && !this.online)) {
+      if (member === "closing" && value.elsewhere[0]) {
+        this.#learn(value.elsewhere);
+        this.#skipBackoff = Boolean(this.online);
+      }
+      this.#problem = value;
+      this.#connection!.close();
+    }
+  }
+
+  #learn(nodes: string[]): void {
+    if (nodes[0])
+      this.#nodes = nodes.map(httpUrl).filter(url => url !== this.#url);
+    this.#untried = [...this.#nodes];
+  }
+
+  #lost(): void {
+    const problem = this.#problem ?? toProblem(interrupted());
+    const { code } = problem;
+    if (code === "replaced")
+      problem.retryable = this.#expectsLateLogin;
+    else if (["revoked", "wrong_credentials", "token_expired"].includes(code) && !this.#credentials) {
+      this.update({ token: "" });
+      problem.retryable = this.#skipBackoff = code !== "revoked" && Boolean(this.#options.login);
+    } else if (this.online && code !== "displaced" && code !== "locked")
+      problem.retryable = true;
+    // A JSON Web Token may expire while the node is away.
+    if (this.#credentials && "jwt" in this.#credentials)
+      this.#credentials = undefined;
+    this.#expectsLateLogin = code !== "replaced";
+    this.online = this.#connection = undefined;
+    this.#retryOrRefuse(problem);
+  }
+
+  #retryOrRefuse({ code, text, retryable, retry_after_ms = 0 }: Problem): void {
+    if (this.#closed)
+      return;
+    if (!retryable)
+      return this.#owner.state({ name: "refused", text, code });
+    if (this.#skipBackoff)
+      return this.connect();
+    const ms = retry_after_ms + backoff(this.#failures++);
+    this.#retry = setTimeout(() => this.connect(), ms);
+    this.#owner.state({ name: "offline", text, code, retryIn: Math.ceil(ms / 1000) });
+  }
+
+  #ping(timeout: number): void {
+    const connection = this.#connection;
+    if (!connection)
+      return;
+    const asked = connection.receivedAt = steadyTime();
+    const timer = setTimeout(() => {
+      if (connection.receivedAt === asked) {
+        this.#skipBackoff = true;
+        connection.close();
+      }
+    }, timeout);
+    void connection.request("ping").catch(ignore).then(() => clearTimeout(timer));
+  }
+}
+
+export const httpUrl = (url: string): string => url.replace(/^ws/, "http").replace(/\/$/, "");

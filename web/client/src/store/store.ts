@@ -1,0 +1,74 @@
+// What outlives a reload, and the interface of the stores that keep it.
+
+import type { ErrorCode, Problem } from "../wire/errors.js";
+import type { Content, ConversationInfo, Message, Revision, Stored } from "../wire/types.js";
+
+export interface Identity {
+  /** A login with the same word is the same device. */
+  word: string;
+  token?: string;
+  deployment?: string;
+  /** The ids that the device had, the current one first. */
+  devices: string[];
+  /** Of the last message that was sent. */
+  counter: number;
+  /** The time of the first login. Older messages are history, and are not handed over. */
+  since?: number;
+  /** The device was logged out for a time, and has yet to ask what it missed. */
+  behind?: boolean;
+}
+
+/** A message or a revision in the outbox. It keeps its counter and its body until the node has stored it. */
+export interface Entry {
+  /** Sorts in the order of writing. */
+  key: string;
+  conversation: string;
+  member: "send" | "revise";
+  fields: Content & Partial<Pick<Revision, "target" | "change" | "reaction">>;
+  /** The other user of a direct chat, which may not exist yet. */
+  peer?: string;
+  /** When it was written, in microseconds since 1970. */
+  time: number;
+  /** Its client id, once it was sent. */
+  device?: string;
+  counter?: number;
+  /** When it was sent first and last, by the node's clock. */
+  since?: number;
+  tried?: number;
+  /** The code of the last retryable refusal. */
+  delayed?: ErrorCode;
+  /** Refused for good. It stays until it is dropped. */
+  refused?: Problem;
+}
+
+export interface Rows {
+  identity: Identity;
+  cursors: [conversation: string, held: number, head: number];
+  outbox: Entry;
+  /** The last entries that were stored, for a tab that missed the event. */
+  results: [key: string, stored: Stored];
+  list: ConversationInfo;
+  messages: Message;
+  /** An upper bound of the bytes in `messages`. */
+  size: number;
+  /** Each tab that takes the lead adds the next number. */
+  terms: number;
+}
+
+export type Table = keyof Rows;
+
+/** All tables with data of the user. */
+export const userTables: Table[] = ["identity", "cursors", "outbox", "results", "list", "messages", "size"];
+
+/** Writes a row. Without a value it deletes the row, and without a key all rows of the table. */
+export type Change = { [T in Table]: [table: T, key?: string, value?: Rows[T]] }[Table];
+
+export const clearing = (tables: Table[]): Change[] => tables.map(table => [table]);
+
+/** Calls take effect in the order in which they are made. Values are plain JSON. */
+export interface Store {
+  /** The values whose keys begin with `prefix`, in any order. */
+  read<T extends Table>(table: T, prefix?: string): Promise<Rows[T][]>;
+  /** Makes all changes or none. If `terms` has the key `fence`, it makes none and returns false. */
+  save(changes: Change[], fence?: string): Promise<boolean>;
+}

@@ -1,0 +1,58 @@
+// A tab's requests, from the call to the answer. They wait for a leader that is online, and go out once.
+
+import { randomId } from "../util/basics.js";
+import { interrupted, ParleyError, toError, toProblem, type Problem } from "../wire/errors.js";
+import type { Fields } from "../wire/types.js";
+
+const timeout = 30_000;
+
+export type Call = [id: string, member: string, fields: Fields];
+export type Answer = [id: string, value: unknown, problem?: Problem];
+
+interface Pending {
+  call: Call;
+  /** The leader that it was sent to. */
+  leader?: string;
+  settle(value: unknown, problem?: Problem): void;
+}
+
+export class Requests {
+  #pending = new Map<string, Pending>();
+
+  add<T>(member: string, fields: object): Promise<T> {
+    return new Promise((resolve, reject) => {
+      const id = randomId();
+      // A copy, because the proxies of frameworks cannot be posted to another tab.
+      const pending: Pending = {
+        call: [id, member, JSON.parse(JSON.stringify(fields)) as Fields],
+        settle: (value, problem) => {
+          clearTimeout(timer);
+          this.#pending.delete(id);
+          return problem ? reject(toError(problem)) : resolve(value as T);
+        },
+      };
+      const timer = setTimeout(() => pending.settle(undefined,
+        toProblem(pending.leader ? interrupted() : new ParleyError("offline", "no connection", true))), timeout);
+      this.#pending.set(id, pending);
+    });
+  }
+
+  /** Sends those that wait, and fails those that an earlier leader has not answered. */
+  dispatch(leader: string, send: (call: Call) => void): void {
+    for (const pending of this.#pending.values())
+      if (!pending.leader) {
+        pending.leader = leader;
+        send(pending.call);
+      } else if (pending.leader !== leader) {
+        pending.settle(undefined, toProblem(interrupted()));
+      }
+  }
+
+  answer([id, value, problem]: Answer): void {
+    this.#pending.get(id)?.settle(value, problem);
+  }
+
+  fail(problem: Problem): void {
+    this.#pending.forEach(pending => pending.settle(undefined, problem));
+  }
+}

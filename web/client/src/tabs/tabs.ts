@@ -1,0 +1,227 @@
+// Gives a tab the device, wherever that runs. All tabs of a browser are one device, because two connections with
+// one token would replace each other for ever. A program that shares nothing always leads.
+
+import { connecting, type DeviceEvents, type Emit, type Options, type State } from "../device/contract.js";
+import { Device, loadDevice } from "../device/device.js";
+import type { FallbackStore } from "../store/fallback.js";
+import type { Change } from "../store/store.js";
+import { Writer } from "../store/writer.js";
+import { randomId } from "../util/basics.js";
+import { Emitter } from "../util/emitter.js";
+import { isHidden, onPage } from "../util/page.js";
+import { toProblem, type ParleyError, type Problem } from "../wire/errors.js";
+import { Election, type Vote } from "./election.js";
+import { Requests, type Answer, type Call } from "./requests.js";
+
+type Post =
+  | [kind: "vote", vote: Vote]
+  | [kind: "event", event: [leader: string, name: keyof DeviceEvents, value: unknown]]
+  | [kind: "call", call: [leader: string, call: Call]]
+  | [kind: "answer", answer: Answer]
+  | [kind: "saved", changes: Change[]]
+  | [kind: "outbox" | "wake" | "failed" | "logout", nothing?: undefined];
+
+export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
+  state = connecting;
+  #name: string;
+  #url: string;
+  #options: Options;
+  #store: FallbackStore;
+  #closed: AbortSignal;
+  #election: Election | undefined;
+  #channel: BroadcastChannel | undefined;
+  #requests = new Requests();
+  /** Set while this tab leads. */
+  #writer: Writer | undefined;
+  #device: Device | undefined;
+  /** Names the device that reported `state`. */
+  #leader = "";
+  /** The lead may be about to change, so requests wait. */
+  #unsure = true;
+
+  constructor(name: string, url: string, options: Options, store: FallbackStore, shared: boolean, closed: AbortSignal) {
+    super();
+    this.#name = name;
+    this.#url = url;
+    this.#options = options;
+    this.#store = store;
+    this.#closed = closed;
+    if (shared)
+      this.#election = new Election(name, vote => this.post("vote", vote),
+        leads => void (leads ? this.#lead() : this.#resign()));
+    store.on("saved", changes => changes[0] && this.post("saved", changes));
+    store.on("failed", () => this.post("failed"));
+    onPage("online", () => this.#device?.session.wake(), closed);
+    onPage("visibilitychange", () => this.#onVisibility(), closed);
+    onPage("pagehide", () => void this.#suspend(), closed);
+    onPage("pageshow", () => this.#channel ?? this.#writer ?? (this.state.name === "refused" || this.#join()), closed);
+    this.#join();
+  }
+
+  request<T>(member: string, fields: object): Promise<T> {
+    const answer = this.#requests.add<T>(member, fields);
+    this.#dispatch();
+    return answer;
+  }
+
+  /** Posts to the other tabs. */
+  post(...post: Post): void {
+    this.#channel?.postMessage(post);
+  }
+
+  /** Posts to all tabs, including this one. */
+  broadcast(...post: Post): void {
+    this.post(...post);
+    this.#receive(post);
+  }
+
+  reconnect(): void {
+    if (this.state.name === "refused")
+      this.#join();
+    else
+      this.broadcast("wake");
+  }
+
+  close(problem: Problem): Promise<void> {
+    this.state = { name: "refused", ...problem };
+    this.#dispatch();
+    return this.#suspend();
+  }
+
+  // -- leading -----------------------------------------------------------------------------------
+
+  #join(): void {
+    if (this.#closed.aborted)
+      return;
+    this.#setState("", connecting);
+    if (!this.#election)
+      return void this.#lead();
+    this.#channel ??= new BroadcastChannel(this.#name);
+    this.#channel.onmessage = event => this.#receive(event.data as Post);
+    this.#election.join(this.#options.anew);
+  }
+
+  async #lead(): Promise<void> {
+    const id = randomId();
+    const store = this.#store;
+    const leads = () => this.#writer === writer;
+    const emit: Emit = (event, value) => {
+      if (!leads())
+        return;
+      if (!this.#options.anew) // A wrong password in a sign-in form does not concern other tabs.
+        this.post("event", [id, event, value]);
+      this.#onEvent(id, event, value);
+    };
+    const writer: Writer = this.#writer = new Writer(store, () => leads() && (this.#election ? this.#join()
+      : emit("state", { name: "refused", code: "replaced", text: "another chat uses the store" })));
+    this.#unsure = true;
+    const saved = await writer.claim() && await loadDevice(store);
+    if (!saved || !leads())
+      return;
+    this.#options.temporary ||= store.failed;
+    this.#device = new Device(this.#url, this.#options, store, writer, saved, emit);
+    this.#device.setAway(isHidden());
+  }
+
+  async #resign(): Promise<void> {
+    const writer = this.#writer;
+    this.#device?.close();
+    this.#device = this.#writer = undefined;
+    this.#unsure = true;
+    await writer?.stop();
+  }
+
+  /** A page with a socket, a lock or a channel cannot enter the back/forward cache. */
+  #suspend(): Promise<void> {
+    const saved = this.#resign();
+    this.#election?.leave();
+    this.#channel?.close();
+    this.#channel = undefined;
+    return saved;
+  }
+
+  #onVisibility(): void {
+    this.#device?.setAway(isHidden());
+    this.#device?.session.wake();
+    this.#unsure ||= !this.#device;
+    this.#election?.check();
+  }
+
+  // -- events and requests -----------------------------------------------------------------------
+
+  #receive([kind, body]: Post): void {
+    if (kind === "vote") {
+      this.#election!.receive(body);
+      if (body === "hello" || (body === "ask" && !isHidden()))
+        this.#greet();
+    } else if (kind === "event") {
+      // A former leader that thaws may report old news. Its states never get past the writer's fence.
+      const [leader, event] = body;
+      const current = !this.#writer && (event === "state" || leader === this.#leader);
+      if (!this.#options.anew && (current || event === "message" || event === "done"))
+        this.#onEvent(...body);
+    } else if (kind === "call") {
+      if (body[0] === this.#leader)
+        this.#serve(body[1], answer => this.post("answer", answer));
+    } else if (kind === "answer") {
+      this.#requests.answer(body);
+    } else if (kind === "saved") {
+      void this.#store.copy.save(body);
+    } else if (kind === "outbox") {
+      void this.#device?.sender.load();
+    } else if (kind === "wake") {
+      this.#device?.session.wake();
+    } else if (kind === "failed") {
+      this.#store.fail();
+    } else if (kind === "logout") {
+      this.emit(kind, body);
+    }
+  }
+
+  /** Gives a new follower its first state. */
+  #greet(): void {
+    if (!this.#device || this.#options.anew)
+      return;
+    this.#device.session.update({}); // Copies the identity to it.
+    if (this.#store.failed)
+      this.post("failed");
+    this.#writer!.after(() => this.#device && this.post("event", [this.#leader, "state", this.state]));
+  }
+
+  #onEvent(leader: string, event: keyof DeviceEvents, value: unknown): void {
+    if (event !== "state")
+      return this.emit(event, value as never);
+    const state = value as State;
+    if (state.name === "refused") { // After a refusal no tab logs in by itself.
+      void this.#resign();
+      this.#election?.leave();
+    } else if (this.state.name === "refused") {
+      this.#election?.join();
+    }
+    this.#unsure = false;
+    this.#setState(leader, state);
+  }
+
+  #setState(leader: string, state: State): void {
+    const changed = state.name !== this.state.name || leader !== this.#leader;
+    this.#leader = leader;
+    this.state = state;
+    this.#dispatch();
+    if (changed)
+      this.emit("state", state);
+  }
+
+  #dispatch(): void {
+    if (this.state.name === "refused")
+      this.#requests.fail(this.state as Problem);
+    else if (this.state.name === "online" && !this.#unsure && (!this.#device || this.#device.session.online))
+      this.#requests.dispatch(this.#leader, call => this.#device
+        ? this.#serve(call, answer => this.#requests.answer(answer))
+        : this.post("call", [this.#leader, call]));
+  }
+
+  #serve([id, member, fields]: Call, reply: (answer: Answer) => void): void {
+    this.#device?.request(member, fields).then(
+      value => reply([id, value]), (error: ParleyError) => reply([id, undefined, toProblem(error)]));
+  }
+}

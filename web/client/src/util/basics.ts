@@ -1,0 +1,20 @@
+export type Timer = ReturnType<typeof setTimeout>;
+
+export const ignore = (): undefined => undefined;
+
+/** Milliseconds of a clock that nobody sets. */
+export const steadyTime = (): number => performance.now();
+
+export const delay = (ms: number): Promise<void> => new Promise(resolve => setTimeout(resolve, ms));
+
+/** Doubles from 0.1 to 5 seconds. Half of it is random, because many clients lose their node at once. */
+export const backoff = (failures: number): number => Math.min(50 * 2 ** failures, 2500) * (1 + Math.random());
+
+/** Unique, but no secret. */
+export const randomId = (): string => Math.random().toString(36).slice(2);
+
+export function getOrAdd<K, V>(map: Map<K, V>, key: K, make: () => V): V {
+  if (!map.has(key))
+    map.set(key, make());
+  return map.get(key)!;
+}

@@ -1,0 +1,11 @@
+// The page around the library. Servers and workers have none.
+
+export const inPage = (): boolean => typeof document === "object";
+
+export const isHidden = (): boolean => inPage() && document.visibilityState === "hidden";
+
+/** Listens to an event of the window or the document, until `signal` aborts. */
+export function onPage(event: string, listener: () => void, signal?: AbortSignal): void {
+  if (inPage())
+    addEventListener(event, listener, { signal, capture: true });
+}

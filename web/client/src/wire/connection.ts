@@ -1,0 +1,131 @@
+// One WebSocket to a node: matches answers to requests, batches what leaves, and stays within the node's credit.
+
+import { steadyTime } from "../util/basics.js";
+import { interrupted, toError, type ParleyError } from "./errors.js";
+import { markUnknown } from "./messages.js";
+import type { Frame, HistoryPage, ListPage, Message } from "./types.js";
+
+/** The part of a browser's WebSocket that the library uses. */
+export interface Socket {
+  onopen: ((event: never) => void) | null;
+  onmessage: ((event: { data: unknown }) => void) | null;
+  onclose: ((event: never) => void) | null;
+  send(text: string): void;
+  close(): void;
+}
+
+export type OpenSocket = (url: string, protocol: string) => Socket;
+
+/** Gets answers as well as pushes, in the order of the wire. */
+export type OnFrame = (frame: Frame, isPush: boolean) => void;
+
+/** Characters of one WebSocket message; a node takes 192 KiB. */
+const maxBatch = 40_000;
+
+/** These requests take 64 KiB of credit for their answers. */
+const paged = /^(history|conversations|members|search|versions|readers|contacts)/;
+
+export class Connection {
+  receivedAt = steadyTime();
+  #socket: Socket;
+  #onClose: () => void;
+  #opened = false;
+  #closed = false;
+  #lastId = 0;
+  #pending = new Map<unknown, [resolve: (value: never) => void, reject: (why: ParleyError) => void, cost: number]>();
+  #queue: [text: string, cost: number][] = [];
+  #requests = 0;
+  #bytes = 0;
+  #maxRequests = 64;
+  /** Also bounds the socket's buffer, which holds unanswered requests only. */
+  #maxBytes = 256 << 10;
+
+  constructor(socket: Socket, onFrame: OnFrame, onClose: () => void) {
+    this.#socket = socket;
+    this.#onClose = onClose;
+    socket.onclose = () => this.close();
+    socket.onopen = () => {
+      this.#opened = true;
+      this.#flush();
+    };
+    socket.onmessage = event => {
+      this.receivedAt = steadyTime();
+      for (const { id, ...rest } of [JSON.parse(event.data as string) as { id?: number }].flat()) {
+        const [member, value] = Object.entries(rest)[0]!;
+        const frame = { member, value } as Frame;
+        if (this.#closed)
+          return;
+        this.#receive(id, frame);
+        onFrame(frame, !id);
+      }
+      this.#flush();
+    };
+  }
+
+  /** Rejects with a ParleyError if the node refuses, or the connection breaks first. */
+  request<T>(member: string, fields: object = {}): Promise<T> {
+    return new Promise((resolve, reject) => {
+      if (this.#closed)
+        throw interrupted();
+      const text = JSON.stringify({ id: ++this.#lastId, [member]: fields });
+      const cost = paged.test(member) ? 65 << 10 : 3 * text.length + 256; // No less than its frame.
+      this.#pending.set(this.#lastId, [resolve, reject, cost]);
+      this.#queue.push([text, cost]);
+      queueMicrotask(() => this.#flush());
+    });
+  }
+
+  /** Needs no credit and gets no answer. */
+  acknowledge(cursors: object[]): void {
+    this.#queue.unshift([JSON.stringify({ ack: { cursors } }), 0]);
+    this.#flush();
+  }
+
+  close(): void {
+    if (this.#closed)
+      return;
+    this.#closed = true;
+    this.#socket.close();
+    this.#pending.forEach(([, reject]) => reject(interrupted()));
+    this.#onClose();
+  }
+
+  #flush(): void {
+    let batch = "";
+    while (this.#opened && !this.#closed && this.#queue[0]) {
+      const [text, cost] = this.#queue[0];
+      const noCredit = this.#requests >= this.#maxRequests || this.#bytes + cost > this.#maxBytes;
+      if ((cost && this.#requests && noCredit) || (batch && batch.length + text.length > maxBatch))
+        break;
+      this.#queue.shift();
+      this.#requests += cost && 1;
+      this.#bytes += cost;
+      batch += (batch && ",") + text;
+    }
+    if (batch) {
+      this.#socket.send(`[${batch}]`);
+      this.#flush();
+    }
+  }
+
+  #receive(id: number | undefined, { member, value }: Frame): void {
+    const { messages = [value as Message], conversations } = value as Partial<HistoryPage & ListPage>;
+    messages.forEach(markUnknown);
+    conversations?.forEach(x => markUnknown(x.last));
+    if (member === "welcome") {
+      this.#maxRequests = value.credit_sends;
+      this.#maxBytes = value.credit_bytes;
+    }
+    const pending = this.#pending.get(id);
+    if (!pending)
+      return;
+    const [resolve, reject, cost] = pending;
+    this.#pending.delete(id);
+    --this.#requests;
+    this.#bytes -= cost;
+    if (member === "error")
+      reject(toError(value));
+    else
+      resolve(value as never);
+  }
+}

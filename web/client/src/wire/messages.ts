@@ -1,0 +1,41 @@
+// Pure functions on messages.
+
+import { eventKinds, type Content, type Gone, type Message, type Revision } from "./types.js";
+
+/** Gives the type "unknown" to a message of a later release. */
+export function markUnknown(x: Message | undefined): void {
+  if (x?.type && !(x.type === "event" ? eventKinds.includes(x.event_kind)
+    : x.type === "revision" ? ["edit", "recall", "react", "unreact"].includes(x.change)
+      : x.type === "message" || x.type === "tombstone"))
+    x.type = "unknown";
+}
+
+function pick<T, K extends keyof T>(x: T, keys: K[]): Pick<T, K> {
+  return Object.fromEntries(keys.filter(key => x[key] !== undefined).map(key => [key, x[key]])) as Pick<T, K>;
+}
+
+const headerOf = (x: Message) =>
+  pick(x, ["conversation", "seq", "ordinal", "time", "sender", "sender_id", "client_id"]);
+
+export const bodyOf = (x: Content): Content => pick(x, ["text", "file", "location", "kind", "body"]);
+
+export const referencesOf = (x: Content): Content => pick(x, ["reply_to", "mentions", "forwarded"]);
+
+export const tombstone = (x: Message, why: Gone["why"]): Gone => ({ ...headerOf(x), type: "tombstone", why });
+
+export const clientId = (x?: { device?: string; counter?: string | number }): string => `${x?.device} ${x?.counter}`;
+
+/** The message after a revision. Applying a revision again changes nothing. */
+export function revised(target: Message, x: Revision): Message {
+  if (target.type !== "message" || target.seq !== x.target)
+    return target;
+  if (x.change === "recall")
+    return tombstone(target, "recalled");
+  if (x.change === "edit")
+    return target.edited! >= x.seq ? target
+      : { ...headerOf(target), ...pick(target, ["type", "reactions"]), ...bodyOf(x), ...referencesOf(x), edited: x.seq };
+  const reactions = { ...target.reactions, [x.reaction!]: x.count! };
+  if (!x.count)
+    delete reactions[x.reaction!];
+  return { ...target, reactions };
+}
