@@ -69,7 +69,9 @@ export function useCompletion(room: Room, beforeCaret: string, insert: (text: st
     list: (
       <ul id="suggestions" role="listbox" aria-label={t("suggestions")} onMouseDown={event => event.preventDefault()}>
         {options.map(([, row], at) =>
-          <li id={`suggestion-${at}`} role="option" aria-selected={at === active} onClick={() => accept(at)}>{row}</li>)}
+          <li id={`suggestion-${at}`} role="option" aria-selected={at === active} onClick={() => accept(at)}>
+            {row}
+          </li>)}
       </ul>
     ),
   };

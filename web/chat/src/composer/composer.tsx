@@ -33,10 +33,13 @@ interface Props {
 const typingEveryMs = 3000;
 const warnFromBytesLeft = 2000;
 
-/** Does nothing on a touch screen, where the focus would bring up the keyboard. */
-export function focusComposer(): void {
-  if (!matchMedia("(pointer: coarse)").matches)
-    document.querySelector<HTMLElement>(".composer textarea")?.focus();
+/**
+ * Waits for the current render, in which a dialog may still hold the focus. On a touch screen the focus brings up the
+ * keyboard, so there it moves only if the user is about to write.
+ */
+export function focusComposer(writes = false): void {
+  if (writes || !matchMedia("(pointer: coarse)").matches)
+    queueMicrotask(() => document.querySelector<HTMLElement>(".composer textarea")?.focus());
 }
 
 export function Composer({ room, task, setTask, editLast }: Props) {
@@ -53,8 +56,7 @@ export function Composer({ room, task, setTask, editLast }: Props) {
   const takesFiles = conversation.info?.kind !== "live";
 
   useLayoutEffect(() => setText(editing?.text ?? session.draft(conversation)), [editing]);
-  // The menu that began the task closes in the same render, and takes the focus until then.
-  useLayoutEffect(() => queueMicrotask(() => task ? input.current?.focus() : focusComposer()), [task]);
+  useLayoutEffect(() => focusComposer(task !== undefined), [task]);
 
   const change = (value: string) => {
     setText(value);
@@ -70,7 +72,7 @@ export function Composer({ room, task, setTask, editLast }: Props) {
     const box = input.current!;
     box.setRangeText(piece, box.selectionStart - replaced, box.selectionEnd, "end");
     change(box.value);
-    queueMicrotask(() => box.focus());
+    focusComposer(true);
   };
   const completion = useCompletion(room, text.slice(0, input.current?.selectionStart), insert);
 
@@ -90,7 +92,7 @@ export function Composer({ room, task, setTask, editLast }: Props) {
     change("");
     typedAt.current = 0;
     setTask(undefined);
-    input.current!.focus();
+    focusComposer(true);
   };
   const sendFiles = (files: File[]) => {
     if (!takesFiles)
@@ -132,8 +134,8 @@ export function Composer({ room, task, setTask, editLast }: Props) {
             onInput={event => change(event.currentTarget.value)} onKeyDown={onKeyDown} onPaste={onPaste} />
         </div>
         <IconButton icon="smile" label={t("emoji")} onClick={() => openOverlay(() => <EmojiPicker pick={insert} />)} />
-        {takesFiles
-          && <IconButton icon="attach" label={t("attach")} onClick={() => chooseFiles({ multiple: true }, sendFiles)} />}
+        {takesFiles && <IconButton icon="attach" label={t("attach")}
+          onClick={() => chooseFiles({ multiple: true }, sendFiles)} />}
         <IconButton icon="send" label={t(editing ? "save" : "send")} disabled={!canSend} onClick={send} />
       </div>
       {bytesLeft < 0 ? <p class="limit error" role="alert">{t("tooLong", -bytesLeft)}</p>

@@ -3,6 +3,7 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 
 import type { Conversation, Shown, View } from "../client.js";
+import { openContext } from "../message/dialogs.js";
 import { inBackground, throttle } from "../state/background.js";
 import { chatPath, navigate, route } from "../state/route.js";
 import { useSession } from "../state/session.js";
@@ -11,8 +12,8 @@ import { useLoad } from "../ui/hooks.js";
 import { toast } from "../ui/overlays.js";
 import { ScrollKeeper } from "./scroll_keeper.js";
 
-/** With more unread messages than this, the chat opens at the oldest of the last so many. */
-const maxUnreadLoaded = 500;
+/** A view has no gaps, so reaching a message loads all later ones. This limits the time that it takes. */
+const maxLoadedAtOnce = 500;
 
 export function usePosition(conversation: Conversation, view: View, messages: Shown[]) {
   const session = useSession();
@@ -25,14 +26,17 @@ export function usePosition(conversation: Conversation, view: View, messages: Sh
   useLayoutEffect(() => keeper.restore());
 
   // The unread line is set once, by the first message that arrived out of sight.
-  const readBefore = useRef(unread > 0 ? info!.read : undefined);
+  const readBefore = useRef<number>();
   if (unread > 0 && (document.hidden || !atEnd))
     readBefore.current ??= info!.read;
 
   const { value: ready = false } = useLoad(async () => {
     await view.loaded;
-    if (unread > 0 && session.online)
-      await view.reach(Math.max(info!.read + 1, info!.head - maxUnreadLoaded)).catch(() => false);
+    if (conversation.unread > 0) {
+      const { read, head } = conversation.info!;
+      readBefore.current = read;
+      await view.reach(Math.max(read + 1, head - maxLoadedAtOnce)).catch(() => false);
+    }
     return true;
   });
   useLayoutEffect(() => {
@@ -44,9 +48,10 @@ export function usePosition(conversation: Conversation, view: View, messages: Sh
   const wanted = ready ? route().seq : 0;
   const [marked, setMarked] = useState(0);
   const { value: jump } = useLoad(async () => {
-    if (wanted)
+    const isFar = wanted < (messages[0]?.seq ?? 0) - maxLoadedAtOnce;
+    if (wanted && !isFar)
       await view.reach(wanted).catch(() => false);
-    return { seq: wanted };
+    return { seq: wanted, isFar };
   }, [wanted]);
   useLayoutEffect(() => {
     if (!jump?.seq)
@@ -54,6 +59,8 @@ export function usePosition(conversation: Conversation, view: View, messages: Sh
     const row = find(`[data-seq="${jump.seq}"]`);
     if (row)
       keeper.show(row);
+    else if (jump.isFar)
+      openContext(conversation, jump.seq);
     else
       toast(t("error_unknown_message"));
     row?.focus({ preventScroll: true });
@@ -85,7 +92,7 @@ export function usePosition(conversation: Conversation, view: View, messages: Sh
     if (!ready)
       return;
     markRead();
-    if (!loading.current && session.online)
+    if (!loading.current)
       void loadOlder();
   };
   useEffect(update, [ready, unread, document.hidden, session.online]);

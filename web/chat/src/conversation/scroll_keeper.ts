@@ -8,15 +8,15 @@ const bottomOf = (row: HTMLElement) => row.offsetTop + row.offsetHeight;
  */
 export class ScrollKeeper {
   follows = true;
-  private box!: HTMLElement;
-  private anchor: HTMLElement | undefined;
-  private anchorBottom = 0;
-  private top = 0;
-  private end = 0;
+  #box!: HTMLElement;
+  #anchor: HTMLElement | undefined;
+  #anchorBottom = 0;
+  #top = 0;
+  #end = 0;
 
   /** Observes the sizes until the result is called. */
   attach(box: HTMLElement): () => void {
-    this.box = box;
+    this.#box = box;
     const observer = new ResizeObserver(() => this.restore());
     observer.observe(box);
     observer.observe(box.querySelector("ol")!);
@@ -24,55 +24,56 @@ export class ScrollKeeper {
   }
 
   get isNearTop(): boolean {
-    return this.box.scrollTop < this.box.clientHeight;
+    return this.#box.scrollTop < this.#box.clientHeight;
   }
 
   /** Of the last message that has come into view. */
   get lastSeenSeq(): number {
-    const end = this.box.scrollTop + this.box.clientHeight;
-    return Number(this.rows().filter(row => row.offsetTop < end).at(-1)?.dataset.seq ?? 0);
+    const end = this.#box.scrollTop + this.#box.clientHeight;
+    return Number(this.#rows().filter(row => row.offsetTop < end).at(-1)?.dataset.seq ?? 0);
   }
 
   /** Call it on each scroll event. */
   scrolled(): void {
     this.restore();
-    this.follows ||= this.isNearEnd;
+    this.follows ||= this.#isNearEnd;
   }
 
   /** Call it after each change of the content. */
   restore(): void {
-    const { box, anchor } = this;
-    const movedUp = box.scrollTop < this.top - 1 && box.scrollTop + box.clientHeight < box.scrollHeight - 1;
-    const shift = anchor?.isConnected ? bottomOf(anchor) - this.anchorBottom : 0;
+    const box = this.#box;
+    const anchor = this.#anchor;
+    const movedUp = box.scrollTop < this.#top - 1 && box.scrollTop + box.clientHeight < box.scrollHeight - 1;
+    const shift = anchor?.isConnected ? bottomOf(anchor) - this.#anchorBottom : 0;
     if (movedUp)
-      this.follows = this.isNearEnd;
+      this.follows = this.#isNearEnd;
     if (!this.follows && shift !== 0)
       box.scrollTop += shift;
-    else if (this.follows && this.end !== box.scrollHeight - box.clientHeight)
+    else if (this.follows && this.#end !== box.scrollHeight - box.clientHeight)
       box.scrollTop = box.scrollHeight;
-    this.remember();
+    this.#remember();
   }
 
   /** Puts the row into the upper part of the view. Without a row it goes to the end. */
   show(row?: HTMLElement | null): void {
-    this.box.scrollTop = row ? row.offsetTop - this.box.clientHeight / 4 : this.box.scrollHeight;
-    this.follows = this.isNearEnd;
-    this.remember();
+    this.#box.scrollTop = row ? row.offsetTop - this.#box.clientHeight / 4 : this.#box.scrollHeight;
+    this.follows = this.#isNearEnd;
+    this.#remember();
   }
 
-  private get isNearEnd(): boolean {
-    return this.box.scrollTop + this.box.clientHeight > this.box.scrollHeight - nearEndPixels;
+  get #isNearEnd(): boolean {
+    return this.#box.scrollTop + this.#box.clientHeight > this.#box.scrollHeight - nearEndPixels;
   }
 
   /** Measures the lower edge, because a row loses its author line when an older message joins its group. */
-  private remember(): void {
-    this.top = this.box.scrollTop;
-    this.end = this.box.scrollHeight - this.box.clientHeight;
-    this.anchor = this.rows().find(row => bottomOf(row) > this.top);
-    this.anchorBottom = this.anchor ? bottomOf(this.anchor) : 0;
+  #remember(): void {
+    this.#top = this.#box.scrollTop;
+    this.#end = this.#box.scrollHeight - this.#box.clientHeight;
+    this.#anchor = this.#rows().find(row => bottomOf(row) > this.#top);
+    this.#anchorBottom = this.#anchor ? bottomOf(this.#anchor) : 0;
   }
 
-  private rows(): HTMLElement[] {
-    return [...this.box.querySelectorAll<HTMLElement>("[data-seq]")];
+  #rows(): HTMLElement[] {
+    return [...this.#box.querySelectorAll<HTMLElement>("[data-seq]")];
   }
 }

@@ -34,7 +34,8 @@ export function Timeline({ room, view, messages, begin }: Props) {
   const { box, ready, atEnd, marked, readBefore, toEnd, onScroll } = usePosition(conversation, view, messages);
   const [focusedKey, setFocusedKey] = useState("");
   const focused = messages.find(item => item.key === focusedKey);
-  const firstUnread = messages.find(item => item.seq > readBefore && item.type !== "event" && item.sender !== chat.user);
+  const firstUnread = messages
+    .find(item => item.seq > readBefore && item.type !== "event" && item.sender !== chat.user);
   const bySeq = new Map(messages.map(item => [item.seq, item]));
   const wording = locale() + people.version;
 

@@ -49,7 +49,7 @@ function LastLine({ conversation: { last, peer } }: { conversation: Conversation
   const { chat, people: { nameOf } } = useSession();
   if (!last)
     return null;
-  const text = summary(last, nameOf).slice(0, previewLength);
+  const text = summary(last, nameOf).slice(0, previewLength).replaceAll("`", "");
   const author = last.sender === chat.user ? t("you") : nameOf(last.sender);
   return <>{last.type === "event" || last.sender === peer || !text ? text : t("authorAndText", author, text)}</>;
 }

@@ -2,6 +2,7 @@ import { h } from "preact";
 import { useState } from "preact/hooks";
 
 import type { FileRef } from "../client.js";
+import { useSession } from "../state/session.js";
 import { fileSize } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Dialog } from "../ui/dialog.js";
@@ -13,12 +14,14 @@ const maxSide = 320;
 const minSide = 48;
 
 export function Attachment({ file, tabIndex }: { file: FileRef; tabIndex?: number }) {
-  const { url, name, type } = file;
+  const { chat } = useSession();
+  const { name, type } = file;
+  const url = file.url && chat.link(file.url);
   const [brokenUrl, setBrokenUrl] = useState("");
   const onError = () => setBrokenUrl(url ?? "");
   const usable = url !== brokenUrl;
   if (usable && isPicture(file))
-    return <Picture file={file} tabIndex={tabIndex} onError={onError} />;
+    return <Picture file={{ ...file, url }} tabIndex={tabIndex} onError={onError} />;
   const player = { src: url, controls: true, tabIndex, onError, "aria-label": name };
   return (
     <div class="attachment">

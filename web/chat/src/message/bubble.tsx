@@ -9,9 +9,8 @@ import { errorText, t } from "../texts/index.js";
 import { summary } from "../texts/summary.js";
 import { useLoad } from "../ui/hooks.js";
 import { Icon } from "../ui/icon.js";
-import { openOverlay } from "../ui/overlays.js";
 import { Attachment } from "./attachment.js";
-import { Versions } from "./dialogs.js";
+import { openVersions } from "./dialogs.js";
 import { RichText } from "./rich_text.js";
 
 export interface MessageProps {
@@ -48,9 +47,7 @@ export function Bubble(props: MessageProps & { quoted: Shown | undefined }) {
         : location ? <a href={`geo:${location.latitude},${location.longitude}`} tabIndex={tabIndex}>{text}</a>
           : <RichText text={text} mentions={message.mentions} tabIndex={tabIndex} />}
       <small class="meta">
-        {message.edited && <button tabIndex={tabIndex} onClick={() => openOverlay(() => <Versions {...props} />)}>
-          {t("edited")}
-        </button>}
+        {message.edited && <button tabIndex={tabIndex} onClick={() => openVersions(props)}>{t("edited")}</button>}
         <time aria-hidden="true">{clock(message.time)}</time>
         {state && <span class={`state-${state}`} title={t(`state_${state}`)} aria-hidden="true">
           <Icon name={stateIcons[state]} />

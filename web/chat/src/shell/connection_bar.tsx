@@ -35,8 +35,9 @@ export function ConnectionBar() {
       {state.name !== "refused" && <span class="countdown">
         {state.name === "offline" ? t("retryIn", Math.max(1, (state.retryIn ?? 0) - seconds)) : t("connecting")}
       </span>}
-      {state.name === "refused" ? <button class="link" onClick={() => location.reload()}>{t("useHere")}</button>
-        : <button class="link" onClick={() => chat.wake()}>{t("retryNow")}</button>}
+      <button class="link" onClick={() => chat.reconnect()}>
+        {t(state.name === "refused" ? "useHere" : "retryNow")}
+      </button>
     </div>
   ) : null;
 }

@@ -1,7 +1,7 @@
 // Signals outside the page: the tab's title and icon, notifications, sound.
 
-import { ParleyError } from "../client.js";
 import { preferences, setPreference } from "../state/preferences.js";
+import { pageError } from "../texts/index.js";
 import { icons } from "../ui/icon.js";
 
 export function showUnread(count: number): void {
@@ -20,7 +20,7 @@ export function notificationsEnabled(): boolean {
 /** Call it from a click: browsers ask the user only then. */
 export async function enableNotifications(): Promise<void> {
   if (!("Notification" in window) || await Notification.requestPermission() !== "granted")
-    throw new ParleyError("no_permission", "notifications are not allowed");
+    throw pageError("no_permission");
   setPreference("notifications", "on");
 }
 

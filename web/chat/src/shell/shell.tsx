@@ -1,4 +1,5 @@
 import { h, type ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
 
 import type { Conversation } from "../client.js";
 import { ConversationPane } from "../conversation/pane.js";
@@ -13,6 +14,9 @@ import { closeOverlays, Overlays } from "../ui/overlays.js";
 import { Announcer } from "./announcer.js";
 import { ConnectionBar } from "./connection_bar.js";
 import { useShortcuts } from "./shortcuts.js";
+
+/** Links to files expire after 12 hours. A chat that stays open is loaded again before that. */
+const reopenMs = 11 * 3_600_000;
 
 /** The page of a user who is signed in: the list, and beside it what the address selects. */
 export function Shell() {
@@ -43,8 +47,9 @@ function OpenChat({ conversation }: { conversation: Conversation }) {
       await list.loadAll();
     return list.loaded;
   }, [list.loaded, online]);
+  const [openedAt] = useState(Date.now);
   if (conversation.info ?? (conversation.peer && list.loaded))
-    return <ConversationPane conversation={conversation} />;
+    return <ConversationPane key={Math.trunc((Date.now() - openedAt) / reopenMs)} conversation={conversation} />;
   return <Placeholder>{searched && <Empty text={t(online ? "noSuchChat" : "error_offline")} />}</Placeholder>;
 }
 

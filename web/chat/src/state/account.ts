@@ -20,11 +20,11 @@ class Account {
 
   start(): void {
     void loadLimits();
-    addEventListener("hashchange", () => void this.takeToken());
-    void this.takeToken();
+    addEventListener("hashchange", () => void this.#takeToken());
+    void this.#takeToken();
     const user = storage.get("user");
     if (user && !this.checksToken)
-      this.begin(open({ user }));
+      this.#begin(open({ user }));
   }
 
   async signIn(user: string, credentials: Credentials, shared = false): Promise<void> {
@@ -41,13 +41,13 @@ class Account {
     used = true;
     storage.persistent = !shared;
     storage.set("user", chat.user);
-    this.begin(chat);
+    this.#begin(chat);
   }
 
   async signOut(): Promise<void> {
-    this.forgetUser();
+    this.#forgetUser();
     navigate("", "replaceState");
-    await this.end("")?.logout();
+    await this.#end("")?.logout();
   }
 
   async delete(): Promise<void> {
@@ -56,14 +56,14 @@ class Account {
       if (chat.state.code !== "revoked") // The node may close the connection before it answers.
         throw error;
     });
-    this.forgetUser();
+    this.#forgetUser();
     navigate("", "replaceState");
-    this.end("account_deleted");
+    this.#end("account_deleted");
     await chat.logout();
   }
 
   /** The operator's app sends people back to #jwt/TOKEN. */
-  private async takeToken(): Promise<void> {
+  async #takeToken(): Promise<void> {
     const jwt = /^#jwt\/(.*)/.exec(location.hash)?.[1];
     if (jwt === undefined)
       return;
@@ -71,7 +71,7 @@ class Account {
     storage.set("returnTo", "");
     this.checksToken = true;
     try {
-      await this.end("")?.close();
+      await this.#end("")?.close();
       await this.signIn(subjectOf(jwt), { jwt });
     } catch (error) {
       this.endedBy = ["", "wrong_credentials"].includes(errorCode(error)) ? "bad_link" : errorCode(error);
@@ -80,20 +80,20 @@ class Account {
     redraw();
   }
 
-  private begin(chat: Chat): void {
+  #begin(chat: Chat): void {
     this.session = new Session(chat);
     chat.on("state", ({ name, code = "" }) => {
       if (name !== "refused" || !needsSignIn.includes(code) || chat !== this.session?.chat)
         return;
       const revoked = code === "revoked" || code === "wrong_credentials";
       if (revoked)
-        this.forgetUser();
-      void this.end(revoked ? "revoked" : code)?.close();
+        this.#forgetUser();
+      void this.#end(revoked ? "revoked" : code)?.close();
     });
     redraw();
   }
 
-  private end(code: string): Chat | undefined {
+  #end(code: string): Chat | undefined {
     const chat = this.session?.chat;
     this.session?.uploads.cancelAll();
     this.session = undefined;
@@ -102,7 +102,7 @@ class Account {
     return chat;
   }
 
-  private forgetUser(): void {
+  #forgetUser(): void {
     storage.set("user", "");
     storage.removeAll("draft ");
   }

@@ -5,6 +5,7 @@ import { redraw } from "./redraw.js";
 /** Nodes do not push changes of profiles. */
 const profileLifeMs = 10 * 60_000;
 const profilesAtOnce = 20;
+const namesPerRequest = 256;
 
 /** Profiles, contacts and presence, by user name. */
 export class People {
@@ -12,20 +13,19 @@ export class People {
   readonly presence = new Map<string, Presence>();
   /** Rises when a name or a picture may have changed. */
   version = 0;
-  private readonly profiles = new Map<string, Profile>();
-  private readonly requestedAt = new Map<string, number>();
-  private readonly wanted: string[] = [];
+  readonly #profiles = new Map<string, Profile>();
+  readonly #requestedAt = new Map<string, number>();
+  readonly #wanted: string[] = [];
 
   constructor(private readonly chat: Chat) {
     chat.on("contact", contact => {
       this.contacts.set(contact.name, contact);
-      this.changed();
+      this.#changed();
     });
-    chat.on("presence", presence => this.setPresence(presence));
-    chat.on("push", ({ member }) => member === "presence_forgotten" && this.presence.clear());
-    chat.on("state", ({ name }) => name === "online" ? inBackground(this.refresh()) : this.presence.clear());
+    chat.on("presence", presence => this.#setPresence(presence));
+    chat.on("state", ({ name }) => name === "online" ? inBackground(this.#refresh()) : this.presence.clear());
     if (chat.state.name === "online")
-      inBackground(this.refresh());
+      inBackground(this.#refresh());
   }
 
   /** The user's remark, else the display name, else the name. */
@@ -36,30 +36,30 @@ export class People {
 
   /** The same without loading the profile, to filter long lists. */
   cachedName(name: string): string {
-    return this.contacts.get(name)?.remark || this.profiles.get(name)?.display_name || name;
+    return this.contacts.get(name)?.remark || this.#profiles.get(name)?.display_name || name;
   }
 
   /** Returns what is cached, and loads what is missing or old. */
   profile(name: string): Profile | undefined {
-    if (name && Date.now() - (this.requestedAt.get(name) ?? 0) > profileLifeMs) {
-      this.requestedAt.set(name, Date.now());
-      if (this.wanted.push(name) === 1)
-        setTimeout(() => void this.loadWanted());
+    if (name && Date.now() - (this.#requestedAt.get(name) ?? 0) > profileLifeMs) {
+      this.#requestedAt.set(name, Date.now());
+      if (this.#wanted.push(name) === 1)
+        setTimeout(() => void this.#loadWanted());
     }
-    return this.profiles.get(name);
+    return this.#profiles.get(name);
   }
 
   async reloadProfile(name: string): Promise<void> {
-    await this.loadProfile(name);
-    this.changed();
+    await this.#loadProfile(name);
+    this.#changed();
   }
 
   /** Follows a user's presence until the result is called. */
   watch(name: string): () => void {
     inBackground(this.reloadProfile(name));
-    inBackground(this.chat.watch([name]).then(all => all.forEach(presence => this.setPresence(presence))));
+    inBackground(this.chat.watch([name]));
     return () => {
-      inBackground(this.chat.request("ask_presence", { names: [name], wish: "unwatch" }));
+      inBackground(this.chat.unwatch([name]));
       if (this.contacts.get(name)?.state !== "contact")
         this.presence.delete(name);
     };
@@ -71,8 +71,8 @@ export class People {
       .sort((a, b) => a.name.localeCompare(b.name));
   }
 
-  private async refresh(): Promise<void> {
-    this.requestedAt.forEach((_, name) => this.profiles.has(name) || this.requestedAt.delete(name));
+  async #refresh(): Promise<void> {
+    this.#requestedAt.forEach((_, name) => this.#profiles.has(name) || this.#requestedAt.delete(name));
     const before = new Map(this.contacts);
     const loaded = new Map<string, Contact>();
     for (const which of ["contacts", "asked", "asking", "blocked"] as const)
@@ -80,28 +80,32 @@ export class People {
         loaded.set(contact.name, contact);
     const pushedMeanwhile = [...this.contacts].filter(([name, contact]) => before.get(name) !== contact);
     this.contacts = new Map([...loaded, ...pushedMeanwhile]);
-    this.changed();
+    this.#changed();
+    // The node pushes presence once after the login, which may have been in another tab.
+    for (const names = this.group("contact").map(contact => contact.name); names.length > 0;)
+      (await this.chat.pages<Presence>("ask_presence", "presences", { names: names.splice(0, namesPerRequest) }))
+        .forEach(presence => this.#setPresence(presence));
   }
 
-  private async loadWanted(): Promise<void> {
-    while (this.wanted.length > 0) {
-      const names = this.wanted.slice(0, profilesAtOnce);
-      await Promise.allSettled(names.map(name => this.loadProfile(name)));
-      this.wanted.splice(0, names.length);
-      this.changed();
+  async #loadWanted(): Promise<void> {
+    while (this.#wanted.length > 0) {
+      const names = this.#wanted.slice(0, profilesAtOnce);
+      await Promise.allSettled(names.map(name => this.#loadProfile(name)));
+      this.#wanted.splice(0, names.length);
+      this.#changed();
     }
   }
 
-  private async loadProfile(name: string): Promise<void> {
-    this.profiles.set(name, await this.chat.profile(name));
+  async #loadProfile(name: string): Promise<void> {
+    this.#profiles.set(name, await this.chat.profile(name));
   }
 
-  private setPresence(presence: Presence): void {
+  #setPresence(presence: Presence): void {
     this.presence.set(presence.name, presence);
     redraw();
   }
 
-  private changed(): void {
+  #changed(): void {
     ++this.version;
     redraw();
   }

@@ -24,8 +24,8 @@ export class Room {
   members: Member[] = [];
   asking: Member[] = [];
   banned: Member[] = [];
-  private wantsAll = false;
-  private loads = 0;
+  #wantsAll = false;
+  #loads = 0;
 
   constructor(private readonly chat: Chat, readonly conversation: Conversation) {}
 
@@ -38,13 +38,13 @@ export class Room {
   }
 
   async load(): Promise<void> {
-    const load = ++this.loads;
-    const details = await this.page({ limit: 256 });
-    const members = details.next && this.wantsAll ? await this.conversation.members() : details.members;
-    const me = members.find(member => member.name === this.chat.user) ?? await this.loadOwnRow();
+    const load = ++this.#loads;
+    const details = await this.#page({ limit: 256 });
+    const members = details.next && this.#wantsAll ? await this.conversation.members() : details.members;
+    const me = members.find(member => member.name === this.chat.user) ?? await this.#loadOwnRow();
     const asking = rankOf(me) > 0 ? await this.conversation.members("asking") : [];
     const banned = rankOf(me) > 0 ? await this.conversation.members("banned") : [];
-    if (load !== this.loads)
+    if (load !== this.#loads)
       return;
     Object.assign(this, { details, members, me, asking, banned });
     redraw();
@@ -64,19 +64,19 @@ export class Room {
 
   /** A large room loads its first page only, until somebody searches the members. */
   async loadAllMembers(): Promise<void> {
-    if (this.wantsAll || !this.details?.next)
+    if (this.#wantsAll || !this.details?.next)
       return;
-    this.wantsAll = true;
+    this.#wantsAll = true;
     await this.load();
   }
 
   /** Pages are ordered by user id, so the page after the preceding id begins with this user. */
-  private async loadOwnRow(): Promise<Member | undefined> {
+  async #loadOwnRow(): Promise<Member | undefined> {
     const page = (BigInt(`0x${this.chat.userId}`) - 1n).toString(16).padStart(32, "0");
-    return (await this.page({ page, limit: 1 })).members.find(member => member.name === this.chat.user);
+    return (await this.#page({ page, limit: 1 })).members.find(member => member.name === this.chat.user);
   }
 
-  private page(fields: { limit: number; page?: string }): Promise<MembersPage> {
+  #page(fields: { limit: number; page?: string }): Promise<MembersPage> {
     return this.chat.request<MembersPage>("members", { room: this.conversation.id, ...fields });
   }
 }

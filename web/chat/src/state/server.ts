@@ -1,6 +1,6 @@
 // The requests that need no login.
 
-import { ParleyError } from "../client.js";
+import { ParleyError, type ErrorCode } from "../client.js";
 import { redraw } from "./redraw.js";
 
 interface Limits {
@@ -20,7 +20,7 @@ async function call(path: string, init?: RequestInit): Promise<Response> {
   });
   if (answer.ok)
     return answer;
-  const { code, title } = await answer.json() as { code: string; title: string };
+  const { code, title } = await answer.json() as { code: ErrorCode; title: string };
   throw new ParleyError(code, title);
 }
 

@@ -32,7 +32,7 @@ export class Session {
     chat.on("store_failed", () => toast(t("storeFailed")));
     chat.on("push", ({ member, value }) => {
       if (member === "dropped")
-        toast(t("dropped", value.count as number));
+        toast(t("dropped", value.count));
     });
   }
 

@@ -16,15 +16,15 @@ export interface Upload {
 /** Files on their way to the node. They go one at a time, and go on when the user opens another chat. */
 export class Uploads {
   readonly all = new Set<Upload>();
-  private queue = Promise.resolve();
-  private lastId = 0;
+  #queue = Promise.resolve();
+  #lastId = 0;
 
   constructor(private readonly chat: Chat) {}
 
   add(conversation: Conversation, file: File, content: Content): void {
-    const upload = { id: ++this.lastId, conversation, file, progress: 0, controller: new AbortController() };
+    const upload = { id: ++this.#lastId, conversation, file, progress: 0, controller: new AbortController() };
     this.all.add(upload);
-    this.queue = this.queue.then(() => this.send(upload, content));
+    this.#queue = this.#queue.then(() => this.#send(upload, content));
     redraw();
   }
 
@@ -38,7 +38,7 @@ export class Uploads {
     this.all.forEach(upload => this.cancel(upload));
   }
 
-  private async send(upload: Upload, content: Content): Promise<void> {
+  async #send(upload: Upload, content: Content): Promise<void> {
     const { conversation, file, controller: { signal } } = upload;
     const onProgress = (fraction: number) => {
       upload.progress = fraction;

@@ -25,7 +25,7 @@ export const en = {
   signInLead: "Sign in to your conversations.",
   signInElsewhere: "Sign in with the account that you already have.",
   signUp: "Create account",
-  signUpLead: "Choose a name and a password. That is all.",
+  signUpLead: "Choose a name and a password.",
   toSignIn: "I already have an account",
   toSignUp: "New here? Create an account",
   userName: "User name",
@@ -102,7 +102,6 @@ export const en = {
   revision_recall: "Deleted a message",
   edit: "Edit",
   edited: "edited",
-  original: "original",
   versions: "Versions",
   copyText: "Copy text",
   forward: "Forward",
@@ -211,7 +210,7 @@ export const en = {
 
   // Contacts
   contacts: "Contacts",
-  noContacts: "No contacts yet. Contacts see when each other is online.",
+  noContacts: "No contacts yet. Contacts see each other online.",
   addContact: "Add contact",
   greeting: "Greeting",
   sendRequest: "Send request",

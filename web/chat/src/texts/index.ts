@@ -25,7 +25,8 @@ export function direction(): "ltr" | "rtl" {
 /** Puts the values in the places {0}, {1} and so on. The first value selects the plural form. */
 export function t(key: TextKey, ...values: (string | number)[]): string {
   const tag = locale();
-  const entry = (languages[languageOf(tag)] ?? en)[key];
+  const texts: Texts = languages[languageOf(tag)] ?? en;
+  const entry = texts[key];
   const text = typeof entry === "string" ? entry
     : entry[new Intl.PluralRules(tag).select(Number(values[0]))] ?? entry.other;
   return (tag === pseudoLocale ? pseudo(text) : text).replace(/\{(\d)\}/g, (_, at: number) => String(values[at]));
@@ -45,4 +46,9 @@ export function errorText(error: unknown): string {
   const code = errorCode(error);
   const key = `error_${code}`;
   return hasText(key) ? t(key) : t("errorOther") + (code && ` (${code})`);
+}
+
+/** An error of the page itself, which has a text like those of the node. */
+export function pageError(code: "bad_picture" | "no_permission"): Error {
+  return Object.assign(new Error(code), { code });
 }

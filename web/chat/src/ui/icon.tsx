@@ -59,7 +59,7 @@ type ButtonProps = { icon: IconName; label: string; badge?: number } & JSX.Intri
 export function IconButton({ icon, label, badge = 0, ...rest }: ButtonProps) {
   return (
     <button type="button" class={`icon-button button-${icon}`} title={label}
-      aria-label={badge ? `${label} (${badge})` : label} {...rest}>
+      aria-label={badge ? `${label}, ${badge}` : label} {...rest}>
       <Icon name={icon} />
       {badge > 0 && <b class="badge">{badge}</b>}
     </button>

@@ -1,6 +1,7 @@
 // Measures and scales pictures in the page, because nodes do not decode them.
 
-import { ParleyError, type FileRef } from "../client.js";
+import type { FileRef } from "../client.js";
+import { pageError } from "../texts/index.js";
 
 /** A PNG of 12 by 12 pixels has less than 1 KiB even if it does not compress. */
 const previewPixels = 12;
@@ -40,7 +41,7 @@ export function previewUrl(hex: string): string {
 /** The square in the middle, scaled down. */
 export async function cropAvatar(file: Blob): Promise<Blob> {
   const bitmap = await createImageBitmap(file).catch(() => {
-    throw new ParleyError("bad_picture", "not a picture");
+    throw pageError("bad_picture");
   });
   const { width, height } = bitmap;
   const side = Math.min(width, height);

@@ -1,0 +1,152 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { defer, suite } from "../../test/suite.js";
+import { startJwtNode, User } from "../../test/users.js";
+import { becomes } from "../../test/wait.js";
+import { Fixture } from "./fixture.js";
+import { paintPicture } from "./picture.js";
+import { password, Visitor } from "./visitor.js";
+
+const fixture = await Fixture.start(["--second-login", "web=replace-oldest"]);
+
+const storedKeys = ({ page }: Visitor) => page.evaluate(() => Object.keys({ ...localStorage, ...sessionStorage }));
+
+suite("the account", fixture.stop, () => {
+  test("errors stand beside their field, and a shared computer stores nothing", async () => {
+    const [ada] = await Promise.all([fixture.visit(), fixture.client("bob")]);
+    await ada.checkbox("shared").check();
+    await ada.signIn("bob", "signIn", "not the password");
+    await ada.sees(".field:has([autocomplete=current-password][aria-invalid=true])", "Wrong name or password");
+    await ada.click("showPassword");
+    await ada.sees("[name=password][type=text]");
+    await ada.click("toSignUp");
+    await ada.signIn("bob", "signUp");
+    await ada.sees(".field:has([autocomplete=username][aria-invalid=true])", "taken");
+    await ada.signIn("ada", "signUp");
+    await ada.go("#chat/@bob");
+    await ada.write("a secret");
+    await ada.sees(".state-sent");
+    await ada.box.fill("a draft");
+    assert.deepEqual([await storedKeys(ada), await ada.page.evaluate(() => indexedDB.databases())], [[], []]);
+    await ada.page.reload();
+    await ada.button("signIn").waitFor();
+  });
+
+  test("settings change the profile, the look, devices and the password, and delete the account", async () => {
+    const [kim, other] = [await fixture.signedIn("kim"), await fixture.client("kim")];
+    await kim.click("settings");
+    await kim.field("displayName").fill("Kim Lee");
+    await kim.click("save");
+    await kim.sees(".sidebar", "Kim Lee");
+    await kim.pickFiles("choosePicture", [await paintPicture(kim.page)]);
+    await becomes(() => kim.page.locator(".sidebar img").evaluate((img: HTMLImageElement) => img.naturalWidth), 256);
+    await kim.field("visibility").selectOption("nobody");
+    await becomes(async () => (await other.request("ask_presence", { names: [] })).visibility, "nobody");
+    await kim.tab("devices");
+    await kim.top.locator(".person", { hasText: "Unnamed" }).getByRole("button").click();
+    await becomes(() => other.state.code, "revoked");
+    await kim.tab("general");
+    await kim.field("theme").selectOption("dark");
+    await kim.field("textSize").selectOption("large");
+    await kim.field("language").selectOption("zh");
+    await kim.page.reload();
+    assert.deepEqual(await kim.page.locator("html[lang=zh]").evaluate(root =>
+      [getComputedStyle(root).colorScheme, getComputedStyle(root).fontSize]), ["dark", "18px"]);
+    await kim.page.getByRole("button", { name: "设置" }).click();
+    await kim.page.getByRole("tab", { name: "通用" }).click();
+    await kim.page.getByLabel("语言").selectOption("en");
+    await kim.tab("account");
+    await kim.field("oldPassword").fill("not the password");
+    await kim.field("newPassword").fill("battery staple");
+    await kim.click("changePassword");
+    await kim.sees("[name=old][aria-invalid=true]");
+    const notices = await kim.record(".toast");
+    await kim.field("oldPassword").fill(password);
+    await kim.click("changePassword");
+    await becomes(notices, [kim.text("passwordChanged")]);
+    await kim.click("deleteAccount");
+    await kim.field("typeToConfirm", "kim").fill("kim");
+    await kim.click("deleteAccount");
+    await kim.sees(".notice", "Your account was deleted");
+    await kim.signIn("kim", "signIn", "battery staple");
+    await kim.sees(".error");
+  });
+
+  test("two tabs show the same chat, and logging out ends both and removes the drafts", async () => {
+    const { ada } = await fixture.pair();
+    const tab = await Visitor.open(ada.page.context(), ada.page.url());
+    await tab.write("from the second tab");
+    await ada.sees(".own:not(.waiting)", "from the second tab");
+    await tab.box.fill("a draft");
+    await tab.click("settings");
+    await tab.click("logOut");
+    await ada.sees(".notice", "logged out");
+    await becomes(() => storedKeys(ada), []);
+    assert.deepEqual(tab.faults, []);
+  });
+
+  test("being kicked, displaced, locked and logged out each has its sentence", async () => {
+    const { ada } = await fixture.pair();
+    const notices = await ada.record(".toast");
+    await fixture.parleyctl("kick", "user", ada.name);
+    await becomes(notices, [ada.text("error_kicked")]);
+    await ada.seesNo(".connection");
+    const second = await fixture.signedIn(ada.name);
+    await ada.sees(".connection", ada.text("error_displaced"));
+    await ada.click("useHere");
+    await second.sees(".connection", ada.text("error_displaced"));
+    await ada.seesNo(".connection");
+    await fixture.parleyctl("lock", ada.name);
+    await ada.sees(".notice", ada.text("error_locked"));
+    await fixture.parleyctl("unlock", ada.name);
+    await ada.signIn(ada.name);
+    await ada.message("hello").waitFor();
+    await (await fixture.client(ada.name)).request("revoke", { others: true });
+    await ada.sees(".notice", ada.text("error_revoked"));
+  });
+
+  test("a replaced connection and a full node each have their sentence", async () => {
+    const ada = await fixture.signedIn("lea");
+    let code = "replaced";
+    await ada.page.routeWebSocket(/stream/, socket => socket.onMessage(() => {
+      socket.send(JSON.stringify({ closing: { code, text: "", retryable: code !== "replaced", elsewhere: [] } }));
+      void socket.close();
+    }));
+    await ada.page.reload();
+    await ada.sees(".connection", ada.text("error_replaced"));
+    code = "overloaded";
+    await ada.click("useHere");
+    await ada.sees(".connection", ada.text("error_overloaded"));
+  });
+
+  test("a message waits with a sentence while the node's disk is full", async () => {
+    const { ada } = await fixture.pair();
+    const { node } = fixture;
+    await node.kill();
+    node.options.push("--disk-reserve", String(2 ** 50));
+    await node.start();
+    defer(async () => {
+      await node.kill();
+      node.options.splice(-2);
+      await node.start();
+    });
+    await ada.write("no room");
+    await ada.sees(".waiting", ada.text("error_storage_full"));
+  });
+
+  test("with an operator's sign-in, a link replaces the form and the token leaves the address", async () => {
+    const node = await startJwtNode();
+    defer(() => node.remove());
+    await node.kill();
+    node.options.push("--sign-in-url", "https://app.example.org/chat");
+    await node.start();
+    const ada = await fixture.visit({}, `${node.url}/#jwt/nonsense`);
+    await ada.sees(".notice", "invalid");
+    await ada.sees("a[href='https://app.example.org/chat']");
+    await ada.seesNo("form");
+    await ada.go(`#jwt/${(await User.create(node, "ada")).jwt}`);
+    await ada.sees(".sidebar", "@ada");
+    assert.equal(ada.page.url(), `${node.url}/`);
+  });
+});

@@ -1,0 +1,94 @@
+// A node and a browser for one file of tests. The other side of a chat is mostly the library, which is faster.
+
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+
+import type { Browser, BrowserContextOptions } from "playwright-core";
+
+import { connect, type Chat } from "../../client/src/node.js";
+import { openBrowser } from "../../test/browser.js";
+import { Node, program } from "../../test/node.js";
+import { defer } from "../../test/suite.js";
+import { until } from "../../test/wait.js";
+import { password, Visitor } from "./visitor.js";
+
+export class Fixture {
+  private readonly names = new Set<string>();
+  private pairs = 0;
+
+  private constructor(readonly node: Node, readonly browser: Browser) {}
+
+  static async start(options: string[] = []): Promise<Fixture> {
+    return new Fixture(...await Promise.all([new Node(["--search", ...options]).start(), openBrowser()]));
+  }
+
+  readonly stop = async (): Promise<void> => {
+    await this.browser.close();
+    await this.node.remove();
+  };
+
+  /** A device of this user in the test's process. The first one registers the user. */
+  async client(name: string): Promise<Chat> {
+    await this.register(name);
+    const chat = connect(this.node.url, { user: name, login: () => Promise.resolve({ password }) });
+    defer(() => chat.close());
+    await until(() => chat.state.name === "online");
+    return chat;
+  }
+
+  /** A fresh browser profile. The test fails if its page throws, breaks the CSP or asks another host. */
+  async visit(options: BrowserContextOptions = {}, url = this.node.url): Promise<Visitor> {
+    const context = await this.browser.newContext({
+      viewport: { width: 1100, height: 700 }, locale: "en-GB", reducedMotion: "reduce",
+      permissions: ["clipboard-read", "clipboard-write"], ...options,
+    });
+    const visitor = await Visitor.open(context, url);
+    defer(async () => {
+      await context.close();
+      if (visitor.faults.length > 0) {
+        console.error(visitor.faults);
+        process.exitCode = 1; // Throwing here would skip the remaining cleanups.
+      }
+    });
+    return visitor;
+  }
+
+  async signedIn(name: string, options?: BrowserContextOptions): Promise<Visitor> {
+    const [visitor] = await Promise.all([this.visit(options), this.register(name)]);
+    await visitor.signIn(name);
+    await visitor.button("settings").waitFor();
+    return visitor;
+  }
+
+  /** Two new users: ada in the browser with their chat open, and bob, who has written "hello" there. */
+  async pair(options?: BrowserContextOptions) {
+    const number = ++this.pairs;
+    const [ada, bob] = await Promise.all([this.signedIn(`ada${number}`, options), this.client(`bob${number}`)]);
+    const toAda = bob.with(ada.name);
+    await toAda.send("hello");
+    await ada.openChat(bob.user);
+    return { ada, bob, toAda };
+  }
+
+  async parleyctl(...command: string[]): Promise<void> {
+    const { admin, dataDir } = this.node;
+    await promisify(execFile)(program("parleyctl"),
+      ["--node", admin, "--key-file", `${dataDir}/admin.key`, "--timeout", "120", ...command]);
+  }
+
+  private async register(name: string): Promise<void> {
+    if (this.names.has(name))
+      return;
+    this.names.add(name);
+    const answer = await fetch(`${this.node.url}/v1/users`,
+      { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ name, password }) });
+    assert.ok(answer.ok, await answer.text());
+  }
+}
+
+export const phone = { viewport: { width: 320, height: 568 }, hasTouch: true, isMobile: true };
+
+export function times<Item>(count: number, make: (number: number) => Promise<Item>): Promise<Item[]> {
+  return Promise.all(Array.from({ length: count }, (_, at) => make(at + 1)));
+}

@@ -1,0 +1,98 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { suite } from "../../test/suite.js";
+import { becomes } from "../../test/wait.js";
+import type { TextKey } from "../src/texts/en.js";
+import { Fixture, times } from "./fixture.js";
+
+const fixture = await Fixture.start();
+
+suite("the list", fixture.stop, () => {
+  test("chats show drafts and mentions, and can be pinned, muted and hidden", async () => {
+    const { ada, bob } = await fixture.pair();
+    const titles = () => ada.page.locator(".row strong").allTextContents();
+    const act = (title: string, key: TextKey) => ada.row(title).click({ button: "right" }).then(() => ada.choose(key));
+    await becomes(() => ada.page.title(), "Parley");
+    await ada.box.fill("dear bob");
+    await ada.go("");
+    await ada.page.reload();
+    await ada.sees(".row", "Draft: dear bob");
+    const room = await bob.createRoom("Garden", [ada.name]);
+    await room.send({ text: "look", mentions: [ada.name] });
+    await room.send("roses");
+    await ada.page.getByRole("link", { name: `${bob.user}: roses 1 mention 2 unread` }).waitFor();
+    await becomes(() => ada.page.title(), "(2) Parley");
+    assert.match(decodeURIComponent((await ada.page.getAttribute("[rel=icon]", "href"))!), />2</);
+    await becomes(titles, ["Garden", bob.user]);
+    await act(bob.user, "pin");
+    await becomes(titles, [bob.user, "Garden"]);
+    await act("Garden", "mute");
+    await ada.choose("untilUnmuted");
+    await becomes(() => ada.page.title(), "Parley");
+    await act("Garden", "hideChat");
+    await becomes(titles, [bob.user]);
+    await ada.click("hiddenChats");
+    await becomes(titles, ["Garden"]);
+    await room.send("tulips");
+    await becomes(titles, [bob.user, "Garden"]);
+    await ada.openChat(bob.user);
+    assert.equal(await ada.box.inputValue(), "dear bob");
+  });
+
+  test("a long list comes in pages, and the sum and the filter cover all of them", async () => {
+    const [bob, own] = await Promise.all([fixture.client("bob"), fixture.client("ada")]);
+    await bob.with("ada").send("the oldest");
+    await times(90, number => own.createRoom(`Room ${number}`));
+    const ada = await fixture.signedIn("ada");
+    const rows = ada.page.locator(".row");
+    await becomes(() => ada.page.title(), "(1) Parley");
+    assert.equal(await rows.count(), 30);
+    await ada.button("showMore").scrollIntoViewIfNeeded();
+    await rows.nth(35).waitFor();
+    await ada.field("filterChats").fill("BO");
+    await becomes(() => rows.locator("small").allTextContents(), ["the oldest"]);
+  });
+
+  test("messages of others are announced once, and notify only if hidden and not muted", async () => {
+    const { ada, bob, toAda } = await fixture.pair();
+    const shown = await ada.page.evaluateHandle(() => {
+      const all: Fake[] = [];
+      class Fake {
+        static permission = "default";
+        static requestPermission = () => Promise.resolve(Fake.permission = "granted");
+        onclick = () => {};
+        close = () => {};
+        constructor(readonly title: string, readonly options: NotificationOptions) {
+          all.push(this);
+        }
+      }
+      Object.assign(window, { Notification: Fake });
+      return all;
+    });
+    const room = await bob.createRoom("Noise", [ada.name]);
+    await ada.row("Noise").click({ button: "right" });
+    await ada.choose("mute");
+    await ada.choose("untilUnmuted");
+    await ada.sees(".row .icon-mute");
+    await ada.click("settings");
+    await ada.tab("general");
+    assert.equal(await ada.checkbox("sound").isChecked(), false);
+    await ada.checkbox("sound").check();
+    await ada.checkbox("notifications").check();
+    await ada.press("Escape");
+    await ada.write("my own");
+    await toAda.send("in sight");
+    await ada.message("in sight").waitFor();
+    await ada.go("");
+    await ada.setHidden(true);
+    await room.send("noise");
+    await ada.sees(".row small", ": noise");
+    await toAda.send("come back");
+    await becomes(() => shown.evaluate(all => all.map(x => [x.title, x.options.body])), [[bob.user, "come back"]]);
+    await becomes(() => ada.page.locator("[aria-live=polite] p").allTextContents(),
+      ["hello", "in sight", "come back"].map(text => `${bob.user}: ${text}`));
+    await shown.evaluate(all => all[0]!.onclick());
+    await ada.sees(".message:focus", "come back");
+  });
+});

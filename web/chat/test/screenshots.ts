@@ -1,0 +1,33 @@
+// Saves pictures of every screen, to look at them:
+//
+//   OUT=folder [CHAT_LANGUAGE=zh] [SCREENS='list|conversation'] web/test/run.sh chat/test/screenshots.ts
+
+import { test } from "node:test";
+
+import { suite } from "../../test/suite.js";
+import { zh } from "../src/texts/zh.js";
+import { Fixture } from "./fixture.js";
+import { tour } from "./tour.js";
+
+const { OUT = "../build/screenshots", CHAT_LANGUAGE = "en", SCREENS = "" } = process.env;
+const fixture = await Fixture.start();
+
+suite("screenshots", fixture.stop, () => {
+  test(`are saved in ${OUT}`, async () => {
+    const visitor = await fixture.visit({ locale: CHAT_LANGUAGE });
+    const { page } = visitor;
+    if (CHAT_LANGUAGE === "zh")
+      visitor.texts = zh;
+    await tour(fixture, visitor, async screen => {
+      if (!new RegExp(SCREENS).test(screen))
+        return;
+      await page.mouse.move(0, 0);
+      for (const width of [1400, 800, 360])
+        for (const colorScheme of ["light", "dark"] as const) {
+          await page.setViewportSize({ width, height: 780 });
+          await page.emulateMedia({ colorScheme });
+          await page.screenshot({ path: `${OUT}/${screen}-${CHAT_LANGUAGE}-${width}-${colorScheme}.png` });
+        }
+    });
+  });
+});

@@ -1,0 +1,114 @@
+import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+
+import { suite } from "../../test/suite.js";
+import { becomes } from "../../test/wait.js";
+import { Fixture } from "./fixture.js";
+import { paintPicture } from "./picture.js";
+
+const fixture = await Fixture.start();
+
+suite("two people", fixture.stop, () => {
+  test("the page has at most 60 kB gzipped, and a strict policy", async () => {
+    const answer = await fetch(fixture.node.url);
+    await answer.text();
+    const size = Number(answer.headers.get("content-length"));
+    assert.equal(answer.headers.get("content-encoding"), "gzip");
+    assert.ok(size > 0 && size <= 60_000, `${size} bytes`);
+    assert.match(answer.headers.get("content-security-policy")!, /^default-src 'none'(?!.*unsafe)/);
+  });
+
+  test("two people sign up and chat, with receipts, edits, files and a room", async () => {
+    const [ada, bob] = await Promise.all([fixture.visit(), fixture.visit()]);
+    await Promise.all(Object.entries({ ada, bob }).map(async ([name, visitor]) => {
+      await visitor.click("toSignUp");
+      await visitor.signIn(name, "signUp");
+      await visitor.button("writeToSomebody").waitFor();
+    }));
+    await ada.click("writeToSomebody");
+    await ada.field("userName").fill("@Bob");
+    await ada.click("openChat");
+    await ada.write("hello");
+    await ada.sees(".state-sent");
+    await bob.openChat("ada");
+    const typing = await ada.record(".typing");
+    await bob.box.fill("h");
+    await becomes(typing, ["bob is typing…"]);
+    await bob.write("hi");
+    await bob.sees(".state-read");
+
+    await bob.setHidden(true);
+    await ada.write("lunch?");
+    await ada.message("lunch?").locator(".state-delivered").waitFor();
+    await ada.press("ArrowUp");
+    await ada.write("lunch at one?");
+    await bob.click("edited");
+    await becomes(() => bob.top.locator(".version .text").allTextContents(), ["lunch?", "lunch at one?"]);
+    await bob.press("Escape");
+    await bob.sees(".row", "lunch at one?");
+
+    const plan = { name: "plan.bin", mimeType: "application/octet-stream", buffer: randomBytes(1_500_000) };
+    await ada.pickFiles("attach", [plan, await paintPicture(ada.page)]);
+    const [download] = await Promise.all([bob.page.waitForEvent("download"), bob.page.click(".file")]);
+    assert.ok(readFileSync(await download.path()).equals(plan.buffer));
+    for (const { page } of [ada, bob])
+      await becomes(() => page.locator(".picture img").evaluate((img: HTMLImageElement) => img.naturalWidth), 900);
+    await becomes(() => bob.page.title(), "(3) Parley"); // A hidden tab reads nothing.
+    await bob.setHidden(false);
+    await ada.message("plan.bin").locator(".state-read").waitFor();
+
+    await ada.click("newChat");
+    await ada.tab("room");
+    await ada.field("title").fill("Reading");
+    await ada.field("members").fill("bob");
+    await ada.click("createRoom");
+    await ada.sees("header", "2 members");
+    await bob.openChat("Reading");
+    await bob.write("which book?");
+    await ada.message("which book?").waitFor();
+  });
+
+  test("a node that is killed and started again shows no more than the offline bar", async () => {
+    const { ada, toAda } = await fixture.pair();
+    const shown = await ada.record("[role=alert], .toast, dialog, .sign-in, .empty");
+    await fixture.node.kill();
+    await ada.sees(".connection", /Next try in \d+ s/);
+    await ada.write("are you there?");
+    await ada.sees(".state-waiting");
+    await ada.box.fill("half a thought");
+    await fixture.node.start();
+    await ada.seesNo(".connection, .waiting");
+    await toAda.send("yes");
+    await becomes(() => ada.page.locator(".message .text").allTextContents(), ["hello", "are you there?", "yes"]);
+    assert.equal(await ada.box.inputValue(), "half a thought");
+    assert.deepEqual(await shown(), [ada.text("offline")]);
+  });
+
+  test("contacts are accepted, declined, named and blocked, and show their presence", async () => {
+    const { ada, bob } = await fixture.pair();
+    const eve = await fixture.client("eve");
+    await eve.changeContact(ada.name, "request", "buy this");
+    await ada.click("contacts");
+    await ada.sees(".person", "buy this");
+    await ada.click("refuse");
+    await ada.seesNo(".person");
+    await bob.changeContact(ada.name, "request");
+    await ada.click("accept");
+    await ada.sees("header", "online");
+    await ada.click("actionsFor", bob.user);
+    await ada.choose("remark");
+    await ada.field("remarkFor", bob.user).fill("Bobby");
+    await ada.click("save");
+    await ada.sees("header", "Bobby");
+    await ada.click("actionsFor", bob.user);
+    await ada.choose("block");
+    await ada.sees(".read-only", "blocked");
+    await ada.click("addContact");
+    await ada.field("userName").fill("eve");
+    await ada.field("greeting").fill("on second thought");
+    await ada.click("sendRequest");
+    await becomes(async () => (await eve.contacts("asked"))[0]?.greeting, "on second thought");
+  });
+});

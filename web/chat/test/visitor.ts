@@ -1,0 +1,160 @@
+// A person at the web chat. Controls are found by role and by the key of their text, so in any language.
+
+import assert from "node:assert/strict";
+
+import type { BrowserContext, Locator, Page } from "playwright-core";
+
+import { eventually, timeout } from "../../test/wait.js";
+import { en, type TextKey, type Texts } from "../src/texts/en.js";
+
+export const password = "correct horse";
+
+export interface TestFile {
+  name: string;
+  mimeType: string;
+  buffer: Buffer;
+}
+
+export class Visitor {
+  name = "";
+  texts: Texts = en;
+  readonly faults: string[] = [];
+
+  private constructor(readonly page: Page) {}
+
+  static async open(context: BrowserContext, url: string): Promise<Visitor> {
+    context.setDefaultTimeout(timeout);
+    const visitor = new Visitor(await context.newPage());
+    const { page, faults } = visitor;
+    page.on("pageerror", error => faults.push(error.stack ?? error.message));
+    page.on("console", line => /Content.Security.Policy/i.test(line.text()) && faults.push(line.text()));
+    page.on("request", request => new URL(request.url()).origin === new URL(url).origin || faults.push(request.url()));
+    await page.goto(url);
+    return visitor;
+  }
+
+  text(key: TextKey, value = ""): string {
+    return (this.texts[key] as string).replace("{0}", value);
+  }
+
+  /** The top dialog, or else the page. */
+  get top(): Locator {
+    return this.page.locator("body, dialog[open]").last();
+  }
+
+  get box(): Locator {
+    return this.page.locator(".composer textarea");
+  }
+
+  /** A count may follow the name. */
+  button(key: TextKey, value?: string): Locator {
+    const name = this.text(key, value).replace(/[.?()]/g, "\\$&");
+    return this.top.getByRole("button", { name: new RegExp(`^${name}(, \\d+)?$`) });
+  }
+
+  field(key: TextKey, value?: string): Locator {
+    return this.top.getByLabel(this.text(key, value), { exact: true })
+      .and(this.page.locator("input, textarea, select"));
+  }
+
+  checkbox(key: TextKey): Locator {
+    return this.top.getByRole("checkbox", { name: this.text(key) });
+  }
+
+  message(text: string | RegExp): Locator {
+    return this.page.locator(".message", { has: this.page.locator(".text, .file, .gone", { hasText: text }) });
+  }
+
+  row(title: string): Locator {
+    return this.top.locator(".row", { has: this.page.locator("strong").getByText(title, { exact: true }) });
+  }
+
+  /** Waits until it is visible. */
+  sees(selector: string, hasText?: string | RegExp): Promise<void> {
+    return this.page.locator(selector, { hasText }).filter({ visible: true }).first().waitFor();
+  }
+
+  seesNo(selector: string, hasText?: string | RegExp): Promise<void> {
+    return this.page.locator(selector, { hasText }).first().waitFor({ state: "hidden" });
+  }
+
+  /** Records from now on the texts of elements that may be gone before a slow test looks. */
+  async record(selector: string): Promise<() => Promise<string[]>> {
+    const handle = await this.page.evaluateHandle(wanted => {
+      const texts = new Set<string>();
+      new MutationObserver(() => document.querySelectorAll(wanted).forEach(element => texts.add(element.textContent)))
+        .observe(document, { childList: true, characterData: true, subtree: true });
+      return texts;
+    }, selector);
+    return () => handle.evaluate(texts => [...texts].filter(Boolean));
+  }
+
+  click(key: TextKey, value?: string): Promise<void> {
+    return this.button(key, value).click();
+  }
+
+  tab(key: TextKey): Promise<void> {
+    return this.top.getByRole("tab", { name: this.text(key) }).click();
+  }
+
+  choose(key: TextKey): Promise<void> {
+    return this.page.getByRole("menuitem", { name: this.text(key), exact: true }).click();
+  }
+
+  /** Chooses from the menu of a message. */
+  async act(text: string | RegExp, key: TextKey): Promise<void> {
+    await this.message(text).and(this.page.locator(":not(.waiting)")).locator("time").click({ button: "right" });
+    await this.choose(key);
+  }
+
+  async press(...keys: string[]): Promise<void> {
+    for (const key of keys)
+      await this.page.keyboard.press(key);
+  }
+
+  async signIn(name: string, button: "signIn" | "signUp" = "signIn", secret = password): Promise<void> {
+    await this.field("userName").fill(this.name = name);
+    await this.field("password").fill(secret);
+    await this.click(button);
+  }
+
+  async openChat(title: string): Promise<void> {
+    await this.row(title).click();
+    await this.sees(".pane h2", title);
+    await this.sees("ol[aria-busy=false]");
+  }
+
+  async go(hash: string): Promise<void> {
+    await this.page.evaluate(to => location.hash = to, hash);
+  }
+
+  async write(text: string): Promise<void> {
+    await this.box.fill(text);
+    await this.box.press("Enter");
+  }
+
+  async pickFiles(button: TextKey, files: TestFile[]): Promise<void> {
+    const [chooser] = await Promise.all([this.page.waitForEvent("filechooser"), this.click(button)]);
+    await chooser.setFiles(files);
+  }
+
+  /** Waits until the clipboard matches, and returns its text. */
+  clipboard(pattern: RegExp): Promise<string> {
+    return eventually(async () => {
+      const text = await this.page.evaluate(() => navigator.clipboard.readText());
+      assert.match(text, pattern);
+      return text;
+    });
+  }
+
+  /** A browser without a screen never hides a tab. */
+  async setHidden(hidden: boolean): Promise<void> {
+    await this.page.evaluate(value => {
+      Object.defineProperties(document, {
+        hidden: { value, configurable: true },
+        visibilityState: { value: value ? "hidden" : "visible", configurable: true },
+      });
+      document.dispatchEvent(new Event("visibilitychange", { bubbles: true }));
+    }, hidden);
+  }
+}

@@ -1,0 +1,87 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { suite } from "../../test/suite.js";
+import { becomes } from "../../test/wait.js";
+import { Fixture } from "./fixture.js";
+import { password } from "./visitor.js";
+
+const fixture = await Fixture.start();
+
+suite("writing", fixture.stop, () => {
+  test("the keyboard alone signs in, finds chats, completes, answers and edits", async () => {
+    const [ada, bob] = await Promise.all([fixture.visit(), fixture.client("bob"), fixture.client("ada")]);
+    const type = (text: string) => ada.page.keyboard.insertText(text);
+    const room = await bob.createRoom("Garden", ["ada"]);
+    await room.send("roses https://example.org");
+    await room.send("tulips https://example.org");
+    await bob.with("ada").send("hello");
+    await ada.sees("input:focus");
+    await type("ada");
+    await ada.press("Tab");
+    await type(password);
+    await ada.press("Enter");
+    await ada.row("Garden").waitFor();
+    await ada.press("?");
+    await ada.sees("dialog", "Ctrl+K");
+    await ada.press("Escape", "Alt+ArrowDown");
+    await ada.sees("header", "@bob");
+    await ada.press("Control+k", "g", "a", "Enter");
+    await ada.sees("header", "2 members");
+    await ada.message("tulips").waitFor();
+
+    await ada.press("Shift+Tab");
+    await ada.sees(".message:focus", "tulips");
+    await ada.press("ArrowUp", "Enter", "Escape");
+    await ada.sees(".message:focus", "roses");
+    await ada.press("Enter", ...Array<string>(5).fill("ArrowDown"), "Enter");
+    await type("@b");
+    await ada.press("Enter");
+    await type(":ros");
+    await ada.press("Tab", "Shift+Enter");
+    await type(":+1:");
+    await ada.press("Enter");
+    await becomes(() => [room.last?.text, room.info?.mentions], ["@bob 🌹 \n👍", 1]);
+    await ada.seesNo(".waiting");
+    await ada.press("ArrowUp", "!", "Enter");
+    await ada.sees(".own", /roses.*👍!edited/s);
+    await ada.press("ArrowUp", "Escape");
+    assert.equal(await ada.box.inputValue(), "");
+  });
+
+  test("Enter sends nothing during a composition, or over the limit", async () => {
+    const { ada, toAda } = await fixture.pair();
+    const ime = await ada.page.context().newCDPSession(ada.page);
+    const enter = (code: number) =>
+      ime.send("Input.dispatchKeyEvent", { type: "rawKeyDown", key: "Enter", windowsVirtualKeyCode: code });
+    await ime.send("Input.imeSetComposition", { text: "nihao", selectionStart: 5, selectionEnd: 5 });
+    await enter(13);
+    await ime.send("Input.insertText", { text: "你好" });
+    await enter(229); // As in Safari, after the composition.
+    assert.equal(await ada.box.inputValue(), "你好");
+    await enter(13);
+    await becomes(() => toAda.last?.text, "你好");
+
+    await ada.box.fill("abc ".repeat(4095) + "好");
+    await ada.sees(".limit", "1 byte left");
+    await ada.write("abc ".repeat(4095) + "好好");
+    await ada.sees(".limit", "Too long by 2 bytes");
+    assert.equal(await ada.page.locator(".message").count(), 2);
+  });
+
+  test("files are pasted and dropped, show their progress, and can be cancelled", async () => {
+    const { ada } = await fixture.pair();
+    const give = (how: "paste" | "drop", sizes: Record<string, number>) => ada.box.evaluate((box, [how, sizes]) => {
+      const data = new DataTransfer();
+      Object.entries(sizes).forEach(([name, size]) => data.items.add(new File([new Uint8Array(size)], name)));
+      box.dispatchEvent(how === "paste" ? new ClipboardEvent(how, { clipboardData: data })
+        : new DragEvent(how, { dataTransfer: data, bubbles: true }));
+    }, [how, sizes] as const);
+    await ada.page.route(/files\/.*from=[1-9]/, () => undefined); // Only the first part of a file gets through.
+    await give("drop", { large: 3_000_000, small: 10 });
+    await give("paste", { pasted: 20 });
+    await ada.sees("progress[value^='0.']");
+    await ada.button("cancel").first().click();
+    await becomes(() => ada.page.locator(".file[href] strong").allTextContents(), ["small", "pasted"]);
+  });
+});
