@@ -11,4 +11,8 @@ export type { Change, Entry, Rows, Store, Table } from "./store/store.js";
 export type { OpenSocket, Socket } from "./wire/connection.js";
 export { ParleyError, type ErrorCode } from "./wire/errors.js";
 export { directId, userId } from "./wire/ids.js";
-export * from "./wire/types.js";
+export type {
+  Access, Contact, Content, ConversationInfo, Device, EventKind, Fields, FileRef, Frame, Gone, Happened, HistoryPage,
+  ListPage, Member, Message, Picture, Place, Presence, Profile, Readers, Receipt, Retention, Revision, Role, Said,
+  Stored, Unknown, Visibility,
+} from "./wire/types.js";

@@ -9,7 +9,7 @@ import { memory } from "../store/memory.js";
 import type { Entry, Identity } from "../store/store.js";
 import { tabStorage } from "../store/tab_storage.js";
 import { Writer } from "../store/writer.js";
-import { Seen } from "../tabs/seen.js";
+import { Feed } from "../tabs/feed.js";
 import { Tabs } from "../tabs/tabs.js";
 import { getOrAdd, ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
@@ -63,7 +63,7 @@ export class Chat extends Emitter<Events> {
   /** @internal */
   readonly outbox: Outbox;
   #tabs: Tabs;
-  #seen: Seen;
+  #feed: Feed;
   #closing = new AbortController();
   #conversations = new Map<string, Conversation>();
   #watched = new Set<string>();
@@ -81,11 +81,11 @@ export class Chat extends Emitter<Events> {
     const shared = inBrowser && !temporary;
     this.store = new FallbackStore(() => options.store ?? (shared ? indexedDb : inBrowser ? tabStorage : memory)(name));
     this.store.on("failed", () => this.emit("store_failed", undefined));
-    this.#seen = new Seen(shared ? name : undefined, signal);
     const tabs = this.#tabs = new Tabs(name, this.url, { ...options, user, temporary }, this.store, shared, signal);
     this.outbox = new Outbox(this.store, tabs, entry => this.conversation(entry.conversation).changed());
+    this.#feed = new Feed(shared ? name : undefined, this.store, tabs, signal,
+      (message, own) => this.#onMessage(message, !own));
     tabs.on("state", state => this.#onState(state));
-    tabs.on("message", ([message, own]) => this.#onMessage(message, this.#seen.add(message) && !own));
     tabs.on("done", ([, message]) => message && this.#onMessage(message, false));
     tabs.on("entry", entry => entry.refused && this.emit("refused", entry));
     tabs.on("info", info => this.conversation(info.conversation).learn(info));
@@ -238,7 +238,7 @@ export class Chat extends Emitter<Events> {
     await this.#endAsLoggedOut();
     await new Writer(this.store, ignore).claim(); // A leader that is suspended now can write no more.
     const identity = await this.store.read("identity");
-    this.#seen.clear();
+    this.#feed.clear();
     await this.store.clear();
     const init = { method: "DELETE", keepalive: true, signal: AbortSignal.timeout(logoutTimeout) };
     if (identity[0]?.token)
@@ -280,6 +280,7 @@ export class Chat extends Emitter<Events> {
   #onState(state: State): void {
     if (state.name === "online") {
       void this.outbox.load();
+      void this.#feed.load();
       void this.#loadList();
       this.#conversations.forEach(x => x.views().forEach(view => void view.refresh()));
     }

@@ -100,7 +100,8 @@ export class Conversation extends Emitter<ConversationEvents> {
   /** Keeps `reply_to`, `mentions` and `forwarded` of a message that is in a view, unless `what` has them. */
   edit(seq: number, what: string | Content): Promise<Stored> {
     const original = [...this.views().flatMap(view => view.get()), this.last].find(x => x?.seq === seq);
-    return this.#enqueue("revise", { target: seq, change: "edit", ...referencesOf(original ?? {}), ...toContent(what) });
+    return this.#enqueue("revise",
+      { target: seq, change: "edit", ...referencesOf(original ?? {}), ...toContent(what) });
   }
 
   /** Deletes a message for everybody. */
@@ -122,7 +123,7 @@ export class Conversation extends Emitter<ConversationEvents> {
   }
 
   /** Marks everything as read, or everything up to a message. A caller need not wait for it. */
-  read(seq = this.info?.head ?? Number.MAX_SAFE_INTEGER): Promise<void> {
+  read(seq = this.info?.head ?? 2 ** 50): Promise<void> {
     const done = Promise.resolve(seq > (this.info?.read ?? 0) && this.#request("read", { seq })).then(ignore);
     done.catch(ignore);
     return done;

@@ -39,8 +39,10 @@ export const connecting: State = { name: "connecting", text: "connecting" };
 /** Plain data, because other tabs get it too. */
 export interface DeviceEvents {
   state: State;
-  /** In order. A new leader may repeat the last ones. `own`: this device wrote it. */
-  message: [message: Message, own: boolean];
+  /** In order. A new leader may repeat the last ones. `own`: this device wrote it. `previous`: the seq before it. */
+  message: [message: Message, own: boolean, previous?: number];
+  /** Another deployment answers at the address, so seqs begin anew. */
+  reset: undefined;
   /** A row of the list has changed. */
   info: ConversationInfo;
   push: Frame;

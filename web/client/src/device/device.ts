@@ -48,7 +48,7 @@ export class Device {
     });
     this.sender = new Sender(session, store, writer, { sender: user, sender_id: userId(user) }, emit,
       message => this.#receiver.add(message));
-    this.#receiver = new Receiver(session, writer, cursors, message => this.#deliver(message));
+    this.#receiver = new Receiver(session, writer, cursors, (message, previous) => this.#deliver(message, previous));
     this.#cache = new MessageCache(store, writer, size);
     this.#list = new ConversationList(session, user, rows, row => {
       void writer.write(["list", row.conversation, row]);
@@ -60,6 +60,10 @@ export class Device {
   }
 
   async request(member: string, fields: Fields): Promise<unknown> {
+    if (member === "replay") { // From a tab that missed messages.
+      const [messages, end] = await this.#receiver.read(...fields as unknown as Parameters<Receiver["read"]>);
+      return [messages.map(message => [message, this.#isOwn(message)]), end];
+    }
     if (member === "set_presence" && fields.state)
       this.#away = fields.state === "away";
     const answer = await this.session.request(member, fields);
@@ -123,17 +127,22 @@ export class Device {
       this.#emit("push", frame);
   }
 
-  #deliver(message: Message): void {
+  #deliver(message: Message, previous?: number): void {
     if (message.seq) { // Messages of live rooms have none.
       this.#cache.add(message);
       this.#list.add(message);
     }
-    this.#emit("message", [message, this.session.identity.devices.includes(message.client_id?.device ?? "")]);
+    this.#emit("message", [message, this.#isOwn(message), previous]);
+  }
+
+  #isOwn(message: Message): boolean {
+    return this.session.identity.devices.includes(message.client_id?.device ?? "");
   }
 
   #reset(): void {
     this.#receiver.clear();
     this.#list.clear();
+    this.#emit("reset", undefined);
     void this.#writer.write(...clearing(["cursors", "list", "messages"]));
   }
 }

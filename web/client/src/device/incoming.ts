@@ -8,6 +8,8 @@ const holeTimeout = 1000;
 export class Incoming {
   /** The last seq that was pushed on this connection. No higher one may be acknowledged. */
   pushed = 0;
+  /** The seq that the next message to hand over follows. */
+  previous: number;
   /** When the hole behind `held` is to be read from history. */
   readAt = 0;
   #waiting = new Map<number, Message>();
@@ -17,7 +19,9 @@ export class Incoming {
     public held = 0,
     /** The last seq that is known to exist. */
     public head = 0,
-  ) {}
+  ) {
+    this.previous = held;
+  }
 
   /** Returns the messages to hand over now. */
   add(message: Message, now: number): Message[] {

@@ -14,17 +14,19 @@ import type { Session } from "./session.js";
 /** As many cursors as fit into a login. */
 const maxResumed = 192;
 
+type Deliver = (message: Message, previous: number) => void;
+
 export class Receiver {
   #session: Session;
   #writer: Writer;
-  #deliver: (message: Message) => void;
+  #deliver: Deliver;
   /** The most recently active ones are last. */
   #conversations = new Map<string, Incoming>();
   #reading = new Set<string>();
   #unacknowledged = new Set<string>();
   #catchingUp = false;
 
-  constructor(session: Session, writer: Writer, cursors: Rows["cursors"][], deliver: (message: Message) => void) {
+  constructor(session: Session, writer: Writer, cursors: Rows["cursors"][], deliver: Deliver) {
     this.#session = session;
     this.#writer = writer;
     this.#deliver = deliver;
@@ -46,6 +48,14 @@ export class Receiver {
   reaches(id: string, head: number): void {
     this.#of(id).reaches(head);
     this.#handOver(id, []);
+  }
+
+  /** One page of the device's messages behind `held`, and the seq up to which it is complete. */
+  async read(conversation: string, held: number, to: number): Promise<[Message[], number]> {
+    const { messages = [], more, head = to }: Partial<HistoryPage> = await this.#session.request<HistoryPage>("history",
+      { conversation, from: held + 1, to, since: held ? 0 : this.#session.identity.since, limit: 256 })
+      .catch(rethrowRetryable) ?? {};
+    return [messages, more ? messages.at(-1)!.seq : Math.min(to, head)];
   }
 
   resume(): object[] {
@@ -75,12 +85,15 @@ export class Receiver {
   }
 
   #handOver(id: string, messages: Message[]): void {
-    const { held, head } = this.#of(id);
+    const incoming = this.#of(id);
     if (!this.#unacknowledged.size)
       queueMicrotask(() => this.#acknowledge());
     this.#unacknowledged.add(id);
-    void this.#writer.write(["cursors", id, [id, held, head]]);
-    messages.forEach(this.#deliver);
+    void this.#writer.write(["cursors", id, [id, incoming.held, incoming.head]]);
+    for (const message of messages) {
+      this.#deliver(message, incoming.previous);
+      incoming.previous = message.seq;
+    }
     this.#checkHole(id);
   }
 
@@ -103,17 +116,12 @@ export class Receiver {
     }
   }
 
-  async #readHole(conversation: string): Promise<void> {
-    const incoming = this.#of(conversation);
-    let from: number;
-    do {
-      from = incoming.held + 1;
-      const to = incoming.head;
-      const since = incoming.held ? 0 : this.#session.identity.since;
-      const { messages = [], more, head = to }: Partial<HistoryPage> = await this.#session
-        .request<HistoryPage>("history", { conversation, from, to, since, limit: 256 }).catch(rethrowRetryable) ?? {};
-      this.#handOver(conversation, incoming.fill(messages, more ? messages.at(-1)!.seq : Math.min(to, head)));
-    } while (incoming.held >= from && incoming.isOverdue(steadyTime()));
+  async #readHole(id: string): Promise<void> {
+    const incoming = this.#of(id);
+    let held: number;
+    do
+      this.#handOver(id, incoming.fill(...await this.read(id, held = incoming.held, incoming.head)));
+    while (incoming.held > held && incoming.isOverdue(steadyTime()));
   }
 
   /** Turns what was written while the device was logged out into holes. They are stored with the cursors. */

@@ -124,7 +124,7 @@ export class Session {
     const { deployment, devices, since, token, behind } = this.identity;
     if (member === "welcome") {
       this.#learn(value.nodes);
-      if (deployment && deployment !== value.deployment)
+      if (deployment !== value.deployment)
         this.#owner.reset();
       this.update({ deployment: value.deployment });
     } else if (member === "session" && !this.online) {
@@ -134,7 +134,7 @@ export class Session {
         devices: [...new Set([value.device, ...devices])].slice(0, 16),
         since: since || value.time,
         // A device that was logged out starts at the end of each conversation, even if it gets its old id.
-        behind: behind || Boolean(since && value.token),
+        behind: behind || !!(since && value.token),
       });
       this.#failures = 0;
       this.#credentials = this.#options.anew = undefined;
@@ -143,7 +143,7 @@ export class Session {
     } else if (member === "closing" || (member === "error" && !this.online)) {
       if (member === "closing" && value.elsewhere[0]) {
         this.#learn(value.elsewhere);
-        this.#skipBackoff = Boolean(this.online);
+        this.#skipBackoff = !!this.online;
       }
       this.#problem = value;
       this.#connection!.close();
@@ -163,7 +163,7 @@ export class Session {
       problem.retryable = this.#expectsLateLogin;
     else if (["revoked", "wrong_credentials", "token_expired"].includes(code) && !this.#credentials) {
       this.update({ token: "" });
-      problem.retryable = this.#skipBackoff = code !== "revoked" && Boolean(this.#options.login);
+      problem.retryable = this.#skipBackoff = code !== "revoked" && !!this.#options.login;
     } else if (this.online && code !== "displaced" && code !== "locked")
       problem.retryable = true;
     // A JSON Web Token may expire while the node is away.

@@ -7,14 +7,14 @@ for (let n = 2; primes.length < 64; ++n)
   if (primes.every(p => n % p !== 0))
     primes.push(n);
 
-const fraction = (x: number) => (x - Math.floor(x)) * 2 ** 32 | 0;
-const constants = Int32Array.from(primes, p => fraction(Math.cbrt(p)));
+const fraction = (x: number) => x % 1 * 2 ** 32 | 0;
+const constants = primes.map(p => fraction(Math.cbrt(p)));
 const beginning = primes.slice(0, 8).map(p => fraction(Math.sqrt(p)));
 
 type State = [number, number, number, number, number, number, number, number];
 
 export class Sha256 {
-  #state = Int32Array.from(beginning);
+  #state = new Uint32Array(beginning);
   #words = new Int32Array(64);
   #rest = new Uint8Array(64);
   #length = 0;
@@ -33,16 +33,11 @@ export class Sha256 {
 
   /** In hexadecimal digits. */
   finish(): string {
-    const bits = this.#length * 8;
-    this.add(Uint8Array.of(0x80));
-    while (this.#length % 64 !== 56)
-      this.add(Uint8Array.of(0));
-    const end = new DataView(new ArrayBuffer(8));
-    end.setBigUint64(0, BigInt(bits));
-    this.add(new Uint8Array(end.buffer));
-    const out = new DataView(new ArrayBuffer(32));
-    this.#state.forEach((word, i) => out.setInt32(4 * i, word));
-    return toHex(new Uint8Array(out.buffer));
+    const padding = new Uint8Array(72 - (this.#length + 8) % 64);
+    padding[0] = 0x80;
+    new DataView(padding.buffer).setBigUint64(padding.length - 8, BigInt(this.#length * 8));
+    this.add(padding);
+    return toHex(this.#state, 8);
   }
 
   #mix(): void {

@@ -33,7 +33,7 @@ export async function upload(file: NamedBlob, fetch: Fetch, options: UploadOptio
     try {
       const response = await fetch(`files/${sha256}?size=${size}&from=${from}`, { method: "PUT", body, signal });
       if (response.status === 413) // A proxy answers without JSON.
-        throw new ParleyError("too_large", "the file is too large");
+        throw new ParleyError("too_large", "too large");
       const answer = await response.json() as Problem & { title: string; held: number; stored: boolean };
       if (!response.ok)
         throw new ParleyError(answer.code, answer.title,

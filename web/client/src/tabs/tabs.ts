@@ -38,6 +38,7 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
   #leader = "";
   /** The lead may be about to change, so requests wait. */
   #unsure = true;
+  #hadDevice = false;
 
   constructor(name: string, url: string, options: Options, store: FallbackStore, shared: boolean, closed: AbortSignal) {
     super();
@@ -53,6 +54,7 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
     store.on("failed", () => this.post("failed"));
     onPage("online", () => this.#device?.session.wake(), closed);
     onPage("visibilitychange", () => this.#onVisibility(), closed);
+    onPage("resume", () => this.#onVisibility(), closed);
     onPage("pagehide", () => void this.#suspend(), closed);
     onPage("pageshow", () => this.#channel ?? this.#writer ?? (this.state.name === "refused" || this.#join()), closed);
     this.#join();
@@ -113,11 +115,13 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
       this.#onEvent(id, event, value);
     };
     const writer: Writer = this.#writer = new Writer(store, () => leads() && (this.#election ? this.#join()
-      : emit("state", { name: "refused", code: "replaced", text: "another chat uses the store" })));
+      : emit("state", { name: "refused", code: "replaced", text: "replaced" })));
     this.#unsure = true;
     const saved = await writer.claim() && await loadDevice(store);
     if (!saved || !leads())
       return;
+    if (this.#hadDevice && !saved[0][0]) // The identity was deleted while this tab was suspended.
+      return this.emit("logout", undefined);
     this.#options.temporary ||= store.failed;
     this.#device = new Device(this.#url, this.#options, store, writer, saved, emit);
     this.#device.setAway(isHidden());
@@ -143,7 +147,7 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
   #onVisibility(): void {
     this.#device?.setAway(isHidden());
     this.#device?.session.wake();
-    this.#unsure ||= !this.#device;
+    this.#unsure ||= !this.#writer;
     this.#election?.check();
   }
 
@@ -198,12 +202,13 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
     } else if (this.state.name === "refused") {
       this.#election?.join();
     }
-    this.#unsure = false;
+    this.#hadDevice = true;
     this.#setState(leader, state);
   }
 
   #setState(leader: string, state: State): void {
-    const changed = state.name !== this.state.name || leader !== this.#leader;
+    const changed = state.name !== this.state.name || leader !== this.#leader || this.#unsure;
+    this.#unsure = !leader;
     this.#leader = leader;
     this.state = state;
     this.#dispatch();

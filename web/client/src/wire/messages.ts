@@ -32,8 +32,9 @@ export function revised(target: Message, x: Revision): Message {
   if (x.change === "recall")
     return tombstone(target, "recalled");
   if (x.change === "edit")
-    return target.edited! >= x.seq ? target
-      : { ...headerOf(target), ...pick(target, ["type", "reactions"]), ...bodyOf(x), ...referencesOf(x), edited: x.seq };
+    return target.edited! >= x.seq ? target : {
+      ...headerOf(target), ...pick(target, ["type", "reactions"]), ...bodyOf(x), ...referencesOf(x), edited: x.seq,
+    };
   const reactions = { ...target.reactions, [x.reaction!]: x.count! };
   if (!x.count)
     delete reactions[x.reaction!];
