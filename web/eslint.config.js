@@ -6,12 +6,15 @@ export default ts.config(
   js.configs.recommended,
   ts.configs.recommendedTypeChecked,
   {
-    languageOptions: { parserOptions: { projectService: true } },
+    languageOptions: { parserOptions: { project: ["*/tsconfig.json", "*/test/tsconfig.json"] } },
     rules: {
       "max-len": ["error", 120],
+      "no-undef": "off", // The type checker finds these, in JavaScript too.
       "@typescript-eslint/no-floating-promises": ["error", {
-        allowForKnownSafeCalls: [{ from: "package", package: "node:test", name: ["test", "describe"] }],
+        allowForKnownSafeCalls: [{ from: "package", package: "node:test", name: ["test", "describe", "it"] }],
       }],
     },
   },
+  // The tour shows that a caller need not wait for these promises.
+  { files: ["examples/tour/tour.ts"], rules: { "@typescript-eslint/no-floating-promises": "off" } },
 );

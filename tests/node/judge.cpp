@@ -42,6 +42,11 @@ void hear(checker::checker& judge, const nlohmann::json& x) {
     judge.refused(device, conversation, counter);
   else if (what == "delivered")
     judge.delivered(device, conversation, seq, id_in<device_id>(x, "sender"), counter, digest);
+  else if (what == "reads")
+    judge.reads(device, conversation, seq);
+  else if (what == "counted")
+    judge.counted(device, conversation, x.at("head").get<seq_t>(), seq,
+                  x.at("unread").get<uint64_t>());
   else
     throw std::invalid_argument{"nobody knows what '" + what + "' is"};
 }

@@ -3,12 +3,14 @@
 set -eu
 cd "$(dirname "$0")"
 build() { # SOURCE OUT FORMAT PLATFORM
-  esbuild "src/$1" --bundle --target=es2021 --log-level=warning --outfile="dist/$2" --format="$3" \
+  esbuild "src/$1" --bundle --target=es2022 --log-level=warning --outfile="dist/$2" --format="$3" \
     --platform="$4"
 }
 rm -rf dist
 build index.ts index.js esm browser
 build node.ts node.js esm node
 build node.ts node.cjs cjs node
-tsc -p . --noEmit false --declaration --emitDeclarationOnly --outDir dist
+../node_modules/.bin/tsc -p . --noCheck --noEmit false --declaration --emitDeclarationOnly --outDir dist/types
+# Types of CommonJS can be imported by both kinds of modules.
+echo '{ "type": "commonjs" }' >dist/types/package.json
 cp ../../LICENSE LICENSE

@@ -1,7 +1,6 @@
 // Conversations, views and files, against a real node.
 
 import assert from "node:assert/strict";
-import { Blob as NodeBlob } from "node:buffer";
 import { randomBytes } from "node:crypto";
 import { it } from "node:test";
 
@@ -14,7 +13,7 @@ import { Client, pair, texts } from "./support/clients.js";
 const node = await startJwtNode();
 const last = (view: View) => view.get().at(-1) as Said & Shown;
 const numbers = (count: number) => Array.from({ length: count }, (_, i) => `${i + 1}`);
-const blob = (bytes: Buffer) => new NodeBlob([bytes]) as Blob;
+const blob = (bytes: Buffer) => new Blob([new Uint8Array(bytes)]);
 const download = async (chat: Chat, { file }: Said) =>
   Buffer.from(await (await fetch(chat.link(file!.url!))).arrayBuffer());
 
@@ -147,11 +146,12 @@ suite("conversations", () => node.remove(), () => {
   it("an upload resumes after a cut and with a new token, and its file can be forwarded", async () => {
     const [ada, bob] = await pair(node);
     const bytes = randomBytes(5 << 20);
+    const picture = { width: 4, height: 3, preview: "abcd" };
     const progress: number[] = [];
     const views = [ada.chat.with(bob.name).view(), bob.chat.with(ada.name).view()] as const;
     ada.proxy.cutAt = 3.5 * 2 ** 20;
     const stop = ada.chat.on("state", () => ada.proxy.down = true);
-    const sent = ada.chat.with(bob.name).sendFile(blob(bytes), { onProgress: share => progress.push(share) });
+    const sent = ada.chat.with(bob.name).sendFile(blob(bytes), { ...picture, onProgress: x => progress.push(x) });
     await ada.is("offline");
     stop();
     await ada.user.revokeDevices();
@@ -167,6 +167,7 @@ suite("conversations", () => node.remove(), () => {
     const view = room.view();
     await bob.chat.with(ada.name).forward(last(views[1]), room);
     assert.equal(last(view).forwarded, ada.name);
+    assert.deepEqual(last(view).file, { ...last(view).file, ...picture });
     assert.ok(bytes.equals(await download(bob.chat, last(view))));
   });
 

@@ -36,6 +36,14 @@ test("a hash does not depend on the pieces", () => {
   }
 });
 
+test("a hash is padded rightly at any length", () => {
+  for (let length = 0; length < 130; ++length) {
+    const hash = new Sha256();
+    hash.add(new Uint8Array(length));
+    assert.equal(hash.finish(), createHash("sha256").update(new Uint8Array(length)).digest("hex"));
+  }
+});
+
 test("messages are handed over in order, each once", () => {
   const incoming = new Incoming(4);
   assert.deepEqual([5, 7, 5, 6].map(seq => seqs(incoming.add(said(seq), 0))), [[5], [], [], [6, 7]]);

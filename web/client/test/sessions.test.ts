@@ -41,7 +41,7 @@ suite("sessions", () => node.remove(), () => {
     await ada.user.revokeDevices();
     await ada.is("refused");
     await bob.user.send(ada, "2");
-    await (await User.create(node)).send(ada, "3, in a new chat");
+    await (await Client.online(node)).chat.with(ada.name).send("3, in a new chat");
     assert.deepEqual([ada.chat.state.code, ada.logins], ["revoked", 1]);
     const stop = ada.chat.on("state", ({ name }) => { // The first attempt to catch up is cut.
       if (name === "online" && ada.proxy.cut())
@@ -99,7 +99,7 @@ suite("sessions", () => node.remove(), () => {
     ada.proxy.goDown();
     const before = ada.chat.with(bob.name).send("before");
     await until(async () => (await ada.store.read("outbox")).length);
-    ada.store.save = ada.store.read = () => Promise.reject(new Error("full"));
+    ada.store.save = ada.store.read = (): Promise<never> => Promise.reject(new Error("full"));
     ada.proxy.down = false;
     await Promise.all([before, ada.chat.with(bob.name).send("after")]);
     await bob.user.send(ada, "back");

@@ -1,0 +1,62 @@
+// What is published: its size, and the package in a folder outside the checkout.
+
+import assert from "node:assert/strict";
+import { execFileSync, spawn } from "node:child_process";
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { it } from "node:test";
+
+import { Node } from "../../test/node.js";
+import { bundle } from "../../test/site.js";
+import { defer, suite } from "../../test/suite.js";
+import { User } from "../../test/users.js";
+import { becomes, timeout, until } from "../../test/wait.js";
+
+const password = "correct horse";
+const cwd = mkdtempSync(join(tmpdir(), "parley-package-"));
+const run = (command: string, ...words: string[]) => execFileSync(command, words, { cwd, encoding: "utf8", timeout });
+const npm = (...words: string[]) => run("npm", ...words, "--silent", "--offline", "--cache", join(cwd, "cache"));
+
+writeFileSync(join(cwd, "package.json"), "{}");
+npm("install", "--no-audit", `./${npm("pack", resolve("client")).trim()}`);
+const node = await new Node().start();
+const ada = await User.create(node, "ada", password);
+
+suite("the package", () => node.remove().then(() => rmSync(cwd, { recursive: true })), () => {
+  it("is at most 15,000 bytes, minified and compressed", t => {
+    const { length } = execFileSync("gzip", ["-9"], { input: bundle("client/src/index.ts", "--minify") });
+    t.diagnostic(`${length} bytes`);
+    assert.ok(length <= 15_000);
+  });
+
+  it("has the licence", () => {
+    assert.deepEqual(readFileSync(join(cwd, "node_modules/parley-chat/LICENSE")), readFileSync("../LICENSE"));
+  });
+
+  it("runs examples/bot", async () => {
+    const echo = await User.create(node, "echo", password);
+    copyFileSync("examples/bot/bot.mjs", join(cwd, "bot.mjs"));
+    const bot = spawn(process.execPath, ["bot.mjs", node.url], { cwd, env: { ...process.env, PASSWORD: password } });
+    defer(() => bot.kill());
+    let output = "";
+    bot.stdout.on("data", data => output += data);
+    await until(() => output.includes("online"));
+    await ada.send(echo, "hello");
+    await becomes(() => ada.textsWith(echo), ["hello", "ada wrote: hello"]);
+  });
+
+  it("has types for ESM and CommonJS, and a program ends after close", () => {
+    const program = `import { connect } from "parley-chat";
+      const chat = connect("${node.url}", { user: "ada", login: () => ({ password: "${password}" }) });
+      // @ts-expect-error There is no such event.
+      chat.on("nothing", () => undefined);
+      chat.with("ada").send("note").then(({ seq }) => console.log(seq.toFixed())).then(() => chat.close());`;
+    for (const name of ["main.mts", "main.cts"])
+      writeFileSync(join(cwd, name), program);
+    run(resolve("node_modules/.bin/tsc"), "--strict", "--skipDefaultLibCheck", "--module", "node16",
+      "main.mts", "main.cts");
+    assert.deepEqual([run(process.execPath, "main.mjs"), run(process.execPath, "main.cjs")], ["1\n", "2\n"]);
+    assert.doesNotMatch(bundle(join(cwd, "main.mjs")), /node:net/);
+  });
+});

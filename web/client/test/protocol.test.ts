@@ -1,0 +1,103 @@
+// Rules of docs/client.md that one real node does not provoke. The test plays the nodes.
+
+import assert from "node:assert/strict";
+import { test, type TestContext } from "node:test";
+
+import { becomes, until } from "../../test/wait.js";
+import { connect, type Fields, type Socket } from "../src/index.js";
+
+class FakeNode implements Socket {
+  onopen: Socket["onopen"] = null;
+  onmessage: Socket["onmessage"] = null;
+  onclose: Socket["onclose"] = null;
+  readonly requests: Record<string, Fields>[] = [];
+
+  constructor(readonly url: string) {}
+
+  send(text: string): void {
+    this.requests.push(...JSON.parse(text) as Record<string, Fields>[]);
+  }
+
+  close(): void {
+    this.onclose?.(undefined as never);
+  }
+
+  got(member: string): Fields[] {
+    return this.requests.map(x => x[member]).filter(x => x !== undefined);
+  }
+
+  push(...frames: object[]): this {
+    this.onmessage!({ data: JSON.stringify(frames) });
+    return this;
+  }
+
+  letIn(nodes: string[] = []): this {
+    this.onopen!(undefined as never);
+    return this.push({ id: 1, welcome: { nodes, deployment: "1", credit_sends: 999, credit_bytes: 1e6 } },
+      { id: 2, session: { device: "d", token: "t", time: 5e15 } });
+  }
+
+  sendAway(code: string, more?: object): void {
+    this.push({ closing: { code, text: code, elsewhere: [], ...more } });
+  }
+}
+
+function start(t: TestContext) {
+  const nodes: FakeNode[] = [];
+  const chat = connect("https://a.test",
+    { user: "ada", login: () => ({ jwt: "j" }), socket: url => nodes[nodes.push(new FakeNode(url)) - 1]! });
+  t.after(() => chat.close());
+  return { chat, nodes, node: (index: number) => until(() => nodes[index]).then(() => nodes[index]!) };
+}
+
+const message = (seq: number, more?: object) => ({ message: { type: "message", conversation: "c", seq, ...more } });
+
+test("other nodes are tried in order, and `elsewhere` at once", async t => {
+  const { nodes, node } = start(t);
+  (await node(0)).letIn(["https://b.test", "https://c.test"]).close();
+  (await node(1)).close();
+  (await node(2)).close();
+  (await node(3)).letIn().sendAway("stopping", { elsewhere: ["wss://d.test"], retryable: true, retry_after_ms: 1e9 });
+  await becomes(() => nodes.map(x => x.url), [..."abcad"].map(x => `wss://${x}.test/v1/stream`));
+});
+
+for (const [code, connections] of [["replaced", 2], ["displaced", 1], ["locked", 1]] as const)
+  test(`${code} is final on connection ${connections}`, async t => {
+    const { chat, nodes, node } = start(t);
+    for (let i = 0; i < connections; ++i)
+      (await node(i)).letIn().sendAway(code);
+    await becomes(() => [chat.state.name, chat.state.code, nodes.length], ["refused", code, connections]);
+  });
+
+test("counters begin at the session's time, and 64 sends are unanswered at most", async t => {
+  const { chat, node } = start(t);
+  for (let i = 0; i < 100; ++i)
+    void chat.with("bob").send("hello");
+  const first = (await node(0)).letIn();
+  await becomes(() => first.got("send").length, 64);
+  const counters = first.got("send").map(x => x.counter as number);
+  assert.ok(counters[0]! >= 5e15);
+  assert.deepEqual(first.got("send").map(x => x.previous), [0, ...counters.slice(0, -1)]);
+  first.close();
+  const second = (await node(1)).letIn();
+  await becomes(() => second.got("send"), first.got("send"));
+});
+
+test("a duplicate is acknowledged again, and the next login resumes", async t => {
+  const { node } = start(t);
+  const first = (await node(0)).letIn();
+  for (const count of [1, 2]) {
+    first.push(message(1));
+    await becomes(() => first.got("ack").length, count);
+  }
+  first.close();
+  assert.deepEqual((await node(1)).letIn().got("login")[0]!.resume, [{ conversation: "c", seq: 1 }]);
+});
+
+test("kinds of a later release are unknown", async t => {
+  const { chat, node } = start(t);
+  const view = chat.conversation("c").view();
+  (await node(0)).letIn().push({ novelty: {} }, message(1, { type: "poll" }),
+    message(2, { type: "event", event_kind: "moved" }), message(3, { type: "revision", change: "pin" }), message(4));
+  await becomes(() => view.get().map(x => x.type), ["unknown", "unknown", "unknown", "message"]);
+});
