@@ -124,7 +124,7 @@ suite("the account", fixture.stop, () => {
     const { ada } = await fixture.pair();
     const { node } = fixture;
     await node.kill();
-    node.options.push("--disk-reserve", String(2 ** 50));
+    node.options.push("--disk-reserve", "1000000000"); // MiB.
     await node.start();
     defer(async () => {
       await node.kill();

@@ -38,7 +38,7 @@ function suggest({ chat, people }: Session, room: Room, word: string): [text: st
 
 export function useCompletion(room: Room, beforeCaret: string, insert: (text: string, replaced: number) => void) {
   const session = useSession();
-  const word = /(?<![\w/:])(@[\p{L}\w.-]*|:[\w+-]{2,})$/u.exec(beforeCaret)?.[0] ?? "";
+  const word = /(?<![\w/:])(@[\p{L}\w.-]*|:[a-z+-]\w+)$/u.exec(beforeCaret)?.[0] ?? "";
   const [active, setActive] = useState(0);
   const [dismissed, setDismissed] = useState(false);
   useLayoutEffect(() => {
