@@ -124,6 +124,19 @@ suite("conversations", () => node.remove(), () => {
     await becomes(() => [bob.received, theirs.title, room.title], [["in", "in again"], "writing", "writing"]);
   });
 
+  it("a device goes on behind messages that were deleted while it was away", async () => {
+    const [ada, bob] = await pair(node);
+    const room = await ada.chat.createRoom("short", [bob.name]);
+    await room.send("before");
+    await becomes(() => bob.received, ["before"]);
+    bob.proxy.goDown();
+    await Promise.all(numbers(20).map(text => room.send(text)));
+    await room.changeRoom({ keep: { seconds: 0, messages: 2 } });
+    await until(async () => (await ada.user.history(room.id)).length < 5);
+    bob.proxy.down = false;
+    await becomes(() => bob.received, ["before", "19", "20"]);
+  });
+
   it("views of a live room have everybody's messages once", async () => {
     const [ada, bob] = await pair(node);
     const room = await ada.chat.createRoom("match", [bob.name], { live: true });

@@ -2,10 +2,14 @@
 
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { connect, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { pipeline } from "node:stream";
 import { it } from "node:test";
+import { createServer } from "node:tls";
 
 import { Node } from "../../test/node.js";
 import { bundle } from "../../test/site.js";
@@ -23,6 +27,16 @@ npm("install", "--no-audit", `./${npm("pack", resolve("client")).trim()}`);
 const node = await new Node().start();
 const ada = await User.create(node, "ada", password);
 
+async function startTlsProxy(): Promise<string> {
+  run("openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-keyout", "key.pem", "-out", "cert.pem",
+    "-subj", "/CN=test", "-addext", "subjectAltName=IP:127.0.0.1");
+  const [key, cert] = ["key.pem", "cert.pem"].map(name => readFileSync(join(cwd, name)));
+  const server = createServer({ key, cert },
+    client => pipeline(client, connect(node.port, "127.0.0.1"), client, () => undefined));
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  return `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
 suite("the package", () => node.remove().then(() => rmSync(cwd, { recursive: true })), () => {
   it("is at most 15,000 bytes, minified and compressed", t => {
     const { length } = execFileSync("gzip", ["-9"], { input: bundle("client/src/index.ts", "--minify") });
@@ -34,10 +48,11 @@ suite("the package", () => node.remove().then(() => rmSync(cwd, { recursive: tru
     assert.deepEqual(readFileSync(join(cwd, "node_modules/parley-chat/LICENSE")), readFileSync("../LICENSE"));
   });
 
-  it("runs examples/bot", async () => {
+  it("runs examples/bot, over TLS", async () => {
     const echo = await User.create(node, "echo", password);
     copyFileSync("examples/bot/bot.mjs", join(cwd, "bot.mjs"));
-    const bot = spawn(process.execPath, ["bot.mjs", node.url], { cwd, env: { ...process.env, PASSWORD: password } });
+    const env = { ...process.env, PASSWORD: password, NODE_EXTRA_CA_CERTS: "cert.pem" };
+    const bot = spawn(process.execPath, ["bot.mjs", await startTlsProxy()], { cwd, env });
     defer(() => bot.kill());
     let output = "";
     bot.stdout.on("data", data => output += data);

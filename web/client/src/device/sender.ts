@@ -136,7 +136,8 @@ export class Sender {
     queue.entries.delete(entry);
     if (message) {
       const { conversation, seq, time } = message;
-      const slot = (parseInt(conversation.slice(0, 2), 16) + (seq || time)) % keptResults;
+      const { slot = 0 } = this.#session.identity;
+      this.#session.update({ slot: (slot + 1) % keptResults });
       void this.#writer.write(["results", `${slot}`, [key, { conversation, seq, time }]]);
       if (seq) // Messages of live rooms have none.
         this.#onStored(message);

@@ -12,6 +12,8 @@ export interface Identity {
   devices: string[];
   /** Of the last message that was sent. */
   counter: number;
+  /** The key of the next row of `results`. */
+  slot?: number;
   /** The time of the first login. Older messages are history, and are not handed over. */
   since?: number;
   /** The device was logged out for a time, and has yet to ask what it missed. */
