@@ -9,4 +9,8 @@ shift
 program=node_modules/.tests/${source%.ts}.mjs # From there it finds the packages.
 esbuild "$source" --bundle --packages=external --format=esm --platform=node --sourcemap=inline \
   --log-level=warning --outfile="$program"
-exec node --enable-source-maps --test-reporter=spec "$@" "$program"
+case $(node --version) in
+  v18.*) ;; # It parses the source map anew for each Error, which takes most of a bot's time.
+  *) set -- --enable-source-maps "$@" ;;
+esac
+exec node --test-reporter=spec "$@" "$program"

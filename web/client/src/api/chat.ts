@@ -66,6 +66,7 @@ export class Chat extends Emitter<Events> {
   #feed: Feed;
   #closing = new AbortController();
   #conversations = new Map<string, Conversation>();
+  #directIds = new Map<string, string>(); // By name: hashing costs more than sending.
   #watched = new Set<string>();
   #presences = new Map<string, Presence>();
 
@@ -131,7 +132,7 @@ export class Chat extends Emitter<Events> {
 
   /** The direct chat with a user. It need not exist before the first message. */
   with(name: string): Conversation {
-    const found = this.conversation(directId(this.user, name));
+    const found = this.conversation(getOrAdd(this.#directIds, name, () => directId(this.user, name)));
     found.peer = normalize(name);
     return found;
   }

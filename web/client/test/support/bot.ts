@@ -1,6 +1,7 @@
 // The part of a bot that runs beside the library, in Node or in a page. It reports what it observes.
 
 import type { Chat, OpenSocket, Socket } from "../../src/index.js";
+import { getOrAdd } from "../../src/util/basics.js";
 import { directId } from "../../src/wire/ids.js";
 
 /** An event for the judge (tests/node/judge.cpp). */
@@ -29,6 +30,11 @@ interface WireFrame {
   sent?: { seq: number };
 }
 
+const chats = new Map<string, string>();
+
+export const chatOf = (one: string, other: string): string =>
+  getOrAdd(chats, `${one} ${other}`, () => directId(one, other));
+
 const framesIn = (text: unknown) => [JSON.parse(text as string) as WireFrame].flat();
 
 /** Reports sends and their answers as they are on the wire. */
@@ -42,7 +48,7 @@ export function tapped(open: OpenSocket, user: string, report: Report): OpenSock
       send(text) {
         for (const { id, send } of framesIn(text))
           if (send) {
-            const conversation = send.to.startsWith("@") ? directId(user, send.to) : send.to;
+            const conversation = send.to.startsWith("@") ? chatOf(user, send.to) : send.to;
             sends.set(id, { conversation, counter: `${send.counter}` });
             report({ what: "invoked", ...sends.get(id)!, text: send.text });
           }

@@ -15,7 +15,7 @@ export interface Witness {
 }
 
 /** A bot stays one device to the judge, so a revocation excuses no lost message. */
-const deviceOf = (name: string) => userId(name).slice(0, 16);
+const deviceOf = (name: string) => Buffer.from(name.padEnd(8)).toString("hex");
 
 /**
  * Tabs have no common clock, so causes are put before their effects. Deliveries stay as they were observed;

@@ -6,8 +6,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Proxy } from "../../../test/proxy.js";
 import type { User } from "../../../test/users.js";
 import { becomes, eventually, until } from "../../../test/wait.js";
-import { directId, type ListPage, type Message } from "../../src/index.js";
-import type { Bot, Observation, Target } from "./bot.js";
+import type { ListPage, Message } from "../../src/index.js";
+import { chatOf, type Bot, type Observation, type Target } from "./bot.js";
 import { judge } from "./judge.js";
 
 export type Action<A, R> = (bot: Bot, argument: A) => R | Promise<R>;
@@ -74,7 +74,7 @@ export class Trial {
     const { players } = this;
     const peers = new Set([1, -1].map(by => players.at((players.indexOf(player) + by) % players.length)!.user.name));
     return [{ conversation: this.#room.room },
-      ...[...peers].map(peer => ({ conversation: directId(player.user.name, peer), peer }))];
+      ...[...peers].map(peer => ({ conversation: chatOf(player.user.name, peer), peer }))];
   }
 
   #online(player: Player): Promise<void> {
