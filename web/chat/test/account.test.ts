@@ -115,9 +115,9 @@ suite("the account", fixture.stop, () => {
     }));
     await ada.page.reload();
     await ada.sees(".connection", ada.text("error_replaced"));
-    code = "overloaded";
+    code = "too_many_connections";
     await ada.click("useHere");
-    await ada.sees(".connection", ada.text("error_overloaded"));
+    await ada.sees(".connection", ada.text("error_too_many_connections"));
   });
 
   test("a message waits with a sentence while the node's disk is full", async () => {
