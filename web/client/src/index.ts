@@ -1,10 +1,18 @@
-export { Chat, connect, type ListOptions, type Options } from "./chat.js";
-export { Conversation } from "./conversation.js";
-export type { Credentials, State } from "./engine.js";
-export type { UploadOptions } from "./files.js";
-export { directId, userId } from "./ids.js";
-export type { OpenSocket, Socket } from "./line.js";
-export type { Entry } from "./outgoing.js";
-export { indexedDb, memory, type Store } from "./store.js";
-export * from "./types.js";
-export { View, type Shown } from "./view.js";
+export { Chat, type ListOptions } from "./api/chat.js";
+export { connect } from "./api/connect.js";
+export { Conversation } from "./api/conversation.js";
+export type { Shown } from "./api/timeline.js";
+export { View } from "./api/view.js";
+export type { Credentials, Options, State } from "./device/contract.js";
+export type { UploadOptions } from "./files/upload.js";
+export { indexedDb } from "./store/indexed_db.js";
+export { memory } from "./store/memory.js";
+export type { Change, Entry, Rows, Store, Table } from "./store/store.js";
+export type { OpenSocket, Socket } from "./wire/connection.js";
+export { ParleyError, type ErrorCode } from "./wire/errors.js";
+export { directId, userId } from "./wire/ids.js";
+export type {
+  Access, Contact, Content, ConversationInfo, Device, EventKind, Fields, FileRef, Frame, Gone, Happened, HistoryPage,
+  ListPage, Member, Message, Picture, Place, Presence, Profile, Readers, Receipt, Retention, Revision, Role, Said,
+  Stored, Unknown, Visibility,
+} from "./wire/types.js";
