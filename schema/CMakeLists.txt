@@ -20,7 +20,7 @@ foreach(NAME parley_schema parley_schema_sanitized)
   target_include_directories(${NAME} PRIVATE ${CMAKE_BINARY_DIR})
   target_link_libraries(${NAME} PRIVATE CapnProto::capnp PkgConfig::SODIUM PkgConfig::LZ4)
 endforeach()
-target_compile_options(parley_schema_sanitized PUBLIC ${SANITIZERS} -O1 -g0)
+target_compile_options(parley_schema_sanitized PUBLIC ${SANITIZERS} -g0 PRIVATE -O1 INTERFACE -O0)
 target_link_options(parley_schema_sanitized PUBLIC ${SANITIZERS})
 
 # For people's programs, over HTTP and from the command line.

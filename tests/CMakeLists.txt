@@ -10,7 +10,7 @@ target_link_libraries(parley_test_main PUBLIC Boost::unit_test_framework)
 target_precompile_headers(parley_test_main
   PRIVATE <boost/test/unit_test.hpp> ../schema/wire.hpp)
 
-foreach(FOLDER support schema persistence actors tools node simulation instructions fuzz)
+foreach(FOLDER support schema persistence actors tools node web simulation instructions fuzz)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${FOLDER}/CMakeLists.txt)
     add_subdirectory(${FOLDER})
   endif()

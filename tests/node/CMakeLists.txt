@@ -80,10 +80,6 @@ target_compile_definitions(client_library_test PRIVATE RELEASED_BOT="$<TARGET_FI
 add_dependencies(client_library_test released_bot)
 node_test(admin_test)
 
-add_test(NAME web_parts_test
-  COMMAND ${CMAKE_SOURCE_DIR}/web/test/run.sh client/test/parts.test.ts)
-set_tests_properties(web_parts_test PROPERTIES LABELS pure TIMEOUT 60)
-
 # For clients in other languages.
 add_executable(judge judge.cpp)
 target_link_libraries(judge PRIVATE parley_checker nlohmann_json::nlohmann_json)
@@ -95,8 +91,7 @@ set_tests_properties(side_by_side_test PROPERTIES LABELS process TIMEOUT 240 ${B
 
 # By a real Prometheus, on a real terminal, and by other implementations of WebSocket. Their
 # modules are Debian's, and so is their Python.
-foreach(NAME monitoring_test top_test browser_test http_api_test proxies_test web_client_test
-    chat_test)
+foreach(NAME monitoring_test top_test browser_test http_api_test http_files_test proxies_test)
   add_test(NAME ${NAME} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${NAME}.py)
   set_tests_properties(${NAME} PROPERTIES LABELS process TIMEOUT 240 ${BESIDE}
     ENVIRONMENT PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

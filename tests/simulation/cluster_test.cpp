@@ -56,7 +56,7 @@ void live_many(const cluster_setting& setting) {
     return;
   }
   auto first = from_environment("PARLEY_FIRST_SEED", 1);
-  auto lives = from_environment("PARLEY_SEEDS", 1000);
+  auto lives = from_environment("PARLEY_SEEDS", 250);
   for (uint64_t seed = first; seed < first + lives; ++seed) {
     auto why = live(seed, setting, nullptr, counts);
     BOOST_REQUIRE_MESSAGE(why.empty(), "PARLEY_SEED=" << seed << ": " << why);

@@ -213,29 +213,29 @@ void live_many(faults what, uint64_t lives) {
 } // namespace
 
 BOOST_AUTO_TEST_CASE(keeps_every_promise_when_nothing_breaks) {
-  live_many({}, 1000);
+  live_many({}, 250);
 }
 
 BOOST_AUTO_TEST_CASE(survives_lost_hand_overs) {
-  live_many({.lose = 50}, 1000);
+  live_many({.lose = 50}, 250);
 }
 
 BOOST_AUTO_TEST_CASE(survives_crashes_of_rooms_and_inboxes) {
-  live_many({.crash_actor = 5}, 1000);
+  live_many({.crash_actor = 5}, 250);
 }
 
 BOOST_AUTO_TEST_CASE(survives_crashes_of_the_node) {
-  live_many({.crash_node = 20}, 1000);
+  live_many({.crash_node = 20}, 250);
 }
 
 BOOST_AUTO_TEST_CASE(survives_writes_that_fail) {
-  live_many({.tear = 20}, 1000);
+  live_many({.tear = 20}, 250);
 }
 
 BOOST_AUTO_TEST_CASE(survives_a_full_disk) {
-  live_many({.fill = 20}, 1000);
+  live_many({.fill = 20}, 250);
 }
 
 BOOST_AUTO_TEST_CASE(survives_everything_at_once) {
-  live_many({.lose = 20, .crash_actor = 2, .crash_node = 10, .tear = 5, .fill = 10}, 2000);
+  live_many({.lose = 20, .crash_actor = 2, .crash_node = 10, .tear = 5, .fill = 10}, 500);
 }

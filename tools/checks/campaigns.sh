@@ -4,11 +4,13 @@
 # can be repeated:
 #
 #   FIRST=20261220 tools/checks/campaigns.sh     the seeds of that day
+#   tools/checks/campaigns.sh fuzzers            one group; also simulations, processes
 set -eu
 cd "$(dirname "$0")/../.."
 export PARLEY_FIRST_SEED="${FIRST:-$(date +%Y%m%d)}"
 lives=5000   # Of each kind, in a simulation.
 rounds=20    # With real processes.
+cuts=1000    # Of the JavaScript library's connections.
 seconds=60   # Of each fuzzer.
 
 campaign() { # HOW-MANY TEST ARGUMENTS...
@@ -18,27 +20,46 @@ campaign() { # HOW-MANY TEST ARGUMENTS...
   PARLEY_SEEDS=$many "build/tests/$test" "$@"
 }
 
-campaign $lives simulation_test
-campaign $lives raft_simulation_test -t '!every_guard*'
-campaign $lives cluster_simulation_test
-campaign $((lives / 50)) babble_test
-campaign $rounds power_loss_test
-campaign $rounds kill_points_test
-RC_PARAMS=max_success=$lives build/tests/unread_test
-for way in ws wss json; do
-  echo "campaign: promises over $way"
-  tools/bench/promises.sh 10 100 5 $way
-done
+simulations() {
+  campaign $lives simulation_test
+  campaign $lives raft_simulation_test -t '!every_guard*'
+  campaign $lives cluster_simulation_test
+  campaign $((lives / 50)) babble_test
+  RC_PARAMS=max_success=$lives build/tests/unread_test
+}
 
-cmake --preset fuzz >/dev/null
-cmake --build --preset fuzz --parallel "$(nproc)"
-inputs=$(mktemp -d)
-trap 'rm -rf "$inputs"' EXIT
-for fuzzer in build-fuzz/tests/fuzz/fuzz-*; do
-  name=${fuzzer##*/fuzz-}
-  mkdir "$inputs/new-$name"
-  tests/fuzz/corpus.py unpack "tests/fuzz/corpus/$name.pack" "$inputs/$name"
-  echo "campaign: $fuzzer, $seconds s"
-  "$fuzzer" -max_len=4096 -max_total_time=$seconds -print_final_stats=1 \
-    "$inputs/new-$name" "$inputs/$name"
-done
+processes() {
+  for place in node browser; do
+    echo "campaign: $cuts cuts for bots in $place"
+    PARLEY_CUTS=$cuts web/test/run.sh client/test/${place}_bots.test.ts
+  done
+  for way in ws wss json; do
+    echo "campaign: promises over $way"
+    tools/bench/promises.sh 10 100 5 $way
+  done
+  campaign $rounds power_loss_test
+  campaign $rounds kill_points_test
+}
+
+fuzzers() {
+  cmake --preset fuzz >/dev/null
+  cmake --build --preset fuzz --parallel 1
+  inputs=build-fuzz/inputs
+  for fuzzer in build-fuzz/tests/fuzz/fuzz-*; do
+    rm -rf $inputs
+    mkdir -p $inputs/new
+    tests/fuzz/corpus.py unpack "tests/fuzz/corpus/${fuzzer##*/fuzz-}.pack" $inputs/old
+    echo "campaign: $fuzzer, $seconds s"
+    "$fuzzer" -max_len=4096 -max_total_time=$seconds -verbosity=0 -print_final_stats=1 \
+      $inputs/new $inputs/old
+  done
+}
+
+case ${1-} in
+  simulations | processes | fuzzers) "$1" ;;
+  '')
+    tools/bench/first_view.sh # It measures time, so it runs alone.
+    echo simulations processes fuzzers | xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh
+    ;;
+  *) echo "there are no campaigns called $1" >&2 && exit 2 ;;
+esac

@@ -1,0 +1,13 @@
+# The tests of the JavaScript library, the web chat and the examples lie beside their sources:
+# web/chat/test/list.test.ts is web_chat_list_test. They measure no time, so one of them runs
+# beside one of tests/node.
+
+set(WEB ${CMAKE_SOURCE_DIR}/web)
+file(GLOB FILES RELATIVE ${WEB} CONFIGURE_DEPENDS ${WEB}/*/test/*.test.ts ${WEB}/examples/*.test.ts)
+foreach(FILE ${FILES})
+  string(REGEX REPLACE "^examples/|test/|\\.ts$" "" NAME ${FILE})
+  string(MAKE_C_IDENTIFIER web_${NAME} NAME)
+  add_test(NAME ${NAME} COMMAND ${WEB}/test/run.sh ${FILE})
+  set_tests_properties(${NAME} PROPERTIES LABELS process TIMEOUT 400 RESOURCE_LOCK pages COST 90
+    ENVIRONMENT PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+endforeach()
