@@ -1,2 +1,3 @@
 #!/bin/sh
+# Measures how soon the web chat shows its first view on a slowed CPU. Fails beyond a second.
 exec "$(dirname "$0")/../../web/test/run.sh" chat/test/first_view.ts

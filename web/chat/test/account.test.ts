@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createConnection } from "node:net";
 import { test } from "node:test";
 
 import { defer, suite } from "../../test/suite.js";
@@ -106,31 +108,35 @@ suite("the account", fixture.stop, () => {
     await ada.sees(".notice", ada.text("error_revoked"));
   });
 
-  test("a replaced connection and a full node each have their sentence", async () => {
+  test("a replaced connection has its sentence, and can be taken back", async () => {
     const ada = await fixture.signedIn("lea");
-    let code = "replaced";
-    await ada.page.routeWebSocket(/stream/, socket => socket.onMessage(() => {
-      socket.send(JSON.stringify({ closing: { code, text: "", retryable: code !== "replaced", elsewhere: [] } }));
+    let replaced = true;
+    await ada.page.routeWebSocket(/stream/, socket => !replaced ? socket.connectToServer() : socket.onMessage(() => {
+      socket.send(JSON.stringify({ closing: { code: "replaced", text: "", retryable: false, elsewhere: [] } }));
       void socket.close();
     }));
     await ada.page.reload();
     await ada.sees(".connection", ada.text("error_replaced"));
-    code = "too_many_connections";
+    replaced = false;
     await ada.click("useHere");
+    await (await fixture.client("leo")).with("lea").send("welcome back");
+    await ada.sees("body", "welcome back");
+  });
+
+  test("a node with all its connections taken has its sentence", async () => {
+    const ada = await fixture.signedIn("mia");
+    await ada.page.goto("about:blank");
+    await fixture.restartWith("--connections", "1");
+    const other = createConnection(fixture.node.port, "127.0.0.1").on("error", () => undefined);
+    await once(other, "connect");
+    await ada.page.goto(fixture.node.url);
     await ada.sees(".connection", ada.text("error_too_many_connections"));
+    other.destroy();
   });
 
   test("a message waits with a sentence while the node's disk is full", async () => {
     const { ada } = await fixture.pair();
-    const { node } = fixture;
-    await node.kill();
-    node.options.push("--disk-reserve", "1000000000"); // MiB.
-    await node.start();
-    defer(async () => {
-      await node.kill();
-      node.options.splice(-2);
-      await node.start();
-    });
+    await fixture.restartWith("--disk-reserve", "1000000000"); // MiB.
     await ada.write("no room");
     await ada.sees(".waiting", ada.text("error_storage_full"));
   });

@@ -71,6 +71,19 @@ export class Fixture {
     return { ada, bob, toAda };
   }
 
+  /** Until the test ends. */
+  async restartWith(...options: string[]): Promise<void> {
+    const { node } = this;
+    await node.kill();
+    node.options.push(...options);
+    await node.start();
+    defer(async () => {
+      await node.kill();
+      node.options.splice(-options.length);
+      await node.start();
+    });
+  }
+
   async parleyctl(...command: string[]): Promise<void> {
     const { admin, dataDir } = this.node;
     await promisify(execFile)(program("parleyctl"),
