@@ -95,7 +95,10 @@ export class Proxy {
         queue = queue.then(() => new Promise(resolve => setTimeout(resolve, Math.random() * 30)));
       queue = queue.then(() => to.write(data));
     });
-    from.on("error", () => undefined).on("close", () => void queue.then(() => this.#close(link)));
+    from.on("error", () => undefined).on("close", () => void queue.then(() => {
+      this.#links.delete(link);
+      to.end(); // A reset could lose the last words.
+    }));
   }
 
   #close(link: Link): void {

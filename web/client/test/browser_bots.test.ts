@@ -39,7 +39,7 @@ class BrowserPlayer implements Player {
   }
 
   async disturb(round: number): Promise<string | undefined> {
-    if (this.#step >= script.length && round % 6) // The first pass is quick, so that a sample has all of it.
+    if (this.#step >= script.length && round % 8) // The first pass is quick, so that a sample has all of it.
       return;
     const step = script[this.#step++ % script.length]!;
     if (step === "reloads")

@@ -6,6 +6,9 @@ import { ignore, randomId } from "../util/basics.js";
 import { toError, type Problem } from "../wire/errors.js";
 import type { Stored } from "../wire/types.js";
 
+/** Of the newest entry. It outlives a chat, because the next one may write within the same millisecond. */
+let lastTime = 0;
+
 export class Outbox {
   readonly entries = new Map<string, Entry>();
   #store: Store;
@@ -14,7 +17,6 @@ export class Outbox {
   #promises = new Map<string, [resolve: (stored: Stored) => void, reject: (error: Error) => void]>();
   /** Keys that events have changed since `load` began to read. */
   #changed: Set<string> | undefined;
-  #lastTime = 0;
   #saved: Promise<unknown>;
   #closed: Problem | undefined;
 
@@ -31,7 +33,7 @@ export class Outbox {
     const result = new Promise<Stored>((resolve, reject) => {
       if (this.#closed)
         throw toError(this.#closed);
-      const time = Math.max(this.#lastTime + 1, Date.now() * 1000);
+      const time = Math.max(lastTime + 1, Date.now() * 1000);
       const key = time + randomId();
       // A copy, because the caller may change the content, and a framework's proxy cannot be stored.
       const entry = JSON.parse(JSON.stringify({ ...draft, key, time })) as Entry;
@@ -76,7 +78,7 @@ export class Outbox {
   }
 
   #set(entry: Entry): void {
-    this.#lastTime = Math.max(this.#lastTime, entry.time);
+    lastTime = Math.max(lastTime, entry.time);
     this.#changed?.add(entry.key);
     this.entries.set(entry.key, entry);
     if (entry.refused)

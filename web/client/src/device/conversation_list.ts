@@ -23,12 +23,14 @@ export class ConversationList {
   }
 
   /** Takes a row from the node. Messages may have overtaken it. */
-  learn(row: ConversationInfo): void {
+  learn(row: ConversationInfo, isPush?: boolean): void {
     const id = row.conversation;
     const known = this.#rows.get(id) ?? row;
     const { head, read, unread, mentions, active, last = this.#early.get(id) } = known;
     this.#early.delete(id);
     this.#stale.delete(id);
+    if (isPush && row.unread) // An announcement may count too few mentions.
+      this.#stale.add(id);
     if (row.head < Math.max(head, last?.seq ?? 0) || row.read < read) {
       this.#stale.add(id);
       this.#set({ ...row, head, read, unread, mentions, active, last });

@@ -112,7 +112,7 @@ export class Device {
     if (member === "conversations") {
       value.conversations.forEach(row => this.#list.learn(row));
     } else if (member === "conversation") {
-      this.#list.learn(value);
+      this.#list.learn(value, isPush);
       if (value.next)
         this.#receiver.reaches(value.conversation, value.next - 1);
     } else if (member === "change" && value.seq) {

@@ -161,7 +161,8 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
     } else if (kind === "event") {
       // A former leader that thaws may report old news. Its states never get past the writer's fence.
       const [leader, event] = body;
-      const current = !this.#writer && (event === "state" || leader === this.#leader);
+      // The lock of a refused leader may get here before its state does.
+      const current = leader === this.#leader || (!this.#writer && event === "state");
       if (!this.#options.anew && (current || event === "message" || event === "done"))
         this.#onEvent(...body);
     } else if (kind === "call") {
