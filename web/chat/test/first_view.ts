@@ -3,9 +3,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
 
 import { suite } from "../../test/suite.js";
-import { becomes } from "../../test/wait.js";
+import { becomes, until } from "../../test/wait.js";
 import { Fixture, times } from "./fixture.js";
 import type { Visitor } from "./visitor.js";
 
@@ -27,6 +28,19 @@ function watchFor(selector: string): void {
   });
 }
 
+/** A new window keeps the browser busy for a while. That is over before somebody has typed an address. */
+async function untilBrowserIsIdle(): Promise<void> {
+  const devtools = await fixture.browser.newBrowserCDPSession();
+  const cpuSeconds = async () =>
+    (await devtools.send("SystemInfo.getProcessInfo")).processInfo.reduce((sum, x) => sum + x.cpuTime, 0);
+  await until(async () => {
+    const before = await cpuSeconds();
+    await delay(200);
+    return Math.abs(await cpuSeconds() - before) < 0.03;
+  });
+  await devtools.detach();
+}
+
 async function measure(name: string, visitor: Visitor, selector: string): Promise<void> {
   const context = visitor.page.context();
   await visitor.page.close();
@@ -36,6 +50,7 @@ async function measure(name: string, visitor: Visitor, selector: string): Promis
     const page = await context.newPage();
     const devtools = await context.newCDPSession(page);
     await devtools.send("Network.clearBrowserCache");
+    await untilBrowserIsIdle();
     await devtools.send("Emulation.setCPUThrottlingRate", { rate: slowdown });
     await page.goto(fixture.node.url);
     results.push(Math.round(await page.evaluate(() => (window as Timed).firstView!)));
