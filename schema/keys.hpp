@@ -3,12 +3,11 @@
 #include "schema/ids.hpp"
 
 #include <array>
+#include <bit>
 #include <compare>
 #include <cstring>
 #include <optional>
 #include <string_view>
-
-#include <endian.h>
 
 // clang-format off
 //
@@ -87,7 +86,8 @@ public:
   }
 
   key& number(uint64_t x) noexcept {
-    x = htobe64(x);
+    if constexpr (std::endian::native == std::endian::little)
+      x = __builtin_bswap64(x);
     std::memcpy(&bytes_[size_], &x, sizeof x);
     size_ += sizeof x;
     return *this;

@@ -48,7 +48,7 @@ engine::~engine() {
 // -- sending --------------------------------------------------------------------
 
 sending engine::send(conversation_id to, wire::content what) {
-  return enqueue(conversation_of(to), what);
+  return enqueue(conversation_of(to), std::move(what));
 }
 
 sending engine::send_to(std::string_view user, wire::content what) {
@@ -58,7 +58,7 @@ sending engine::send_to(std::string_view user, wire::content what) {
   auto& c = conversation_of(direct_conversation(user_, user_of(*peer)));
   if (c.in.held() == 0)
     c.peer = *std::move(peer);
-  return enqueue(c, what);
+  return enqueue(c, std::move(what));
 }
 
 bool engine::fits(const wire::content& x) const noexcept {

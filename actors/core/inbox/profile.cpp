@@ -31,7 +31,7 @@ void profile::decide(const waiting_request& x, const wire::get_avatar& body) {
   if (!named || named->hash_bytes() != body.hash)
     return io_.refuse(x, ec::unknown_file);
   query row{keys::with_prefix(keys::kept_file(state_.id, named->id()))};
-  io_.load({std::move(row)}, [this, x, body](const rows& found) {
+  io_.load({row}, [this, x, body](const rows& found) {
     auto& all = found.results[0];
     auto kept =
       all.empty() ? std::nullopt : record::decode<record::kept_file>(all[0].value.bytes());

@@ -11,7 +11,7 @@ using namespace parley;
 
 namespace {
 
-ec checked(wire::client_body x) {
+ec checked(const wire::client_body& x) {
   return core::check_request(x).code;
 }
 
@@ -43,7 +43,7 @@ BOOST_AUTO_TEST_CASE(a_ticket_for_no_message_is_refused) {
 }
 
 BOOST_AUTO_TEST_CASE(who_is_over_a_limit_is_told_which_and_what_it_is) {
-  auto words = [](wire::client_body x) { return core::check_request(x).text; };
+  auto words = [](const wire::client_body& x) { return core::check_request(x).text; };
   std::string long_text(limits::text_bytes + 1, 'x');
   BOOST_TEST(words(text(long_text)) == "at most 16384 bytes in a message");
   BOOST_TEST(words(wire::create_room{1, long_text, {}})
