@@ -36,6 +36,7 @@ BOOST_AUTO_TEST_CASE(an_address_with_too_many_connections_is_told_so) {
   for (auto i = 0; i < 4; ++i)
     all.push_back(connect());
   say(all.back(), 1, wire::hello{});
+  pass({});
   auto frames = heard(all.back());
   BOOST_REQUIRE_EQUAL(frames.size(), 1u);
   auto body = wire::decode_server(frames[0])->body;
