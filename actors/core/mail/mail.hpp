@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/mail/origin.hpp"
 #include "schema/command.hpp"
 #include "schema/effect.hpp"
 #include "schema/error.hpp"
@@ -10,7 +11,6 @@
 #include "schema/shard_read.hpp"
 #include "schema/wire.hpp"
 
-#include <atomic>
 #include <chrono>
 #include <memory>
 #include <optional>
@@ -31,54 +31,6 @@
 namespace parley {
 
 // -- who asks, and what -------------------------------------------------------------
-
-/// Whether a connection is gone, for what it left behind in this process. A copy is of
-/// a connection of its own.
-class disconnected {
-public:
-  disconnected() = default;
-  disconnected(const disconnected&) noexcept {}
-  disconnected& operator=(const disconnected&) noexcept {
-    return *this;
-  }
-
-  void leave() const noexcept {
-    gone_ = true;
-  }
-
-  bool gone() const noexcept {
-    return gone_;
-  }
-
-private:
-  mutable std::atomic<bool> gone_{false};
-};
-
-/// The connection that asks and the user it is logged in as.
-struct origin {
-  session_id session{};
-  user_id user{};
-  device_id device{};
-  record::role role = record::role::person;
-  std::string name{};
-  bool quiet = false; ///< Sends requests only: the inbox does not know the connection.
-  parley::scopes scopes = scope::all;
-  std::string actor{}; ///< Name of the service that asks for the user.
-  wire::cursor file{}; ///< All that may be read, if there is one.
-  disconnected end{};
-
-  bool is_service() const noexcept {
-    return role == record::role::service;
-  }
-
-  /// Under which it sends. Who is quiet names what they send, others count it: of one device the
-  /// two must not mix.
-  device_id sender() const noexcept {
-    return quiet ? device_id{~device.value} : device;
-  }
-};
-
-using origin_ptr = std::shared_ptr<const origin>;
 
 /// A user's shard has what an outbox row is about.
 struct outbox_confirmed {
