@@ -80,7 +80,8 @@ BOOST_AUTO_TEST_CASE(where_something_happened_last_comes_first_behind_what_is_pi
   change(ada, "cyd", how::pin, true);
   BOOST_TEST((titles(ada) == names{"cyd", "bob", "dot"}));
   ada.text_stored("dot", "hi");
-  BOOST_TEST((titles(ada) == names{"cyd", "dot", "bob"}));
+  wait_until("the list has her own message",
+             [this] { return titles(ada) == names{"cyd", "dot", "bob"}; });
   auto found = page(ada);
   BOOST_TEST(found->total == 3u);
   auto last = wire::decode_server(found->conversations.at(1).last);
