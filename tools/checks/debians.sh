@@ -3,7 +3,10 @@
 #
 #   tools/checks/debians.sh FOLDER             both; systems that are in the folder are used again
 #   tools/checks/debians.sh FOLDER trixie      one
+#   tools/checks/debians.sh --long FOLDER      with ./check --long
 set -eu
+long=
+[ "${1-}" != --long ] || { long=$1; shift; }
 folder=${1:?names no folder}
 shift
 [ $# != 0 ] || set -- bookworm trixie
@@ -18,7 +21,7 @@ for suite; do
     trap - EXIT
     kill $!
     wait $!
-    ./check
-    echo "./run and ./check took $SECONDS s"'
+    ./check "$@"
+    echo "./run and ./check took $SECONDS s"' bash ${long:+"$long"}
   echo "debians: $suite passed"
 done
