@@ -1,4 +1,5 @@
 #include "schema/limits.hpp"
+#include "tests/support/ctl.hpp"
 #include "tests/support/device.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -304,6 +305,7 @@ BOOST_AUTO_TEST_CASE(a_client_that_stays_after_it_was_closed_costs_no_connection
   for (auto& who : crowd)
     BOOST_TEST(who.closed() == ec::hello_first); // And keeps its end open.
   wait_until("the node forgets them", [&] { return node.open_files() <= before + 5; });
+  wait_until("it counts none", [&] { return ctl_json(node, {"status"})["connections"] == 0; });
   node.signal(SIGTERM);
   BOOST_TEST(node.wait() == 0);
   BOOST_TEST(node.log().find("event=stopping connections=0\n") != std::string::npos, node.log());
