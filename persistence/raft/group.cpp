@@ -42,8 +42,9 @@ void group::tick(moment now) {
   // With a slow disk, terms would only race.
   if (leading_ || (votes() && !out_.holds_letters())) {
     if (elect_at_ && now >= *elect_at_) {
-      elect_at_.reset();
       library_.time_out();
+      if (library_.is_candidate()) // Not while entries are being written.
+        elect_at_.reset();
     } else {
       library_.tick();
     }

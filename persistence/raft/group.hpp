@@ -172,6 +172,7 @@ private:
   void hear(const message& x, const append_entries_result& body);
   void hear(const message& x, const confirm& body);
   void hear(const message& x, const confirm_result& body);
+  bool outranks(node_id rival, const request_vote& x) const;
   bool follow(const message& x);
   void skip_committed(append_entries& x) const;
   std::optional<append_entries> split_before_configuration(append_entries& x) const;

@@ -24,6 +24,17 @@ void group::hear(const message& x, request_vote& body) {
   if (!votes() && now_ - heard_leader_at_ >= options_.election)
     body.disrupt_leader = true;
   library_.receive(x);
+  if (!library_.leader() && outranks(x.from, body))
+    elect_at_ = now_;
+}
+
+/// Whether this replica refuses `rival` and would get its vote: it has the newer log, or the lower
+/// number after a split vote. Of two replicas only one does, so their next election does not split.
+bool group::outranks(node_id rival, const request_vote& x) const {
+  auto newer =
+    std::pair{last_term(), last_index()} <=> std::pair{x.last_log_term, x.last_log_index};
+  auto is_split = library_.is_candidate() && !x.pre_vote;
+  return newer > 0 || (newer == 0 && is_split && options_.self < rival);
 }
 
 void group::hear(const message& x, const request_vote_result&) {
@@ -47,7 +58,8 @@ bool group::follow(const message& x) {
   if (x.term == term() && leading_)
     return false; // No replica sends that, and libraft would not survive it.
   heard_leader_at_ = now_;
-  elect_at_.reset();
+  if (out_.reaches(x.from)) // Its last letters can arrive after the connection broke.
+    elect_at_.reset();
   if (installing_)
     library_.receive({x.from, x.to, x.term, append_entries{}});
   return !installing_;

@@ -26,8 +26,8 @@ target_compile_definitions(persistence_rocks_crash_test PRIVATE
   STORE_WRITER="$<TARGET_FILE:store_writer>")
 add_dependencies(persistence_rocks_crash_test store_writer)
 parley_test(NAME persistence_raft_group_test
-  SOURCES raft/configuration_test.cpp raft/entry_log_test.cpp raft/feed_test.cpp raft/group_test.cpp
-          raft/guards_test.cpp
+  SOURCES raft/configuration_test.cpp raft/elections_test.cpp raft/entry_log_test.cpp
+          raft/feed_test.cpp raft/group_test.cpp raft/guards_test.cpp
   LIBS parley_persistence)
 parley_test(NAME persistence_reclaiming_test
   SOURCES reclaiming_test.cpp LIBS parley_persistence)

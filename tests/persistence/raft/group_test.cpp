@@ -196,18 +196,6 @@ BOOST_AUTO_TEST_CASE(proposals_have_a_limit_in_number_and_bytes) {
   BOOST_TEST((x.group.propose({}, 99, x.now) == verdict::too_large));
 }
 
-BOOST_AUTO_TEST_CASE(who_loses_the_connection_to_the_leader_soon_asks_for_votes) {
-  for (auto lost : {she, he}) {
-    replica x;
-    x.sync();
-    x.hear(she, 2, append_entries{1, 1, 0, {}});
-    x.sync();
-    x.group.connected(lost, false);
-    x.tick(2);
-    BOOST_TEST(x.said<request_vote>().empty() == (lost == he));
-  }
-}
-
 // -- reads -------------------------------------------------------------------------------
 
 BOOST_AUTO_TEST_CASE(a_read_waits_for_a_majority) {

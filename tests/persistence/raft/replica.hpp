@@ -65,7 +65,7 @@ struct replica {
   }
 
   void hear(node_id from, term_t term, message_body body) {
-    group.receive(encode(message{from, me, term, std::move(body)}), now);
+    group.receive(encode(message{from, options.self, term, std::move(body)}), now);
     carry();
   }
 
