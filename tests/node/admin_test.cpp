@@ -2,6 +2,7 @@
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "tests/support/ctl.hpp"
 #include "tests/support/device.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -21,24 +22,6 @@ using namespace parley;
 using namespace parley::testing;
 
 namespace {
-
-finished ctl(const std::string& endpoint, const std::filesystem::path& key,
-             std::vector<std::string> words) {
-  std::vector<std::string> command{PARLEYCTL, "--node", endpoint, "--key-file", key};
-  command.insert(command.end(), words.begin(), words.end());
-  return run(command);
-}
-
-finished ctl(const node_process& node, std::vector<std::string> words) {
-  return ctl(node.admin_endpoint(), node.data_dir() / "admin.key", std::move(words));
-}
-
-nlohmann::json ctl_json(const node_process& node, std::vector<std::string> words) {
-  words.emplace_back("--json");
-  auto x = ctl(node, std::move(words));
-  BOOST_REQUIRE_MESSAGE(x.status == 0, x.err);
-  return nlohmann::json::parse(x.out);
-}
 
 /// One line, this status, nothing on standard output.
 void fails(const finished& x, int status, const std::string& words) {

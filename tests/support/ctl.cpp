@@ -2,11 +2,14 @@
 
 namespace parley::testing {
 
+finished ctl(const std::string& endpoint, const std::filesystem::path& key,
+             std::vector<std::string> words) {
+  words.insert(words.begin(), {"--node", endpoint, "--key-file", key});
+  return ctl_offline(std::move(words));
+}
+
 finished ctl(const node_process& node, std::vector<std::string> words) {
-  std::vector<std::string> command{PARLEYCTL, "--node", node.admin_endpoint(), "--key-file",
-                                   node.data_dir() / "admin.key"};
-  command.insert(command.end(), words.begin(), words.end());
-  return run(std::move(command));
+  return ctl(node.admin_endpoint(), node.data_dir() / "admin.key", std::move(words));
 }
 
 namespace {

@@ -8,6 +8,8 @@ namespace parley::testing {
 
 /// Runs parleyctl at a node's admin endpoint.
 finished ctl(const node_process& node, std::vector<std::string> words);
+finished ctl(const std::string& endpoint, const std::filesystem::path& key,
+             std::vector<std::string> words);
 
 /// As above with --json; what it printed. Throws if it failed.
 nlohmann::json ctl_json(const node_process& node, std::vector<std::string> words);
