@@ -1,5 +1,6 @@
 #include "actors/core/room/inbox_checks.hpp"
 
+#include "actors/core/net/backoff.hpp"
 #include "actors/core/room/file_names.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
@@ -12,7 +13,7 @@ bool inbox_checks::know_user(user_id user, user_id host) {
   if (users_.contains(user))
     return true;
   if (asked_users_.emplace(user, host).second) {
-    asked_at_ = room_.now.steady;
+    await_answers(0);
     ask(user, host);
   }
   return false;
@@ -31,7 +32,8 @@ bool inbox_checks::know_file(user_id user, const wire::content& x) {
   if (!file || files_.contains({user, *file}))
     return true;
   if (asked_files_.insert({user, *file}).second) {
-    asked_at_ = asked_files_at_ = room_.now.steady;
+    asked_files_at_ = room_.now.steady;
+    await_answers(0);
     ask({user, *file});
   }
   return false;
@@ -43,6 +45,14 @@ void inbox_checks::ask(user_id user, user_id host) const {
 
 void inbox_checks::ask(const named_file& x) const {
   room_.out->inboxes.push_back({x.first, check_file{room_.id, x.second}});
+}
+
+/// A question is lost when the inbox's shard changes its leader, and a client waits meanwhile. So
+/// the first repeat comes as soon as an election is over.
+void inbox_checks::await_answers(unsigned repeats) {
+  repeats_ = repeats;
+  repeat_at_ =
+    room_.now.steady + backoff(limits::raft_election, repeats, limits::ask_again_after, 0, 0);
 }
 
 bool inbox_checks::take(const user_checked& x) {
@@ -81,7 +91,7 @@ void inbox_checks::forget() {
 void inbox_checks::ask_again() {
   if (room_.now.steady < deadline())
     return;
-  asked_at_ = room_.now.steady;
+  await_answers(repeats_ + 1);
   if (!asked_files_.empty() && room_.now.steady >= asked_files_at_ + limits::answer_within)
     for (auto& x : std::exchange(asked_files_, {}))
       files_[x] = ec::retry;
@@ -93,7 +103,7 @@ void inbox_checks::ask_again() {
 
 std::chrono::microseconds inbox_checks::deadline() const noexcept {
   auto asks = !asked_users_.empty() || !asked_files_.empty();
-  return asks ? asked_at_ + limits::ask_again_after : never;
+  return asks ? repeat_at_ : never;
 }
 
 } // namespace parley::core

@@ -47,6 +47,7 @@ private:
 
   void ask(user_id user, user_id host) const;
   void ask(const named_file& x) const;
+  void await_answers(unsigned repeats);
 
   room_state& room_;
   std::map<user_id, user_checked> users_;
@@ -54,7 +55,8 @@ private:
   std::map<named_file, ec> files_;         ///< Why they cannot be named.
   std::set<named_file> asked_files_;
   std::chrono::microseconds asked_files_at_ = never; ///< Nothing was heard since.
-  std::chrono::microseconds asked_at_ = never;
+  std::chrono::microseconds repeat_at_ = never;
+  unsigned repeats_ = 0;
 };
 
 } // namespace parley::core

@@ -43,14 +43,20 @@ BOOST_AUTO_TEST_CASE(a_user_is_asked_once_and_known_until_the_request_is_decided
   BOOST_TEST(!checks.know_user(bob, ada));
 }
 
-BOOST_AUTO_TEST_CASE(who_does_not_answer_is_asked_again) {
+BOOST_AUTO_TEST_CASE(a_lost_question_is_repeated_soon_and_then_less_often) {
+  using namespace std::chrono_literals;
   checks.know_user(bob, ada);
-  pass(limits::ask_again_after / 2);
-  BOOST_TEST(out.inboxes.size() == 1u);
-  pass(limits::ask_again_after);
-  BOOST_TEST(out.inboxes.size() == 2u);
+  for (auto pause : {500ms, 1000ms, 2000ms, 2000ms}) {
+    out.inboxes.clear();
+    pass(pause - 1ms);
+    BOOST_TEST(out.inboxes.empty());
+    pass(1ms);
+    BOOST_TEST(out.inboxes.size() == 1u);
+  }
   checks.take(user_checked{bob, true});
   BOOST_TEST((checks.deadline() == never));
+  checks.know_user(ada, ada);
+  BOOST_TEST((checks.deadline() == room.now.steady + 500ms));
 }
 
 BOOST_AUTO_TEST_CASE(a_file_may_be_named_by_who_has_it) {

@@ -109,10 +109,10 @@ BOOST_AUTO_TEST_CASE(a_user_is_asked_again_after_a_while_and_not_before) {
     });
   };
   BOOST_TEST(asked() == 1);
-  now.steady += limits::ask_again_after / 2;
+  now.steady += limits::raft_election / 2;
   step(room_event{tick{}});
   BOOST_TEST(asked() == 1);
-  now.steady += limits::ask_again_after / 2;
+  now.steady += limits::raft_election / 2;
   step(room_event{tick{}});
   BOOST_TEST(asked() == 2);
 }
