@@ -3,6 +3,7 @@
 #include "persistence/raft/configuration.hpp"
 
 #include <algorithm>
+#include <compare>
 
 // The way of a letter to libraft, past most of the guards of guards.hpp.
 
@@ -34,7 +35,7 @@ bool group::outranks(node_id rival, const request_vote& x) const {
   auto newer =
     std::pair{last_term(), last_index()} <=> std::pair{x.last_log_term, x.last_log_index};
   auto is_split = library_.is_candidate() && !x.pre_vote;
-  return newer > 0 || (newer == 0 && is_split && options_.self < rival);
+  return std::is_gt(newer) || (std::is_eq(newer) && is_split && options_.self < rival);
 }
 
 void group::hear(const message& x, const request_vote_result&) {
