@@ -161,12 +161,14 @@ BOOST_AUTO_TEST_CASE(a_deadline_that_was_replaced_arms_no_other) {
   send(1);
   pass(2s); // What it had to write is written.
   auto timers = [this] { return scheduler.clock().schedule().size(); };
-  auto before = timers();
-  auto now = now_of(&scheduler).steady;
-  for (auto sooner = 0ms; sooner < 1000ms; sooner += 50ms) {
-    caf::anon_send(dir->shard(shard_of(chat)), wake_room{chat, now + 2s - sooner});
+  auto wake_in = [this](std::chrono::milliseconds time) {
+    caf::anon_send(dir->shard(shard_of(chat)), wake_room{chat, now_of(&scheduler).steady + time});
     run();
-  }
+  };
+  wake_in(2s);
+  auto before = timers(); // With the deadline that is replaced first.
+  for (auto sooner = 50ms; sooner < 1000ms; sooner += 50ms)
+    wake_in(2s - sooner);
   BOOST_TEST(timers() > before + 10u);
   for (auto passed = 0ms; passed < 3s; passed += 10ms)
     pass(10ms);
@@ -244,7 +246,7 @@ BOOST_FIXTURE_TEST_CASE(who_is_watched_may_sleep_and_is_told_of_when_awake, watc
   for (int i = 0; i < 3; ++i)
     pass(limits::inbox_idle);
   BOOST_TEST(inboxes() == 0u);
-  BOOST_TEST((seen_by_eve() == states{}));
+  BOOST_TEST(seen_by_eve().empty());
   log_in("ada", token);
   BOOST_TEST((seen_by_eve() == states{wire::presence_state::online}));
 }
