@@ -85,11 +85,13 @@ struct fixture {
     fs::copy(well, dir, fs::copy_options::recursive);
   }
 
-  /// Files of RocksDB with this in their names, the last one first.
+  /// Files of RocksDB with this in their names, the last one first. Not those that it has
+  /// discarded: they vanish at any time.
   std::vector<fs::path> files(const std::string& words) {
     std::vector<fs::path> result;
     for (auto& x : fs::directory_iterator{rocksdb_directory(dir)})
-      if (x.path().filename().string().find(words) != std::string::npos && x.file_size() > 0)
+      if (x.path().filename().string().find(words) != std::string::npos
+          && x.path().extension() != ".trash" && x.file_size() > 0)
         result.push_back(x.path());
     std::sort(result.rbegin(), result.rend());
     return result;
