@@ -48,7 +48,7 @@ void inbox_checks::ask(const named_file& x) const {
 }
 
 /// A question is lost when the inbox's shard changes its leader, and a client waits meanwhile. So
-/// the first repeat comes as soon as an election is over.
+/// the first repeat comes after one election timeout.
 void inbox_checks::await_answers(unsigned repeats) {
   repeats_ = repeats;
   repeat_at_ =

@@ -51,7 +51,7 @@ constexpr request_vote vote_with_longer_log{3, old_term, false, false};
 
 BOOST_AUTO_TEST_SUITE(raft_elections_test)
 
-BOOST_AUTO_TEST_CASE(only_losing_the_connection_to_the_leader_brings_an_election_forward) {
+BOOST_AUTO_TEST_CASE(losing_the_leader_brings_an_election_forward_and_losing_a_follower_does_not) {
   for (auto lost : {she, he}) {
     follower x;
     x.group.connected(lost, false);
