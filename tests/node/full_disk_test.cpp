@@ -15,12 +15,6 @@ BOOST_AUTO_TEST_SUITE(full_disk_test)
 
 // -- a full disk ----------------------------------------------------------------------------
 
-/// A room whose write was refused also refuses reads, until its shard has replaced it.
-static void wait_until_readable(device& by, conversation_id chat) {
-  wait_until("the chat can be read",
-             [&] { return by.refusal_of(by.say(wire::read_history{chat, 1, 0, 0})) == ec::none; });
-}
-
 /// Sends, fills the disk, sends until refused, makes room, and finds
 /// everything that was ever acknowledged.
 void survive_a_full_disk(node_process& node, small_disk& disk, size_t leave) {
@@ -51,7 +45,11 @@ void survive_a_full_disk(node_process& node, small_disk& disk, size_t leave) {
     BOOST_TEST(send() == ec::storage_full);
   for (seq_t i = 1; i <= 20; ++i)
     BOOST_TEST(bob.message()->seq == i);
-  wait_until_readable(bob, bob.with("ada"));
+  wait_until("the shard has replaced the failed room", [&] { // A known gap: it refuses reads too.
+    code = bob.refusal_of(bob.say(wire::read_history{bob.with("ada"), 1, 0, 0}));
+    return code != ec::storage_full;
+  });
+  BOOST_TEST(code == ec::none);
   BOOST_TEST(bob.history(bob.with("ada")).size() >= 20u);
   BOOST_TEST(node.running());
   disk.empty();
@@ -127,7 +125,6 @@ BOOST_AUTO_TEST_CASE(a_disk_without_a_byte_left_stops_writes_until_there_is_room
   auto unknown = ada.last_counter();
   bob.reconnect(node); // Reading goes on.
   BOOST_TEST(bob.push<wire::message>()->seq == 1u);
-  wait_until_readable(bob, bob.with("ada"));
   auto page = bob.ask<wire::history_page>(wire::read_history{bob.with("ada"), 1, 0, 0});
   BOOST_TEST(!page->records.empty());
   BOOST_TEST(node.running());
