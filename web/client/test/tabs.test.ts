@@ -89,6 +89,19 @@ suite("tabs", () => Promise.all([browser.close(), node.remove()]), () => {
     }), []);
   });
 
+  it("a tab that slept through a revocation does not log in by itself", async () => {
+    const { ada, open, first } = await setUp();
+    const second = await open();
+    await second.freeze();
+    await ada.revokeDevices();
+    await are("revoked", first);
+    await second.thaw();
+    await are("revoked", first, second);
+    assert.equal(await ada.devices(), 0);
+    await second.run(bot => bot.chat.reconnect());
+    await are("online", first, second);
+  });
+
   it("without a connection, a reloaded page has its list, its messages and its outbox", async () => {
     const { ada, bob, proxy, send, first } = await setUp();
     await bob.send(ada, "one");

@@ -41,7 +41,7 @@ export class Device {
     this.#emit = emit;
     identity ??= { word: randomId() + randomId(), devices: [], counter: 0 };
     const session = this.session = new Session(url, options, identity, writer, {
-      state: state => this.#onState(state),
+      state: state => this.#onState(state, options),
       frame: (frame, isPush) => this.#onFrame(frame, isPush),
       resume: () => this.#receiver.resume(),
       reset: () => this.#reset(),
@@ -94,7 +94,8 @@ export class Device {
     }
   }
 
-  #onState(state: State): void {
+  #onState(state: State, options: Options): void {
+    this.session.update(options.anew ? {} : { state }); // A wrong password in a sign-in form is not the device's.
     this.#writer.after(() => this.#emit("state", state));
     if (state.name !== "online")
       return this.#receiver.disconnected();

@@ -102,13 +102,12 @@ export class Sender {
   }
 
   async #send(entry: Entry, previous: number): Promise<Message> {
-    const session = this.#session;
-    const { online, identity } = session;
+    const { online, identity } = this.#session;
     const { conversation, member, fields, peer } = entry;
     const device = entry.device = identity.devices[0]!;
-    entry.tried = session.now();
+    entry.tried = this.#session.now();
     if (!entry.counter)
-      session.update({ counter: entry.counter = Math.max(identity.counter + 1, entry.tried) });
+      this.#session.update({ counter: entry.counter = Math.max(identity.counter + 1, entry.tried) });
     const { counter } = entry;
     entry.since ??= counter;
     this.#save(entry);

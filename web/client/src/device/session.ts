@@ -68,7 +68,6 @@ export class Session {
     this.#retry = this.#problem = undefined;
     this.#skipBackoff = false;
     this.#owner.state(connecting);
-    this.update({});
     this.#writer.after(() => this.#closed || this.#open().catch((error: unknown) => this.#retryOrRefuse(
       error instanceof ParleyError ? toProblem(error) : { code: "offline", text: String(error), retryable: true })));
   }

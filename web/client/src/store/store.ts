@@ -1,5 +1,6 @@
 // What outlives a reload, and the interface of the stores that keep it.
 
+import type { State } from "../device/contract.js";
 import type { ErrorCode, Problem } from "../wire/errors.js";
 import type { Content, ConversationInfo, Message, Revision, Stored } from "../wire/types.js";
 
@@ -18,6 +19,8 @@ export interface Identity {
   since?: number;
   /** The device was logged out for a time, and has yet to ask what it missed. */
   behind?: boolean;
+  /** The last state of the device, for a tab that inherits the lead and has missed it. */
+  state?: State;
 }
 
 /** A message or a revision in the outbox. It keeps its counter and its body until the node has stored it. */

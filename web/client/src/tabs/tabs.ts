@@ -105,7 +105,6 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
 
   async #lead(): Promise<void> {
     const id = randomId();
-    const store = this.#store;
     const leads = () => this.#writer === writer;
     const emit: Emit = (event, value) => {
       if (!leads())
@@ -114,16 +113,19 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
         this.post("event", [id, event, value]);
       this.#onEvent(id, event, value);
     };
-    const writer: Writer = this.#writer = new Writer(store, () => leads() && (this.#election ? this.#join()
-      : emit("state", { name: "refused", code: "replaced", text: "replaced" })));
+    const writer: Writer = this.#writer = new Writer(this.#store, () => leads() && (this.#election
+      ? this.#election.join() : emit("state", { name: "refused", code: "replaced", text: "replaced" })));
     this.#unsure = true;
-    const saved = await writer.claim() && await loadDevice(store);
+    const saved = await writer.claim() && await loadDevice(this.#store);
     if (!saved || !leads())
       return;
-    if (this.#hadDevice && !saved[0][0]) // The identity was deleted while this tab was suspended.
+    const [[identity]] = saved;
+    if (this.#hadDevice && !identity) // The identity was deleted while this tab was suspended.
       return this.emit("logout", undefined);
-    this.#options.temporary ||= store.failed;
-    this.#device = new Device(this.#url, this.#options, store, writer, saved, emit);
+    if (this.#leader && identity?.state?.name === "refused") // This tab may have missed that news.
+      return this.#onEvent(id, "state", identity.state);
+    this.#options.temporary ||= this.#store.failed;
+    this.#device = new Device(this.#url, this.#options, this.#store, writer, saved, emit);
     this.#device.setAway(isHidden());
   }
 
