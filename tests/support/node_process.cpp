@@ -8,9 +8,25 @@
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 namespace parley::testing {
+
+namespace {
+
+/// Takes a name that the kernel gives to one process only, until that ends.
+bool reserve(uint16_t port) {
+  sockaddr_un name{.sun_family = AF_UNIX, .sun_path = {}};
+  ("parley-test-port-" + std::to_string(port)).copy(name.sun_path + 1, sizeof name.sun_path - 1);
+  auto fd = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  if (::bind(fd, reinterpret_cast<sockaddr*>(&name), sizeof name) == 0)
+    return true;
+  ::close(fd);
+  return false;
+}
+
+} // namespace
 
 uint16_t free_port() {
   static std::mt19937 random{std::random_device{}()};
@@ -23,7 +39,7 @@ uint16_t free_port() {
     at.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     auto bound = ::bind(fd, reinterpret_cast<sockaddr*>(&at), sizeof at);
     ::close(fd);
-    if (bound == 0)
+    if (bound == 0 && reserve(port))
       return port;
   }
   throw std::runtime_error("no free port");

@@ -7,8 +7,8 @@
 
 namespace parley::testing {
 
-/// A port that nobody has. Below those that the system gives to outgoing
-/// connections, so that it is still free when a node comes back.
+/// A port that nobody has, and that no other test gets while this one runs. Below those that the
+/// system gives to outgoing connections, so that it is still free when a node comes back.
 uint16_t free_port();
 
 /// A real parleyd on a loopback port. Keeps port and data across restarts.
