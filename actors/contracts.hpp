@@ -193,7 +193,7 @@ using shard_actor = caf::typed_actor<
   caf::reacts_to<tell>,
   // Timers and passivation of rooms and inboxes.
   caf::reacts_to<wake_room>, caf::reacts_to<wake_inbox>, caf::reacts_to<room_done>,
-  caf::reacts_to<inbox_done>,
+  caf::reacts_to<inbox_done>, caf::reacts_to<writer_failed>,
   // The journal has nothing any more from a writer that failed.
   caf::reacts_to<fenced>,
   // Heads that were asked for.

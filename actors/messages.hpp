@@ -82,6 +82,12 @@ struct wake_inbox {
   std::chrono::microseconds at;
 };
 
+/// A room or inbox has failed. It says so before it refuses anybody, so that what they ask next
+/// waits for its next life.
+struct writer_failed {
+  writer_id writer;
+};
+
 /// The room has nothing to do and handled so many events from its shard. The
 /// shard lets it go if that is all it forwarded. After a failure the room says
 /// so after every event, and is let go as soon as nothing is on its way to it.
@@ -226,6 +232,7 @@ CAF_ADD_TYPE_ID(parley, (parley::tick))
 CAF_ADD_TYPE_ID(parley, (parley::unsure))
 CAF_ADD_TYPE_ID(parley, (parley::wake_inbox))
 CAF_ADD_TYPE_ID(parley, (parley::wake_room))
+CAF_ADD_TYPE_ID(parley, (parley::writer_failed))
 CAF_ADD_TYPE_ID(parley, (parley::actors_report))
 
 CAF_END_TYPE_ID_BLOCK(parley)
@@ -278,4 +285,5 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::tick)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::unsure)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::wake_inbox)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::wake_room)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::writer_failed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::actors_report)

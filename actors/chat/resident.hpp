@@ -58,7 +58,10 @@ struct resident_state {
     auto out = begin();
     auto now = now_of(self, *dir);
     follow_rules();
+    auto was_well = !core->failed();
     core->step(std::forward<Event>(x), now, out);
+    if (was_well && core->failed())
+      self->send(dir->shard(shard_of(id)), writer_failed{as});
     carry_out(std::move(out), now);
   }
 

@@ -90,6 +90,10 @@ void shard_state::handle(const rows& x) {
   arm_timer();
 }
 
+void shard_state::handle(const writer_failed& x) {
+  core->failed(x.writer);
+}
+
 void shard_state::handle(const fenced& x) {
   core->fenced(x.writer);
   arm_timer();
@@ -184,6 +188,7 @@ shard_actor::behavior_type shard(self_of<shard_actor, shard_state> self, shard_i
     [self](tick x) { self->state.handle(x); },
     [self](const room_done& x) { self->state.done(x); },
     [self](const inbox_done& x) { self->state.done(x); },
+    [self](const writer_failed& x) { self->state.handle(x); },
     [self](const leads& x) { self->state.handle(x); },
     [self](const relinked& x) { self->state.handle(x); },
     [self](const reachable& x) { self->state.handle(x); },

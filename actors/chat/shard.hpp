@@ -81,6 +81,7 @@ struct shard_state {
   void handle(const unsure& x);
   void handle(const reachable& x);
   void handle(const rows& x);
+  void handle(const writer_failed& x);
   void handle(const fenced& x);
   void handle(tick x);
   template <class Wake>

@@ -219,6 +219,8 @@ private:
 
   template <class Ptr>
   void carry_out(const Ptr& x, actions&& out) {
+    if (x->core.failed())
+      tell_shard(x, [writer = x->writer](auto& shard) { shard.failed(writer); });
     node_.carry(name_of(x->writer), x->writer, std::move(out));
     auto next = x->core.next_deadline();
     if (x->core.failed() || x->core.idle(node_.time())) {

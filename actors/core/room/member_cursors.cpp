@@ -26,12 +26,13 @@ const record::member* member_cursors::merge(const receipt& x) {
 
 void member_cursors::write(room_log& log) {
   write_at_ = never;
-  for (auto user : std::exchange(unwritten_, {})) {
-    if (room_.members.find(user) == nullptr)
-      continue;
-    room_.members.write(user, log.rows());
-    log.flush_if_complete();
-  }
+  auto users = std::exchange(unwritten_, {});
+  std::erase_if(users, [this](user_id x) { return room_.members.find(x) == nullptr; });
+  for (auto next = users.begin(); next != users.end();)
+    log.append_apart([&] { // A full disk does not fail a room that is only read.
+      while (next != users.end() && !log.building().full())
+        room_.members.write(*next++, log.rows());
+    });
 }
 
 } // namespace parley::core

@@ -20,7 +20,7 @@ namespace parley {
 ///                         |
 ///                         +--failed or crashed--> fencing --fenced--> asleep
 ///
-/// While the journal is asked for the end of a failed writer (fencing), events
+/// From a failure until the journal has ended that writer (fencing), events
 /// wait here, up to limits::backlog; the next life gets them.
 template <class Id, class Handle, class Event>
 class residents {
@@ -34,7 +34,8 @@ public:
     writer_id writer;
     uint64_t forwarded = 0;
     time wake_at = never;
-    bool fencing = false;
+    bool failed = false;
+    bool fencing = false; ///< It has failed, and is gone.
     std::vector<Event> waiting;
   };
 

@@ -194,6 +194,15 @@ public:
 
   // -- letting go -------------------------------------------------------------------------
 
+  /// The room or inbox of this writer refuses everything, so it gets no more.
+  void failed(writer_id writer) {
+    auto same = [writer](const auto& x) { return x.writer == writer; };
+    if (auto id = rooms_.find_if(same))
+      rooms_.find(*id)->failed = true;
+    else if (auto user = inboxes_.find_if(same))
+      inboxes_.find(*user)->failed = true;
+  }
+
   /// A room or inbox has nothing to do, and has handled so many events. It is let go if that is all
   /// that was forwarded. After a failure it says so after every event.
   void done(conversation_id id, uint64_t handled, bool failed) {
@@ -416,7 +425,7 @@ private:
 
   void give(conversation_id to, room_event&& what) {
     auto& room = rooms_.find_or_wake(to, [&](auto& x) { wake(to, x, subscriptions_.of(to)); });
-    auto asked = room.fencing ? std::get_if<requests>(&what) : nullptr;
+    auto asked = room.failed ? std::get_if<requests>(&what) : nullptr;
     if (asked != nullptr && room.waiting.size() >= limits::backlog)
       refuse(*asked, ec::overloaded);
     else
@@ -430,7 +439,7 @@ private:
 
   template <class Residents, class Event>
   void give(Residents& all, typename Residents::resident& to, Event&& what) {
-    if (to.fencing) {
+    if (to.failed) {
       all.keep(to, std::move(what)); // What is too much times out.
       return;
     }
@@ -463,7 +472,7 @@ private:
     if (x == nullptr || x->fencing || x->forwarded != handled)
       return;
     host_.retire(x->who);
-    if (failed)
+    if (failed || x->failed)
       fence_off(*x);
     else
       all.remove(id);
@@ -471,7 +480,7 @@ private:
 
   template <class Resident>
   void fence_off(Resident& x) {
-    x.fencing = true;
+    x.failed = x.fencing = true;
     x.who = nullptr;
     host_.fence(x.writer);
   }

@@ -40,7 +40,9 @@ BOOST_AUTO_TEST_CASE(many_moves_are_one_row_after_a_while) {
   BOOST_TEST((cursors.deadline() > room.now.steady));
   BOOST_TEST((cursors.deadline() <= room.now.steady + limits::cursor_write_after));
   cursors.write(log);
-  BOOST_TEST(log.rows().rows.size() == 1u);
+  BOOST_REQUIRE(out.appends.size() == 1u);
+  BOOST_TEST(out.appends[0].what.rows.size() == 1u);
+  BOOST_TEST(out.appends[0].droppable); // A full disk does not fail the room for it.
   BOOST_TEST((cursors.deadline() == never));
   BOOST_TEST(cursors.size() == 0u);
 }

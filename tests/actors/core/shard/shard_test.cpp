@@ -199,6 +199,21 @@ BOOST_AUTO_TEST_CASE(after_a_crash_the_next_life_waits_until_the_journal_has_let
   BOOST_TEST((second->heard == std::vector<std::string>{"tick", "requests"}));
 }
 
+BOOST_AUTO_TEST_CASE(what_is_asked_after_a_failure_waits_for_the_next_life) {
+  shard.follow(here, 3);
+  ask();
+  auto first = host.born.back();
+  shard.failed(first->as.writer);
+  ask();
+  BOOST_TEST((first->heard == std::vector<std::string>{"requests"}));
+  shard.done(room, 1, true);
+  BOOST_TEST((host.fences == std::vector{first->as.writer}));
+  shard.fenced(first->as.writer);
+  shard.failed(first->as.writer); // Late news does not concern the next life.
+  ask();
+  BOOST_TEST((host.born.back()->heard == std::vector<std::string>{"tick", "requests", "requests"}));
+}
+
 BOOST_AUTO_TEST_CASE(who_is_not_online_is_not_woken_by_news) {
   shard.follow(here, 3);
   tell news{room, {user}, show{}};
