@@ -1,4 +1,5 @@
 """Nodes on loopback, for what is measured here."""
+import atexit
 import json
 import os
 import random
@@ -93,7 +94,8 @@ class Node:
         """As /proc/PID/status has it."""
         with open(f"/proc/{self.process.pid}/status") as file:
             known = re.search(rf"^{what}:\s+(\d+)", file.read(), re.MULTILINE)
-        assert known
+        if not known:
+            sys.exit(f"node {self.number} has ended; see {self.directory}")
         return int(known[1]) / 1024
 
     def ctl(self, *words: str) -> subprocess.CompletedProcess[str]:
@@ -167,6 +169,7 @@ def swarm(nodes: list[Node], *options: str) -> tuple[subprocess.Popen[bytes], st
              "--service-token", os.path.join(nodes[0].data, "service.token"), "--json", result,
              *options],
             stdout=log, stderr=log)
+    atexit.register(process.kill)
     return process, result
 
 
