@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Copies of large shards under load: how long they take, and what clients notice.
 
-    tools/bench/copies.py grow --gb 5
+    tools/bench/copies.py grow --gb 5 --disk 2 /dev/shm --disk 3 /dev/shm
     tools/bench/copies.py replace --gb 10 --mb-per-s 5
 
 grow: one busy shard, and two nodes join its only one. replace: all shards, and one of three
@@ -102,8 +102,6 @@ def grow(nodes: list[Node], args: argparse.Namespace) -> bool:
     time.sleep(filling)
     for x in nodes[1:3]:
         admit(first, x, "join")
-        for thread in os.listdir(f"/proc/{x.process.pid}/task"):
-            os.setpriority(os.PRIO_PROCESS, int(thread), args.nice)
     return watch(nodes[:3], load, args.gb, P99_MS)
 
 
@@ -132,8 +130,6 @@ def main() -> None:
     parser.add_argument("--seconds", type=float, default=600, help="that the copy may take")
     parser.add_argument("--disk", nargs=2, action="append", default=[], metavar=("NODE", "FOLDER"),
                         help="keeps the data of that node on another disk")
-    parser.add_argument("--nice", type=int, default=0,
-                        help="of the two nodes that join, which have no cores of their own here")
     args = parser.parse_args()
     directory = tempfile.mkdtemp(prefix="parley-copies-")
     nodes = [Node(directory, i) for i in (1, 2, 3, 4)]
