@@ -1,8 +1,13 @@
 #include "actors/chat/hasher.hpp"
 
+#include "schema/limits.hpp"
+
 #include <boost/test/unit_test.hpp>
 
+#include <fstream>
+
 #include <sys/resource.h>
+#include <unistd.h>
 
 using namespace parley;
 
@@ -25,8 +30,11 @@ BOOST_AUTO_TEST_CASE(a_password_is_neither_right_nor_wrong_without_memory) {
   auto hash = hash_password("correct horse").value();
   rlimit before{};
   BOOST_REQUIRE(getrlimit(RLIMIT_AS, &before) == 0);
-  rlimit none{0, before.rlim_max};
-  BOOST_REQUIRE(setrlimit(RLIMIT_AS, &none) == 0);
+  size_t pages = 0;
+  std::ifstream{"/proc/self/statm"} >> pages;
+  auto used = pages * static_cast<size_t>(getpagesize());
+  rlimit too_little{used + limits::argon2_bytes / 2, before.rlim_max}; // Sanitizers need some.
+  BOOST_REQUIRE(setrlimit(RLIMIT_AS, &too_little) == 0);
   auto answer = check_password("correct horse", hash);
   setrlimit(RLIMIT_AS, &before);
   BOOST_TEST(!answer);
