@@ -160,7 +160,7 @@ def found(nodes: list[Node], *options: str) -> None:
 
 
 def swarm(nodes: list[Node], *options: str) -> tuple[subprocess.Popen[bytes], str]:
-    """A swarm at all nodes, and the file that will have what its clients saw."""
+    """A swarm at all nodes, and the file of what its clients saw. It ends with this program."""
     directory = nodes[0].directory
     result = os.path.join(directory, "result")
     with open(os.path.join(directory, "swarm"), "wb") as log:

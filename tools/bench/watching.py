@@ -43,12 +43,10 @@ def main() -> None:
     server, others = sorted(os.sched_getaffinity(0))[:2]
     directory = tempfile.mkdtemp(prefix="parley-watching-")
     node = Node(directory, 1)
-    idle = None
     try:
         node.start("--connections-per-address", "100000")
         pin(node.process, server)
-        idle, _ = swarm([node], "--scenario", "idle", "--users", str(args.sessions),
-                        "--seconds", "3600")
+        swarm([node], "--scenario", "idle", "--users", str(args.sessions), "--seconds", "3600")
         wait_for(lambda: node.open_files() > args.sessions, "the sessions")
         ratios = []
         for turn in range(args.pairs):
@@ -65,9 +63,6 @@ def main() -> None:
         print(json.dumps({"sessions": args.sessions, "median": round(statistics.median(ratios), 3),
                           "least": round(min(ratios), 3), "most": round(max(ratios), 3)}))
     finally:
-        if idle:
-            idle.kill()
-            idle.wait()
         node.kill()
         shutil.rmtree(directory)
 
