@@ -2,7 +2,7 @@
 """Copies of large shards under load: how long they take, and what clients notice.
 
     tools/bench/copies.py grow --gb 5 --disk 2 /dev/shm --disk 3 /dev/shm
-    tools/bench/copies.py replace --gb 10 --mb-per-s 5
+    tools/bench/copies.py replace --gb 10 --mb-per-s 5 --disk 3 /dev/shm --disk 4 /dev/shm
 
 grow: one busy shard, and two nodes join its only one. replace: all shards, and one of three
 nodes dies. All nodes are on loopback, and each needs up to three times --gb of disk. Fails
