@@ -6,19 +6,21 @@
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
+#include <algorithm>
 #include <array>
 #include <ctime>
 #include <fstream>
+#include <iterator>
 #include <map>
 #include <mutex>
 #include <new>
+#include <utility>
 
 namespace parley::core {
 
 namespace {
 
-/// A record's at most (RFC 8446, 5.1). OpenSSL's buffers never shrink, so they are
-/// given no more at a time.
+/// A record's at most (RFC 8446, 5.1).
 constexpr size_t record_bytes = 16 << 10;
 
 /// What OpenSSL says went wrong first, in this thread.
@@ -228,14 +230,67 @@ status tls_context::join(const std::filesystem::path& certificate, const std::fi
 
 // -- one connection -----------------------------------------------------------------
 
+namespace {
+
+/// What OpenSSL reads and writes instead of a socket. Its own memory BIOs copy both, and keep the
+/// memory of the largest record for the life of the connection.
+struct ciphertext {
+  std::string_view arrived; ///< Empty outside of tls::open.
+  std::vector<char> to_send;
+
+  BIO* make_bio() {
+    static const auto* const method = make_method();
+    auto* result = BIO_new(method);
+    if (result == nullptr)
+      throw std::bad_alloc{};
+    BIO_set_data(result, this);
+    BIO_set_init(result, 1);
+    return result;
+  }
+
+private:
+  static const BIO_METHOD* make_method() {
+    auto* result = BIO_meth_new(BIO_get_new_index() | BIO_TYPE_SOURCE_SINK, "ciphertext");
+    BIO_meth_set_read_ex(result, read);
+    BIO_meth_set_write_ex(result, write);
+    BIO_meth_set_ctrl(result, control);
+    return result;
+  }
+
+  static int read(BIO* bio, char* into, size_t most, size_t* count) noexcept {
+    auto& arrived = static_cast<ciphertext*>(BIO_get_data(bio))->arrived;
+    BIO_clear_retry_flags(bio);
+    if (arrived.empty()) {
+      BIO_set_retry_read(bio);
+      return 0;
+    }
+    *count = arrived.copy(into, most);
+    arrived.remove_prefix(*count);
+    return 1;
+  }
+
+  static int write(BIO* bio, const char* bytes, size_t size, size_t* count) noexcept {
+    auto& to_send = static_cast<ciphertext*>(BIO_get_data(bio))->to_send;
+    BIO_clear_retry_flags(bio);
+    to_send.insert(to_send.end(), bytes, bytes + size);
+    *count = size;
+    return 1;
+  }
+
+  static long control(BIO*, int command, long, void*) noexcept {
+    return command == BIO_CTRL_FLUSH ? 1 : 0;
+  }
+};
+
+} // namespace
+
 struct tls::state {
   ~state() {
-    SSL_free(connection); // And what it reads from and writes to.
+    SSL_free(connection); // And its BIO.
   }
 
   SSL* connection = nullptr;
-  BIO* arrived = nullptr;
-  BIO* to_send = nullptr;
+  ciphertext bytes;
   std::string host;
 };
 
@@ -244,9 +299,8 @@ void tls::make(std::shared_ptr<tls_context>&& shared) {
   state_ = std::make_unique<state>();
   auto& x = *state_;
   x.connection = SSL_new(shared_->state_->context);
-  x.arrived = BIO_new(BIO_s_mem());
-  x.to_send = BIO_new(BIO_s_mem());
-  SSL_set_bio(x.connection, x.arrived, x.to_send);
+  auto* bio = x.bytes.make_bio();
+  SSL_set_bio(x.connection, bio, bio);
 }
 
 tls::tls(std::shared_ptr<tls_context> shared) {
@@ -281,14 +335,10 @@ std::unique_ptr<tls> tls::to_node(std::shared_ptr<tls_context> shared) {
 tls::~tls() = default;
 
 bool tls::open(std::string_view arrived, std::vector<char>& plain) {
-  while (!arrived.empty()) {
-    auto piece = arrived.substr(0, record_bytes);
-    arrived.remove_prefix(piece.size());
-    BIO_write(state_->arrived, piece.data(), static_cast<int>(piece.size()));
-    if (!shake_hands() || (ready_ && !read_what_is_whole(plain)))
-      return false;
-  }
-  return true;
+  state_->bytes.arrived = arrived;
+  auto fine = arrived.empty() || (shake_hands() && (!ready_ || read_what_is_whole(plain)));
+  state_->bytes.arrived = {};
+  return fine;
 }
 
 bool tls::shake_hands() {
@@ -302,13 +352,14 @@ bool tls::shake_hands() {
 
 bool tls::read_what_is_whole(std::vector<char>& plain) {
   std::array<char, record_bytes> record;
-  for (;;) {
+  while (!state_->bytes.arrived.empty() || SSL_has_pending(state_->connection) == 1) {
     ERR_clear_error();
     auto count = SSL_read(state_->connection, record.data(), record_bytes);
     if (count <= 0)
       return goes_on(count);
     plain.insert(plain.end(), record.data(), record.data() + count);
   }
+  return true;
 }
 
 /// Whether what was tried only wants more to arrive.
@@ -336,25 +387,24 @@ bool tls::seal(std::string_view plain, std::vector<char>& sealed) {
     plain.remove_prefix(piece.size());
     ERR_clear_error();
     fine = goes_on(SSL_write(state_->connection, piece.data(), static_cast<int>(piece.size())));
-    take_what_is_to_be_sent(sealed);
   }
   take_what_is_to_be_sent(sealed);
   return fine && plain.empty();
 }
 
 void tls::take_what_is_to_be_sent(std::vector<char>& sealed) {
-  char* bytes = nullptr;
-  auto count = BIO_get_mem_data(state_->to_send, &bytes);
-  if (count == 0)
-    return; // A reset clears all that it ever held.
-  sealed.insert(sealed.end(), bytes, bytes + count);
-  (void)BIO_reset(state_->to_send);
+  auto made = std::exchange(state_->bytes.to_send, {});
+  if (sealed.empty())
+    sealed = std::move(made);
+  else
+    std::ranges::copy(made, std::back_inserter(sealed));
 }
 
 void tls::end(std::vector<char>& sealed) {
   ERR_clear_error();
   if (ready_)
     SSL_shutdown(state_->connection);
+  SSL_free_buffers(state_->connection); // It would keep 16 KiB until the other side has closed.
   take_what_is_to_be_sent(sealed);
 }
 

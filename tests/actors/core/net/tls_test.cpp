@@ -8,6 +8,9 @@
 #include <openssl/ssl.h>
 
 #include <fstream>
+#include <numeric>
+
+#include <malloc.h>
 
 using namespace parley;
 using namespace parley::core;
@@ -105,6 +108,29 @@ BOOST_AUTO_TEST_CASE(bytes_may_arrive_one_by_one) {
   BOOST_REQUIRE(x.talk("hello", "welcome"));
   BOOST_TEST(text(x.at_server) == "hello");
   BOOST_TEST(text(x.at_client) == "welcome");
+}
+
+BOOST_AUTO_TEST_CASE(a_read_may_end_anywhere_in_a_record) {
+  std::string much(100'000, '\0');
+  std::iota(much.begin(), much.end(), '\0');
+  for (size_t step : {3U, 1000U, 16'406U, 40'000U}) { // 16,406: a full record.
+    connection x{*this, "localhost", step};
+    BOOST_REQUIRE(x.talk());
+    BOOST_REQUIRE(x.talk(much, much));
+    BOOST_TEST((text(x.at_server) == much));
+    BOOST_TEST((text(x.at_client) == much));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(large_records_leave_no_memory_behind) {
+  connection x{*this};
+  BOOST_REQUIRE(x.talk());
+  const std::string much(100'000, 'x');
+  x.at_server.reserve(much.size());
+  x.at_client.reserve(much.size());
+  auto before = mallinfo2().uordblks;
+  BOOST_REQUIRE(x.talk(much, much));
+  BOOST_TEST(mallinfo2().uordblks <= before + 4096);
 }
 
 BOOST_AUTO_TEST_CASE(what_is_sent_does_not_show_what_it_says) {
