@@ -282,8 +282,9 @@ rocksdb::Status check_records(const rocksdb::DBOptions& how, const std::string& 
   return manifest.ok() ? check_logs(how, path) : manifest;
 }
 
-std::unique_ptr<rocksdb::Env> without_recycled_records(const rocksdb::Env& env) {
-  return rocksdb::NewCompositeEnv(std::make_shared<files_of_records>(env.GetFileSystem()));
+std::shared_ptr<rocksdb::FileSystem>
+without_recycled_records(const std::shared_ptr<rocksdb::FileSystem>& files) {
+  return std::make_shared<files_of_records>(files);
 }
 
 } // namespace parley

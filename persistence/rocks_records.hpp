@@ -4,7 +4,7 @@
 #include <string>
 
 namespace rocksdb {
-class Env;
+class FileSystem;
 class Status;
 struct DBOptions;
 } // namespace rocksdb
@@ -20,9 +20,10 @@ namespace parley {
 /// nothing; reads what RocksDB is about to read. Nobody may write there meanwhile.
 rocksdb::Status check_records(const rocksdb::DBOptions& how, const std::string& path);
 
-/// The files of `env`, which need not outlive the result. RocksDB 9 loops for ever at a torn or
+/// RocksDB 9 loops for ever at a torn or
 /// damaged header that looks like one of a recycled log. We recycle none, so it is shown an
 /// unknown kind there, and finds the checksum wrong.
-std::unique_ptr<rocksdb::Env> without_recycled_records(const rocksdb::Env& env);
+std::shared_ptr<rocksdb::FileSystem>
+without_recycled_records(const std::shared_ptr<rocksdb::FileSystem>& files);
 
 } // namespace parley

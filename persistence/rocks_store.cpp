@@ -11,6 +11,7 @@
 #include "persistence/rocks_records.hpp"
 #include "persistence/rocks_rows.hpp"
 #include "persistence/rocks_tuning.hpp"
+#include "persistence/rocks_wal_cache.hpp"
 #include "schema/record.hpp"
 
 #include <rocksdb/convenience.h>
@@ -43,8 +44,9 @@ public:
   rocks_store(const std::filesystem::path& dir, const rocks_options& options)
       : dir_(dir.string()), space_(dir, options.reserve_bytes), write_options_(tune_write()),
         behind_options_(tune_write_behind()) {
-    env_ = without_recycled_records(options.cipher ? *encrypted_env(options.cipher)
-                                                   : *rocksdb::Env::Default());
+    auto files = options.cipher ? encrypted_env(options.cipher)->GetFileSystem()
+                                : rocksdb::Env::Default()->GetFileSystem();
+    env_ = rocksdb::NewCompositeEnv(without_recycled_records(with_uncached_wal(files)));
   }
 
   ~rocks_store() override {

@@ -32,3 +32,5 @@ parley_test(NAME persistence_raft_group_test
 parley_test(NAME persistence_reclaiming_test
   SOURCES reclaiming_test.cpp LIBS parley_persistence)
 parley_test(NAME persistence_flush_pace_test SOURCES flush_pace_test.cpp)
+parley_test(NAME persistence_rocks_wal_cache_test
+  SOURCES rocks_wal_cache_test.cpp LIBS parley_persistence RocksDB::rocksdb)
