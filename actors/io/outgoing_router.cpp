@@ -4,6 +4,7 @@
 #include "actors/carry.hpp"
 #include "schema/limits.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace parley {
@@ -14,10 +15,16 @@ void outgoing_router_state::start(directory_ptr dir, size_t thread) {
   self->delayed_send(self, limits::session_tick, tick{});
 }
 
+/// By session, so that a connection is written to once. Its parcels keep their order.
 void outgoing_router_state::empty_queue() {
   thread_->outgoing.take(taken_);
+  std::vector<std::pair<session_id, parcel*>> by_session;
+  by_session.reserve(taken_.size());
   for (auto& x : taken_)
-    hand_over(x);
+    by_session.emplace_back(x.to, &x);
+  std::ranges::sort(by_session);
+  for (auto [session, x] : by_session)
+    hand_over(*x);
   taken_.clear();
   if (taken_.capacity() > limits::mailbag_kept)
     taken_.shrink_to_fit();

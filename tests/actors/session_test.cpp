@@ -17,6 +17,26 @@ BOOST_AUTO_TEST_CASE(takes_a_frame_one_byte_at_a_time) {
   BOOST_TEST(wire::decode_server(frames[0])->request == 9u);
 }
 
+BOOST_AUTO_TEST_CASE(gets_its_parcels_in_order_among_those_of_others) {
+  std::vector<caf::io::connection_handle> connections;
+  for (auto name : {"ada", "bob", "cyd", "dan"})
+    connections.push_back(log_in(name, import(name)));
+  actions out;
+  std::vector<std::string> texts;
+  for (seq_t seq = 1; seq <= 100; ++seq) {
+    wire::message what;
+    what.body = wire::content{{}, texts.emplace_back(std::to_string(seq))};
+    for (auto& thread : dir->io_threads)
+      for (auto session : thread.sessions.all())
+        out.answer(session, 0, wire::encode_answer(0, what));
+  }
+  BOOST_REQUIRE_EQUAL(out.parcels.size(), 400u);
+  hand_to_routers(*dir, std::move(out.parcels));
+  run();
+  for (auto connection : connections)
+    BOOST_TEST(pushed(connection) == texts, boost::test_tools::per_element());
+}
+
 BOOST_AUTO_TEST_CASE(wants_a_hello_then_a_login) {
   auto rude = connect();
   say(rude, 1, wire::logout{});
