@@ -3,6 +3,7 @@
 
     tools/bench/paced.py
     tools/bench/paced.py --sync-ms 0 --rate 2000
+    tools/bench/paced.py --sync-ms 0 --rate 200 --busy 2      beside two busy programs
 
 One node whose data lie in memory, so that a sync takes as long as it shall and no longer
 (tools/faults/bad_disk.cpp). Pairs of users write at a steady rate, all together; latency is
@@ -14,6 +15,7 @@ import argparse
 import os
 import shutil
 import statistics
+import subprocess
 import tempfile
 
 from nodes import BAD_DISK, Node, peerload
@@ -25,6 +27,7 @@ def measure(pairs: int, args: argparse.Namespace) -> tuple[float, float, float, 
     node = Node(directory, 1)
     node.environment = {"LD_PRELOAD": BAD_DISK, "BAD_DISK_SYNC_MS": str(args.sync_ms),
                         "BAD_DISK_TIMES": times}
+    busy = [subprocess.Popen(["sha256sum", "/dev/zero"]) for _ in range(args.busy)]
     try:
         node.start()
         result = peerload(node, args.generator, "--workload", "W2", "--users", 2 * pairs, "--rate",
@@ -33,6 +36,9 @@ def measure(pairs: int, args: argparse.Namespace) -> tuple[float, float, float, 
         with open(times) as file:
             between, took = zip(*(map(float, line.split()) for line in file))
     finally:
+        for program in busy:
+            program.kill()
+            program.wait()
         node.kill()
         shutil.rmtree(directory)
     latency = result["latency_us"]
@@ -47,6 +53,7 @@ def main() -> None:
                         default=[50, 500])
     parser.add_argument("--rate", type=int, default=5000)
     parser.add_argument("--sync-ms", type=float, default=1)
+    parser.add_argument("--busy", type=int, default=0, help="programs that compute meanwhile")
     parser.add_argument("--seconds", type=float, default=8)
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--generator", default="0-1", metavar="CORES")
