@@ -162,7 +162,11 @@ add_library(parley_actors STATIC
   storage/archiver.cpp
   storage/history.cpp
   storage/journal.cpp
-  storage/file_replicator.cpp)
+  storage/file_replicator.cpp
+  threads/loop_runner.cpp
+  threads/run_queue.cpp
+  threads/scheduler.cpp
+  threads/timer_clock.cpp)
 target_link_libraries(parley_actors
   PUBLIC parley_core parley_tls parley_web parley_files parley_replica parley_persistence CAF::io spdlog::spdlog
   PRIVATE parley_jwt PkgConfig::SODIUM)

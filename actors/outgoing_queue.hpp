@@ -30,8 +30,13 @@ public:
     parcels_.swap(empty);
   }
 
+  size_t size() const {
+    std::lock_guard guard{mutex_};
+    return parcels_.size();
+  }
+
 private:
-  std::mutex mutex_;
+  mutable std::mutex mutex_;
   std::vector<parcel> parcels_;
 };
 

@@ -12,6 +12,8 @@
 
 namespace parley {
 
+class scheduler;
+
 /// The I/O threads that serve clients. CAF has one loop over sockets to an actor
 /// system, so each is a system of its own, in which outgoing routers, listeners and sessions
 /// live and nothing else: what decides is in the engine's.
@@ -36,8 +38,9 @@ public:
   uint16_t port() const;
   uint16_t proxy_port() const;
 
-  /// Starts the threads with their outgoing routers, as the directory's only ones.
-  void start(directory_ptr dir);
+  /// Starts the threads with their outgoing routers, as the directory's only ones. They also run
+  /// the actors of `engine`, which outlives them.
+  void start(directory_ptr dir, scheduler& engine);
 
   /// Clients must speak TLS with this certificate from now on; first before
   /// accept(). Any thread may call it.

@@ -250,7 +250,7 @@ void node::spawn_engine(const node_options& options) {
     dir_->history.push_back(system.spawn<caf::detached>(history, disk_));
   for (size_t i = 0; i < options.hashers; ++i)
     dir_->hashers.push_back(system.spawn<caf::detached>(hasher, dir_));
-  clients_.start(dir_);
+  clients_.start(dir_, engine_->actors());
   for (size_t i = 0; i < shard_count; ++i)
     dir_->shards[i] = system.spawn(shard, shard_id{static_cast<uint8_t>(i)}, dir_);
 }

@@ -8,9 +8,18 @@
 
 namespace parley {
 
+namespace {
+
+/// Replicas read the disk. A worker that waits for it must not hold back what other workers send.
+runtime runtime_for_nodes() {
+  auto workers = look_at_machine().cores / 2;
+  return workers > 1 ? runtime{workers, scheduler::wakes::at_once} : runtime{1};
+}
+
+} // namespace
+
 node_network::node_network(const node_tls& tls, uint64_t cluster, directory_ptr dir)
-    : encrypted_(tls.enabled()), certificate_(tls),
-      runtime_(std::max<size_t>(look_at_machine().cores / 2, 1)) {
+    : encrypted_(tls.enabled()), certificate_(tls), runtime_(runtime_for_nodes()) {
   exchange_ = system().spawn(exchange, cluster, std::move(dir), started_);
 }
 

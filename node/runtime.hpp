@@ -1,5 +1,7 @@
 #pragma once
 
+#include "actors/threads/scheduler.hpp"
+
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
 
@@ -13,12 +15,13 @@ class multiplexer;
 /// Its end waits for no actor: what is acknowledged is on disk.
 class runtime {
 public:
-  explicit runtime(size_t workers);
+  explicit runtime(size_t workers, scheduler::wakes when = scheduler::wakes::after_its_turn);
 
   caf::actor_system& system() noexcept {
     return system_;
   }
 
+  scheduler& actors();
   multiplexer& loop();
 
 private:

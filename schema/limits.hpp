@@ -240,6 +240,23 @@ inline constexpr auto quiet_after = 100ms;
 /// next ones' memory.
 inline constexpr size_t connections_flushed = 32;
 
+/// A thread runs actors for so long before it wakes other threads and looks at its sockets.
+inline constexpr auto scheduler_turn = 1ms;
+
+/// Messages that an actor handles before the next actor runs.
+inline constexpr size_t scheduler_messages = 64;
+
+/// Loaded into the cache before an actor runs: the size of an inbox.
+inline constexpr size_t actor_prefetch_bytes = 3456;
+
+/// After a round that has read so many sockets, more are likely to wait. CAF takes 64 at once.
+inline constexpr size_t busy_round_reads = 32;
+
+/// Output may wait for more output for about as long as it takes to write: so long for each
+/// parcel, up to so many.
+inline constexpr auto gather_per_parcel = 20us;
+inline constexpr size_t parcels_gathered = 10'000;
+
 /// Parcels for which the outgoing router's vector keeps memory from burst to burst.
 inline constexpr size_t mailbag_kept = 4096;
 

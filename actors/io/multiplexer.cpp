@@ -2,6 +2,8 @@
 
 #include "actors/core/web/web_connection.hpp"
 #include "actors/log.hpp"
+#include "actors/threads/held_wakeups.hpp"
+#include "actors/threads/loop_runner.hpp"
 #include "schema/limits.hpp"
 
 #include <caf/io/doorman.hpp>
@@ -184,6 +186,7 @@ private:
       caf::intrusive_ptr<connection> alive{&owner_};
       auto& arrived = owner_.loop_.arrived_;
       auto count = ::recv(fd(), arrived.data(), std::min(at_most_, arrived.size()), MSG_DONTWAIT);
+      ++owner_.loop_.reads_;
       owner_.loop_.spoken_ |= count > 0 && ++reads_ > reads_of_login;
       if (count > 0 && !owner_.take({arrived.data(), static_cast<size_t>(count)}))
         passivate();
@@ -431,11 +434,40 @@ caf::io::doorman_ptr multiplexer::new_doorman(native_socket fd) {
   return caf::make_counted<entrance>(*this, fd);
 }
 
+void multiplexer::run_actors_of(scheduler& engine, const outgoing_queue& output) {
+  post(
+    [this, &engine, &output] { runner_ = std::make_unique<loop_runner>(*this, engine, output); });
+}
+
 void multiplexer::run() {
-  while (num_socket_handlers() > 0 || !came_.empty() || !ended_.empty()) {
-    poll_once(true);
+  held_wakeups held;
+  while (has_work()) {
+    reads_ = 0;
+    poll_once(may_block());
     greet_and_end_some();
     write_what_was_flushed();
+    if (runner_)
+      runner_->take_turn(reads_, std::chrono::steady_clock::now());
+    held.release();
+  }
+  runner_.reset();
+}
+
+bool multiplexer::has_work() const {
+  size_t bells = runner_ ? 1 : 0;
+  return num_socket_handlers() > bells || !came_.empty() || !ended_.empty();
+}
+
+bool multiplexer::may_block() {
+  return !std::exchange(posted_, false) && (!runner_ || runner_->fall_asleep());
+}
+
+void multiplexer::exec_later(caf::resumable* job) {
+  if (std::this_thread::get_id() != thread_id()) {
+    held_wakeups::wake(job, [this, job] { default_multiplexer::exec_later(job); });
+  } else if (!runner_ || !runner_->gathers(job)) {
+    posted_ = true;
+    default_multiplexer::exec_later(job);
   }
 }
 

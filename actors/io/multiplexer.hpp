@@ -15,6 +15,10 @@
 
 namespace parley {
 
+class loop_runner;
+class outgoing_queue;
+class scheduler;
+
 /// CAF's loop over sockets, with connections of our own: of clients and between nodes, plain
 /// TCP or TLS.
 ///
@@ -48,7 +52,12 @@ public:
   /// makes: the kernel ends them soon when the other side's host is silent. Call it first.
   void serve_nodes(node_certificate certificate);
 
+  /// From now on the loop also runs the engine's actors, which put their output for its connections
+  /// into `output`. Both outlive the loop's thread. Any thread may call it, once.
+  void run_actors_of(scheduler& engine, const outgoing_queue& output);
+
   void run() override;
+  void exec_later(caf::resumable* job) override;
   caf::io::scribe_ptr new_scribe(native_socket fd) override;
   caf::io::doorman_ptr new_doorman(native_socket fd) override;
 
@@ -57,6 +66,8 @@ private:
   class entrance;
   class timer;
 
+  bool has_work() const;
+  bool may_block();
   void greet_and_end_some();
   void write_what_was_flushed();
   void write_oldest();
@@ -69,6 +80,10 @@ private:
 
   size_t refused_ = 0; ///< Not logged yet.
   std::chrono::steady_clock::time_point log_refused_at_{};
+
+  std::unique_ptr<loop_runner> runner_; ///< None: the loop runs only brokers.
+  size_t reads_ = 0;                    ///< In this round.
+  bool posted_ = false;                 ///< A broker is ready for the next round.
 
   fifo<caf::intrusive_ptr<connection>> flushed_; ///< In this round.
   fifo<caf::intrusive_ptr<connection>> came_;    ///< Nobody has heard them yet.

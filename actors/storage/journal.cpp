@@ -1,6 +1,7 @@
 #include "actors/storage/journal.hpp"
 
 #include "actors/actor_info.hpp"
+#include "actors/threads/held_wakeups.hpp"
 #include "actors/trace.hpp"
 #include "schema/limits.hpp"
 
@@ -74,6 +75,7 @@ void journal_state::note(const status& done) {
 }
 
 void journal_state::answer(ec code) {
+  held_wakeups until_all_are_answered;
   auto traced = is_traced();
   for (auto& [id, progress] : writers_) {
     auto refused = code != ec::none && !progress.droppable;

@@ -70,6 +70,12 @@ parley_test(NAME actors_test
           journal_test.cpp limits_test.cpp rights_test.cpp session_test.cpp session_limits_test.cpp shard_test.cpp
   LIBS parley_actors LABELS actors)
 
+# What runs actors, with real threads and jobs in place of actors.
+parley_test(NAME threads_test
+  SOURCES threads/held_wakeups_test.cpp threads/loop_runner_test.cpp threads/run_queue_test.cpp
+          threads/scheduler_test.cpp
+  LIBS parley_actors LABELS actors)
+
 # Against a model, in 250 random lives of up to 1,000 steps.
 find_package(rapidcheck REQUIRED)
 parley_test(NAME unread_test SOURCES unread_test.cpp LIBS parley_actors rapidcheck LABELS actors HOT)

@@ -7,6 +7,8 @@
 
 #include <fstream>
 
+#include <sched.h>
+
 // The swarm finds nothing wrong with a node that is killed and comes back, and
 // does find what is wrong with one that lies.
 
@@ -49,6 +51,27 @@ struct one_node {
     }
     return swarm.finish();
   }
+};
+
+/// While it exists, this thread and the programs that it starts have one core.
+class one_core {
+public:
+  one_core() {
+    BOOST_REQUIRE(::sched_getaffinity(0, sizeof before_, &before_) == 0);
+    cpu_set_t only{};
+    CPU_SET(::sched_getcpu(), &only);
+    BOOST_REQUIRE(::sched_setaffinity(0, sizeof only, &only) == 0);
+  }
+
+  one_core(const one_core&) = delete;
+  one_core& operator=(const one_core&) = delete;
+
+  ~one_core() {
+    ::sched_setaffinity(0, sizeof before_, &before_);
+  }
+
+private:
+  cpu_set_t before_{};
 };
 
 wire::message* message_in(received& x) {
@@ -236,6 +259,15 @@ BOOST_AUTO_TEST_CASE(several_io_threads_lose_nothing_to_a_node_that_is_killed) {
   node.kill();
   node.start({"--io-threads", "4"});
   auto x = run_and_kill("mixed", 4, 1, {"--users", "48", "--room-size", "12", "--rate", "500"});
+  BOOST_TEST(x.clean(), x.words);
+  BOOST_TEST(x.count("delivered") > 1000u);
+}
+
+BOOST_AUTO_TEST_CASE(full_rooms_lose_nothing_to_a_node_with_one_core_that_is_killed) {
+  one_core for_all_that_start;
+  node.kill();
+  node.start();
+  auto x = run_and_kill("rooms", 4, 1, {"--users", "200", "--room-size", "100"});
   BOOST_TEST(x.clean(), x.words);
   BOOST_TEST(x.count("delivered") > 1000u);
 }

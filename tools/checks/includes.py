@@ -9,7 +9,8 @@
 In actors/core, every folder may include `base`, `net`, `telemetry` and `timeline`, and the
 subjects `mail` besides, but no subject another one. Each layer names the folders and libraries
 that it may include; std is free everywhere. A few files are let through by name, with the
-reason. And no actor includes another actor's header: what several share has no .cpp of its own.
+reason. And no actor includes another actor's header: what several share has no .cpp of its own,
+or is in actors/threads, where there are no actors.
 
     tools/checks/includes.py              checks the tree
     tools/checks/includes.py --self-test  checks the checker
@@ -128,7 +129,7 @@ def library_of(header: str) -> str | None:
 
 
 def is_actor_header(header: str, files: Container[str]) -> bool:
-    return (re.fullmatch(r"actors/(?!core/)(\w+/)?\w+\.hpp", header) is not None
+    return (re.fullmatch(r"actors/(?!core/|threads/)(\w+/)?\w+\.hpp", header) is not None
             and header.replace(".hpp", ".cpp") in files)
 
 
@@ -201,7 +202,7 @@ def check_tree() -> int:
 
 
 def self_test() -> int:
-    files = {"actors/chat/room.cpp", "actors/chat/inbox.cpp"}
+    files = {"actors/chat/room.cpp", "actors/chat/inbox.cpp", "actors/threads/run_queue.cpp"}
     right = [
         ("schema/ids.hpp", "#include <vector>"),
         ("schema/client_codec.cpp", '#include "schema/client.capnp.h"\n#include <capnp/message.h>'),
@@ -211,6 +212,7 @@ def self_test() -> int:
         ("actors/chat/room.cpp", '#include "actors/chat/room.hpp"'),
         ("actors/chat/room_login.cpp", '#include "actors/chat/room.hpp"'),
         ("actors/chat/room.cpp", '#include "actors/contracts.hpp"'),
+        ("actors/io/multiplexer.cpp", '#include "actors/threads/run_queue.hpp"'),
         ("actors/core/room/room.cpp", '#include "actors/core/mail/mail.hpp"'),
         ("actors/core/cluster/replica.hpp", '#include "persistence/store.hpp"'),
         ("actors/storage/journal.cpp", '#include "persistence/store.hpp"'),

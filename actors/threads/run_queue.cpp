@@ -1,0 +1,156 @@
+#include "actors/threads/run_queue.hpp"
+
+#include "actors/threads/held_wakeups.hpp"
+#include "schema/limits.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <chrono>
+#include <cstdint>
+#include <system_error>
+
+#include <sys/eventfd.h>
+#include <unistd.h>
+
+namespace parley {
+
+namespace {
+
+/// Of thousands of actors, none is in a cache when its turn comes. Its lines are loaded together
+/// while the actor before it runs, instead of one by one when it needs them.
+void prefetch(const caf::resumable* actor) {
+  constexpr uintptr_t line_bytes = 64;
+  constexpr uintptr_t bytes_before = 256; // Of the bases that an actor has before `resumable`.
+  auto begin = reinterpret_cast<uintptr_t>(actor) - bytes_before;
+  for (auto at = begin; at < begin + limits::actor_prefetch_bytes; at += line_bytes)
+    __builtin_prefetch(reinterpret_cast<const void*>(at)); // NOLINT(performance-no-int-to-ptr)
+}
+
+} // namespace
+
+run_queue::runner::runner(kind of) : kind_(of), bell_(::eventfd(0, EFD_CLOEXEC)) {
+  if (bell_ < 0)
+    throw std::system_error{errno, std::generic_category(), "eventfd"};
+}
+
+run_queue::runner::~runner() {
+  ::close(bell_);
+}
+
+void run_queue::runner::ring() const {
+  ::eventfd_write(bell_, 1);
+}
+
+void run_queue::runner::wait() const {
+  eventfd_t rings = 0;
+  ::eventfd_read(bell_, &rings);
+}
+
+run_queue::run_queue(size_t cores) : cores_(cores) {
+  // nop
+}
+
+// -- actors -----------------------------------------------------------------------------
+
+void run_queue::push(caf::resumable* actor) {
+  {
+    std::lock_guard lock{mutex_};
+    ready_.push_back(actor);
+  }
+  call_for_help();
+}
+
+caf::resumable* run_queue::pop() {
+  std::unique_lock lock{mutex_};
+  if (ready_.empty())
+    return nullptr;
+  auto first = ready_.front();
+  ready_.pop_front();
+  auto next = ready_.empty() ? nullptr : ready_.front();
+  lock.unlock();
+  if (next != nullptr)
+    prefetch(next);
+  return first;
+}
+
+bool run_queue::run_some(caf::execution_unit& unit) {
+  auto until = std::chrono::steady_clock::now() + limits::scheduler_turn;
+  while (auto actor = pop()) {
+    if (actor->resume(&unit, limits::scheduler_messages) == caf::resumable::resume_later)
+      push(actor);
+    else
+      intrusive_ptr_release(actor);
+    if (std::chrono::steady_clock::now() >= until) {
+      call_for_help();
+      return true;
+    }
+  }
+  return false;
+}
+
+// -- threads ----------------------------------------------------------------------------
+
+run_queue::runner& run_queue::join(kind of) {
+  std::lock_guard lock{mutex_};
+  auto& result = runners_.emplace_back(of);
+  ++awake_;
+  loops_ += of == kind::loop;
+  return result;
+}
+
+void run_queue::leave(runner& x) {
+  {
+    std::lock_guard lock{mutex_};
+    count_awake(x);
+    --awake_;
+    loops_ -= x.kind_ == kind::loop;
+  }
+  wake_one();
+}
+
+bool run_queue::fall_asleep(runner& x) {
+  std::lock_guard lock{mutex_};
+  auto surplus = x.kind_ == kind::worker && awake_ > cores_;
+  if (closed_ || (!ready_.empty() && !surplus))
+    return false;
+  x.awake_ = false;
+  --awake_;
+  auto is_loop = [](const runner* y) { return y->kind_ == kind::loop; };
+  asleep_.insert(is_loop(&x) ? asleep_.end() : std::ranges::find_if(asleep_, is_loop), &x);
+  return true;
+}
+
+void run_queue::rise(runner& x) {
+  std::lock_guard lock{mutex_};
+  count_awake(x);
+}
+
+void run_queue::count_awake(runner& x) {
+  if (std::exchange(x.awake_, true))
+    return;
+  std::erase(asleep_, &x);
+  ++awake_;
+}
+
+void run_queue::call_for_help() {
+  held_wakeups::wake(this, [this] { wake_one(); });
+}
+
+void run_queue::wake_one() {
+  std::unique_lock lock{mutex_};
+  if (ready_.empty() || asleep_.empty() || awake_ >= cores_)
+    return;
+  auto& next = *asleep_.back();
+  count_awake(next);
+  lock.unlock();
+  next.ring();
+}
+
+void run_queue::close() {
+  std::lock_guard lock{mutex_};
+  closed_ = true;
+  for (auto x : asleep_)
+    x->ring();
+}
+
+} // namespace parley
