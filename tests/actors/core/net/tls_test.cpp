@@ -133,6 +133,16 @@ BOOST_AUTO_TEST_CASE(large_records_leave_no_memory_behind) {
   BOOST_TEST(mallinfo2().uordblks <= before + 4096);
 }
 
+BOOST_AUTO_TEST_CASE(a_connection_that_was_ended_holds_no_buffer) {
+  connection x{*this};
+  BOOST_REQUIRE(x.talk());
+  bytes farewell;
+  auto before = mallinfo2().uordblks;
+  x.server.end(farewell);
+  BOOST_TEST(!farewell.empty());
+  BOOST_TEST(mallinfo2().uordblks <= before + 4096);
+}
+
 BOOST_AUTO_TEST_CASE(what_is_sent_does_not_show_what_it_says) {
   connection x{*this};
   BOOST_REQUIRE(x.talk());
