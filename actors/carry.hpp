@@ -87,7 +87,7 @@ inline void carry_parcels(directory& to, std::vector<parcel>& all) {
   std::unordered_map<node_id, node_mails> others;
   for (auto& x : all)
     if (is_for_another(x))
-      others[node_of(x.to)].items.push_back(std::move(x));
+      others[node_of(x.to)].items.emplace_back(std::move(x));
   std::erase_if(all, is_for_another);
   hand_to_routers(to, std::move(all));
   for (auto& [node, mails] : others)
