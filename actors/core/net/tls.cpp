@@ -6,14 +6,13 @@
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
-#include <algorithm>
 #include <array>
 #include <ctime>
 #include <fstream>
-#include <iterator>
 #include <map>
 #include <mutex>
 #include <new>
+#include <span>
 #include <utility>
 
 namespace parley::core {
@@ -235,8 +234,19 @@ namespace {
 /// What OpenSSL reads and writes instead of a socket. Its own memory BIOs copy both, and keep the
 /// memory of the largest record for the life of the connection.
 struct ciphertext {
-  std::string_view arrived; ///< Empty outside of tls::open.
-  std::vector<char> to_send;
+  std::string_view arrived;            ///< Empty outside of tls::open.
+  std::vector<char> replies;           ///< What tls::open wrote, until it is sent.
+  std::vector<char>* sealed = &replies; ///< Where OpenSSL writes.
+
+  /// Appends the replies to `out`, and what OpenSSL writes during `work`.
+  template <class Work>
+  void write_to(std::vector<char>& out, Work work) {
+    sealed = &out;
+    append(replies);
+    replies = std::vector<char>{};
+    work();
+    sealed = &replies;
+  }
 
   BIO* make_bio() {
     static const auto* const method = make_method();
@@ -249,6 +259,10 @@ struct ciphertext {
   }
 
 private:
+  void append(std::span<const char> bytes) const {
+    sealed->insert(sealed->end(), bytes.begin(), bytes.end());
+  }
+
   static const BIO_METHOD* make_method() {
     auto* result = BIO_meth_new(BIO_get_new_index() | BIO_TYPE_SOURCE_SINK, "ciphertext");
     BIO_meth_set_read_ex(result, read);
@@ -270,9 +284,8 @@ private:
   }
 
   static int write(BIO* bio, const char* bytes, size_t size, size_t* count) noexcept {
-    auto& to_send = static_cast<ciphertext*>(BIO_get_data(bio))->to_send;
     BIO_clear_retry_flags(bio);
-    to_send.insert(to_send.end(), bytes, bytes + size);
+    static_cast<ciphertext*>(BIO_get_data(bio))->append({bytes, size});
     *count = size;
     return 1;
   }
@@ -381,31 +394,29 @@ bool tls::goes_on(int result) {
 }
 
 bool tls::seal(std::string_view plain, std::vector<char>& sealed) {
-  auto fine = !why_.empty() || shake_hands();
-  while (fine && ready_ && !plain.empty()) {
+  auto fine = false;
+  state_->bytes.write_to(sealed, [&] { fine = (!why_.empty() || shake_hands()) && write(plain); });
+  return fine;
+}
+
+bool tls::write(std::string_view plain) {
+  while (ready_ && !plain.empty()) {
     auto piece = plain.substr(0, record_bytes);
     plain.remove_prefix(piece.size());
     ERR_clear_error();
-    fine = goes_on(SSL_write(state_->connection, piece.data(), static_cast<int>(piece.size())));
+    if (!goes_on(SSL_write(state_->connection, piece.data(), static_cast<int>(piece.size()))))
+      return false;
   }
-  take_what_is_to_be_sent(sealed);
-  return fine && plain.empty();
-}
-
-void tls::take_what_is_to_be_sent(std::vector<char>& sealed) {
-  auto made = std::exchange(state_->bytes.to_send, {});
-  if (sealed.empty())
-    sealed = std::move(made);
-  else
-    std::ranges::copy(made, std::back_inserter(sealed));
+  return plain.empty();
 }
 
 void tls::end(std::vector<char>& sealed) {
-  ERR_clear_error();
-  if (ready_)
-    SSL_shutdown(state_->connection);
+  state_->bytes.write_to(sealed, [this] {
+    ERR_clear_error();
+    if (ready_)
+      SSL_shutdown(state_->connection);
+  });
   SSL_free_buffers(state_->connection); // It would keep 16 KiB until the other side has closed.
-  take_what_is_to_be_sent(sealed);
 }
 
 std::string tls::peer_digest() const {

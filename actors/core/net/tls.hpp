@@ -107,7 +107,7 @@ private:
   void make(std::shared_ptr<tls_context>&& shared);
   bool shake_hands();
   bool read_what_is_whole(std::vector<char>& plain);
-  void take_what_is_to_be_sent(std::vector<char>& sealed);
+  bool write(std::string_view plain);
   bool goes_on(int result);
 
   std::shared_ptr<tls_context> shared_;
