@@ -1,13 +1,11 @@
 #pragma once
 
-#include "actors/threads/held_wakeups.hpp"
+#include "actors/threads/scheduled.hpp"
 
 #include <caf/abstract_actor.hpp>
 #include <caf/actor_cast.hpp>
-#include <caf/detail/private_thread.hpp>
 #include <caf/execution_unit.hpp>
 #include <caf/invoke_message_result.hpp>
-#include <caf/logger.hpp>
 #include <caf/mailbox_element.hpp>
 #include <caf/stateful_actor.hpp>
 
@@ -97,39 +95,19 @@ private:
 
 /// Any base of actors, counting its messages.
 template <class Base>
-class observed : public Base, public activity {
+class observed : public scheduled<Base>, public activity {
 public:
-  using Base::Base;
-  using Base::enqueue;
+  using scheduled<Base>::scheduled;
+  using scheduled<Base>::enqueue;
 
   void enqueue(caf::mailbox_element_ptr what, caf::execution_unit* on) override {
     count_received();
-    if (this->getf(Base::is_detached_flag) && !what->mid.is_request())
-      enqueue_for_own_thread(std::move(what));
-    else
-      Base::enqueue(std::move(what), on);
-  }
-
-  /// CAF's log is compiled out, but a thread that has a logger still tells it of every actor that
-  /// it runs or sends to, under a lock that all threads share.
-  void initialize() override {
-    caf::logger::set_current_actor_system(nullptr);
-    Base::initialize();
+    scheduled<Base>::enqueue(std::move(what), on);
   }
 
   caf::invoke_message_result consume(caf::mailbox_element& x) override {
     count_handled();
     return Base::consume(x);
-  }
-
-private:
-  /// As CAF does it, but the sender may hold the wake-up back.
-  void enqueue_for_own_thread(caf::mailbox_element_ptr what) {
-    if (this->mailbox().push_back(std::move(what))
-        != caf::intrusive::inbox_result::unblocked_reader)
-      return;
-    intrusive_ptr_add_ref(this->ctrl()); // Its thread releases it.
-    held_wakeups::wake(this, [thread = this->private_thread_] { thread->resume(); });
   }
 };
 

@@ -20,9 +20,8 @@ namespace parley {
 /// nothing; reads what RocksDB is about to read. Nobody may write there meanwhile.
 rocksdb::Status check_records(const rocksdb::DBOptions& how, const std::string& path);
 
-/// RocksDB 9 loops for ever at a torn or
-/// damaged header that looks like one of a recycled log. We recycle none, so it is shown an
-/// unknown kind there, and finds the checksum wrong.
+/// RocksDB 9 loops for ever at a torn or damaged header that looks like one of a recycled log. We
+/// recycle none, so it is shown an unknown kind there, and finds the checksum wrong.
 std::shared_ptr<rocksdb::FileSystem>
 without_recycled_records(const std::shared_ptr<rocksdb::FileSystem>& files);
 

@@ -1,4 +1,4 @@
-#include "actors/observed.hpp"
+#include "actors/threads/scheduled.hpp"
 #include "tests/actors/threads/job.hpp"
 #include "tests/actors/threads/system.hpp"
 
@@ -7,6 +7,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include <latch>
+#include <thread>
 #include <vector>
 
 // A lost wake-up shows as a case that never ends.
@@ -23,7 +24,7 @@ int next_number(caf::scoped_actor& self) {
   return result;
 }
 
-caf::behavior relay(observed<caf::event_based_actor>* self, const caf::actor& to) {
+caf::behavior relay(scheduled<caf::event_based_actor>* self, const caf::actor& to) {
   return {[self, to](int x) { self->send(to, x); }};
 }
 
@@ -44,6 +45,24 @@ BOOST_AUTO_TEST_CASE(loses_no_message_and_no_wakeup_between_workers_and_detached
   BOOST_TEST(out_of_order == 0);
   for (size_t i = 1; i < chain.size(); ++i)
     self->send_exit(chain[i], caf::exit_reason::user_shutdown);
+}
+
+BOOST_AUTO_TEST_CASE(a_detached_actor_sleeps_while_the_sender_holds_its_wakeups) {
+  scheduled_system x{1, 1};
+  caf::scoped_actor self{x.system};
+  auto detached = x.system.spawn<caf::detached>(relay, caf::actor{self});
+  auto& mailbox = caf::actor_cast<caf::scheduled_actor*>(detached)->mailbox();
+  while (!mailbox.blocked())
+    std::this_thread::yield();
+  {
+    held_wakeups held;
+    self->send(detached, 1);
+    for (int i = 0; i < 20; ++i) // A thread that is awake has a chance to answer.
+      use_up_the_turn();
+    BOOST_TEST(self->mailbox().empty());
+  }
+  BOOST_TEST(next_number(self) == 1);
+  self->send_exit(detached, caf::exit_reason::user_shutdown);
 }
 
 BOOST_AUTO_TEST_CASE(a_worker_that_wakes_at_once_may_block_without_holding_up_others) {
