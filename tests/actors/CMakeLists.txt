@@ -67,7 +67,8 @@ parley_test(NAME replica_test SOURCES core/cluster/replica_test.cpp LIBS parley_
 
 parley_test(NAME actors_test
   SOURCES admin_test.cpp admin_requests_test.cpp archiver_test.cpp babble_test.cpp hasher_test.cpp
-          journal_test.cpp limits_test.cpp rights_test.cpp session_test.cpp session_limits_test.cpp shard_test.cpp
+          journal_test.cpp limits_test.cpp outgoing_router_test.cpp rights_test.cpp session_test.cpp
+          session_limits_test.cpp shard_test.cpp
   LIBS parley_actors LABELS actors)
 
 # What runs actors, with real threads and jobs in place of actors.
