@@ -20,6 +20,7 @@ from typing import NamedTuple
 
 from peer_runs import Words, core_for, end_servers_on_sigterm, run_load, wait_for_quiet
 from peer_servers import ALL
+from sheets import Row
 from side_by_side import FULL, users_of
 
 
@@ -38,6 +39,7 @@ def like(name: str, *changes: str | float) -> Words:
 WORKLOADS = {
     "room": Workload("parley", like("W3", "--settle", 4, "--warm", 2, "--seconds", 5), 5),
     "room-tls": Workload("parley-tls", like("W3", "--settle", 4, "--warm", 2, "--seconds", 5), 5),
+    "large-room": Workload("parley", like("W3", "--users", 10000, "--settle", 8, "--warm", 4), 14),
     "direct": Workload("parley", like("W1", "--warm", 2, "--seconds", 5), 3),
     "paced": Workload("parley", like("W2", "--warm", 2, "--seconds", 5, "--rate", 5000), 3),
     "stored": Workload("parley", like("W4", "--each", 400), 1),
@@ -71,22 +73,30 @@ def shares_in(profile: str) -> collections.Counter[str]:
     return result
 
 
-def measure(workload: Workload, scratch: str) -> list[float]:
-    """Microseconds of each owner."""
+def run_under_perf(workload: Workload, scratch: str, perf_words: list[str]) -> Row:
+    """One run on a fresh server, which perf watches while the load is steady."""
     wait_for_quiet(15)
-    profile = os.path.join(scratch, "perf.data")
     server = ALL[workload.server](scratch, users_of(workload.words), core_for("server"))
     try:
         server.start()
         with subprocess.Popen(
-                ["perf", "record", "--quiet", "-F", "1999", "-o", profile, "-p",
-                 str(server.process.pid), "-D", str(int(workload.steady_after * 1000)), "--",
-                 "sleep", str(workload.steady_after + SAMPLED_SECONDS)]) as perf:
+                ["perf", *perf_words, "-p", str(server.process.pid), "-D",
+                 str(int(workload.steady_after * 1000)), "--", "sleep",
+                 str(workload.steady_after + SAMPLED_SECONDS)],
+                stderr=subprocess.PIPE, text=True) as perf:
             row = run_load(server, workload.words, core_for("generator"))
+            _, complaint = perf.communicate()
     finally:
         server.end()
     if row["error"] or perf.returncode != 0:
-        sys.exit(row["error"] or "perf could not sample the node")
+        sys.exit(row["error"] or complaint)
+    return row
+
+
+def measure(workload: Workload, scratch: str) -> list[float]:
+    """Microseconds of each owner."""
+    profile = os.path.join(scratch, "perf.data")
+    row = run_under_perf(workload, scratch, ["record", "--quiet", "-F", "1999", "-o", profile])
     shares = shares_in(profile)
     cpu = row.get("store", row)["server_cpu_us"]
     return [cpu * shares[owner] / shares.total() for owner in OWNERS]
