@@ -33,8 +33,8 @@ namespace {
 
 constexpr size_t history_readers = 2;
 
-/// An I/O thread has a quarter of a node's work (docs/performance.md, by thread): with
-/// one for so many cores it is not the first to be busy.
+/// Sockets and sessions are a quarter of a node's work (docs/decisions/0017-io-threads.md): with
+/// one I/O thread for so many cores it is not the first to be busy.
 constexpr size_t cores_per_io_thread = 4;
 
 size_t io_threads_of(const node_options& options, const machine& on) {
