@@ -10,7 +10,6 @@ whole run. It needs the right to trace the kernel, and the rivals that side_by_s
 """
 import argparse
 import os
-import subprocess
 import sys
 import tempfile
 
