@@ -234,8 +234,8 @@ namespace {
 /// What OpenSSL reads and writes instead of a socket. Its own memory BIOs copy both, and keep the
 /// memory of the largest record for the life of the connection.
 struct ciphertext {
-  std::string_view arrived;            ///< Empty outside of tls::open.
-  std::vector<char> replies;           ///< What tls::open wrote, until it is sent.
+  std::string_view arrived;             ///< Empty outside of tls::open.
+  std::vector<char> replies;            ///< What tls::open wrote, until it is sent.
   std::vector<char>* sealed = &replies; ///< Where OpenSSL writes.
 
   /// Appends the replies to `out`, and what OpenSSL writes during `work`.
