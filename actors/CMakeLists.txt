@@ -16,8 +16,10 @@ add_library(parley_core STATIC
   core/inbox/conversation_heads.cpp
   core/inbox/conversation_requests.cpp
   core/inbox/cursor_writer.cpp
+  core/inbox/daily_limits.cpp
   core/inbox/delivery.cpp
   core/inbox/delivery_rule.cpp
+  core/inbox/erasing.cpp
   core/inbox/inbox.cpp
   core/inbox/inbox_commands.cpp
   core/inbox/inbox_devices.cpp
@@ -34,6 +36,7 @@ add_library(parley_core STATIC
   core/inbox/owned_files.cpp
   core/inbox/presence.cpp
   core/inbox/presence_book.cpp
+  core/inbox/privacy.cpp
   core/inbox/profile.cpp
   core/inbox/quiet_logins.cpp
   core/inbox/receipt_queue.cpp
@@ -43,23 +46,32 @@ add_library(parley_core STATIC
   core/mail/mail_codec.cpp
   core/room/absentees.cpp
   core/room/audience.cpp
+  core/room/case_book.cpp
+  core/room/case_commands.cpp
   core/room/client_ids.cpp
   core/room/contact_relation.cpp
+  core/room/direct_chat.cpp
+  core/room/evidence.cpp
   core/room/exactly_once.cpp
   core/room/file_names.cpp
   core/room/find_place.cpp
+  core/room/forgetting.cpp
+  core/room/housekeeping.cpp
   core/room/inbox_checks.cpp
   core/room/lookups.cpp
   core/room/member_cursors.cpp
   core/room/membership.cpp
+  core/room/moderation_log.cpp
   core/room/named_results.cpp
   core/room/people.cpp
   core/room/requests/contact_requests.cpp
   core/room/requests/file_requests.cpp
   core/room/requests/history_requests.cpp
+  core/room/requests/link_requests.cpp
   core/room/requests/list_requests.cpp
   core/room/requests/member_requests.cpp
   core/room/requests/moderation_requests.cpp
+  core/room/requests/report_requests.cpp
   core/room/requests/revision_requests.cpp
   core/room/requests/search_requests.cpp
   core/room/requests/send_requests.cpp
@@ -68,17 +80,20 @@ add_library(parley_core STATIC
   core/room/room.cpp
   core/room/room_commands.cpp
   core/room/room_log.cpp
+  core/room/room_pace.cpp
   core/room/room_state.cpp
   core/room/roster.cpp
   core/room/search_index.cpp
   core/room/search_terms.cpp
+  core/room/wipes.cpp
+  core/session/address_limits.cpp
   core/session/login_attempts.cpp
   core/session/request_check.cpp
   core/session/request_credit.cpp
   core/session/request_route.cpp
+  core/session/reserved_names.cpp
   core/session/session.cpp
   core/session/session_end.cpp
-  core/session/address_limits.cpp
   core/shard/outbox_relay.cpp
   core/shard/outbox_relay_broadcast.cpp
   core/shard/retention_sweep.cpp
@@ -86,6 +101,7 @@ add_library(parley_core STATIC
   core/shard/watchers.cpp
   core/telemetry/meters.cpp
   core/telemetry/tracer.cpp
+  core/timeline/case_facts.cpp
   core/timeline/present.cpp)
 target_include_directories(parley_core PRIVATE ${CMAKE_BINARY_DIR})
 target_link_libraries(parley_core PUBLIC parley_schema PRIVATE parley_framing CapnProto::capnp PkgConfig::ICU)

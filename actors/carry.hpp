@@ -32,6 +32,20 @@ inline void hand_to_routers(directory& to, std::vector<parcel>&& what) {
     hand_over(to.io_threads[i], std::move(sorted[i]));
 }
 
+/// For the operators who gave the commands, on this node or another.
+inline void hand_to_queries(directory& to, std::vector<outcome>&& what) {
+  for (auto& x : what) {
+    auto node = node_of_ticket(x.ticket);
+    if (node != to.self) {
+      node_mails mail;
+      mail.items.emplace_back(std::move(x));
+      send_to_peer(to, node, std::move(mail));
+    } else if (auto admin_query = to.queries.take(x.ticket)) {
+      caf::anon_send(admin_query, std::move(x));
+    }
+  }
+}
+
 /// To the sessions of all I/O threads.
 template <class Message>
 void tell_routers(const directory& to, const Message& what) {
@@ -112,9 +126,7 @@ void carry(Self* self, directory& to, writer_id as, actions&& what) {
     detail::send_home(self, to.shard(x.to), std::move(x));
   for (auto& x : what.files)
     detail::send_home(self, to.file_replicator, std::move(x));
-  for (auto& x : what.outcomes)
-    if (auto admin_query = to.queries.take(x.ticket))
-      self->send(admin_query, std::move(x));
+  hand_to_queries(to, std::move(what.outcomes));
   to.hashes_waiting += what.hashes.size();
   for (auto& x : what.hashes)
     detail::send_home(self, to.hashers[x.user.low % to.hashers.size()], std::move(x));

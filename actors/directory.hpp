@@ -4,6 +4,7 @@
 #include "actors/core/base/clock_watch.hpp"
 #include "actors/core/cluster/copy_turns.hpp"
 #include "actors/core/inbox/login_rules.hpp"
+#include "actors/core/inbox/stranger_rules.hpp"
 #include "actors/core/mail/actions.hpp"
 #include "actors/core/room/room_rules.hpp"
 #include "actors/core/room/writing.hpp"
@@ -129,7 +130,13 @@ struct directory : core::session_commons {
   jwt_rules jwt;
 
   /// How long messages are kept, unless their room lets them go sooner.
-  wire::retention keep;
+  core::retention_rules keep;
+
+  /// How long a case is kept after its decision.
+  std::chrono::seconds keep_reports = limits::decided_case_for;
+
+  /// How many new people a user may reach in a day.
+  stranger_rules strangers;
 
   /// Who may write to whom in direct chats.
   parley::writing writing = parley::writing::anyone;
@@ -216,8 +223,10 @@ inline room_rules rules_of_rooms(const directory& x) {
   return {.search = x.search,
           .forget_digests = x.agreed_format >= record::format_without_digests,
           .notices = x.notices,
+          .upgrading = x.agreed_format < record::format_with_safety,
           .writing = x.writing,
-          .keep = x.keep};
+          .keep = x.keep,
+          .keep_reports = x.keep_reports};
 }
 
 /// The time for a step. Virtual under the test coordinator.

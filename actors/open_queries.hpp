@@ -12,11 +12,12 @@ namespace parley {
 /// which holds no handles. Safe to share.
 class open_queries {
 public:
-  /// A ticket for a command.
-  uint64_t wait(admin_query_actor who) {
+  /// A ticket for a command; it names `self`, so that the outcome finds this node.
+  uint64_t wait(admin_query_actor who, node_id self) {
     std::lock_guard guard{mutex_};
-    waiting_.emplace(++tickets_, std::move(who));
-    return tickets_;
+    auto ticket = self.value << 48 | ++tickets_;
+    waiting_.emplace(ticket, std::move(who));
+    return ticket;
   }
 
   /// Who waits for it, once; nobody if the admin query has given up.

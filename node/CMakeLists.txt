@@ -20,7 +20,7 @@ add_library(parley_node STATIC
   options.cpp
   options_environment.cpp
   options_file.cpp
-  options_manual.cpp
+  options_manual.cpp options_safety.cpp
   runtime.cpp
   service_manager.cpp)
 target_link_libraries(parley_node

@@ -2,6 +2,7 @@
 
 #include "actors/cluster/connector.hpp"
 #include "actors/core/inbox/login_rules.hpp"
+#include "actors/core/inbox/stranger_rules.hpp"
 #include "actors/core/room/writing.hpp"
 #include "actors/core/session/jwt.hpp"
 #include "cli/version.hpp"
@@ -89,6 +90,12 @@ struct node_options {
   jwt_rules jwt{};                                   ///< Its key is read from ...
   std::filesystem::path jwt_key;                     ///< ... this file, if there is one.
   std::string sign_in_url; ///< Where people get such a token for the web chat.
+
+  stranger_rules strangers{};              ///< New people a day.
+  std::vector<std::string> reserved_names; ///< Besides those that are built in.
+  bool keep_addresses = true;              ///< From which devices logged in.
+  uint64_t keep_dissolved = 0;             ///< Seconds; 0: for ever.
+  uint64_t keep_reports = std::chrono::seconds{limits::decided_case_for}.count(); ///< Seconds.
 
   size_t connections = limits::connections;                         ///< Of clients, at a time ...
   size_t connections_per_address = limits::connections_per_address; ///< ... and from one address.

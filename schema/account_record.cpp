@@ -44,6 +44,8 @@ frame encode(const account& x) {
       devices[i].setSessionStart(device.session_start);
       devices[i].setSessionOpen(device.session_open);
       devices[i].setTenure(static_cast<uint8_t>(device.tenure));
+      if (!device.address.empty())
+        set_text(devices[i].initAddress(count_of(device.address)), device.address);
     }
     out.setCreated(x.created);
     out.setVisibility(static_cast<wire::schema::Visibility>(x.visibility));
@@ -60,6 +62,14 @@ frame encode(const account& x) {
     if (!x.keys.empty())
       write_keys(out.initKeys(count_of(x.keys)), x.keys);
     out.setClosed(x.closed);
+    out.setWrite(static_cast<wire::schema::Audience>(x.privacy.write));
+    out.setAdd(static_cast<wire::schema::Audience>(x.privacy.add));
+    out.setMention(static_cast<wire::schema::Audience>(x.privacy.mention));
+    out.setNoReceipts(!x.privacy.receipts);
+    out.setRegistered(x.registered);
+    out.setReachedOn(x.reached_on);
+    if (!x.reached.empty())
+      write_numbers(out.initReached(count_of(x.reached)), x.reached);
   });
 }
 
@@ -79,14 +89,20 @@ std::optional<account> decode<account>(std::string_view bytes) {
                 in.getLockedUntil(),
                 string(in.getSubject()),
                 read_keys(in.getKeys()),
-                in.getClosed()};
+                in.getClosed(),
+                {static_cast<wire::audience>(in.getWrite()),
+                 static_cast<wire::audience>(in.getAdd()),
+                 static_cast<wire::audience>(in.getMention()), !in.getNoReceipts()},
+                in.getRegistered(),
+                in.getReachedOn(),
+                read_numbers(in.getReached())};
       for (auto device : in.getDevices())
         x.devices.push_back({device_id{device.getId()}, string(device.getTokenHash()),
                              device.getLastUsed(), device.getSeeded(),
                              static_cast<wire::device_kind>(device.getKind()),
                              string(device.getLabel()), device.getCreated(), device.getSession(),
                              device.getSessionStart(), device.getSessionOpen(),
-                             static_cast<tenure>(device.getTenure())});
+                             static_cast<tenure>(device.getTenure()), string(device.getAddress())});
       return x;
     });
 }

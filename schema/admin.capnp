@@ -82,6 +82,7 @@ struct Command {
     # Another node.
     userId @13 :Client.Id;
     # For who has no device here, of whom `Workers` knows no name.
+    everyShard @17 :Void;
   }
   what :union {
     look @7 :Void;
@@ -100,6 +101,40 @@ struct Command {
     removeKey @15 :Text;
     close @16 :Void;
     # The account.
+    eraseMessages @18 :List(UInt64);
+    eraseUser @19 :Int64;
+    # What the user wrote since then; 0: all, and the profile.
+    eraseFile @20 :Data;
+    # SHA-256. To every shard, like the next two.
+    countErasures @21 :Void;
+    listCases @22 :ListCases;
+    showCase @23 :UInt64;
+    decideCase @24 :DecideCase;
+    keepCase @25 :KeepCase;
+    suspend @26 :Int64;
+    # Like lock, but shortens none.
+  }
+
+  struct ListCases {
+    decided @0 :Bool;
+    limit @1 :UInt32;
+  }
+
+  struct DecideCase {
+    seq @0 :UInt64;
+    version @1 :UInt64;
+    # That the moderator has seen; 0: whichever, if the case is open.
+    decision @2 :import "record.capnp".Case.Decision;
+    until @3 :Int64;
+    # Of a lock.
+    tell @4 :Text;
+    # What the reporters and the author are told.
+  }
+
+  struct KeepCase {
+    seq @0 :UInt64;
+    until @1 :Int64;
+    # 0: it is deleted at once.
   }
 
   struct Key {

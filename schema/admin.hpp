@@ -47,11 +47,14 @@ struct change_cluster {
 };
 
 /// Whom a command is for: a user by name or id, a conversation, a session, a shard, the
-/// journal, another node.
+/// journal, another node, every shard.
 struct the_journal {};
 
-using addressee =
-  std::variant<std::string, user_id, conversation_id, session_id, shard_id, the_journal, node_id>;
+/// The inbox of nobody in each.
+struct every_shard {};
+
+using addressee = std::variant<std::string, user_id, conversation_id, session_id, shard_id,
+                               the_journal, node_id, every_shard>;
 
 struct give_command {
   addressee to;

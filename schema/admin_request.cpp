@@ -60,6 +60,8 @@ std::optional<addressee> read_addressee(schema::Command::To::Reader x) {
       return the_journal{};
     case which::PEER:
       return node_id{x.getPeer()};
+    case which::EVERY_SHARD:
+      return every_shard{};
     case which::NONE:
       break;
   }
@@ -87,6 +89,28 @@ std::optional<decltype(command::what)> read_what(schema::Command::What::Reader x
       return remove_key{std::string{view(x.getRemoveKey())}};
     case which::CLOSE:
       return close_for_good{};
+    case which::ERASE_MESSAGES:
+      return erase_messages{read_numbers(x.getEraseMessages())};
+    case which::ERASE_USER:
+      return erase_user{x.getEraseUser()};
+    case which::ERASE_FILE:
+      return erase_file{std::string{view(x.getEraseFile())}};
+    case which::COUNT_ERASURES:
+      return count_erasures{};
+    case which::LIST_CASES:
+      return list_cases{x.getListCases().getDecided(), x.getListCases().getLimit()};
+    case which::SHOW_CASE:
+      return show_case{x.getShowCase()};
+    case which::DECIDE_CASE: {
+      auto y = x.getDecideCase();
+      return decide_case{y.getSeq(), y.getVersion(),
+                         static_cast<record::case_decision>(y.getDecision()), y.getUntil(),
+                         std::string{view(y.getTell())}};
+    }
+    case which::KEEP_CASE:
+      return keep_case{x.getKeepCase().getSeq(), x.getKeepCase().getUntil()};
+    case which::SUSPEND:
+      return suspend_account{x.getSuspend()};
   }
   return std::nullopt;
 }
@@ -219,6 +243,10 @@ struct addressee_writer {
   void operator()(node_id x) {
     out.setPeer(x.value);
   }
+
+  void operator()(every_shard) {
+    out.setEveryShard();
+  }
 };
 
 struct command_writer {
@@ -264,6 +292,51 @@ struct command_writer {
 
   void operator()(const dissolve&) {
     out.setDissolve();
+  }
+
+  void operator()(const erase_messages& x) {
+    write_numbers(out.initEraseMessages(count_of(x.seqs)), x.seqs);
+  }
+
+  void operator()(const erase_user& x) {
+    out.setEraseUser(x.since);
+  }
+
+  void operator()(const erase_file& x) {
+    out.setEraseFile(as_data(x.hash));
+  }
+
+  void operator()(const count_erasures&) {
+    out.setCountErasures();
+  }
+
+  void operator()(const list_cases& x) {
+    auto y = out.initListCases();
+    y.setDecided(x.decided);
+    y.setLimit(x.limit);
+  }
+
+  void operator()(const show_case& x) {
+    out.setShowCase(x.seq);
+  }
+
+  void operator()(const decide_case& x) {
+    auto y = out.initDecideCase();
+    y.setSeq(x.seq);
+    y.setVersion(x.version);
+    y.setDecision(static_cast<record::schema::Case::Decision>(x.decision));
+    y.setUntil(x.until);
+    set_text(y.initTell(count_of(x.tell)), x.tell);
+  }
+
+  void operator()(const keep_case& x) {
+    auto y = out.initKeepCase();
+    y.setSeq(x.seq);
+    y.setUntil(x.until);
+  }
+
+  void operator()(const suspend_account& x) {
+    out.setSuspend(x.until);
   }
 };
 

@@ -18,8 +18,10 @@ std::string_view word_of(const cluster_change& x) {
 /// Nothing for one that only looks.
 std::string_view word_of(const decltype(command::what)& x) {
   constexpr std::array<std::string_view, std::variant_size_v<decltype(command::what)>> words{
-    "",     "",         "doze",    "lock",       "reset-password",
-    "kick", "dissolve", "add-key", "remove-key", "close-account"};
+    "",           "",        "doze",       "lock",          "reset-password", "kick",
+    "dissolve",   "add-key", "remove-key", "close-account", "erase-messages", "erase-user",
+    "erase-file", "",        "list-cases", "show-case",     "decide-case",    "keep-case",
+    "suspend"};
   return words[x.index()];
 }
 /// What a question changes, in a word for the audit log; nothing if it only looks.
@@ -85,6 +87,10 @@ struct addressee_words {
 
   std::string operator()(shard_id x) const {
     return "shard " + std::to_string(x.value);
+  }
+
+  std::string operator()(every_shard) const {
+    return "every shard";
   }
 
   std::string operator()(the_journal) const {

@@ -81,7 +81,7 @@ struct Content {
     mentions @2 :List(Text);
     # Names of members that are to notice.
     forwarded @3 :Text;
-    # Name of who wrote it, in the words of who sends it on; empty: it is not sent on.
+    # Name of who wrote it; empty: nobody is named. The node drops any name but that of the sender.
   }
 }
 
@@ -99,11 +99,15 @@ struct Revision {
   }
   count @5 :UInt32;
   # In records: how many members react in this way now.
+  message @6 :UInt64;
+  # In records of the recall of a reaction: seq of the message that has lost it.
 }
 
 struct Reaction {
   what @0 :Text;
   count @1 :UInt32;
+  record @2 :UInt64;
+  # Seq of the latest of these reactions, by which an admin recalls it; 0: not known.
 }
 
 struct Revised {
@@ -123,7 +127,7 @@ struct Tombstone {
   enum Why {
     recalled @0;
     hidden @1;
-    # By and for the user who asks; others see it.
+    # For the user who asks; others see it.
   }
 }
 
@@ -157,15 +161,17 @@ struct Event {
   members @1 :List(Text);
   # Names of those it happened to.
   text @2 :Text;
-  # Of renamed and announced.
+  # Of renamed and announced; the reason of banned.
   until @3 :Int64;
-  # Of muted: microseconds since 1970; 0: may write again.
+  # In microseconds since 1970. Of muted; 0: may write again. Of banned; 0: for ever. Of offered and linkMade.
   role @4 :Role;
-  # Of appointed.
+  # Of appointed and invitersChanged.
   access @5 :Access;
   # Of accessChanged.
   keep @6 :Retention;
   # Of keepChanged.
+  seconds @7 :UInt32;
+  # Of slowChanged and newcomersChanged; of banned, how far back what they wrote was recalled.
 
   enum Kind {
     created @0;
@@ -193,6 +199,17 @@ struct Event {
     # The last event of a room.
     keepChanged @17;
     # How long messages are kept.
+    offered @18;
+    # May claim the room. Without members: nobody may any more.
+    invitersChanged @19;
+    slowChanged @20;
+    newcomersChanged @21;
+    invited @22;
+    # This one and those that follow stand only in the log of a room, as do banned to refused, and muted.
+    recalled @23;
+    # An admin recalled what the member wrote.
+    linkMade @24;
+    linkRevoked @25;
   }
 }
 
@@ -305,6 +322,24 @@ enum Visibility {
   nobody @2;
 }
 
+enum Audience {
+  # Who may do something to a user.
+  everybody @0;
+  contacts @1;
+  nobody @2;
+}
+
+enum Reason {
+  # Of a report.
+  spam @0;
+  abuse @1;
+  threat @2;
+  sexual @3;
+  minor @4;
+  illegal @5;
+  other @6;
+}
+
 struct Error {
   code @0 :ErrorCode;
   text @1 :Text;
@@ -384,6 +419,83 @@ struct ClientFrame {
     closeAccount @51 :Text;
     # Nobody logs in any more, and the user leaves all rooms. Empty: one's own. Answered by done.
     getAvatar @52 :GetAvatar;
+    setPrivacy @53 :SetPrivacy;
+    privacy @54 :Void;
+    # Answered by privacy.
+    expel @55 :Expel;
+    enter @56 :Enter;
+    links @57 :LinksRequest;
+    roomLog @58 :RoomLogRequest;
+    invitations @59 :Page;
+    # To rooms, ordered by their ids. Answered by invitations. join accepts one, leave declines it.
+    report @60 :Report;
+    reports @61 :Void;
+    # Those that the user made. Answered by reports.
+  }
+
+  struct SetPrivacy {
+    # Answered by privacy. The members are those of ServerFrame.Privacy.
+    union {
+      write @0 :Audience;
+      add @1 :Audience;
+      mention @2 :Audience;
+      receipts @3 :Bool;
+    }
+  }
+
+  struct Expel {
+    # Bans, also who is not in. Answered by change.
+    room @0 :Id;
+    members @1 :List(Text);
+    until @2 :Int64;
+    # In microseconds since 1970; 0: for ever.
+    reason @3 :Text;
+    # For admins, and for who is banned.
+    wipe @4 :UInt32;
+    # What they wrote in the last so many seconds is recalled, soon after the answer.
+  }
+
+  struct Enter {
+    # Joins by a link. Answered by change.
+    room @0 :Id;
+    code @1 :Data;
+    look @2 :Bool;
+    # Only asks what the link leads to. Answered by invitation.
+  }
+
+  struct LinksRequest {
+    # Answered by links: those of the room for admins, one's own for others.
+    room @0 :Id;
+    union {
+      list @1 :Void;
+      make @2 :Data;
+      # The code: 16 random bytes. The node keeps only its hash.
+      revoke @3 :UInt64;
+      # The id of a link.
+    }
+    seconds @4 :UInt32;
+    uses @5 :UInt32;
+    # Of make: how long it holds, and how many may come in. 0: 7 days, and 100.
+  }
+
+  struct RoomLogRequest {
+    # For admins: what was done to people in a room, newest first. Answered by roomLog.
+    room @0 :Id;
+    before @1 :UInt64;
+    # 0: from the last entry on.
+    limit @2 :UInt32;
+  }
+
+  struct Report {
+    # Asks moderators to look at messages, a room or a user. Answered by done.
+    conversation @0 :Id;
+    # None: the user is reported.
+    seqs @1 :List(UInt64);
+    # None: the conversation is reported.
+    user @2 :Text;
+    # With a live room: who wrote what the text quotes.
+    reason @3 :Reason;
+    text @4 :Text;
   }
 
   struct Page {
@@ -651,10 +763,18 @@ struct ClientFrame {
       quiet @4 :Bool;
       # Only admins may write.
       transfer @5 :Text;
-      # Who is to be the owner; the owner becomes an admin.
+      # Offers the room to this member, who may claim it for 7 days. The owner's own name takes the offer back.
       dissolve @6 :Void;
       keep @7 :Retention;
       # How long messages are kept, if the deployment does not let them go sooner.
+      claim @8 :Void;
+      # Takes a room that was offered, or has no owner. Who owned it becomes an admin.
+      inviters @9 :Role;
+      # The lowest role that may invite.
+      slow @10 :UInt32;
+      # Seconds between two messages of a member.
+      newcomers @11 :UInt32;
+      # Seconds after joining in which a member may not write.
     }
   }
 
@@ -691,7 +811,7 @@ struct ClientFrame {
       remove @5 :Void;
       # They are contacts no more.
       block @6 :Void;
-      # Neither writes to the other. Ends what either asked.
+      # Nothing of the other one reaches the user in their chat. The other one is not told.
       unblock @7 :Void;
       remark @8 :Text;
       # A note of the user that nobody else sees; empty: none.
@@ -765,6 +885,9 @@ struct ClientFrame {
       members @0;
       asking @1;
       banned @2;
+      newest @3;
+      # Members, those who came last first.
+      invited @4;
     }
   }
 }
@@ -820,6 +943,78 @@ struct ServerFrame {
     proof @35 :Data;
     accounts @36 :AccountsPage;
     rooms @37 :RoomsPage;
+    privacy @38 :Privacy;
+    invitation @39 :Invitation;
+    # Push: the user was invited, or that is over. Answer to enter.
+    invitations @40 :InvitationsPage;
+    links @41 :Links;
+    roomLog @42 :RoomLogPage;
+    logged @43 :Message;
+    # Push, to admins: a new entry in the log of a room. It is not acknowledged.
+    deviceAdded @44 :Device;
+    # Push: another device of the user logged in for the first time, now or while this one was away.
+    reports @45 :Reports;
+  }
+
+  struct Privacy {
+    write @0 :Audience;
+    # Who may begin a direct chat.
+    add @1 :Audience;
+    # Who may add the user to rooms; others invite.
+    mention @2 :Audience;
+    receipts @3 :Bool;
+    # Whether others see what the user read, and the user what they read.
+  }
+
+  struct Invitation {
+    room @0 :Id;
+    title @1 :Text;
+    by @2 :Text;
+    until @3 :Int64;
+    # In microseconds since 1970; 0: it is over.
+    members @4 :UInt32;
+  }
+
+  struct InvitationsPage {
+    invitations @0 :List(Invitation);
+    more @1 :Bool;
+  }
+
+  struct Links {
+    room @0 :Id;
+    links @1 :List(Link);
+
+    struct Link {
+      id @0 :UInt64;
+      by @1 :Text;
+      created @2 :Int64;
+      until @3 :Int64;
+      uses @4 :UInt32;
+      # That are left.
+      code @5 :Data;
+      # Only in the answer to the request that made it.
+    }
+  }
+
+  struct RoomLogPage {
+    room @0 :Id;
+    records @1 :List(Data);
+    # Each a framed ServerFrame with a message that is an event. Its seq counts the entries of the log.
+    next @2 :UInt64;
+    # `before` of the next request; 0: that was all.
+  }
+
+  struct Reports {
+    reports @0 :List(Made);
+    # Oldest first.
+
+    struct Made {
+      time @0 :Int64;
+      conversation @1 :Id;
+      seq @2 :UInt64;
+      user @3 :Text;
+      reason @4 :Reason;
+    }
   }
 
   struct Welcome {
@@ -956,6 +1151,8 @@ struct ServerFrame {
     online @6 :Bool;
     current @7 :Bool;
     # The one that asks.
+    address @8 :Text;
+    # Of its last login; empty: not known.
   }
 
   struct Devices {
@@ -976,7 +1173,7 @@ struct ServerFrame {
     room @0 :Id;
     seq @1 :UInt64;
     pending @2 :Bool;
-    # The change is durable; some members will learn of it a little later.
+    # The change is durable; some members will learn of it a little later, or were invited and have to accept.
     asked @3 :Bool;
     # Answers join: an admin is to approve.
     repeated @4 :Bool;
@@ -1049,6 +1246,12 @@ struct ServerFrame {
     read @4 :UInt64;
     role @5 :Role;
     mutedUntil @6 :Int64;
+    # For admins, and for the member.
+    since @7 :Int64;
+    # When the user came, asked, or was banned or invited; 0: not known.
+    until @8 :Int64;
+    reason @9 :Text;
+    # Of a ban.
   }
 
   struct MembersPage {
@@ -1060,6 +1263,12 @@ struct ServerFrame {
     announcement @5 :Text;
     keep @6 :Retention;
     # Of the room; the deployment may let messages go sooner.
+    creator @7 :Text;
+    offeredTo @8 :Text;
+    # Who may claim the room.
+    inviters @9 :Role;
+    slow @10 :UInt32;
+    newcomers @11 :UInt32;
   }
 
   struct Receipt {

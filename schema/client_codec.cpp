@@ -7,6 +7,7 @@
 #include "schema/message_codec.hpp"
 #include "schema/presence_codec.hpp"
 #include "schema/room_change_codec.hpp"
+#include "schema/safety_codec.hpp"
 #include "schema/service_codec.hpp"
 #include "schema/user_codec.hpp"
 
@@ -210,6 +211,29 @@ std::optional<client_body> read_body(schema::ClientFrame::Reader x) {
       auto y = read_cursor(x.getKeepFile());
       return keep_file{y.conversation, y.seq};
     }
+    case which::SET_PRIVACY:
+      return read_safety(x.getSetPrivacy());
+    case which::PRIVACY:
+      return ask_privacy{};
+    case which::EXPEL:
+      return read_safety(x.getExpel());
+    case which::ENTER: {
+      auto y = x.getEnter();
+      return enter{read_id<conversation_id>(y.getRoom()), view(y.getCode()), y.getLook()};
+    }
+    case which::LINKS:
+      return read_safety(x.getLinks());
+    case which::ROOM_LOG: {
+      auto y = x.getRoomLog();
+      return read_room_log{read_id<conversation_id>(y.getRoom()), y.getBefore(), y.getLimit()};
+    }
+    case which::INVITATIONS:
+      return list_invitations{read_id<conversation_id>(x.getInvitations().getAfter()),
+                              x.getInvitations().getLimit()};
+    case which::REPORT:
+      return read_safety(x.getReport());
+    case which::REPORTS:
+      return list_reports{};
     case which::NONE:
       break;
   }

@@ -7,6 +7,7 @@
 #include "schema/message_codec.hpp"
 #include "schema/presence_codec.hpp"
 #include "schema/room_change_codec.hpp"
+#include "schema/safety_codec.hpp"
 #include "schema/service_codec.hpp"
 #include "schema/user_codec.hpp"
 
@@ -317,6 +318,49 @@ struct client_writer {
 
   void operator()(const keep_file& x) {
     write_cursor(out.initKeepFile(), {x.conversation, x.seq});
+  }
+
+  void operator()(const set_privacy& x) {
+    write_safety(out.initSetPrivacy(), x);
+  }
+
+  void operator()(const ask_privacy&) {
+    out.setPrivacy();
+  }
+
+  void operator()(const expel& x) {
+    write_safety(out.initExpel(), x);
+  }
+
+  void operator()(const enter& x) {
+    auto y = out.initEnter();
+    write_id(y.initRoom(), x.room);
+    y.setCode(as_data(x.code));
+    y.setLook(x.look);
+  }
+
+  void operator()(const change_links& x) {
+    write_safety(out.initLinks(), x);
+  }
+
+  void operator()(const read_room_log& x) {
+    auto y = out.initRoomLog();
+    write_id(y.initRoom(), x.room);
+    y.setBefore(x.before);
+    y.setLimit(x.limit);
+  }
+
+  void operator()(const list_invitations& x) {
+    write_id(out.initInvitations().initAfter(), x.after);
+    out.getInvitations().setLimit(x.limit);
+  }
+
+  void operator()(const report& x) {
+    write_safety(out.initReport(), x);
+  }
+
+  void operator()(const list_reports&) {
+    out.setReports();
   }
 
 private:

@@ -3,12 +3,14 @@
 #include "schema/error.hpp"
 #include "schema/fact.hpp"
 #include "schema/ids.hpp"
+#include "schema/record.hpp"
 #include "schema/scopes.hpp"
 
 #include <cstdint>
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 // What an operator wants of a room or an inbox: it travels like all other mail for
 // them, so that it waits its turn and comes to one that is about to sleep, too. Who
@@ -69,12 +71,80 @@ struct close_for_good {};
 /// The room is over, and stays to be read.
 struct dissolve {};
 
+// -- erasing: to a conversation, a user, or every shard ---------------------------------------
+
+struct erase_messages {
+  std::vector<seq_t> seqs;
+};
+
+/// What the user wrote since then; with 0 all, and the profile.
+struct erase_user {
+  time_us since = 0;
+};
+
+/// To every shard. The file is banned from then on.
+struct erase_file {
+  std::string hash; ///< SHA-256.
+};
+
+/// To every shard: how many orders to erase are not carried out yet.
+struct count_erasures {};
+
+// -- reports: to the conversation that has the case -------------------------------------------
+
+/// To every shard: the oldest ones.
+struct list_cases {
+  bool decided = false; ///< Also those.
+  uint32_t limit = 0;
+};
+
+struct show_case {
+  seq_t seq = 0;
+};
+
+struct decide_case {
+  seq_t seq = 0;
+  uint64_t version = 0; ///< That the moderator has seen; 0: whichever, if it is open.
+  record::case_decision decision = record::case_decision::dismissed;
+  time_us until = 0;  ///< Of a lock.
+  std::string tell{}; ///< What the reporters and the author are told; empty: nothing.
+};
+
+/// The case is deleted then, and not before; 0: at once.
+struct keep_case {
+  seq_t seq = 0;
+  time_us until = 0;
+};
+
+/// To a user: a moderator's lock, which shortens no other one.
+struct suspend_account {
+  time_us until = 0;
+};
+
 struct command {
   uint64_t ticket = 0;
   std::variant<inspect_state, inspect_message, passivate, lock_account, reset_password,
-               disconnect_devices, dissolve, add_key, remove_key, close_for_good>
+               disconnect_devices, dissolve, add_key, remove_key, close_for_good, erase_messages,
+               erase_user, erase_file, count_erasures, list_cases, show_case, decide_case,
+               keep_case, suspend_account>
     what;
 };
+
+template <class... Ts>
+bool is_any(const decltype(command::what)& x) noexcept {
+  return (std::holds_alternative<Ts>(x) || ...);
+}
+
+/// Whether it is sent on to the node that leads. For all others operators ask that node themselves.
+inline bool travels(const decltype(command::what)& x) noexcept {
+  return is_any<erase_messages, erase_user, erase_file, count_erasures, list_cases, show_case,
+                decide_case, keep_case, suspend_account>(x);
+}
+
+/// The node whose operator waits for the outcome: the first 16 bits of the ticket.
+constexpr node_id node_of_ticket(uint64_t ticket) noexcept {
+  return {ticket >> 48};
+}
 
 /// Whose messages are followed on their way (core/telemetry/tracer.hpp): those in a conversation,
 /// or those that a user sends.

@@ -36,29 +36,38 @@ void write_login(schema::ClientFrame::Login::Builder out, const login& x) {
   out.setTemporary(x.temporary);
 }
 
+device read_device(schema::ServerFrame::Device::Reader x) {
+  return {device_id{x.getId()}, static_cast<device_kind>(x.getKind()),
+          view(x.getLabel()),   x.getCreated(),
+          x.getLastUsed(),      x.getExpires(),
+          x.getOnline(),        x.getCurrent(),
+          view(x.getAddress())};
+}
+
+void write_device(schema::ServerFrame::Device::Builder out, const device& x) {
+  out.setId(x.id.value);
+  out.setKind(static_cast<schema::DeviceKind>(x.kind));
+  set_text(out.initLabel(count_of(x.label)), x.label);
+  out.setCreated(x.created);
+  out.setLastUsed(x.last_used);
+  out.setExpires(x.expires);
+  out.setOnline(x.online);
+  out.setCurrent(x.current);
+  if (!x.address.empty())
+    set_text(out.initAddress(count_of(x.address)), x.address);
+}
+
 devices read_devices(schema::ServerFrame::Devices::Reader x) {
   devices result;
   for (auto y : x.getDevices())
-    result.all.push_back({device_id{y.getId()}, static_cast<device_kind>(y.getKind()),
-                          view(y.getLabel()), y.getCreated(), y.getLastUsed(), y.getExpires(),
-                          y.getOnline(), y.getCurrent()});
+    result.all.push_back(read_device(y));
   return result;
 }
 
 void write_devices(schema::ServerFrame::Devices::Builder out, const devices& x) {
   auto list = out.initDevices(count_of(x.all));
-  for (capnp::uint i = 0; i < list.size(); ++i) {
-    auto y = list[i];
-    auto& device = x.all[i];
-    y.setId(device.id.value);
-    y.setKind(static_cast<schema::DeviceKind>(device.kind));
-    set_text(y.initLabel(count_of(device.label)), device.label);
-    y.setCreated(device.created);
-    y.setLastUsed(device.last_used);
-    y.setExpires(device.expires);
-    y.setOnline(device.online);
-    y.setCurrent(device.current);
-  }
+  for (capnp::uint i = 0; i < list.size(); ++i)
+    write_device(list[i], x.all[i]);
 }
 
 } // namespace parley::wire

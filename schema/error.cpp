@@ -59,7 +59,7 @@ constexpr words table[] = {
   {"unknown_file", never, "no such file"},
   {"quota_exceeded", never, "no room for more files"},
   {"file_damaged", never, "the file is damaged on disk"},
-  {"blocked", never, "one of you has blocked the other"},
+  {"blocked", never, "you have blocked this user"},
   {"not_contact", never, "you are not contacts"},
   {"no_request", never, "there is no such request, or not any more"},
   {"too_many_contacts", never, "the list of contacts is full"},

@@ -54,7 +54,7 @@ enum class ec : uint8_t {
   unknown_file,           ///< No such file, or not the user's to see or to name.
   quota_exceeded,         ///< The user has no room for more files.
   file_damaged,           ///< The bytes on disk are not what was stored.
-  blocked,                ///< One of the two has blocked the other.
+  blocked,                ///< The user has blocked the other one.
   not_contact,            ///< Only contacts may do that here.
   no_request,             ///< Nobody asked, or not any more.
   too_many_contacts,      ///< One of the two has as many as can be.
@@ -65,7 +65,7 @@ enum class ec : uint8_t {
   kind_online,            ///< Another device of this kind is online, and only one may be.
   displaced,              ///< Another device of this kind came, and only one may be online.
   too_many_attempts,      ///< Too many wrong passwords, or new accounts from one address.
-  too_fast,               ///< The user asks for more in a second than they may.
+  too_fast,               ///< The user did this too often, or too soon.
   too_many_connections,   ///< The address has as many as it may.
   locked,                 ///< An operator lets nobody log in as this user.
   kicked,                 ///< An operator ended the connection; the device may come back.

@@ -89,6 +89,10 @@ conversation_id room_conversation(user_id creator, device_id device, uint64_t no
   return blake2b_128<conversation_id>("room:", bytes);
 }
 
+conversation_id reports_of(user_id user) {
+  return room_conversation(user, {}, 1); // No device makes a room without an id of its own.
+}
+
 device_id device_of(user_id user, std::string_view word) {
   std::string bytes;
   put(bytes, user.high);

@@ -23,6 +23,18 @@ conversation_id direct_conversation(user_id a, user_id b);
 /// BLAKE2b-128: repeating the request names the same room.
 conversation_id room_conversation(user_id creator, device_id device, uint64_t nonce);
 
+/// The conversation that has the reports of a user, and nothing else.
+conversation_id reports_of(user_id user);
+
+/// The inbox of nobody, who reads and writes what belongs to a shard and to no user.
+constexpr user_id nobody_in(shard_id shard) noexcept {
+  return {uint64_t{shard.value} << 58, 1};
+}
+
+/// The name of the account that acts for operators, and what stands for that of a deleted one.
+inline constexpr std::string_view service_name = "service";
+inline constexpr std::string_view deleted_name = "(deleted)";
+
 /// BLAKE2b-64 of a program's word for it: a user's logins with the same word are one device.
 /// No two users share an id, for a device is not pushed the messages that carry its own.
 device_id device_of(user_id user, std::string_view word);

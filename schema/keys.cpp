@@ -138,6 +138,34 @@ key posting(conversation_id conversation, uint64_t term, seq_t seq) {
   return start(conversation, 'j').number(term).number(~seq);
 }
 
+key log_entry(conversation_id room, uint64_t index) {
+  return start(room, 'l').number(~index);
+}
+
+key links(conversation_id room) {
+  return start(room, 'L');
+}
+
+key report_case(conversation_id conversation, seq_t seq) {
+  return start(conversation, 'x').number(seq);
+}
+
+key evidence(conversation_id conversation, seq_t seq) {
+  return start(conversation, 'E').number(seq);
+}
+
+key reports_made(user_id user) {
+  return start(user, 'X');
+}
+
+key invitation(user_id user, conversation_id room) {
+  return start(user, 'f').id(room);
+}
+
+key banned_file(shard_id shard, file_id file) {
+  return shard_key(shard, 'B').id(file);
+}
+
 key kept_file(user_id user, file_id file) {
   return shard_key(shard_of(user), 'y').id(file).id(user);
 }
@@ -297,6 +325,10 @@ key_range client_ids(conversation_id conversation, user_id user, device_id devic
   return with_prefix(start(conversation, 'd').id(user).number(device.value));
 }
 
+std::array<key_range, 2> results(conversation_id conversation) {
+  return {with_prefix(start(conversation, 'd')), with_prefix(start(conversation, 'i'))};
+}
+
 key_range outbox(conversation_id conversation) {
   return with_prefix(start(conversation, 'o'));
 }
@@ -315,6 +347,34 @@ key_range outsiders(conversation_id conversation) {
 
 key_range mentions(conversation_id conversation, user_id user, seq_t from, seq_t to) {
   return {mention(conversation, user, from), mention(conversation, user, to + 1)};
+}
+
+key_range reacted(conversation_id conversation, seq_t seq) {
+  return with_prefix(start(conversation, 'r').number(seq));
+}
+
+key_range invitations(user_id user) {
+  return with_prefix(start(user, 'f'));
+}
+
+key_range namings(user_id user) {
+  return with_prefix(start(user, 'z'));
+}
+
+key_range cases(conversation_id conversation) {
+  return with_prefix(start(conversation, 'x'));
+}
+
+key_range cases(shard_id shard) {
+  return with_prefix(shard_key(shard, 'x'));
+}
+
+key_range keepers(shard_id shard, file_id file) {
+  return with_prefix(shard_key(shard, 'y').id(file));
+}
+
+key_range log_entries(conversation_id room, uint64_t before) {
+  return {log_entry(room, before - 1), with_prefix(start(room, 'l')).to};
 }
 
 key_range postings(conversation_id conversation, uint64_t term, seq_t before) {

@@ -30,8 +30,15 @@
 //                | 'r' conversation seq user             Reacted
 //                | 'j' conversation term -seq            Counter (the message has the term: 1)
 //                | 'w' conversation user                 Outsider
-//                | 'q' conversation user seq             Counter (a message mentions the user: 1)
+//                | 'q' conversation user seq             Mention
 //                | 'h' conversation user seq             Counter (the user hid it: 1)
+//                | 'l' conversation -index               ServerFrame (an entry of the room's log)
+//                | 'L' conversation                      Links
+//                | 'x' conversation seq                  Case (seq 0: of a room or a user)
+//                | 'E' conversation seq                  Evidence
+//                | 'X' user                              ReportsMade
+//                | 'f' user conversation                 Invitation
+//                | 'B' file                              Counter (the file is banned since then; in every shard)
 //                | 'y' file user                         KeptFile (in the user's shard)
 //                | 'z' user conversation seq             Naming
 //                | 'g' user                              FileUsage
@@ -50,7 +57,7 @@
 //
 //   user, conversation, file                  = 16 bytes
 //   device, seq, version, index, term, time   = 8 bytes
-//   -seq                                      = 8 bytes: the complement of seq
+//   -seq, -index                              = 8 bytes: the complement of the number
 //   conversation2                             = 8 bytes: the last of a conversation
 //   name                                      = 8 bytes
 //   day                                       = 2 bytes: since 1970
@@ -138,6 +145,7 @@ key outbox(conversation_id conversation, uint64_t version);
 
 // What the version of an outbox row counts: the seqs of changes of members, or the versions of
 // what is between two users; with one of these bits something else. DO NOT CHANGE: it is on disk.
+inline constexpr uint64_t outbox_of_time = uint64_t{1} << 60;    ///< Times at which it was written.
 inline constexpr uint64_t outbox_of_absence = uint64_t{1} << 61; ///< Times of messages.
 inline constexpr uint64_t outbox_of_age = uint64_t{1} << 62;     ///< Seqs that were let go.
 inline constexpr uint64_t outbox_of_files = uint64_t{1} << 63;   ///< Seqs of messages.
@@ -148,6 +156,13 @@ key outsider(conversation_id conversation, user_id user);
 key mention(conversation_id conversation, user_id user, seq_t seq);
 key hidden(conversation_id conversation, user_id user, seq_t seq);
 key posting(conversation_id conversation, uint64_t term, seq_t seq);
+key log_entry(conversation_id room, uint64_t index);
+key links(conversation_id room);
+key report_case(conversation_id conversation, seq_t seq);
+key evidence(conversation_id conversation, seq_t seq);
+key reports_made(user_id user);
+key invitation(user_id user, conversation_id room);
+key banned_file(shard_id shard, file_id file);
 key kept_file(user_id user, file_id file);
 key naming(user_id user, conversation_id conversation, seq_t seq);
 key file_usage(user_id user);
@@ -195,6 +210,10 @@ key_range members(conversation_id conversation);
 key_range messages(conversation_id conversation, seq_t from, seq_t to);
 key_range client_ids(conversation_id conversation, user_id user);
 key_range client_ids(conversation_id conversation, user_id user, device_id device);
+
+/// The results of all sends of a conversation: those that are counted, and those with a name.
+std::array<key_range, 2> results(conversation_id conversation);
+
 key_range outbox(conversation_id conversation);
 key_range outbox(shard_id shard);
 key_range revised(conversation_id conversation, seq_t from, seq_t to);
@@ -202,7 +221,17 @@ key_range outsiders(conversation_id conversation);
 key_range mentions(conversation_id conversation, user_id user, seq_t from, seq_t to);
 key_range hidden(conversation_id conversation, user_id user, seq_t from, seq_t to);
 
+key_range reacted(conversation_id conversation, seq_t seq);
+key_range invitations(user_id user);
+key_range namings(user_id user);
+key_range cases(conversation_id conversation);
+key_range cases(shard_id shard);
+
+/// The rows of users of a shard who have a file.
+key_range keepers(shard_id shard, file_id file);
+
 /// Newest first, from before `before` on.
+key_range log_entries(conversation_id room, uint64_t before);
 key_range postings(conversation_id conversation, uint64_t term, seq_t before);
 
 /// The files of users of a shard whose ids begin with this byte: all their rows come

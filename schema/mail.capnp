@@ -21,6 +21,8 @@ struct Mail {
     toCourier @2 :ToCourier;
     tell @3 :Tell;
     parcel @4 :Parcel;
+    outcome @5 :Data;
+    # Of a command: an AdminReply whose request id is the ticket.
   }
 }
 
@@ -38,12 +40,16 @@ struct Origin {
   # Name of the service that acts for the user.
   file @8 :Client.Cursor;
   # All that it may read.
+  address @9 :Text;
+  # Before the login.
 }
 
 struct Requests {
   from @0 :Origin;
   frames @1 :List(Data);
   # ClientFrames as they came.
+  probing @2 :Bool;
+  # The user has tried too many names that nobody has.
 }
 
 struct ToRoom {
@@ -56,6 +62,10 @@ struct ToRoom {
     userChecked @5 :UserChecked;
     fileChecked @6 :FileChecked;
     dispatch @7 :Dispatch;
+    wipe @8 :Data;
+    # A Record.Outbox with a wipe.
+    command @9 :Data;
+    # An AdminRequest whose request id is the ticket.
   }
 }
 
@@ -86,6 +96,8 @@ struct Receipt {
   read @2 :UInt64;
   trulyDelivered @3 :UInt64;
   trulyRead @4 :UInt64;
+  discreet @5 :Bool;
+  blocked @6 :List(Id);
 }
 
 struct UserChecked {
@@ -96,8 +108,14 @@ struct UserChecked {
   blocksFull @4 :Bool;
   askingFull @5 :Bool;
   askedFull @6 :Bool;
+  # Only nodes of format 9 say so.
   chatsFull @7 :Bool;
   refuses @8 :Bool;
+  invitedOnly @9 :Bool;
+  young @10 :Bool;
+  write @11 :Client.Audience;
+  waitMs @12 :UInt32;
+  counted @13 :UInt64;
 }
 
 struct ToInbox {
@@ -127,9 +145,17 @@ struct ToInbox {
     presence @13 :PresenceNote;
     absence @14 :Data;
     # A Record.Outbox with one absent user.
+    invitation @16 :Data;
+    # A Record.Outbox with an invitation.
+    wipe @17 :Data;
+    command @18 :Data;
+    # Both as in ToRoom.
   }
   host @15 :Id;
   # Of checkUser: who would take the user in.
+  reaches @19 :List(Id);
+  report @20 :Data;
+  # Of checkUser, to the host's own inbox. The report is a Record.ReportsMade with one entry.
 }
 
 struct PresenceNote {
@@ -213,6 +239,7 @@ struct Parcel {
   ended @4 :Bool;
   # The inbox ended: its next life must be told of the session.
   live @5 :Bool;
+  misses @6 :UInt16;
 
   struct Frame {
     request @0 :UInt64;

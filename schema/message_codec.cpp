@@ -68,6 +68,7 @@ struct message_writer {
     y.setAccess(static_cast<schema::Access>(x.access));
     if (x.keep != retention{})
       write_retention(y.initKeep(), x.keep);
+    y.setSeconds(x.seconds);
   }
 
   void operator()(const revision& x) {
@@ -82,6 +83,7 @@ struct message_writer {
     for (capnp::uint i = 0; i < list.size(); ++i) {
       set_text(list[i].initWhat(count_of(x.reactions[i].what)), x.reactions[i].what);
       list[i].setCount(x.reactions[i].count);
+      list[i].setRecord(x.reactions[i].record);
     }
   }
 
@@ -143,7 +145,7 @@ void write_content(schema::Content::Builder out, const content& x) {
 }
 
 std::optional<revision> read_revision(schema::Revision::Reader x) {
-  revision result{x.getTarget(), {}, {}, {}, x.getCount()};
+  revision result{x.getTarget(), {}, {}, {}, x.getCount(), x.getMessage()};
   switch (x.which()) {
     case schema::Revision::EDIT: {
       auto body = read_content(x.getEdit());
@@ -171,6 +173,7 @@ std::optional<revision> read_revision(schema::Revision::Reader x) {
 void write_revision(schema::Revision::Builder out, const revision& x) {
   out.setTarget(x.target);
   out.setCount(x.count);
+  out.setMessage(x.message);
   switch (x.kind) {
     case revision_kind::edit:
       return write_content(out.initEdit(), x.content);
@@ -209,7 +212,8 @@ message read_message(schema::Message::Reader x) {
                           y.getUntil(),
                           static_cast<room_role>(y.getRole()),
                           static_cast<room_access>(y.getAccess()),
-                          read_retention(y.getKeep())};
+                          read_retention(y.getKeep()),
+                          y.getSeconds()};
       return result;
     }
     case schema::Message::REVISION: {
@@ -226,7 +230,7 @@ message read_message(schema::Message::Reader x) {
         break;
       revised now{*std::move(body), y.getEdited()};
       for (auto z : y.getReactions())
-        now.reactions.push_back({view(z.getWhat()), z.getCount()});
+        now.reactions.push_back({view(z.getWhat()), z.getCount(), z.getRecord()});
       result.body = std::move(now);
       return result;
     }

@@ -41,13 +41,15 @@ void write_absence(schema::Absence::Builder out, const absence& x) {
   for (capnp::uint i = 0; i < users.size(); ++i) {
     write_id(users[i].initUser(), x.users[i].id);
     users[i].setMentioned(x.users[i].mentioned);
+    users[i].setOnlyMentioned(x.users[i].only_mentioned);
   }
 }
 
 absence read_absence(schema::Absence::Reader in) {
   absence x{string(in.getSender()), in.getSeq(), in.getOrdinal(), in.getTime()};
   for (auto user : in.getUsers())
-    x.users.push_back({read_id<user_id>(user.getUser()), user.getMentioned()});
+    x.users.push_back(
+      {read_id<user_id>(user.getUser()), user.getMentioned(), user.getOnlyMentioned()});
   return x;
 }
 
@@ -76,6 +78,14 @@ frame encode(const outbox& x) {
       write_absence(out.initAbsence(), x.absence);
     if (x.closing)
       write_id(out.initClosing(), x.closing);
+    if (x.invitation.room) {
+      write_invitation(out.initInvitation(), x.invitation);
+      write_ids(out.initInvited(count_of(x.invited)), x.invited);
+    }
+    if (!x.wipe.by.empty()) {
+      write_wipe(out.initWipe(), x.wipe);
+      write_ids(out.initWiped(count_of(x.wiped)), x.wiped);
+    }
     if (x.contacts.empty())
       return;
     auto contacts = out.initContacts(count_of(x.contacts));
@@ -105,6 +115,10 @@ std::optional<outbox> decode<outbox>(std::string_view bytes) {
     x.walk = read_walk(in.getWalk());
     x.absence = read_absence(in.getAbsence());
     x.closing = read_id<user_id>(in.getClosing());
+    x.invitation = read_invitation(in.getInvitation());
+    x.invited = read_ids<user_id>(in.getInvited());
+    x.wipe = read_wipe(in.getWipe());
+    x.wiped = read_ids<conversation_id>(in.getWiped());
     return x;
   });
 }

@@ -5,6 +5,8 @@
 
 using Cxx = import "/capnp/c++.capnp";
 using Id = import "client.capnp".Id;
+using Audience = import "client.capnp".Audience;
+using Reason = import "client.capnp".Reason;
 using Access = import "client.capnp".Access;
 using State = import "client.capnp".ServerFrame.Contact.State;
 using Retention = import "client.capnp".Retention;
@@ -48,6 +50,8 @@ struct Account {
     # It had not ended when this was written.
     tenure @10 :UInt8;
     # 0: stays; 1: goes before others when there are too many; 2: is forgotten an hour after it was used.
+    address @11 :Text;
+    # Of its last login.
   }
 
   struct Key {
@@ -71,6 +75,16 @@ struct Account {
   # When the user, or an operator, closed the account; 0: it is open.
   subject @10 :Text;
   # The user as the issuer of JSON Web Tokens spells it: subjects that differ in case are different people.
+  write @13 :Audience;
+  add @14 :Audience;
+  mention @15 :Audience;
+  noReceipts @16 :Bool;
+  # As in ServerFrame.Privacy.
+  registered @17 :Bool;
+  # Made by `register` under format 10 or later: reaches only so many new people a day.
+  reachedOn @18 :UInt16;
+  reached @19 :List(UInt64);
+  # The new people of that day, by the low halves of their ids.
 }
 
 struct OnlineSession {
@@ -101,6 +115,19 @@ struct Conversation {
   # How many countable messages were let go; 0: none, or not counted.
   request @13 :UInt64;
   # Digest of the request that made it, if that may be repeated by its name.
+  creator @14 :Text;
+  offeredTo @15 :Text;
+  offeredUntil @16 :Int64;
+  orphaned @17 :UInt64;
+  # Seq at which the owner left; 0: there is one.
+  inviters @18 :import "client.capnp".Role;
+  slow @19 :UInt32;
+  newcomers @20 :UInt32;
+  logged @21 :UInt64;
+  # Entries that its log ever had.
+  due @22 :Int64;
+  # When an entry of the log, a ban, an invitation or a case ends next; 0: never.
+  dissolvedAt @23 :Int64;
 
   enum Kind {
     direct @0;
@@ -127,6 +154,12 @@ struct Pair {
     greeting @1 :Text;
     blocked @2 :Bool;
     # By this one.
+    unheard @3 :Bool;
+    # The other one is not shown the request.
+    unspoken @4 :Bool;
+    # The request stands for a first message: this one is not shown it.
+    refused @5 :Int64;
+    # When the other one last rejected a request of this one.
   }
 }
 
@@ -142,6 +175,10 @@ struct Contact {
   greeting @5 :Text;
   blocked @6 :Bool;
   remark @7 :Text;
+  young @8 :Bool;
+  # The account that asks is some days old.
+  seen @9 :Int64;
+  # When the user was last seen, for the other one, who is blocked.
 }
 
 struct Stay {
@@ -167,13 +204,160 @@ struct Member {
   trulyDelivered @9 :UInt64;
   trulyRead @10 :UInt64;
   # `delivered` and `read` are what others may know; these are for operators and push services.
+  since @11 :Int64;
+  # When the user came or went; 0: not known.
+  vouched @12 :Bool;
+  # Added by an admin.
+  removed @13 :Bool;
+  # Put out by an admin: does not come back by themselves.
+  returnedOn @14 :UInt16;
+  returns @15 :UInt8;
+  # How often the user came back by themselves on that day.
+  discreet @16 :Bool;
+  # Neither shows nor sees what was read.
+  before @17 :UInt64;
+  # In a direct chat: countable messages before the stay, or before `waitsFrom`.
+  waitsFrom @18 :UInt64;
+  # In a direct chat: the user's settings hold back what was written from there on; 0: they do not.
+  blocks @19 :List(Blocked);
+
+  struct Blocked {
+    # Another member, and how far each of the two was when the room learned of the block.
+    user @0 :Id;
+    delivered @1 :UInt64;
+    read @2 :UInt64;
+    theirDelivered @3 :UInt64;
+    theirRead @4 :UInt64;
+  }
 }
 
 struct Outsider {
-  # Who asked to be let into a room, or is banned from it; in the conversation's shard.
+  # Who asked to be let into a room, is banned from it or invited; in the conversation's shard.
   name @0 :Text;
   banned @1 :Bool;
   since @2 :Int64;
+  until @3 :Int64;
+  # 0: for ever.
+  reason @4 :Text;
+  invitedBy @5 :Id;
+}
+
+struct Links {
+  # Those of a room, in its shard.
+  links @0 :List(Link);
+
+  struct Link {
+    hash @0 :Data;
+    # BLAKE2b-256 of the code.
+    by @1 :Id;
+    created @2 :Int64;
+    until @3 :Int64;
+    uses @4 :UInt32;
+    # That are left.
+  }
+}
+
+struct Invitation {
+  # In the shard of the invited user.
+  room @0 :Id;
+  title @1 :Text;
+  by @2 :Text;
+  until @3 :Int64;
+  # 0: it is over.
+  members @4 :UInt32;
+}
+
+struct Mention {
+  # A message mentions a user, in the conversation's shard. Format 9 has a Counter here.
+  value @0 :UInt64;
+  by @1 :Id;
+}
+
+struct Case {
+  # What was reported of a message, a room or a user, in the conversation's shard.
+  version @0 :UInt64;
+  # Rises with each change.
+  about @1 :About;
+  user @2 :Text;
+  # Who wrote the message, or who was reported.
+  title @3 :Text;
+  seqs @4 :List(UInt64);
+  opened @5 :Int64;
+  until @6 :Int64;
+  # Then it is deleted.
+  held @7 :Bool;
+  # An operator has set `until`.
+  count @8 :UInt32;
+  reports @9 :List(Report);
+  # The first ones.
+  decision @10 :Decision;
+  decided @11 :Int64;
+  files @12 :List(File);
+
+  enum About {
+    message @0;
+    room @1;
+    user @2;
+    live @3;
+    # What a reporter quotes of a live room: unproven.
+  }
+
+  enum Decision {
+    open @0;
+    dismissed @1;
+    erased @2;
+    locked @3;
+  }
+
+  struct Report {
+    by @0 :Text;
+    time @1 :Int64;
+    reason @2 :Reason;
+    text @3 :Text;
+  }
+
+  struct File {
+    # Named by the evidence, and kept for it.
+    keeper @0 :Id;
+    seq @1 :UInt64;
+    hash @2 :Data;
+    size @3 :UInt64;
+  }
+}
+
+struct Evidence {
+  # Of a case. Never changed.
+  records @0 :List(Data);
+  # ServerFrames with one message each, in the order of the conversation.
+  cut @1 :Bool;
+  # There was more than it has place for.
+}
+
+struct ReportsMade {
+  # The last reports of a user, in the user's shard; oldest first.
+  reports @0 :List(Made);
+
+  struct Made {
+    time @0 :Int64;
+    conversation @1 :Id;
+    seq @2 :UInt64;
+    user @3 :Text;
+    reason @4 :Reason;
+  }
+}
+
+struct Wipe {
+  # Which messages of a conversation are to be recalled: those at `seqs`, or else those of `users` in that time.
+  by @0 :Text;
+  # Name of who orders it.
+  seqs @1 :List(UInt64);
+  users @2 :List(Id);
+  since @3 :Int64;
+  until @4 :Int64;
+  file @5 :Data;
+  # Only those that name the file with this SHA-256.
+  forget @6 :Text;
+  # The name of a user whose account is deleted: it is taken out of all that is kept.
 }
 
 struct ClientId {
@@ -202,12 +386,16 @@ struct Revised {
   struct Reaction {
     what @0 :Text;
     count @1 :UInt32;
+    records @2 :List(UInt64);
+    # Seqs of the latest few that stand, oldest first.
   }
 }
 
 struct Reacted {
   # How one member reacted to one message, in the conversation's shard.
   with @0 :List(Text);
+  records @1 :List(UInt64);
+  # The seq of each; format 9 has none.
 }
 
 struct Mailbox {
@@ -285,6 +473,11 @@ struct Outbox {
   # The message of this version found them away.
   closing @9 :Id;
   # A user who closed the account, and leaves rooms and contacts.
+  invitation @10 :Invitation;
+  invited @11 :List(Id);
+  wipe @12 :Wipe;
+  wiped @13 :List(Id);
+  # The conversations that are to do it; none: all of each user whom the wipe names.
 
   struct Change {
     user @0 :Id;
@@ -332,6 +525,8 @@ struct Absence {
   struct Absent {
     user @0 :Id;
     mentioned @1 :Bool;
+    onlyMentioned @2 :Bool;
+    # Would not be noted without that.
   }
 }
 

@@ -9,10 +9,14 @@ void write_side(schema::Pair::Side::Builder out, const pair::side& x) {
   if (!x.greeting.empty())
     set_text(out.initGreeting(count_of(x.greeting)), x.greeting);
   out.setBlocked(x.blocked);
+  out.setUnheard(x.unheard);
+  out.setUnspoken(x.unspoken);
+  out.setRefused(x.refused);
 }
 
 pair::side read_side(schema::Pair::Side::Reader in) {
-  return {in.getAsked(), string(in.getGreeting()), in.getBlocked()};
+  return {in.getAsked(),   string(in.getGreeting()), in.getBlocked(),
+          in.getUnheard(), in.getUnspoken(),         in.getRefused()};
 }
 
 void write_pair(schema::Pair::Builder out, const pair& x) {
@@ -37,6 +41,17 @@ wire::retention read_keep(wire::schema::Retention::Reader in) {
   return {in.getSeconds(), in.getMessages()};
 }
 
+void write_blocks(capnp::List<schema::Member::Blocked>::Builder out,
+                  const std::vector<blocked_member>& xs) {
+  for (capnp::uint i = 0; i < out.size(); ++i) {
+    write_id(out[i].initUser(), xs[i].user);
+    out[i].setDelivered(xs[i].own.delivered);
+    out[i].setRead(xs[i].own.read);
+    out[i].setTheirDelivered(xs[i].theirs.delivered);
+    out[i].setTheirRead(xs[i].theirs.read);
+  }
+}
+
 } // namespace
 
 frame encode(const conversation& x) {
@@ -58,6 +73,18 @@ frame encode(const conversation& x) {
     out.setFirstTime(x.first_time);
     out.setGone(x.gone);
     out.setRequest(x.request);
+    if (!x.creator.empty())
+      set_text(out.initCreator(count_of(x.creator)), x.creator);
+    if (!x.offered_to.empty())
+      set_text(out.initOfferedTo(count_of(x.offered_to)), x.offered_to);
+    out.setOfferedUntil(x.offered_until);
+    out.setOrphaned(x.orphaned);
+    out.setInviters(static_cast<wire::schema::Role>(x.inviters));
+    out.setSlow(x.slow);
+    out.setNewcomers(x.newcomers);
+    out.setLogged(x.logged);
+    out.setDue(x.due);
+    out.setDissolvedAt(x.dissolved_at);
   });
 }
 
@@ -80,7 +107,17 @@ std::optional<conversation> decode<conversation>(std::string_view bytes) {
                           in.getFirst(),
                           in.getFirstTime(),
                           in.getGone(),
-                          in.getRequest()};
+                          in.getRequest(),
+                          string(in.getCreator()),
+                          string(in.getOfferedTo()),
+                          in.getOfferedUntil(),
+                          in.getOrphaned(),
+                          static_cast<wire::room_role>(in.getInviters()),
+                          in.getSlow(),
+                          in.getNewcomers(),
+                          in.getLogged(),
+                          in.getDue(),
+                          in.getDissolvedAt()};
     });
 }
 
@@ -97,6 +134,16 @@ frame encode(const member& x) {
     out.setMutedUntil(x.muted_until);
     out.setTrulyDelivered(x.truly.delivered);
     out.setTrulyRead(x.truly.read);
+    out.setSince(x.since);
+    out.setVouched(x.vouched);
+    out.setRemoved(x.removed);
+    out.setReturnedOn(x.returned_on);
+    out.setReturns(x.returns);
+    out.setDiscreet(x.discreet);
+    out.setBefore(x.before);
+    out.setWaitsFrom(x.waits_from);
+    if (!x.blocks.empty())
+      write_blocks(out.initBlocks(count_of(x.blocks)), x.blocks);
   });
 }
 
@@ -112,7 +159,19 @@ std::optional<member> decode<member>(std::string_view bytes) {
              stays(in.getEarlier()),
              in.getAdmin(),
              in.getMutedUntil(),
-             {in.getTrulyDelivered(), in.getTrulyRead()}};
+             {in.getTrulyDelivered(), in.getTrulyRead()},
+             in.getSince(),
+             in.getVouched(),
+             in.getRemoved(),
+             in.getReturnedOn(),
+             in.getReturns(),
+             in.getDiscreet(),
+             in.getBefore(),
+             in.getWaitsFrom()};
+    for (auto y : in.getBlocks())
+      x.blocks.push_back({read_id<user_id>(y.getUser()),
+                          {y.getDelivered(), y.getRead()},
+                          {y.getTheirDelivered(), y.getTheirRead()}});
     x.truly.merge(shown); // Rows of format 9 have nothing else.
     return x;
   });
@@ -123,6 +182,11 @@ frame encode(const outsider& x) {
     set_text(out.initName(count_of(x.name)), x.name);
     out.setBanned(x.banned);
     out.setSince(x.since);
+    out.setUntil(x.until);
+    if (!x.reason.empty())
+      set_text(out.initReason(count_of(x.reason)), x.reason);
+    if (x.invited_by)
+      write_id(out.initInvitedBy(), x.invited_by);
   });
 }
 
@@ -130,7 +194,9 @@ template <>
 std::optional<outsider> decode<outsider>(std::string_view bytes) {
   return with_root<schema::Outsider>(
     bytes, [](schema::Outsider::Reader in) -> std::optional<outsider> {
-      return outsider{string(in.getName()), in.getBanned(), in.getSince()};
+      return outsider{string(in.getName()),   in.getBanned(),
+                      in.getSince(),          in.getUntil(),
+                      string(in.getReason()), read_id<user_id>(in.getInvitedBy())};
     });
 }
 
@@ -192,19 +258,21 @@ frame encode(const revised& x) {
     for (capnp::uint i = 0; i < reactions.size(); ++i) {
       set_text(reactions[i].initWhat(count_of(x.reactions[i].what)), x.reactions[i].what);
       reactions[i].setCount(x.reactions[i].count);
+      write_numbers(reactions[i].initRecords(count_of(x.reactions[i].records)),
+                    x.reactions[i].records);
     }
   });
 }
 
 template <>
 std::optional<revised> decode<revised>(std::string_view bytes) {
-  return with_root<schema::Revised>(bytes,
-                                    [](schema::Revised::Reader in) -> std::optional<revised> {
-                                      revised x{read_numbers(in.getEdits()), in.getRecalled(), {}};
-                                      for (auto y : in.getReactions())
-                                        x.reactions.push_back({string(y.getWhat()), y.getCount()});
-                                      return x;
-                                    });
+  return with_root<schema::Revised>(
+    bytes, [](schema::Revised::Reader in) -> std::optional<revised> {
+      revised x{read_numbers(in.getEdits()), in.getRecalled(), {}};
+      for (auto y : in.getReactions())
+        x.reactions.push_back({string(y.getWhat()), y.getCount(), read_numbers(y.getRecords())});
+      return x;
+    });
 }
 
 frame encode(const reacted& x) {
@@ -212,6 +280,7 @@ frame encode(const reacted& x) {
     auto with = out.initWith(count_of(x.with));
     for (capnp::uint i = 0; i < with.size(); ++i)
       write_text(with, i, x.with[i]);
+    write_numbers(out.initRecords(count_of(x.records)), x.records);
   });
 }
 
@@ -222,6 +291,8 @@ std::optional<reacted> decode<reacted>(std::string_view bytes) {
                                       reacted x;
                                       for (auto y : in.getWith())
                                         x.with.push_back(string(y));
+                                      x.records = read_numbers(in.getRecords());
+                                      x.records.resize(x.with.size());
                                       return x;
                                     });
 }

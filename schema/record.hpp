@@ -41,6 +41,10 @@ inline constexpr uint16_t format_with_avatars = 10;
 /// Before this one results of sends always had a digest of what was sent: a recall leaves it.
 inline constexpr uint16_t format_without_digests = 10;
 
+/// Nodes that cannot read this one know neither silent blocks nor what belongs to privacy, reports
+/// and the logs of rooms.
+inline constexpr uint16_t format_with_safety = 10;
+
 enum class role : uint16_t { person, service };
 
 /// How long a device is remembered.
@@ -62,6 +66,7 @@ struct device {
   time_us session_start = 0;
   bool session_open = false; ///< Had not ended when this was written.
   record::tenure tenure = tenure::lasting;
+  std::string address{}; ///< Of its last login.
 };
 
 /// Of a service, which comes in with it as often as it likes.
@@ -93,6 +98,10 @@ struct account {
   std::string subject{};    ///< As JSON Web Tokens spell the user.
   std::vector<api_key> keys{};
   time_us closed = 0; ///< Since then nobody logs in any more; 0: it is open.
+  wire::privacy privacy{};
+  bool registered = false; ///< By itself: reaches only so many new people a day.
+  day_t reached_on = 0;
+  std::vector<uint64_t> reached{}; ///< The new people of that day, by the low halves of their ids.
 };
 
 /// When a device was online.
@@ -107,7 +116,10 @@ struct pair {
   struct side {
     time_us asked = 0; ///< 0: did not, or that is settled.
     std::string greeting{};
-    bool blocked = false; ///< By this one.
+    bool blocked = false;  ///< By this one.
+    bool unheard = false;  ///< The other one is not shown the request.
+    bool unspoken = false; ///< The request stands for a first message: this one is not shown it.
+    time_us refused = 0;   ///< When the other one last rejected a request of this one.
 
     friend bool operator==(const side&, const side&) = default;
   };
@@ -137,6 +149,16 @@ struct conversation {
   time_us first_time = 0; ///< When that was written, or before; 0: not before `created`.
   ordinal_t gone = 0;     ///< Countable messages that were let go; 0: none, or not counted.
   uint64_t request = 0;   ///< Digest of the one that made it, if that has a name.
+  std::string creator{};
+  std::string offered_to{};                           ///< Who may claim it ...
+  time_us offered_until = 0;                          ///< ... before then.
+  seq_t orphaned = 0;                                 ///< Where the owner left; 0: there is one.
+  wire::room_role inviters = wire::room_role::member; ///< The lowest role that may invite.
+  uint32_t slow = 0;                                  ///< Seconds between two messages of a member.
+  uint32_t newcomers = 0;                             ///< Seconds after joining without writing.
+  uint64_t logged = 0;                                ///< Entries that its log ever had.
+  time_us due = 0;          ///< When something that it keeps for a time ends next; 0: never.
+  time_us dissolved_at = 0; ///< 0: not known.
 };
 
 /// A membership: from the event that let the user in to the one that let them
@@ -164,6 +186,13 @@ struct reach {
   friend bool operator==(const reach&, const reach&) = default;
 };
 
+/// A member whom another one has blocked, and how far both were when the room learned of it.
+struct blocked_member {
+  user_id user;
+  reach own{};
+  reach theirs{};
+};
+
 struct member {
   std::string name;
   bool owner = false;
@@ -173,7 +202,22 @@ struct member {
   std::vector<stay> earlier{}; ///< Oldest first.
   bool admin = false;
   time_us muted_until = 0;
-  reach truly{}; ///< For operators and push services; no less than what is shown.
+  reach truly{};        ///< For operators and push services; no less than what is shown.
+  time_us since = 0;    ///< When the user came or went; 0: not known.
+  bool vouched = false; ///< Added by an admin.
+  bool removed = false; ///< Put out by an admin.
+  day_t returned_on = 0;
+  uint8_t returns = 0;   ///< How often the user came back by themselves on that day.
+  bool discreet = false; ///< Neither shows nor sees what was read.
+  ordinal_t before = 0;  ///< In a direct chat: messages before the stay, or before `waits_from`.
+  seq_t waits_from = 0;  ///< In a direct chat: the user's settings hold back all from there on.
+  std::vector<blocked_member> blocks{};
+
+  /// Null unless this member has blocked that one.
+  const blocked_member* block_of(user_id other) const noexcept {
+    auto at = std::ranges::find(blocks, other, &blocked_member::user);
+    return at == blocks.end() ? nullptr : &*at;
+  }
 
   wire::room_role role() const noexcept {
     if (owner)
@@ -182,11 +226,114 @@ struct member {
   }
 };
 
-/// Who asked to be let into a room, or is banned from it.
+/// Who asked to be let into a room, is banned from it or invited.
 struct outsider {
   std::string name;
   bool banned = false;
   time_us since = 0;
+  time_us until = 0; ///< 0: for ever.
+  std::string reason{};
+  user_id invited_by{};
+
+  /// The list in which the user stands; that of members if it is over.
+  wire::member_list list(time_us now) const noexcept {
+    if (until != 0 && now >= until)
+      return wire::member_list::members;
+    if (banned)
+      return wire::member_list::banned;
+    return invited_by ? wire::member_list::invited : wire::member_list::asking;
+  }
+};
+
+/// Lets into a room whoever has its code.
+struct link {
+  std::string hash; ///< Of the code.
+  user_id by;
+  time_us created = 0;
+  time_us until = 0;
+  uint32_t uses = 0; ///< That are left.
+};
+
+struct links {
+  std::vector<link> all;
+};
+
+struct invitation {
+  conversation_id room;
+  std::string title{};
+  std::string by{};
+  time_us until = 0; ///< 0: it is over.
+  uint32_t members = 0;
+};
+
+/// A message mentions a user.
+struct mention {
+  user_id by; ///< Nobody in rows of format 9.
+};
+
+enum class case_subject : uint16_t { message, room, user, live };
+
+enum class case_decision : uint16_t { open, dismissed, erased, locked };
+
+/// What was reported of a message, a room or a user.
+struct report_case {
+  struct report {
+    std::string by;
+    time_us time = 0;
+    wire::report_reason reason = wire::report_reason::other;
+    std::string text;
+  };
+
+  /// Named by the evidence, and kept for it.
+  struct file {
+    user_id keeper;
+    seq_t seq = 0;
+    file_ref what;
+  };
+
+  uint64_t version = 0; ///< Rises with each change.
+  case_subject about = case_subject::message;
+  std::string user{}; ///< Who wrote the message, or was reported.
+  std::string title{};
+  std::vector<seq_t> seqs{};
+  time_us opened = 0;
+  time_us until = 0; ///< Then it is deleted.
+  bool held = false; ///< An operator has set `until`.
+  uint32_t count = 0;
+  std::vector<report> reports{}; ///< The first ones.
+  case_decision decision = case_decision::open;
+  time_us decided = 0;
+  std::vector<file> files{};
+};
+
+/// Copies of messages, in the order of the conversation.
+struct evidence {
+  std::vector<frame> records;
+  bool cut = false; ///< There was more than it has place for.
+};
+
+struct report_made {
+  time_us time = 0;
+  conversation_id conversation;
+  seq_t seq = 0;
+  std::string user{};
+  wire::report_reason reason = wire::report_reason::other;
+};
+
+/// The last ones of a user, oldest first.
+struct reports_made {
+  std::vector<report_made> all;
+};
+
+/// Which messages are to be recalled: those at `seqs`, or else those of `users` in that time.
+struct wipe {
+  std::string by{}; ///< Name of who orders it.
+  std::vector<seq_t> seqs{};
+  std::vector<user_id> users{};
+  time_us since = 0;
+  time_us until = 0;
+  std::string file{};   ///< Only those that name the file with this SHA-256.
+  std::string forget{}; ///< The name of a deleted account: it is taken out of all that is kept.
 };
 
 struct client_id {
@@ -204,6 +351,7 @@ struct revised {
   struct reaction {
     std::string what;
     uint32_t count = 0;
+    std::vector<seq_t> records{}; ///< The latest few that stand, oldest first.
   };
 
   std::vector<seq_t> edits; ///< Oldest first.
@@ -214,6 +362,7 @@ struct revised {
 /// How one member reacted to one message.
 struct reacted {
   std::vector<std::string> with;
+  std::vector<seq_t> records{}; ///< Of each; 0: not known.
 };
 
 /// What a user made of a conversation.
@@ -303,6 +452,8 @@ struct contact {
   std::string greeting{};
   bool blocked = false;
   std::string remark{};
+  bool young = false; ///< The account that asks is some days old.
+  time_us seen = 0;   ///< When the user was last seen, for the other one, who is blocked.
 };
 
 /// What a row of one user's contacts must become.
@@ -324,6 +475,7 @@ struct absence {
   struct user {
     user_id id;
     bool mentioned = false;
+    bool only_mentioned = false; ///< Would not be noted without that.
   };
 
   std::string sender;
@@ -360,6 +512,10 @@ struct outbox {
   record::walk walk{};
   record::absence absence{};
   user_id closing{}; ///< Who closed the account, and still leaves rooms and contacts.
+  record::invitation invitation{};
+  std::vector<user_id> invited{};
+  record::wipe wipe{};
+  std::vector<conversation_id> wiped{}; ///< Those that are to do it; none: all of `wipe.users`.
 };
 
 struct counter {
@@ -376,6 +532,12 @@ frame encode(const account& x);
 frame encode(const conversation& x);
 frame encode(const member& x);
 frame encode(const outsider& x);
+frame encode(const links& x);
+frame encode(const invitation& x);
+frame encode(const mention& x);
+frame encode(const report_case& x);
+frame encode(const evidence& x);
+frame encode(const reports_made& x);
 
 /// Results of one device that were stored together, oldest first: at least one,
 /// at most limits::client_ids_per_row.

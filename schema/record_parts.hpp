@@ -55,6 +55,8 @@ inline void write_contact(schema::Contact::Builder out, const contact& x) {
   out.setBlocked(x.blocked);
   if (!x.remark.empty())
     set_text(out.initRemark(count_of(x.remark)), x.remark);
+  out.setYoung(x.young);
+  out.setSeen(x.seen);
 }
 
 inline contact read_contact(schema::Contact::Reader in) {
@@ -65,7 +67,32 @@ inline contact read_contact(schema::Contact::Reader in) {
           in.getSince(),
           string(in.getGreeting()),
           in.getBlocked(),
-          string(in.getRemark())};
+          string(in.getRemark()),
+          in.getYoung(),
+          in.getSeen()};
 }
+
+template <class Id>
+std::vector<Id> read_ids(capnp::List<wire::schema::Id>::Reader xs) {
+  std::vector<Id> result;
+  for (auto x : xs)
+    result.push_back(read_id<Id>(x));
+  return result;
+}
+
+template <class Id>
+void write_ids(capnp::List<wire::schema::Id>::Builder out, const std::vector<Id>& xs) {
+  for (capnp::uint i = 0; i < out.size(); ++i)
+    write_id(out[i], xs[i]);
+}
+
+void write_invitation(schema::Invitation::Builder out, const invitation& x);
+invitation read_invitation(schema::Invitation::Reader in);
+
+void write_wipe(schema::Wipe::Builder out, const wipe& x);
+wipe read_wipe(schema::Wipe::Reader in);
+
+void write_report(schema::ReportsMade::Made::Builder out, const report_made& x);
+report_made read_report(schema::ReportsMade::Made::Reader in);
 
 } // namespace parley::record

@@ -3,8 +3,8 @@
 #include "schema/client.capnp.h"
 #include "schema/wire.hpp"
 
-// What is changed in rooms and of their members, between client.capnp and plain values. A part of
-// the codec; nobody else includes this.
+// The members and settings of rooms and their changes, between client.capnp and plain values. A
+// part of the codec; nobody else includes this.
 
 namespace parley::wire {
 
@@ -13,5 +13,8 @@ void write_change(schema::ClientFrame::ChangeRoom::Builder out, const change_roo
 
 client_body read_change(schema::ClientFrame::ChangeMembers::Reader x);
 void write_change(schema::ClientFrame::ChangeMembers::Builder out, const change_members& x);
+
+members_page read_members_page(schema::ServerFrame::MembersPage::Reader x);
+void write_members_page(schema::ServerFrame::MembersPage::Builder out, const members_page& x);
 
 } // namespace parley::wire

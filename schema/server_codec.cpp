@@ -6,6 +6,8 @@
 #include "schema/limits.hpp"
 #include "schema/message_codec.hpp"
 #include "schema/presence_codec.hpp"
+#include "schema/room_change_codec.hpp"
+#include "schema/safety_codec.hpp"
 #include "schema/service_codec.hpp"
 #include "schema/user_codec.hpp"
 
@@ -80,21 +82,8 @@ std::optional<server_body> read_body(schema::ServerFrame::Reader x) {
       return change{read_id<conversation_id>(y.getRoom()), y.getSeq(), y.getPending(), y.getAsked(),
                     y.getRepeated()};
     }
-    case which::MEMBERS: {
-      auto y = x.getMembers();
-      members_page page{{},
-                        y.getTotal(),
-                        y.getMore(),
-                        static_cast<room_access>(y.getAccess()),
-                        y.getQuiet(),
-                        view(y.getAnnouncement()),
-                        read_retention(y.getKeep())};
-      for (auto z : y.getMembers())
-        page.members.push_back({read_id<user_id>(z.getUser()), view(z.getName()), z.getOwner(),
-                                z.getDelivered(), z.getRead(), static_cast<room_role>(z.getRole()),
-                                z.getMutedUntil()});
-      return page;
-    }
+    case which::MEMBERS:
+      return read_members_page(x.getMembers());
     case which::CONVERSATION:
       return read_conversation(x.getConversation());
     case which::RECEIPT: {
@@ -176,6 +165,22 @@ std::optional<server_body> read_body(schema::ServerFrame::Reader x) {
       return read_user_profile(x.getProfile());
     case which::ONLINE_TIMES:
       return read_online_times_found(x.getOnlineTimes());
+    case which::PRIVACY:
+      return read_safety(x.getPrivacy());
+    case which::INVITATION:
+      return read_safety(x.getInvitation());
+    case which::INVITATIONS:
+      return read_safety(x.getInvitations());
+    case which::LINKS:
+      return read_safety(x.getLinks());
+    case which::ROOM_LOG:
+      return read_safety(x.getRoomLog());
+    case which::REPORTS:
+      return read_safety(x.getReports());
+    case which::LOGGED:
+      return logged{read_message(x.getLogged())};
+    case which::DEVICE_ADDED:
+      return device_added{read_device(x.getDeviceAdded())};
     case which::NONE:
       break;
   }
@@ -261,27 +266,7 @@ struct server_writer {
   }
 
   void operator()(const members_page& x) {
-    auto y = out.initMembers();
-    auto list = y.initMembers(count_of(x.members));
-    for (size_t i = 0; i < x.members.size(); ++i) {
-      auto z = list[static_cast<capnp::uint>(i)];
-      auto& m = x.members[i];
-      write_id(z.initUser(), m.user);
-      set_text(z.initName(count_of(m.name)), m.name);
-      z.setOwner(m.owner);
-      z.setDelivered(m.delivered);
-      z.setRead(m.read);
-      z.setRole(static_cast<schema::Role>(m.role));
-      z.setMutedUntil(m.muted_until);
-    }
-    y.setTotal(x.total);
-    y.setMore(x.more);
-    y.setAccess(static_cast<schema::Access>(x.access));
-    y.setQuiet(x.quiet);
-    if (!x.announcement.empty())
-      set_text(y.initAnnouncement(count_of(x.announcement)), x.announcement);
-    if (x.keep != retention{})
-      write_retention(y.initKeep(), x.keep);
+    write_members_page(out.initMembers(), x);
   }
 
   void operator()(const conversation& x) {
@@ -426,6 +411,38 @@ struct server_writer {
 
   void operator()(const online_times& x) {
     write_online_times(out.initOnlineTimes(), x);
+  }
+
+  void operator()(const privacy& x) {
+    write_safety(out.initPrivacy(), x);
+  }
+
+  void operator()(const invitation& x) {
+    write_safety(out.initInvitation(), x);
+  }
+
+  void operator()(const invitations_page& x) {
+    write_safety(out.initInvitations(), x);
+  }
+
+  void operator()(const links& x) {
+    write_safety(out.initLinks(), x);
+  }
+
+  void operator()(const room_log_page& x) {
+    write_safety(out.initRoomLog(), x);
+  }
+
+  void operator()(const reports& x) {
+    write_safety(out.initReports(), x);
+  }
+
+  void operator()(const logged& x) {
+    write_message(out.initLogged(), x.what);
+  }
+
+  void operator()(const device_added& x) {
+    write_device(out.initDeviceAdded(), x.what);
   }
 };
 

@@ -99,7 +99,15 @@ enum class event_kind : uint16_t {
   announced,
   access_changed,
   dissolved,
-  keep_changed
+  keep_changed,
+  offered,
+  inviters_changed,
+  slow_changed,
+  newcomers_changed,
+  invited,
+  recalled,
+  link_made,
+  link_revoked
 };
 
 struct event {
@@ -110,6 +118,7 @@ struct event {
   room_role role = room_role::member;
   room_access access = room_access::closed;
   retention keep{};
+  uint32_t seconds = 0;
 };
 
 enum class revision_kind : uint16_t { edit, recall, react, unreact };
@@ -121,11 +130,13 @@ struct revision {
   wire::content content{};     ///< Of an edit.
   std::string_view reaction{}; ///< Of the other two.
   uint32_t count = 0;          ///< In records: of those who react so.
+  seq_t message = 0; ///< In records of the recall of a reaction: which message has lost it.
 };
 
 struct reaction {
   std::string_view what;
   uint32_t count = 0;
+  seq_t record = 0; ///< Of the latest one, by which an admin recalls it; 0: not known.
 };
 
 /// What a message that was changed has become.
@@ -375,7 +386,7 @@ struct leave {
   conversation_id room;
 };
 
-enum class member_list : uint16_t { members, asking, banned };
+enum class member_list : uint16_t { members, asking, banned, newest, invited };
 
 struct list_members {
   conversation_id room;
@@ -392,7 +403,19 @@ struct list_readers {
   uint32_t limit = 0;
 };
 
-enum class room_change : uint16_t { title, announcement, access, quiet, transfer, dissolve, keep };
+enum class room_change : uint16_t {
+  title,
+  announcement,
+  access,
+  quiet,
+  transfer,
+  dissolve,
+  keep,
+  claim,
+  inviters,
+  slow,
+  newcomers
+};
 
 struct change_room {
   conversation_id room;
@@ -401,6 +424,8 @@ struct change_room {
   room_access access = room_access::closed;
   bool quiet = false;
   retention keep{};
+  room_role inviters = room_role::member;
+  uint32_t seconds = 0; ///< Of slow and newcomers.
 };
 
 enum class member_change : uint16_t { ban, unban, role, mute, approve, refuse };
@@ -557,6 +582,85 @@ struct prove {
   std::string_view challenge;
 };
 
+/// Who may do something to a user.
+enum class audience : uint16_t { everybody, contacts, nobody };
+
+/// What a user lets others do and see.
+struct privacy {
+  audience write = audience::everybody; ///< Begin a direct chat.
+  audience add = audience::everybody;   ///< To rooms; others invite.
+  audience mention = audience::everybody;
+  bool receipts = true; ///< Others see what the user read, and the user what they read.
+
+  friend bool operator==(const privacy&, const privacy&) = default;
+};
+
+enum class privacy_change : uint16_t { write, add, mention, receipts };
+
+struct set_privacy {
+  privacy_change what = privacy_change::write;
+  audience who = audience::everybody;
+  bool receipts = true;
+};
+
+struct ask_privacy {};
+
+/// A ban with an end and a reason.
+struct expel {
+  conversation_id room;
+  std::vector<std::string_view> members;
+  time_us until = 0; ///< 0: for ever.
+  std::string_view reason{};
+  uint32_t wipe = 0; ///< What they wrote in the last so many seconds is recalled.
+};
+
+/// Joins by a link.
+struct enter {
+  conversation_id room;
+  std::string_view code;
+  bool look = false; ///< Only asks what the link leads to.
+};
+
+enum class link_change : uint16_t { list, make, revoke };
+
+struct change_links {
+  conversation_id room;
+  link_change what = link_change::list;
+  std::string_view code{}; ///< To make: limits::link_code_bytes random bytes.
+  uint32_t seconds = 0;    ///< 0: limits::link_for.
+  uint32_t uses = 0;       ///< 0: limits::link_uses.
+  uint64_t id = 0;         ///< To revoke.
+};
+
+/// For admins: what was done to people in a room.
+struct read_room_log {
+  conversation_id room;
+  uint64_t before = 0; ///< 0: from the last entry on.
+  uint32_t limit = 0;
+};
+
+struct list_invitations {
+  conversation_id after{};
+  uint32_t limit = 0;
+};
+
+enum class report_reason : uint16_t { spam, abuse, threat, sexual, minor, illegal, other };
+
+/// What people call them.
+inline constexpr std::array<std::string_view, 7> report_reason_names{
+  "spam", "abuse", "threat", "sexual", "minor", "illegal", "other"};
+
+/// Of messages; without any, of the conversation; without that, of the user.
+struct report {
+  conversation_id conversation{};
+  std::vector<seq_t> seqs{};
+  std::string_view user{};
+  report_reason reason = report_reason::other;
+  std::string_view text{};
+};
+
+struct list_reports {};
+
 using client_body = one_of<std::variant<
   unknown, hello, register_account, login, logout, change_password, import_account, send, ack, read,
   list_conversations, read_history, create_room, invite, kick, join, leave, list_members, ping,
@@ -564,7 +668,8 @@ using client_body = one_of<std::variant<
   keep_file, change_contact, list_contacts, set_presence, ask_presence, change_conversation,
   list_readers, list_devices, revoke, set_profile, ask_profile, read_online_times, search,
   broadcast, read_notices, confirm_notices, prove, quiet_login, ticket_login, act_for,
-  list_accounts, list_rooms, close_account, get_avatar>>;
+  list_accounts, list_rooms, close_account, get_avatar, set_privacy, ask_privacy, expel, enter,
+  change_links, read_room_log, list_invitations, report, list_reports>>;
 
 struct client_frame {
   uint64_t request = 0;
@@ -636,6 +741,9 @@ inline constexpr std::string_view feature_notices = "notices";
 /// A node that names this one makes live rooms.
 inline constexpr std::string_view feature_live_rooms = "live-rooms";
 
+/// A node that names this one has settings for privacy, links and logs of rooms, and reports.
+inline constexpr std::string_view feature_safety = "safety";
+
 struct session {
   user_id user;
   device_id device;
@@ -682,10 +790,16 @@ struct device {
   time_us expires = 0;   ///< Of its token, if it is not used before; 0: never.
   bool online = false;
   bool current = false;
+  std::string_view address{}; ///< Of its last login; empty: not known.
 };
 
 struct devices {
   std::vector<device> all; ///< Used last first.
+};
+
+/// Another device of the user logged in for the first time.
+struct device_added {
+  device what;
 };
 
 struct found {
@@ -770,6 +884,9 @@ struct member {
   seq_t read = 0;
   room_role role = room_role::member;
   time_us muted_until = 0;
+  time_us since = 0; ///< When the user came, asked, or was banned or invited.
+  time_us until = 0; ///< Of a ban or an invitation.
+  std::string_view reason{};
 };
 
 struct members_page {
@@ -780,6 +897,11 @@ struct members_page {
   bool quiet = false;
   std::string_view announcement{};
   retention keep{};
+  std::string_view creator{};
+  std::string_view offered_to{}; ///< Who may claim the room.
+  room_role inviters = room_role::member;
+  uint32_t slow = 0; ///< Both in seconds.
+  uint32_t newcomers = 0;
 };
 
 struct receipt {
@@ -889,13 +1011,64 @@ struct proof {
   std::string_view bytes;
 };
 
+struct invitation {
+  conversation_id room;
+  std::string_view title{};
+  std::string_view by{};
+  time_us until = 0; ///< 0: it is over.
+  uint32_t members = 0;
+};
+
+struct invitations_page {
+  std::vector<invitation> invitations;
+  bool more = false;
+};
+
+struct link {
+  uint64_t id = 0;
+  std::string_view by;
+  time_us created = 0;
+  time_us until = 0;
+  uint32_t uses = 0;       ///< That are left.
+  std::string_view code{}; ///< Only in the answer to the request that made it.
+};
+
+struct links {
+  conversation_id room;
+  std::vector<link> all{};
+};
+
+struct room_log_page {
+  conversation_id room;
+  std::vector<std::string_view> records{}; ///< Events, newest first.
+  uint64_t next = 0;                       ///< `before` of the next request; 0: that was all.
+};
+
+/// A new entry in the log of a room.
+struct logged {
+  message what;
+};
+
+struct report_made {
+  time_us time = 0;
+  conversation_id conversation;
+  seq_t seq = 0;
+  std::string_view user{};
+  report_reason reason = report_reason::other;
+};
+
+struct reports {
+  std::vector<report_made> all; ///< Oldest first.
+};
+
 using server_body =
   one_of<std::variant<unknown, message, sent, done, error, welcome, session, conversations_page,
                       history_page, change, members_page, conversation, receipt, closing, ping,
                       pong, versions_page, hidden, typing, file_state, file_piece, contact,
                       contacts_page, presence, presences, presence_forgotten, readers_page,
                       live_message, dropped, devices, user_profile, online_times, found,
-                      notices_page, proof, accounts_page, rooms_page>>;
+                      notices_page, proof, accounts_page, rooms_page, privacy, invitation,
+                      invitations_page, links, room_log_page, logged, device_added, reports>>;
 
 struct server_frame {
   uint64_t request = 0;

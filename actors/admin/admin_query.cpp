@@ -205,7 +205,7 @@ void admin_query_state::command(const std::string& user) {
 void admin_query_state::command(user_id id) {
   if (!is_led_here(shard_of(id)))
     return;
-  ticket_ = dir_->queries.wait(admin_query_actor{self});
+  ticket_ = dir_->queries.wait(admin_query_actor{self}, dir_->self);
   inbox_mails mail;
   mail.items.push_back(
     {id, parley::command{ticket_, std::get<admin::give_command>(question_).what}});
@@ -216,7 +216,7 @@ void admin_query_state::command(conversation_id x) {
   if (!is_led_here(shard_of(x)))
     return;
   auto way = std::get_if<admin::ask_way>(&question_);
-  ticket_ = dir_->queries.wait(admin_query_actor{self});
+  ticket_ = dir_->queries.wait(admin_query_actor{self}, dir_->self);
   room_mails mail;
   mail.items.push_back({x, parley::command{ticket_, {}}});
   auto& what = std::get<parley::command>(mail.items.back().what).what;
@@ -249,6 +249,10 @@ void admin_query_state::command(shard_id x) {
 void admin_query_state::command(admin::the_journal) {
   found_ = seen_of(info_of("journal", dir_->journal));
   self->send(dir_->journal, parley::command{});
+}
+
+void admin_query_state::command(admin::every_shard) {
+  refuse(ec::unsupported);
 }
 
 void admin_query_state::command(node_id x) {

@@ -69,6 +69,7 @@ private:
   void command(shard_id x);
   void command(admin::the_journal);
   void command(node_id x);
+  void command(admin::every_shard);
   bool is_led_here(shard_id x);
   void show_outcomes();
 

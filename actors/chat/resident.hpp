@@ -36,6 +36,8 @@ struct resident_state {
       core->allow_files(dir->files);
     if constexpr (requires { core->rule_logins(dir->logins); })
       core->rule_logins(dir->logins);
+    if constexpr (requires { core->limit_strangers(dir->strangers); })
+      core->limit_strangers(dir->strangers);
     auto out = begin();
     auto now = now_of(self, *dir);
     core->start(now, out);

@@ -142,6 +142,7 @@ void peer_state::hand_on(peer_message&& x) {
 void peer_state::deliver(std::vector<node_mail>& mails) {
   auto mail = sort_mail(std::move(mails));
   hand_to_routers(*dir_, std::move(mail.parcels));
+  hand_to_queries(*dir_, std::move(mail.outcomes));
   for (auto& [shard, x] : mail.shards)
     caf::anon_send(dir_->shard(shard), std::move(x));
 }

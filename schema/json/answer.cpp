@@ -144,7 +144,12 @@ struct answer_json {
                 {"access", name_of(x.access)},
                 {"quiet", x.quiet},
                 {"announcement", x.announcement},
-                {"keep", {{"seconds", x.keep.seconds}, {"messages", x.keep.messages}}}};
+                {"keep", {{"seconds", x.keep.seconds}, {"messages", x.keep.messages}}},
+                {"creator", x.creator},
+                {"offered_to", x.offered_to},
+                {"inviters", name_of(x.inviters)},
+                {"slow", x.slow},
+                {"newcomers", x.newcomers}};
     if (!x.members.empty())
       add_next(result, x.more, in_hex(x.members.back().user));
     return {"members", std::move(result)};
@@ -270,6 +275,44 @@ struct answer_json {
                                  {"dissolved", y.dissolved}});
     add_next(result, static_cast<bool>(x.next), in_hex(x.next));
     return {"rooms", std::move(result)};
+  }
+
+  named_json operator()(const privacy& x) const {
+    return {"privacy", to_json(x)};
+  }
+
+  named_json operator()(const invitation& x) const {
+    return {"invitation", to_json(x)};
+  }
+
+  named_json operator()(const invitations_page& x) const {
+    json result{{"invitations", list_of(x.invitations)}};
+    if (!x.invitations.empty())
+      add_next(result, x.more, in_hex(x.invitations.back().room));
+    return {"invitations", std::move(result)};
+  }
+
+  named_json operator()(const links& x) const {
+    return {"links", {{"room", in_hex(x.room)}, {"links", list_of(x.all)}}};
+  }
+
+  named_json operator()(const room_log_page& x) const {
+    json result{{"room", in_hex(x.room)}, {"messages", messages_of(x.records)}};
+    if (x.next != 0)
+      result["next"] = x.next;
+    return {"room_log", std::move(result)};
+  }
+
+  named_json operator()(const logged& x) const {
+    return {"logged", to_json(x.what)};
+  }
+
+  named_json operator()(const device_added& x) const {
+    return {"device_added", to_json(x.what)};
+  }
+
+  named_json operator()(const reports& x) const {
+    return {"reports", {{"reports", list_of(x.all)}}};
   }
 };
 

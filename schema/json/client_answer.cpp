@@ -2,6 +2,7 @@
 #include "schema/identity.hpp"
 #include "schema/json/client_side.hpp"
 #include "schema/json/fields.hpp"
+#include "schema/json/safety.hpp"
 #include "schema/json/words.hpp"
 
 #include <algorithm>
@@ -42,6 +43,7 @@ event read_event(fields& in) {
   event result{in.need<event_kind>("event_kind"), in.get<names>("members"),
                in.get<std::string_view>("text"),  in.get<time_us>("until"),
                in.get<room_role>("role"),         in.get<room_access>("access_kind")};
+  result.seconds = in.get<uint32_t>("seconds");
   if (in.has("keep")) {
     auto keep = in.inner("keep");
     result.keep = {keep.get<uint64_t>("seconds"), keep.get<uint64_t>("messages")};
@@ -55,6 +57,7 @@ revision read_change(fields& in) {
     result.content = read_content(in);
   result.reaction = in.get<std::string_view>("reaction");
   result.count = in.get<uint32_t>("count");
+  result.message = in.get<seq_t>("message");
   return result;
 }
 
@@ -72,6 +75,9 @@ message_body read_message_body(fields& in, answer_context& kept) {
   if (in.has("reactions"))
     for (auto& [what, count] : in.object("reactions").items())
       result.reactions.push_back({kept.json.kept.emplace_back(what), count.get<uint32_t>()});
+  if (in.has("reaction_records"))
+    for (auto records = in.inner("reaction_records"); auto& x : result.reactions)
+      x.record = records.get<seq_t>(x.what);
   return result;
 }
 
@@ -147,12 +153,18 @@ members_page read_members(fields& in) {
                       in.get<room_access>("access"),
                       in.get<bool>("quiet"),
                       in.get<std::string_view>("announcement"),
-                      {keep.get<uint64_t>("seconds"), keep.get<uint64_t>("messages")}};
+                      {keep.get<uint64_t>("seconds"), keep.get<uint64_t>("messages")},
+                      in.get<std::string_view>("creator"),
+                      in.get<std::string_view>("offered_to"),
+                      in.get<room_role>("inviters"),
+                      in.get<uint32_t>("slow"),
+                      in.get<uint32_t>("newcomers")};
   for (auto& x : in.list("members")) {
     auto role = x.get<room_role>("role");
-    result.members.push_back({x.need<user_id>("user_id"), x.get<std::string_view>("name"),
-                              role == room_role::owner, x.get<seq_t>("delivered"),
-                              x.get<seq_t>("read"), role, x.get<time_us>("muted_until")});
+    result.members.push_back(
+      {x.need<user_id>("user_id"), x.get<std::string_view>("name"), role == room_role::owner,
+       x.get<seq_t>("delivered"), x.get<seq_t>("read"), role, x.get<time_us>("muted_until"),
+       x.get<time_us>("since"), x.get<time_us>("until"), x.get<std::string_view>("reason")});
   }
   return result;
 }
@@ -167,10 +179,15 @@ welcome read_welcome(fields& in) {
 }
 
 device read_device(fields in) {
-  return {
-    in.need<device_id>("device"), in.get<device_kind>("kind"),  in.get<std::string_view>("label"),
-    in.get<time_us>("created"),   in.get<time_us>("last_used"), in.get<time_us>("expires"),
-    in.get<bool>("online"),       in.get<bool>("current")};
+  return {in.need<device_id>("device"),
+          in.get<device_kind>("kind"),
+          in.get<std::string_view>("label"),
+          in.get<time_us>("created"),
+          in.get<time_us>("last_used"),
+          in.get<time_us>("expires"),
+          in.get<bool>("online"),
+          in.get<bool>("current"),
+          in.get<std::string_view>("address")};
 }
 
 notice read_notice(fields in) {
@@ -355,6 +372,24 @@ constexpr std::pair<std::string_view, answer_reader> answers[]{
   {"online_times", [](fields& in, auto&) -> server_body { return read_times(in); }},
   {"accounts", [](fields& in, auto&) -> server_body { return read_accounts(in); }},
   {"rooms", [](fields& in, auto&) -> server_body { return read_rooms(in); }},
+  {"privacy", [](fields& in, auto&) -> server_body { return read_privacy(in); }},
+  {"invitation", [](fields& in, auto&) -> server_body { return read_invitation(in); }},
+  {"invitations",
+   [](fields& in, auto&) -> server_body {
+     invitations_page page{{}, in.has("next")};
+     for (auto& x : in.list("invitations"))
+       page.invitations.push_back(read_invitation(x));
+     return page;
+   }},
+  {"links", [](fields& in, auto&) -> server_body { return read_links(in); }},
+  {"room_log",
+   [](fields& in, auto& kept) -> server_body {
+     return room_log_page{in.need<conversation_id>("room"), read_messages(in, kept),
+                          in.get<uint64_t>("next")};
+   }},
+  {"logged", [](fields& in, auto& kept) -> server_body { return logged{read_message(in, kept)}; }},
+  {"device_added", [](fields& in, auto&) -> server_body { return device_added{read_device(in)}; }},
+  {"reports", [](fields& in, auto&) -> server_body { return read_reports(in); }},
   {"ping", [](fields&, auto&) -> server_body { return ping{}; }},
   {"pong", [](fields&, auto&) -> server_body { return pong{}; }},
 };

@@ -1,6 +1,7 @@
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/client_side.hpp"
+#include "schema/json/safety.hpp"
 #include "schema/json/words.hpp"
 
 #include <array>
@@ -54,7 +55,9 @@ std::string_view word(const std::array<std::string_view, N>& words, Enum x) {
 
 struct request_json {
   template <class T>
-  named_json operator()(const T&) const {
+  named_json operator()(const T& x) const {
+    if constexpr (requires { safety_json(x); })
+      return safety_json(x);
     return {"none", nlohmann::json::object()};
   }
 
@@ -276,6 +279,18 @@ struct request_json {
       case room_change::keep:
         result["keep"] = {{"seconds", x.keep.seconds}, {"messages", x.keep.messages}};
         break;
+      case room_change::claim:
+        result["claim"] = true;
+        break;
+      case room_change::inviters:
+        result["inviters"] = name_of(x.inviters);
+        break;
+      case room_change::slow:
+        result["slow"] = x.seconds;
+        break;
+      case room_change::newcomers:
+        result["newcomers"] = x.seconds;
+        break;
     }
     return {"change_room", std::move(result)};
   }
@@ -309,10 +324,9 @@ struct request_json {
   }
 
   named_json operator()(const list_members& x) const {
-    constexpr std::array<std::string_view, 3> lists{"members", "asking", "banned"};
     auto result = page_json(x.after, x.limit);
     result["room"] = in_hex(x.room);
-    result["which"] = word(lists, x.which);
+    result["which"] = name_of(x.which);
     return {"members", std::move(result)};
   }
 

@@ -49,6 +49,11 @@ public:
   /// Bytes in hexadecimal digits.
   std::string_view get_bytes(std::string_view name);
 
+  /// A view of `x` that lasts as long as those of fields.
+  std::string_view keep(std::string x) {
+    return context_.kept.emplace_back(std::move(x));
+  }
+
   /// The fields of an object in this one.
   fields inner(std::string_view name);
 

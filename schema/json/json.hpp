@@ -30,6 +30,10 @@ nlohmann::json to_json(const online_day& x);
 nlohmann::json to_json(const notice& x);
 
 nlohmann::json to_json(const error& x);
+nlohmann::json to_json(const privacy& x);
+nlohmann::json to_json(const invitation& x);
+nlohmann::json to_json(const link& x);
+nlohmann::json to_json(const report_made& x);
 
 /// What an answer or push says, and what the member of client.capnp is called, in snake_case.
 struct named_json {

@@ -72,7 +72,9 @@ struct json_of {
       out["text"] = x.text;
     if (x.until != 0)
       out["until"] = x.until;
-    if (x.kind == event_kind::appointed)
+    if (x.seconds != 0)
+      out["seconds"] = x.seconds;
+    if (x.kind == event_kind::appointed || x.kind == event_kind::inviters_changed)
       out["role"] = name_of(x.role);
     if (x.kind == event_kind::access_changed) {
       out["access"] = phrase_of(x.access);
@@ -88,6 +90,8 @@ struct json_of {
     out["change"] = name_of(x.kind);
     if (x.kind == revision_kind::edit)
       return add_content(out, x.content);
+    if (x.message != 0)
+      out["message"] = x.message;
     if (x.kind == revision_kind::recall)
       return;
     out["reaction"] = x.reaction;
@@ -98,8 +102,11 @@ struct json_of {
     add_content(out, x.content);
     if (x.edited != 0)
       out["edited"] = x.edited;
-    for (auto& y : x.reactions)
+    for (auto& y : x.reactions) {
       out["reactions"][std::string{y.what}] = y.count;
+      if (y.record != 0)
+        out["reaction_records"][std::string{y.what}] = y.record;
+    }
   }
 
   void operator()(const tombstone& x) const {

@@ -27,7 +27,7 @@ nlohmann::json to_json(const contact& x) {
 nlohmann::json to_json(const device& x) {
   return {{"device", in_hex(x.id)}, {"kind", name_of(x.kind)},  {"label", x.label},
           {"created", x.created},   {"last_used", x.last_used}, {"expires", x.expires},
-          {"online", x.online},     {"current", x.current}};
+          {"online", x.online},     {"current", x.current},     {"address", x.address}};
 }
 
 nlohmann::json to_json(const presence& x) {
@@ -67,9 +67,16 @@ nlohmann::json to_json(const online_day& x) {
 }
 
 nlohmann::json to_json(const member& x) {
-  return {
+  nlohmann::json result{
     {"user_id", in_hex(x.user)}, {"name", x.name}, {"role", name_of(x.role)},
     {"delivered", x.delivered},  {"read", x.read}, {"muted_until", end_of_mute(x.muted_until)}};
+  if (x.since != 0)
+    result["since"] = x.since;
+  if (x.until != 0)
+    result["until"] = x.until;
+  if (!x.reason.empty())
+    result["reason"] = x.reason;
+  return result;
 }
 
 nlohmann::json to_json(const notice& x) {

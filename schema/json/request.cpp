@@ -3,6 +3,7 @@
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/json/fields.hpp"
+#include "schema/json/safety.hpp"
 #include "schema/json/words.hpp"
 
 #include <algorithm>
@@ -92,7 +93,8 @@ client_body read_conversation_change(fields& in) {
 
 client_body read_room_change(fields& in) {
   change_room result{in.need<conversation_id>("room")};
-  auto what = in.only_of({"title", "announcement", "access", "quiet", "owner", "dissolve", "keep"});
+  auto what = in.only_of({"title", "announcement", "access", "quiet", "owner", "dissolve", "keep",
+                          "claim", "inviters", "slow", "newcomers"});
   if (what == "title" || what == "announcement") {
     result.what = what == "title" ? room_change::title : room_change::announcement;
     result.text = in.get<std::string_view>(what);
@@ -110,10 +112,16 @@ client_body read_room_change(fields& in) {
     auto keep = in.inner("keep");
     result.keep = {keep.get<uint64_t>("seconds"), keep.get<uint64_t>("messages")};
     keep.end();
+  } else if (what == "inviters") {
+    result.what = room_change::inviters;
+    result.inviters = in.get<room_role>("inviters");
+  } else if (what == "slow" || what == "newcomers") {
+    result.what = what == "slow" ? room_change::slow : room_change::newcomers;
+    result.seconds = in.get<uint32_t>(what);
   } else {
-    result.what = room_change::dissolve;
-    if (!in.get<bool>("dissolve"))
-      throw bad_json{"'dissolve' is true"};
+    result.what = what == "claim" ? room_change::claim : room_change::dissolve;
+    if (!in.get<bool>(what))
+      throw bad_json{"'" + std::string{what} + "' is true"};
   }
   return result;
 }
@@ -375,6 +383,25 @@ constexpr std::pair<std::string_view, reader> members[]{
    [](fields& in) -> client_body {
      return list_rooms{page_in<conversation_id>(in), in.get<uint32_t>("limit")};
    }},
+  {"set_privacy", read_privacy_change},
+  {"privacy", [](fields&) -> client_body { return ask_privacy{}; }},
+  {"expel", read_expel},
+  {"enter",
+   [](fields& in) -> client_body {
+     return enter{in.need<conversation_id>("room"), in.get_bytes("code"), in.get<bool>("look")};
+   }},
+  {"links", read_links_change},
+  {"room_log",
+   [](fields& in) -> client_body {
+     return read_room_log{in.need<conversation_id>("room"), in.get<uint64_t>("before"),
+                          in.get<uint32_t>("limit")};
+   }},
+  {"invitations",
+   [](fields& in) -> client_body {
+     return list_invitations{page_in<conversation_id>(in), in.get<uint32_t>("limit")};
+   }},
+  {"report", read_report},
+  {"reports", [](fields&) -> client_body { return list_reports{}; }},
   {"ping", [](fields&) -> client_body { return ping{}; }},
   {"pong", [](fields&) -> client_body { return pong{}; }},
 };

@@ -32,15 +32,19 @@ constexpr auto visibilities = words("contacts", "everyone", "nobody");
 constexpr auto event_kinds =
   words("created", "added", "joined", "left", "removed", "banned", "unbanned", "asked", "refused",
         "appointed", "muted", "quieted", "unquieted", "renamed", "announced", "access_changed",
-        "dissolved", "keep_changed");
-constexpr auto event_phrases = words(
-  "created", "added", "joined", "left", "removed", "banned", "unbanned", "asks to be let in",
-  "not let in", "appointed", "muted", "only admins may write now", "everybody may write again",
-  "renamed", "announced", "entrance", "dissolved the room", "messages are kept");
+        "dissolved", "keep_changed", "offered", "inviters_changed", "slow_changed",
+        "newcomers_changed", "invited", "recalled", "link_made", "link_revoked");
+constexpr auto event_phrases =
+  words("created", "added", "joined", "left", "removed", "banned", "unbanned", "asks to be let in",
+        "not let in", "appointed", "muted", "only admins may write now",
+        "everybody may write again", "renamed", "announced", "entrance", "dissolved the room",
+        "messages are kept", "offered the room", "who may invite", "slow mode", "newcomers wait",
+        "invited", "recalled a message of", "made a link", "revoked a link of");
 static_assert(event_kinds.size() == event_phrases.size());
 
 constexpr auto conversation_lists = words("all", "shown", "hidden");
-constexpr auto member_lists = words("members", "asking", "banned");
+constexpr auto member_lists = words("members", "asking", "banned", "newest", "invited");
+constexpr auto audiences = words("everybody", "contacts", "nobody");
 constexpr auto contact_lists = words("contacts", "asking", "asked", "blocked");
 constexpr auto presence_wishes = words("ask", "watch", "unwatch");
 
@@ -92,6 +96,26 @@ std::string_view name_of(visibility x) {
 
 std::string_view name_of(device_kind x) {
   return find(device_kind_names, x);
+}
+
+std::string_view name_of(member_list x) {
+  return find(member_lists, x);
+}
+
+std::string_view name_of(audience x) {
+  return find(audiences, x);
+}
+
+std::string_view name_of(report_reason x) {
+  return find(report_reason_names, x);
+}
+
+bool read_word(std::string_view word, audience& out) {
+  return find_word(audiences, word, out);
+}
+
+bool read_word(std::string_view word, report_reason& out) {
+  return find_word(report_reason_names, word, out);
 }
 
 bool read_word(std::string_view word, conversation_list& out) {

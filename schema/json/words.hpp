@@ -19,6 +19,9 @@ std::string_view name_of(contact_state x);
 std::string_view name_of(presence_state x);
 std::string_view name_of(visibility x);
 std::string_view name_of(device_kind x);
+std::string_view name_of(member_list x);
+std::string_view name_of(audience x);
+std::string_view name_of(report_reason x);
 
 // And back; false if nothing is called so.
 bool read_word(std::string_view word, conversation_list& out);
@@ -35,6 +38,8 @@ bool read_word(std::string_view word, revision_kind& out);
 bool read_word(std::string_view word, tombstone_kind& out);
 bool read_word(std::string_view word, contact_state& out);
 bool read_word(std::string_view word, presence_state& out);
+bool read_word(std::string_view word, audience& out);
+bool read_word(std::string_view word, report_reason& out);
 
 /// For people: "asks to be let in", "by invitation".
 std::string_view phrase_of(event_kind x);

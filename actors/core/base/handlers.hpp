@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstdint>
+
 namespace parley::core {
 
 // Rooms and inboxes are made of parts. Each has a function `decide` for every request that it
@@ -29,6 +31,15 @@ bool taken_by(Part& part, const Event& x) {
   constexpr auto does = requires { part.on(x); };
   if constexpr (does)
     part.on(x);
+  return does;
+}
+
+/// Whether `part` takes such commands of operators. If it does, the outcome will follow.
+template <class Part, class Command>
+bool executed_by(Part& part, uint64_t ticket, const Command& x) {
+  constexpr auto does = requires { part.execute(ticket, x); };
+  if constexpr (does)
+    part.execute(ticket, x);
   return does;
 }
 

@@ -51,13 +51,36 @@ struct mail_weight {
     return bytes;
   }
 
+  size_t operator()(const outcome&) const {
+    return 4 * limits::evidence_bytes; // The largest one shows a case.
+  }
+
+  static size_t weight_of(const receipt& x) {
+    return x.blocked ? x.blocked->size() * sizeof(user_id) : 0;
+  }
+
+  static size_t weight_of(const check_user& x) {
+    return x.reaches.size() * sizeof(user_id);
+  }
+
+  static size_t weight_of(const wipe_order& x) {
+    return (x.what->users.size() + x.what->seqs.size()) * sizeof(user_id);
+  }
+
+  static size_t weight_of(const requests& x) {
+    size_t bytes = 0;
+    for (auto& item : x.items)
+      bytes += item.bytes.size_bytes();
+    return bytes;
+  }
+
+  static size_t weight_of(const auto&) {
+    return 0;
+  }
+
   template <class Event>
   static size_t weight(const Event& x) {
-    size_t bytes = 64;
-    if (auto asked = std::get_if<requests>(&x))
-      for (auto& item : asked->items)
-        bytes += item.bytes.size_bytes();
-    return bytes;
+    return 64 + std::visit([](const auto& y) { return weight_of(y); }, x);
   }
 };
 

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/account_closing.hpp"
 
+#include "actors/core/inbox/erasing.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
@@ -134,22 +135,38 @@ void account_closing::ask(conversation_id room, const wire::client_body& what) c
   state_.out->rooms.push_back({room, requests{std::move(who), {{0, std::move(body), bytes}}}});
 }
 
-/// What others see stays theirs; of the user only the name's hash is left, so that nobody else
-/// takes it.
+/// Of the user only the name's hash is left, so that nobody else takes it. The rooms recall what
+/// the user wrote, and forget the name.
 void account_closing::finish(const closing_due& x) {
-  effect change;
-  for (auto& [id, known] : state_.list)
-    change.erase(keys::mailbox(state_.id, id));
-  contacts_.any([&](const record::contact& y) {
-    change.erase(keys::contact(state_.id, y.user));
-    return false;
-  });
-  state_.account->name.clear();
-  change.put(keys::account(state_.id), record::encode(*state_.account));
-  io_.commit(std::move(change), [this, x] {
-    state_.out->tell_relay(shard_of(x.conversation),
-                           outbox_confirmed{x.conversation, x.version, state_.id});
-  });
+  io_.load({{keys::online_sessions(state_.id)},
+            {keys::invitations(state_.id)},
+            {keys::with_prefix(keys::reports_made(state_.id))}},
+           [this, x](const rows& found) {
+             auto& account = *state_.account;
+             effect change;
+             record::wipe what{
+               std::string{service_name}, {}, {state_.id}, 0, wire::for_ever, {}, account.name};
+             auto in = account.name.empty() ? std::vector<conversation_id>{} : state_.list.ids();
+             auto tell = order_wipes(state_, what, in, change);
+             for (auto& rows : found.results)
+               for (auto& row : rows)
+                 change.erase(row.key);
+             for (auto id : state_.list.ids())
+               change.erase(keys::mailbox(state_.id, id));
+             contacts_.any([&](const record::contact& y) {
+               change.erase(keys::contact(state_.id, y.user));
+               return false;
+             });
+             account.name.clear();
+             account.reached.clear();
+             account.created = account.last_seen = 0;
+             change.put(keys::account(state_.id), record::encode(account));
+             io_.commit(std::move(change), [this, x, tell] {
+               tell();
+               state_.out->tell_relay(shard_of(x.conversation),
+                                      outbox_confirmed{x.conversation, x.version, state_.id});
+             });
+           });
 }
 
 } // namespace parley::core

@@ -9,7 +9,7 @@ namespace parley::core {
 
 /// The end of an account. At once nobody can log in any more; then the user leaves all rooms and
 /// contacts. An outbox row makes sure of that: the relay wakes the inbox again and again until
-/// nothing is left. The name stays taken.
+/// nothing is left. At last it orders a wipe in all conversations. The name stays taken.
 ///
 ///   open --close_account--> closed, name known --nothing left--> closed, no name
 class account_closing {

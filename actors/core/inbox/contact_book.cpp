@@ -84,14 +84,32 @@ const record::contact* contact_book::remark(user_id user, std::string_view text)
 std::vector<user_id> contact_book::expire(time_us now) {
   std::vector<user_id> ended;
   while (!open_.empty() && now >= open_.begin()->first + request_for) {
-    auto x = rows_[open_.begin()->second];
-    x.since += request_for;
-    x.state = state::none;
-    x.greeting.clear();
-    ended.push_back(x.user);
-    load(std::move(x));
+    auto [since, user] = *open_.begin();
+    ended.push_back(user);
+    end_request(user, since + request_for);
   }
   return ended;
+}
+
+void contact_book::end_request(user_id of, time_us at) {
+  auto x = rows_[of];
+  x.since = at;
+  x.state = state::none;
+  x.greeting.clear();
+  load(std::move(x));
+}
+
+std::vector<user_id> contact_book::make_place_for(user_id asker, time_us now) {
+  if (count(wire::contact_list::asked) <= limits::contact_requests)
+    return {};
+  const record::contact* least = nullptr;
+  for (auto& [since, user] : open_)
+    if (auto& x = rows_[user]; x.state == state::asked && user != asker)
+      if (least == nullptr || (x.young && !least->young))
+        least = &x;
+  auto user = least->user;
+  end_request(user, now);
+  return {user};
 }
 
 void contact_book::forget(user_id own, time_us now, effect& out) {

@@ -28,6 +28,10 @@ public:
   /// Ends requests that nobody answered in time; gives who it was.
   std::vector<user_id> expire(time_us now);
 
+  /// If too many have asked the user, ends the request of another one than `asker`: the oldest of a
+  /// young account, or else the oldest. Gives who it was.
+  std::vector<user_id> make_place_for(user_id asker, time_us now);
+
   /// Forgets what says nothing any more, into `out`.
   void forget(user_id own, time_us now, effect& out);
 
@@ -52,6 +56,8 @@ public:
 
 private:
   using by_age = std::set<std::pair<time_us, user_id>>;
+
+  void end_request(user_id of, time_us at);
 
   /// Into the counts and orders below, and out of them before it changes.
   void enter(const record::contact& x);

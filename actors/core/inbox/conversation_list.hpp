@@ -4,6 +4,7 @@
 #include "schema/record.hpp"
 
 #include <unordered_map>
+#include <vector>
 
 namespace parley::core {
 
@@ -119,6 +120,19 @@ public:
       return;
     known_heads_ = known_heads_ + yes - x.head_known;
     x.head_known = yes;
+  }
+
+  std::vector<conversation_id> ids() const {
+    std::vector<conversation_id> result;
+    for (auto& [id, x] : entries_)
+      result.push_back(id);
+    return result;
+  }
+
+  /// Other mentions count from now on: they are counted again.
+  void forget_mentions() noexcept {
+    for (auto& [id, x] : entries_)
+      x.mentions = {};
   }
 
   size_t known_heads() const noexcept {

@@ -2,6 +2,7 @@
 
 #include "actors/core/base/page.hpp"
 #include "actors/core/inbox/delivery_rule.hpp"
+#include "actors/core/inbox/mentions.hpp"
 #include "actors/core/timeline/tombstone.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
@@ -30,8 +31,9 @@ struct sort_key {
 } // namespace
 
 conversation_requests::conversation_requests(inbox_state& state, inbox_io& io,
-                                             conversation_heads& heads, receipt_queue& receipts)
-    : state_(state), io_(io), heads_(heads), receipts_(receipts) {
+                                             conversation_heads& heads, receipt_queue& receipts,
+                                             presence& people)
+    : state_(state), io_(io), heads_(heads), receipts_(receipts), people_(people) {
   // nop
 }
 
@@ -234,7 +236,7 @@ void conversation_requests::count_mentions(std::vector<conversation_id> in,
   io_.load(std::move(queries), [this, asked, in, then](const rows& found) {
     for (size_t i = 0; i < asked.size(); ++i) {
       auto [id, counted] = asked[i];
-      counted.count = static_cast<uint32_t>(found.results[2 * i + 1].size());
+      counted.count = count_welcome(found.results[2 * i + 1], state_, people_);
       if (found.results[2 * i].empty())
         counted.head = 0; // There may be more.
       state_.list.at(id).mentions = counted;
@@ -246,12 +248,8 @@ void conversation_requests::count_mentions(std::vector<conversation_id> in,
 // -- the list -------------------------------------------------------------------------------
 
 void conversation_requests::decide(const waiting_request& x, const wire::list_conversations& body) {
-  if (must_ask()) {
-    std::vector<conversation_id> all;
-    for (auto& [id, known] : state_.list)
-      all.push_back(id);
-    heads_.ask_once(all);
-  }
+  if (must_ask())
+    heads_.ask_once(state_.list.ids());
   if (!state_.list.heads_known()) {
     waiting_.push_back(x);
     return;

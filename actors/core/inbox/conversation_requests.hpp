@@ -14,7 +14,7 @@ namespace parley::core {
 class conversation_requests {
 public:
   conversation_requests(inbox_state& state, inbox_io& io, conversation_heads& heads,
-                        receipt_queue& receipts);
+                        receipt_queue& receipts, presence& people);
 
   void decide(const waiting_request& x, const wire::read& body);
   void decide(const waiting_request& x, const wire::list_conversations& body);
@@ -60,6 +60,7 @@ private:
   inbox_io& io_;
   conversation_heads& heads_;
   receipt_queue& receipts_;
+  presence& people_;
   std::vector<waiting_request> waiting_;
   bool going_on_ = false;
 };

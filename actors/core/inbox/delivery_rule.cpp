@@ -36,6 +36,10 @@ wire::conversation describe(conversation_id id, const list_entry& x) {
   wire::conversation result{
     id,           x.box.kind, x.box.title, x.visible_head(), x.box.read_seq, x.unread(),
     x.box.joined, x.box.left, {}};
+  if (!has_stay(x.box)) { // Looks like a chat in which nothing was written.
+    result.first_seq = 1;
+    result.last_seq = 0;
+  }
   result.mentions = result.unread == 0 ? 0 : x.mentions.count;
   result.active = x.active();
   result.pinned = x.box.settings.pinned;

@@ -12,8 +12,8 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       heads_(state_, [this](conversation_id x) { head_known(x); }),
       cursors_(state_, io_, sessions_), receipts_(state_, presence_),
       delivery_(state_, io_, presence_, heads_, cursors_, receipts_),
-      conversations_(state_, io_, heads_, receipts_), contacts_(state_, io_, presence_),
-      files_(state_, io_), feed_(state_, io_),
+      conversations_(state_, io_, heads_, receipts_, presence_), contacts_(state_, io_, presence_),
+      files_(state_, io_), feed_(state_, io_, presence_),
       devices_(state_, io_, sessions_, [this](auto& which, ec why) { disconnect(which, why); }),
       quiet_(state_, io_, devices_),
       logins_(
@@ -24,7 +24,8 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       profile_(state_, io_, presence_),
       closing_(state_, io_, devices_, contacts_,
                [this](auto& which, ec why) { disconnect(which, why); }),
-      listing_(state_, io_) {
+      listing_(state_, io_), privacy_(state_, io_, presence_, receipts_),
+      limits_(state_, io_, presence_), erasing_(state_, io_) {
   // nop
 }
 
@@ -135,25 +136,30 @@ void inbox::on(const hashed& x) {
 
 void inbox::on(const check_user& x) {
   state_.use();
-  contacts_.when_known([this, to = x.asker, host = x.host] {
+  contacts_.when_known([this, x] {
+    constexpr std::chrono::microseconds young_for = limits::young_account_for;
     user_checked what{state_.id, state_.is_open(), !state_.places.has_place_for_room()};
     what.chats_full = !state_.places.has_place_for_chat();
-    auto known = presence_.find(host);
-    what.refuses = known != nullptr && known->blocked;
     using list = wire::contact_list;
     what.contacts_full = contacts_.is_full(list::contacts, limits::contacts_per_user);
     what.blocks_full = contacts_.is_full(list::blocked, limits::contacts_per_user);
     what.asking_full = contacts_.is_full(list::asking, limits::contact_requests);
-    what.asked_full = contacts_.is_full(list::asked, limits::contact_requests);
-    // As an answer from memory: another node may lead, and know of an account.
-    io_.commit({}, [this, to, what] { state_.out->rooms.push_back({to, what}); });
+    what.refuses = presence_.has_blocked(x.host);
+    what.invited_only = !presence_.is_among(x.host, state_.privacy().add);
+    what.young =
+      state_.account && state_.now.trusted() < state_.account->created + young_for.count();
+    what.write = state_.privacy().write;
+    limits_.count(x, what);
   });
 }
 
 void inbox::on(const contact_news& x) {
-  contacts_.take(x, [this, id = x.conversation] {
+  contacts_.take(x, [this, id = x.conversation](bool block_changed) {
     if (auto chat = state_.list.find(id); chat != state_.list.end())
       receipts_.add(id, chat->second); // Others may know more from now on.
+    if (block_changed)
+      receipts_.add_all(true);
+    state_.list.forget_mentions();
   });
 }
 

@@ -4,7 +4,9 @@
 #include "actors/core/inbox/conversation_heads.hpp"
 #include "actors/core/inbox/conversation_requests.hpp"
 #include "actors/core/inbox/cursor_writer.hpp"
+#include "actors/core/inbox/daily_limits.hpp"
 #include "actors/core/inbox/delivery.hpp"
+#include "actors/core/inbox/erasing.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/inbox_state.hpp"
 #include "actors/core/inbox/known_devices.hpp"
@@ -14,6 +16,7 @@
 #include "actors/core/inbox/online_sessions.hpp"
 #include "actors/core/inbox/owned_files.hpp"
 #include "actors/core/inbox/presence.hpp"
+#include "actors/core/inbox/privacy.hpp"
 #include "actors/core/inbox/profile.hpp"
 #include "actors/core/inbox/receipt_queue.hpp"
 #include "actors/core/inbox/user_contacts.hpp"
@@ -49,6 +52,10 @@ public:
 
   void rule_logins(const login_rules& x) noexcept {
     devices_.rule(x);
+  }
+
+  void limit_strangers(const stranger_rules& x) noexcept {
+    limits_.rule(x);
   }
 
   void keep_notices(bool yes) noexcept {
@@ -89,7 +96,7 @@ private:
   template <class F>
   auto ask_all(F f) {
     return f(delivery_, conversations_, contacts_, presence_, files_, logins_, devices_, sessions_,
-             profile_, feed_, quiet_, closing_, listing_);
+             profile_, feed_, quiet_, closing_, listing_, privacy_, limits_, erasing_);
   }
 
   // What concerns several parts.
@@ -128,17 +135,9 @@ private:
   void execute(uint64_t ticket, const inspect_state& x);
   void execute(uint64_t ticket, const passivate& x);
   void execute(uint64_t ticket, const lock_account& x);
+  void execute(uint64_t ticket, const suspend_account& x);
   void execute(uint64_t ticket, const reset_password& x);
   void execute(uint64_t ticket, const disconnect_devices& x);
-  void execute(uint64_t ticket, const add_key& x) {
-    quiet_.execute(ticket, x);
-  }
-  void execute(uint64_t ticket, const remove_key& x) {
-    quiet_.execute(ticket, x);
-  }
-  void execute(uint64_t ticket, const close_for_good& x) {
-    closing_.execute(ticket, x);
-  }
   facts describe() const;
   static fact describe(const record::api_key& x);
   fact describe(const record::device& x) const;
@@ -162,6 +161,9 @@ private:
   profile profile_;
   account_closing closing_;
   listing listing_;
+  privacy privacy_;
+  daily_limits limits_;
+  erasing erasing_;
 
   bool loaded_ = false;
   std::vector<inbox_event> early_; ///< What came before the list was loaded.

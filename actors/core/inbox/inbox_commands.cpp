@@ -1,5 +1,6 @@
 #include "actors/core/inbox/inbox.hpp"
 
+#include "actors/core/base/handlers.hpp"
 #include "actors/core/base/new_password.hpp"
 #include "schema/id_text.hpp"
 #include "schema/limits.hpp"
@@ -25,7 +26,8 @@ size_t inbox::open() const noexcept {
 }
 
 void inbox::on(const command& x) {
-  if (!state_.account && !std::holds_alternative<add_key>(x.what))
+  auto needs_account = !is_any<add_key, erase_file, count_erasures, list_cases>(x.what);
+  if ((needs_account && !state_.account) || (state_.failed() && travels(x.what)))
     return state_.out->outcomes.push_back(
       {x.ticket, state_.failed() ? state_.failure : ec::unknown_user});
   auto decided = std::visit(
@@ -34,7 +36,7 @@ void inbox::on(const command& x) {
         execute(x.ticket, what);
         return true;
       }
-      return false;
+      return ask_all([&](auto&... parts) { return (executed_by(parts, x.ticket, what) || ...); });
     },
     x.what);
   if (!decided)
@@ -59,6 +61,10 @@ void inbox::execute(uint64_t ticket, const lock_account& x) {
       disconnect(state_.devices_online(), ec::locked);
     state_.out->outcomes.push_back({ticket, ec::none, describe()});
   });
+}
+
+void inbox::execute(uint64_t ticket, const suspend_account& x) {
+  execute(ticket, lock_account{std::max(x.until, state_.account->locked_until)});
 }
 
 void inbox::execute(uint64_t ticket, const reset_password& x) {

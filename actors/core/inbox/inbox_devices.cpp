@@ -43,8 +43,10 @@ void inbox::take_back(const origin& from) {
 }
 
 online_device& inbox::attach(const origin& from, record::device& known, bool taken_back) {
+  auto away_since = known.last_used;
   sessions_.begin(known, taken_back);
   auto& added = state_.devices.emplace_back();
+  added.away_since = away_since;
   added.taken_back = taken_back;
   added.id = known.id;
   added.who = std::make_shared<const origin>(
@@ -105,6 +107,7 @@ void inbox::attached(online_device& x) {
        wire::encode_answer(
          x.login_request,
          wire::session{state_.id, x.id, std::exchange(x.token, {}), state_.now.wall})});
+    devices_.announce_since(x, x.away_since);
   }
   auto others = std::any_of(state_.devices.begin(), state_.devices.end(),
                             [&x](const online_device& y) { return &y != &x && y.cursors_loaded; });

@@ -18,11 +18,12 @@ void inbox::on(const membership_change& x) {
   auto& known = at->second;
   auto& box = known.box;
   if (x.version <= box.version) {
-    if (x.version == box.joined)
+    if (x.version == box.joined && x.kind != wire::conversation_kind::direct)
       enters_late(x.conversation, known, x.what.ordinal);
     return io_.commit({}, confirm);
   }
-  auto enters = x.what.left == 0 && x.what.joined != box.joined;
+  auto enters =
+    x.what.left == 0 && (x.what.joined != box.joined || box.read_seq + 1 < x.what.joined);
   auto moves = enters || x.what.left != box.left;
   auto renamed = box.title != x.what.title && !box.title.empty();
   if (!fresh)

@@ -26,6 +26,7 @@ struct inbox_state {
   conversation_list list;
   list_places places; ///< How many conversations there may be.
   std::optional<record::account> account;
+  time_us ordered_at = 0; ///< The last time that numbered an outbox row of this inbox.
   std::chrono::microseconds last_used{}; ///< When somebody needed the inbox.
 
   bool failed() const noexcept {
@@ -57,6 +58,10 @@ struct inbox_state {
 
   /// Who may see how the user is.
   wire::visibility visibility() const noexcept;
+
+  wire::privacy privacy() const noexcept {
+    return account ? account->privacy : wire::privacy{};
+  }
 
   /// Pushes a frame to all devices, as far as they can take it.
   void show_everywhere(const show& x) const;

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/known_devices.hpp"
 
+#include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
@@ -129,6 +130,23 @@ bool known_devices::may_come(device_id id, wire::device_kind kind) const {
   return rules_.second_of(kind) != second_login::reject || rivals_of(id, kind).empty();
 }
 
+wire::device known_devices::shown(const record::device& x, device_id to) const {
+  auto online = state_.is_online(x.id);
+  return {x.id,         x.kind, x.label,    x.created, online ? state_.now.trusted() : x.last_used,
+          expiry_of(x), online, x.id == to, x.address};
+}
+
+void known_devices::announce(const record::device& x) const {
+  if (!is_temporary(x.id))
+    state_.show_everywhere({wire::encode_answer(0, wire::device_added{shown(x)})});
+}
+
+void known_devices::announce_since(const online_device& to, time_us away_since) const {
+  for (auto& x : state_.account->devices)
+    if (x.created > away_since && x.id != to.id && !is_temporary(x.id))
+      state_.out->answer(to.who->session, 0, wire::encode_answer(0, wire::device_added{shown(x)}));
+}
+
 void known_devices::decide(const waiting_request& x, const wire::list_devices&) {
   if (!state_.account)
     return io_.refuse(x, ec::wrong_credentials);
@@ -136,10 +154,7 @@ void known_devices::decide(const waiting_request& x, const wire::list_devices&) 
   for (auto& known : state_.account->devices) {
     if (is_temporary(known.id) && has_expired(known))
       continue;
-    auto online = state_.is_online(known.id);
-    result.all.push_back({known.id, known.kind, known.label, known.created,
-                          online ? state_.now.trusted() : known.last_used, expiry_of(known), online,
-                          known.id == x.from->device});
+    result.all.push_back(shown(known, x.from->device));
   }
   std::sort(result.all.begin(), result.all.end(), [](const wire::device& a, const wire::device& b) {
     return std::tie(b.online, b.last_used, a.id.value)

@@ -39,6 +39,12 @@ public:
   static bool describe(record::device& known, const wire::login& what);
   static wire::device_kind kind_of(const record::device& known, const wire::login& what);
 
+  /// Tells the devices that are online of a new one.
+  void announce(const record::device& x) const;
+
+  /// Tells a device of those that were added since it was last used, at `away_since`.
+  void announce_since(const online_device& to, time_us away_since) const;
+
   bool has_expired(const record::device& x) const;
 
   /// Others of the same kind that are online.
@@ -51,6 +57,7 @@ public:
   void decide(const waiting_request& x, const wire::revoke& body);
 
 private:
+  wire::device shown(const record::device& x, device_id to = {}) const;
   void make_place();
   time_us expiry_of(const record::device& x) const;
   void forget_cursors(device_id of);

@@ -1,8 +1,10 @@
 #include "actors/core/inbox/listing.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/timeline/case_facts.hpp"
 #include "schema/limits.hpp"
 
+#include <algorithm>
 #include <deque>
 
 namespace parley::core {
@@ -66,6 +68,26 @@ void listing::decide(const waiting_request& x, const wire::list_rooms& body) {
              page.next = next_after(found.results[0], most, last);
              io_.answer_from_memory(x, std::move(page));
            });
+}
+
+void listing::execute(uint64_t ticket, const list_cases& x) {
+  io_.load({{keys::cases(shard_of(state_.id))}}, [this, ticket, x](const rows& found) {
+    std::vector<std::pair<time_us, fact>> cases;
+    for (auto& row : found.results[0]) {
+      auto at = row.key.bytes();
+      auto known = record::decode<record::report_case>(row.value.bytes());
+      if (known && known->until > state_.now.trusted()
+          && (x.decided || known->decision == record::case_decision::open))
+        cases.emplace_back(known->opened,
+                           summary_of(keys::conversation_at_end(at.substr(0, owner_bytes)),
+                                      keys::seq_at_end(at), *known));
+    }
+    std::ranges::stable_sort(cases, {}, &std::pair<time_us, fact>::first);
+    fact result{"cases", fact::list{cases.size()}};
+    for (size_t i = 0; i < std::min(cases.size(), rows_of_page(x.limit)); ++i)
+      result.facts.push_back(std::move(cases[i].second));
+    state_.out->outcomes.push_back({ticket, ec::none, {std::move(result)}});
+  });
 }
 
 } // namespace parley::core

@@ -4,8 +4,8 @@
 
 namespace parley::core {
 
-/// All accounts and rooms, for services: the inbox of nobody reads those of its shard, and says
-/// where the next one begins.
+/// All accounts and rooms, for services, and all cases, for moderators: the inbox of nobody reads
+/// those of its shard, and says where the next one begins.
 class listing {
 public:
   listing(inbox_state& state, inbox_io& io) : state_(state), io_(io) {
@@ -14,6 +14,7 @@ public:
 
   void decide(const waiting_request& x, const wire::list_accounts& body);
   void decide(const waiting_request& x, const wire::list_rooms& body);
+  void execute(uint64_t ticket, const list_cases& x);
 
 private:
   inbox_state& state_;

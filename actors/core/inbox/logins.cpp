@@ -42,6 +42,7 @@ void logins::decide(const waiting_request& x, const wire::register_account& body
              } else if (done.code == ec::none) {
                state_.account =
                  record::account{name, record::role::person, done.hash, {}, state_.now.wall};
+               state_.account->registered = true;
                io_.commit_for(x, state_.account_row(), [this, x] { io_.answer(x, wire::done{}); });
              } else {
                io_.refuse(x, done.code);
@@ -120,7 +121,8 @@ void logins::login_with_token(const waiting_request& x, const wire::login& body)
         return io_.refuse(x, ec::locked);
       if (!is_quiet(x) && !devices_.may_come(known.id, known_devices::kind_of(known, body)))
         return io_.refuse(x, ec::kind_online);
-      if (known_devices::describe(known, body))
+      auto moved = std::exchange(known.address, x.from->address) != x.from->address;
+      if (known_devices::describe(known, body) || moved)
         io_.commit(state_.account_row(), [] {});
       return let_in(x, known, {});
     }
@@ -165,16 +167,20 @@ void logins::login_with_new_device(const waiting_request& x, const wire::login& 
   if (!quiet && !devices_.may_come(named_by(state_.id, body), body.kind))
     return io_.refuse(x, ec::kind_online);
   std::string token;
+  auto fresh = state_.known_device(named_by(state_.id, body)) == nullptr;
   auto added = devices_.add(body, quiet, token);
   if (added == nullptr)
     return io_.refuse(x, ec::too_many_devices);
-  io_.commit_for(x, state_.account_row(), [this, x, quiet, id = added->id, token] {
+  added->address = x.from->address;
+  io_.commit_for(x, state_.account_row(), [this, x, quiet, id = added->id, token, fresh] {
     auto known = state_.known_device(id);
     if (known == nullptr)
       return io_.refuse(x, ec::wrong_credentials);     // Logged out meanwhile.
     if (!quiet && !devices_.may_come(id, known->kind)) // Another one was faster.
       return io_.commit_for(x, devices_.forget({id}),
                             [this, x] { io_.refuse(x, ec::kind_online); });
+    if (fresh)
+      devices_.announce(*known);
     let_in(x, *known, token);
   });
 }
@@ -235,6 +241,8 @@ void logins::decide(const waiting_request& x, const wire::import_account& body) 
   if (added == nullptr)
     return io_.refuse(x, ec::too_many_devices);
   io_.commit_for(x, state_.account_row(), [this, x, token, id = added->id] {
+    if (auto known = state_.known_device(id))
+      devices_.announce(*known);
     io_.answer(x, wire::session{state_.id, id, token, state_.now.wall});
   });
 }

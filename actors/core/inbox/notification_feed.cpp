@@ -1,7 +1,9 @@
 #include "actors/core/inbox/notification_feed.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/inbox/mentions.hpp"
 #include "schema/codec.hpp"
+#include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>
@@ -9,7 +11,8 @@
 
 namespace parley::core {
 
-notification_feed::notification_feed(inbox_state& state, inbox_io& io) : state_(state), io_(io) {
+notification_feed::notification_feed(inbox_state& state, inbox_io& io, presence& people)
+    : state_(state), io_(io), people_(people) {
   // nop
 }
 
@@ -27,12 +30,15 @@ void notification_feed::on(const absence_note& x) {
   auto& box = at->second.box;
   auto wanted = keeps_ && state_.account && state_.devices.empty() && box.left == 0
                 && box.read_seq < x.what.seq && !box.is_muted(state_.now.trusted());
-  if (!wanted)
+  auto sender = user_of(x.what.sender);
+  auto may_mention = people_.is_among(sender, state_.privacy().mention);
+  if (!wanted || people_.has_blocked(sender)
+      || (x.what.users.front().only_mentioned && !may_mention))
     return io_.commit({}, confirm);
   query mentions{keys::mentions(x.conversation, state_.id, box.read_seq + 1, x.what.seq),
                  limits::noticed_mentions};
   io_.load({mentions}, [this, x, confirm](const rows& found) {
-    write(x, static_cast<uint32_t>(found.results[0].size()), confirm);
+    write(x, count_welcome(found.results[0], state_, people_), confirm);
   });
 }
 
@@ -40,7 +46,8 @@ void notification_feed::write(const absence_note& x, uint32_t mentions,
                               std::function<void()> then) {
   auto& box = state_.list.at(x.conversation).box;
   auto unread = x.what.ordinal - std::min(x.what.ordinal, box.read_ordinal);
-  auto by_name = x.what.users.front().mentioned;
+  auto by_name = x.what.users.front().mentioned
+                 && people_.is_among(user_of(x.what.sender), state_.privacy().mention);
   record::notification what{state_.account->name,
                             box.kind,
                             box.title,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/inbox/inbox_io.hpp"
+#include "actors/core/inbox/presence.hpp"
 
 #include <functional>
 
@@ -12,7 +13,7 @@ namespace parley::core {
 /// notification stands there until a service confirms it.
 class notification_feed {
 public:
-  notification_feed(inbox_state& state, inbox_io& io);
+  notification_feed(inbox_state& state, inbox_io& io, presence& people);
 
   /// Whether the operator wants one.
   void keep(bool yes) noexcept {
@@ -28,6 +29,7 @@ private:
 
   inbox_state& state_;
   inbox_io& io_;
+  presence& people_;
   bool keeps_ = false;
 };
 

@@ -42,6 +42,7 @@ struct online_device {
   std::unordered_map<conversation_id, device_progress> conversations;
   std::vector<user_id> unsaid;  ///< Whose presence changed while the device was slow.
   std::vector<user_id> watched; ///< Users of whom it wants to be told.
+  time_us away_since = 0;       ///< When it was used before this login.
   uint64_t login_request = 0;
   std::string token; ///< For the answer to a login by password.
   std::vector<wire::cursor> resume;

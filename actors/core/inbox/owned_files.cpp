@@ -18,6 +18,12 @@ std::optional<T> first(const rows& found, size_t query) {
   return rows.empty() ? std::nullopt : record::decode<T>(rows[0].value.bytes());
 }
 
+/// Whether the user has the file, and it is not banned: `found` as rows_of() asks for them.
+bool is_kept(const file_ref& file, const rows& found) {
+  auto kept = first<record::kept_file>(found, 0);
+  return kept && kept->file == file && found.results[2].empty();
+}
+
 query row_at(const key& x) {
   return {keys::with_prefix(x)};
 }
@@ -68,21 +74,28 @@ void owned_files::on(const take_file& x) {
   });
 }
 
-/// Answers if the user may not have it.
-void owned_files::admit(const asker& from, const file_ref& file, std::function<void(bool)> then) {
-  io_.load({row_at(keys::kept_file(state_.id, file.id())), row_at(keys::file_usage(state_.id))},
-           [this, from, file, then = std::move(then)](const rows& found) {
-             if (auto kept = first<record::kept_file>(found, 0); kept && kept->file == file)
-               then(true);
-             else if (auto why = refusal_of(file, found); why.code != ec::none)
-               refuse(from, why);
-             else
-               then(false);
-           });
+/// The file's row, the usage, and the ban of the file.
+std::vector<query> owned_files::rows_of(file_id file) const {
+  return {row_at(keys::kept_file(state_.id, file)), row_at(keys::file_usage(state_.id)),
+          row_at(keys::banned_file(shard_of(state_.id), file))};
 }
 
-/// Why a file cannot be had, from its row and the usage.
+/// Answers if the user may not have it.
+void owned_files::admit(const asker& from, const file_ref& file, std::function<void(bool)> then) {
+  io_.load(rows_of(file.id()), [this, from, file, then = std::move(then)](const rows& found) {
+    if (is_kept(file, found))
+      then(true);
+    else if (auto why = refusal_of(file, found); why.code != ec::none)
+      refuse(from, why);
+    else
+      then(false);
+  });
+}
+
+/// Why a file cannot be had, from its rows.
 complaint owned_files::refusal_of(const file_ref& file, const rows& found) const {
+  if (!found.results[2].empty())
+    return {ec::bad_file, "an operator has banned this file"};
   if (!found.results[0].empty())
     return ec::conflict; // Another one whose hash begins alike.
   if (file.size > rules_.file_bytes)
@@ -106,42 +119,39 @@ void owned_files::refuse(const asker& to, const complaint& why) {
 
 void owned_files::on(const file_held& x) {
   state_.use();
-  change_rows(
-    {row_at(keys::kept_file(state_.id, x.file.id())), row_at(keys::file_usage(state_.id))},
-    [this, x](const rows& found) -> decision {
-      admitted_.erase(x.file);
-      if (auto kept = first<record::kept_file>(found, 0); kept && kept->file == x.file)
-        return {{}, [this, x] { answer(x.to, x.file); }};
-      if (auto why = refusal_of(x.file, found); why.code != ec::none)
-        return {{}, [this, x, why] { refuse(x.to, why); }};
-      auto used = first<record::file_usage>(found, 1).value_or(record::file_usage{});
-      effect change;
-      change.put(keys::kept_file(state_.id, x.file.id()),
-                 record::encode(record::kept_file{x.file, 0, state_.now.trusted()}));
-      change.put(keys::file_usage(state_.id),
-                 record::encode(record::file_usage{used.bytes + x.file.size, used.files + 1}));
-      return {std::move(change), [this, x] { answer(x.to, x.file); }};
-    });
+  change_rows(rows_of(x.file.id()), [this, x](const rows& found) -> decision {
+    admitted_.erase(x.file);
+    if (is_kept(x.file, found))
+      return {{}, [this, x] { answer(x.to, x.file); }};
+    if (auto why = refusal_of(x.file, found); why.code != ec::none)
+      return {{}, [this, x, why] { refuse(x.to, why); }};
+    auto used = first<record::file_usage>(found, 1).value_or(record::file_usage{});
+    effect change;
+    change.put(keys::kept_file(state_.id, x.file.id()),
+               record::encode(record::kept_file{x.file, 0, state_.now.trusted()}));
+    change.put(keys::file_usage(state_.id),
+               record::encode(record::file_usage{used.bytes + x.file.size, used.files + 1}));
+    return {std::move(change), [this, x] { answer(x.to, x.file); }};
+  });
 }
 
 /// Yes means that it will be here for long enough: if its grace is half over it begins
 /// anew, before the answer.
 void owned_files::on(const check_file& x) {
   state_.use();
-  change_rows(
-    {row_at(keys::kept_file(state_.id, x.file.id()))}, [this, x](const rows& found) -> decision {
-      auto kept = first<record::kept_file>(found, 0);
-      auto known = kept && kept->file == x.file;
-      effect change;
-      if (known && kept->names == 0
-          && state_.now.trusted() > kept->since + rules_.grace.count() / 2) {
-        kept->since = state_.now.trusted();
-        change.put(keys::kept_file(state_.id, x.file.id()), record::encode(*kept));
-      }
-      return {std::move(change), [this, x, known] {
-                state_.out->rooms.push_back({x.asker, file_checked{state_.id, x.file, known}});
-              }};
-    });
+  change_rows(rows_of(x.file.id()), [this, x](const rows& found) -> decision {
+    auto kept = first<record::kept_file>(found, 0);
+    auto known = is_kept(x.file, found);
+    effect change;
+    if (known && kept->names == 0
+        && state_.now.trusted() > kept->since + rules_.grace.count() / 2) {
+      kept->since = state_.now.trusted();
+      change.put(keys::kept_file(state_.id, x.file.id()), record::encode(*kept));
+    }
+    return {std::move(change), [this, x, known] {
+              state_.out->rooms.push_back({x.asker, file_checked{state_.id, x.file, known}});
+            }};
+  });
 }
 
 void owned_files::on(const naming_change& x) {
@@ -185,23 +195,29 @@ effect owned_files::renamed(const naming_change& x, const rows& found) const {
 
 void owned_files::on(const unneeded_file& x) {
   state_.use();
-  change_rows({row_at(keys::kept_file(state_.id, x.file)), row_at(keys::file_usage(state_.id))},
-              [this, x](const rows& found) -> decision {
-                auto kept = first<record::kept_file>(found, 0);
-                auto used = first<record::file_usage>(found, 1);
-                effect change;
-                if (kept && is_avatar(kept->file)) {
-                  kept->since = state_.now.trusted();
-                  change.put(keys::kept_file(state_.id, x.file), record::encode(*kept));
-                } else if (kept && used && kept->names == 0
-                           && state_.now.trusted() >= kept->since + rules_.grace.count()) {
-                  change.erase(keys::kept_file(state_.id, x.file));
-                  used->bytes -= std::min(used->bytes, kept->file.size);
-                  used->files -= std::min<uint64_t>(used->files, 1);
-                  change.put(keys::file_usage(state_.id), record::encode(*used));
-                }
-                return {std::move(change), [] {}};
-              });
+  change_rows(rows_of(x.file), [this, x](const rows& found) -> decision {
+    auto kept = first<record::kept_file>(found, 0);
+    effect change;
+    auto banned = !found.results[2].empty();
+    if (kept && banned && kept->names == 0) {
+      erase(*kept, found, change);
+    } else if (kept && is_avatar(kept->file)) {
+      kept->since = state_.now.trusted();
+      change.put(keys::kept_file(state_.id, x.file), record::encode(*kept));
+    } else if (kept && kept->names == 0
+               && state_.now.trusted() >= kept->since + rules_.grace.count()) {
+      erase(*kept, found, change);
+    }
+    return {std::move(change), [] {}};
+  });
+}
+
+void owned_files::erase(const record::kept_file& x, const rows& found, effect& change) const {
+  auto used = first<record::file_usage>(found, 1).value_or(record::file_usage{});
+  used.bytes -= std::min(used.bytes, x.file.size);
+  used.files -= std::min<uint64_t>(used.files, 1);
+  change.erase(keys::kept_file(state_.id, x.file.id()));
+  change.put(keys::file_usage(state_.id), record::encode(used));
 }
 
 bool owned_files::is_avatar(const file_ref& file) const {

@@ -16,7 +16,8 @@ namespace parley::core {
 ///   relay: naming_change -----> names + 1, or - 1; 0: the grace begins
 ///   file replicator: unneeded_file ----> the grace is over: no row any more
 ///
-/// The grace of the user's picture begins anew whenever it is over.
+/// The grace of the user's picture begins anew whenever it is over. A banned file has none: it goes
+/// once neither a message nor a case names it.
 ///
 /// A change reads the rows that it changes first, so one follows the other.
 class owned_files {
@@ -53,6 +54,8 @@ private:
 
   void put(const waiting_request& x, const file_ref& file, bool kept);
   void admit(const asker& from, const file_ref& file, std::function<void(bool)> then);
+  std::vector<query> rows_of(file_id file) const;
+  void erase(const record::kept_file& x, const rows& found, effect& change) const;
   complaint refusal_of(const file_ref& file, const rows& found) const;
   void answer(const asker& to, const file_ref& file);
   void refuse(const asker& to, const complaint& why);

@@ -63,6 +63,8 @@ void presence::write_note(const acquaintance& to, note_kind kind) {
   if (to.may_see(state_.visibility())) {
     x.state = pace_.told();
     x.last_seen = last_seen();
+  } else if (to.blocked && state_.visibility() != wire::visibility::nobody) {
+    x.last_seen = to.seen;
   }
   x.watches = present() && to.watched();
   state_.out->inboxes.push_back({to.user, std::move(x)});
@@ -75,6 +77,33 @@ bool presence::present() const noexcept {
 time_us presence::last_seen() const noexcept {
   return state_.account && pace_.told() == wire::presence_state::offline ? state_.account->last_seen
                                                                          : 0;
+}
+
+time_us presence::last_seen_by(user_id x) {
+  auto known = find(x);
+  auto who = known != nullptr ? *known : acquaintance{x};
+  if (who.blocked || !who.may_see(state_.visibility()))
+    return who.seen;
+  return pace_.told() == wire::presence_state::offline ? last_seen() : state_.now.trusted();
+}
+
+bool presence::is_among(user_id x, wire::audience who) {
+  auto known = find(x);
+  if (known != nullptr && known->blocked)
+    return false;
+  return who == wire::audience::everybody
+         || (who == wire::audience::contacts && known != nullptr && known->contact);
+}
+
+const std::shared_ptr<const std::vector<user_id>>& presence::blocked() {
+  if (std::exchange(blocks_changed_, false)) {
+    std::vector<user_id> all;
+    for (auto& x : people_)
+      if (x.blocked)
+        all.push_back(x.user);
+    blocked_ = all.empty() ? nullptr : std::make_shared<const std::vector<user_id>>(std::move(all));
+  }
+  return blocked_;
 }
 
 void presence::decide(const waiting_request& x, const wire::set_presence& body) {
@@ -112,7 +141,8 @@ void presence::on(const record::contact& x) {
       becomes(known, wire::presence_state::offline,
               0); // Should a device watch them, it hears more.
     known.contact = contact;
-    known.blocked = x.blocked;
+    blocks_changed_ |= std::exchange(known.blocked, x.blocked) != x.blocked;
+    known.seen = x.seen;
     if (present() && known.watched())
       write_note(known, contact ? note_kind::greet : note_kind::ask);
     else if (known.epoch != 0)

@@ -4,6 +4,7 @@
 #include "actors/core/inbox/presence_book.hpp"
 #include "actors/core/inbox/presence_pace.hpp"
 
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -59,6 +60,20 @@ public:
     return people_.find(x);
   }
 
+  bool has_blocked(user_id x) {
+    auto known = find(x);
+    return known != nullptr && known->blocked;
+  }
+
+  /// All whom the user has blocked; null if nobody.
+  const std::shared_ptr<const std::vector<user_id>>& blocked();
+
+  /// Whether this user is among those for whom a setting of the user holds.
+  bool is_among(user_id x, wire::audience who);
+
+  /// When the user was last seen, as somebody who is blocked now will know it for good.
+  time_us last_seen_by(user_id x);
+
 private:
   /// Somebody asks how others are, and waits for what these say.
   struct inquiry {
@@ -100,6 +115,8 @@ private:
   inbox_io& io_;
   presence_pace pace_;
   presence_book people_;
+  std::shared_ptr<const std::vector<user_id>> blocked_;
+  bool blocks_changed_ = false; ///< Since `blocked_` was made.
   std::vector<inquiry> inquiries_;
   std::chrono::microseconds ask_at_ = never;     ///< Users who did not say that it is still so.
   std::chrono::microseconds inquire_at_ = never; ///< Again.

@@ -15,6 +15,7 @@ struct acquaintance {
   std::string name{};    ///< As they said.
   uint64_t epoch = 0;    ///< Of their newest note; 0: there was none.
   time_us last_seen = 0; ///< While they are offline, if they said so.
+  time_us seen = 0;      ///< When the user was last seen, for them, if they are blocked.
   wire::presence_state state = wire::presence_state::offline;
   uint16_t watchers = 0; ///< Devices of the user that asked to be told of them.
   uint8_t doubts = 0;    ///< How often they were asked whether it is still so.

@@ -1,6 +1,8 @@
 #include "actors/core/inbox/profile.hpp"
 
 #include "schema/avatar.hpp"
+#include "schema/codec.hpp"
+#include "schema/identity.hpp"
 
 namespace parley::core {
 
@@ -17,17 +19,20 @@ void profile::decide(const waiting_request& x, const wire::set_profile& body) {
 }
 
 void profile::decide(const waiting_request& x, const wire::ask_profile&) {
-  if (!state_.is_open())
-    return io_.refuse(x, ec::unknown_user);
+  if (!is_shown(x))
+    return;
   auto& account = *state_.account;
-  io_.answer_from_memory(x, wire::user_profile{state_.id, account.name, shown_to(x.from->user),
-                                               account.role == record::role::service});
+  io_.answer_from_memory(x,
+                         wire::user_profile{state_.id,
+                                            account.name,
+                                            {account.profile.display_name, account.profile.avatar},
+                                            account.role == record::role::service});
 }
 
 void profile::decide(const waiting_request& x, const wire::get_avatar& body) {
-  if (!state_.is_open())
-    return io_.refuse(x, ec::unknown_user);
-  auto named = avatar_file(shown_to(x.from->user).avatar);
+  if (!is_shown(x))
+    return;
+  auto named = avatar_file(state_.account->profile.avatar);
   if (!named || named->hash_bytes() != body.hash)
     return io_.refuse(x, ec::unknown_file);
   query row{keys::with_prefix(keys::kept_file(state_.id, named->id()))};
@@ -44,10 +49,23 @@ void profile::decide(const waiting_request& x, const wire::get_avatar& body) {
   });
 }
 
-wire::profile profile::shown_to(user_id asker) const {
-  if (auto known = people_.find(asker); known != nullptr && known->blocked)
-    return {};
-  return {state_.account->profile.display_name, state_.account->profile.avatar};
+/// Who tries many names gets one answer for all strangers, whether there is such a user or not.
+bool profile::is_shown(const waiting_request& x) {
+  constexpr std::chrono::milliseconds wait = limits::name_miss_every;
+  auto known = people_.find(x.from->user);
+  auto chats = state_.list.find(direct_conversation(state_.id, x.from->user)) != state_.list.end();
+  auto stranger = x.from->user != state_.id && !chats && (known == nullptr || !known->contact);
+  if (x.what.probing && stranger) {
+    io_.answer(x, wire::error{ec::too_fast, too_many_misses, true, wait.count()});
+    return false;
+  }
+  if (!state_.is_open())
+    io_.commit_for(x, {}, [this, x] {
+      state_.out->count(ec::unknown_user);
+      io_.answer(x, wire::make_error(ec::unknown_user));
+      ++state_.out->parcel_for(x.from->session).misses;
+    });
+  return state_.is_open();
 }
 
 } // namespace parley::core

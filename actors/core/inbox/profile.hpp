@@ -12,12 +12,12 @@ public:
 
   void decide(const waiting_request& x, const wire::set_profile& body);
 
-  /// Users whom this one has blocked are told no more than the name.
+  /// Also to blocked users: any second account of theirs would see it.
   void decide(const waiting_request& x, const wire::ask_profile& body);
   void decide(const waiting_request& x, const wire::get_avatar& body);
 
 private:
-  wire::profile shown_to(user_id asker) const;
+  bool is_shown(const waiting_request& x);
 
   inbox_state& state_;
   inbox_io& io_;

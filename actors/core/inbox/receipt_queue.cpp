@@ -26,6 +26,12 @@ void receipt_queue::add(conversation_id id, list_entry& x) {
     queue.at = state_.now.steady + every;
 }
 
+void receipt_queue::add_all(bool only_rooms) {
+  for (auto& [id, x] : state_.list)
+    if (!only_rooms || x.box.kind != wire::conversation_kind::direct)
+      add(id, x);
+}
+
 void receipt_queue::note_delivered(conversation_id id, list_entry& x, seq_t seq) {
   if (seq <= x.delivered)
     return;
@@ -36,7 +42,8 @@ void receipt_queue::note_delivered(conversation_id id, list_entry& x, seq_t seq)
 void receipt_queue::compare(conversation_id id, list_entry& x, const receipt& told) {
   auto now = make(x);
   auto known = told;
-  if (known.truly.merge(now.truly) || known.shown.merge(now.shown))
+  if (known.truly.merge(now.truly) || known.shown.merge(now.shown)
+      || known.discreet != now.discreet)
     add(id, x);
   x.delivered = std::max(x.delivered, told.truly.delivered);
 }
@@ -66,12 +73,21 @@ receipt receipt_queue::make(const list_entry& x) const {
   auto blocked = other != nullptr && other->blocked;
   auto close = x.wrote || (other != nullptr && other->contact);
   auto visibility = state_.visibility();
-  if (visibility == wire::visibility::nobody || blocked)
+  result.discreet = !state_.privacy().receipts;
+  if (!direct)
+    result.blocked = people_.blocked();
+  if (result.blocked && result.blocked->size() > limits::blocks_per_receipt) {
+    result.blocked = nullptr;
+    return result;
+  }
+  if (visibility == wire::visibility::nobody || blocked || (result.discreet && !direct))
     return result;
   if (visibility == wire::visibility::everyone || (direct && close))
     result.shown = result.truly;
   else if (!direct)
     result.shown = {x.box.read_seq, x.box.read_seq};
+  if (result.discreet)
+    result.shown.read = 0;
   return result;
 }
 

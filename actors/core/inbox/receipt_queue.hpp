@@ -13,6 +13,9 @@ public:
   /// Something moved in this conversation.
   void add(conversation_id id, list_entry& x);
 
+  /// What others may know changed: in all conversations, or in all rooms.
+  void add_all(bool only_rooms = false);
+
   /// A device has received up to there.
   void note_delivered(conversation_id id, list_entry& x, seq_t seq);
 

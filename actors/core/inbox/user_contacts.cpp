@@ -36,20 +36,25 @@ void user_contacts::load(const std::vector<row>& found) {
     then();
 }
 
-void user_contacts::take(const contact_news& x, std::function<void()> changed) {
+void user_contacts::take(const contact_news& x, std::function<void(bool)> changed) {
   state_.use();
   when_known([this, x, changed = std::move(changed)] {
     auto confirm = [this, to = shard_of(x.conversation),
                     what = outbox_confirmed{x.conversation, x.version, state_.id}] {
       state_.out->tell_relay(to, what);
     };
-    if (book_.learn(x.what) == nullptr)
+    auto news = x.what;
+    auto was_blocked = people_.has_blocked(news.user);
+    news.seen = news.blocked ? people_.last_seen_by(news.user) : 0;
+    if (book_.learn(news) == nullptr)
       return io_.commit({}, confirm);
-    people_.on(x.what);
-    changed();
+    people_.on(news);
+    changed(was_blocked != news.blocked);
+    auto who = book_.make_place_for(news.user, state_.now.trusted());
+    who.push_back(news.user);
     effect change;
     book_.forget(state_.id, state_.now.trusted(), change);
-    write(std::move(change), {x.what.user}, confirm);
+    write(std::move(change), std::move(who), confirm);
   });
 }
 

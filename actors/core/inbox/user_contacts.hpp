@@ -16,8 +16,9 @@ class user_contacts {
 public:
   user_contacts(inbox_state& state, inbox_io& io, presence& people);
 
-  /// News of that room; `changed` follows if they are not old.
-  void take(const contact_news& x, std::function<void()> changed);
+  /// News of that room; `changed` follows if they are not old, with whether a block began
+  /// or ended.
+  void take(const contact_news& x, std::function<void(bool)> changed);
 
   void decide(const waiting_request& x, const wire::change_contact& body);
   void decide(const waiting_request& x, const wire::list_contacts& body);

@@ -21,6 +21,10 @@ struct shard_of_mail {
   shard_id operator()(const parcel&) const {
     return {};
   }
+
+  shard_id operator()(const outcome&) const {
+    return {};
+  }
 };
 
 } // namespace
@@ -30,6 +34,8 @@ sorted_mail sort_mail(std::vector<node_mail>&& mails) {
   for (auto& mail : mails)
     if (auto x = std::get_if<parcel>(&mail)) {
       result.parcels.push_back(std::move(*x));
+    } else if (auto done = std::get_if<outcome>(&mail)) {
+      result.outcomes.push_back(std::move(*done));
     } else if (auto told = std::get_if<tell>(&mail)) {
       std::map<shard_id, tell> parts; // One for each shard whose users are told.
       for (auto user : told->to)

@@ -36,7 +36,8 @@ struct arrived_mails {
 
 /// What came from another node, by who gets it here.
 struct sorted_mail {
-  std::vector<parcel> parcels; ///< For sessions.
+  std::vector<parcel> parcels;   ///< For sessions.
+  std::vector<outcome> outcomes; ///< For operators.
   std::map<shard_id, arrived_mails> shards;
 };
 

@@ -44,7 +44,11 @@ struct request {
   uint64_t number = 0;
   wire::client_body body;
   frame bytes;
+  bool probing = false; ///< The user has tried too many names that nobody has.
 };
+
+/// What a user is told who is probing.
+inline constexpr std::string_view too_many_misses = "too many names that nobody has; wait a while";
 
 /// What one connection asked in one burst, in its order.
 struct requests {
@@ -128,8 +132,10 @@ struct unsubscribe {
 /// How far a member came. Cumulative: the room keeps the maximum.
 struct receipt {
   user_id user;
-  record::reach shown{}; ///< What others may know.
-  record::reach truly{}; ///< No less.
+  record::reach shown{};                                 ///< What others may know.
+  record::reach truly{};                                 ///< No less.
+  bool discreet = false;                                 ///< Neither shows nor sees what was read.
+  std::shared_ptr<const std::vector<user_id>> blocked{}; ///< By the user; only to rooms.
 };
 
 /// Answers check_user.
@@ -139,10 +145,14 @@ struct user_checked {
   bool full = false; ///< The conversation list has no place for another room.
   bool contacts_full = false;
   bool blocks_full = false;
-  bool asking_full = false; ///< Has asked too many others ...
-  bool asked_full = false;  ///< ... or was asked by too many.
-  bool chats_full = false;  ///< The conversation list has no place for another direct chat.
-  bool refuses = false;     ///< Has blocked who would take them in.
+  bool asking_full = false;  ///< Has asked too many others.
+  bool chats_full = false;   ///< The conversation list has no place for another direct chat.
+  bool refuses = false;      ///< Has blocked who would take them in.
+  bool invited_only = false; ///< Is not added by that user.
+  bool young = false;        ///< The account is some days old.
+  wire::audience write = wire::audience::everybody;
+  uint32_t wait_ms = 0; ///< What was asked for is over a limit of the day, for so long.
+  uint64_t counted = 0; ///< Digest of what was counted against such a limit; 0: there is none.
 };
 
 /// Answers check_file.
@@ -157,6 +167,18 @@ struct dispatch {
   outbox_confirmed confirms; ///< Once it is durable, or refused for good.
   requests what;
 };
+
+/// Messages are to be recalled: by a room, or by all rooms of a user. Comes again and again until
+/// it is confirmed.
+struct wipe_order {
+  outbox_confirmed confirms;
+  std::shared_ptr<const record::wipe> what;
+};
+
+/// Who confirms an order to a room, for an outbox relay that waits for users.
+constexpr user_id as_confirmer(conversation_id x) noexcept {
+  return {x.high, x.low};
+}
 
 /// Time passed; something may be due.
 struct tick {};
@@ -182,7 +204,7 @@ struct reachable {
 };
 
 using room_event = one_of<std::variant<requests, subscribe, unsubscribe, receipt, user_checked,
-                                       file_checked, tick, dispatch, command>>;
+                                       file_checked, tick, dispatch, command, wipe_order>>;
 extern template struct one_of<room_event::variant>;
 
 struct room_mail {
@@ -240,10 +262,27 @@ struct head {
   ordinal_t own_ordinal = 0;
 };
 
-/// Asks whether a user exists, for a room into which `host` would take them.
+/// Asks whether a user exists, for a room into which `host` would take them. The host's own inbox
+/// counts what the request does against the limits of the day.
 struct check_user {
   conversation_id asker;
   user_id host{};
+  std::vector<user_id> reaches{};
+  record::report_made report{}; ///< Without a conversation: none.
+
+  /// Tells the answer to this question from a late one to another.
+  uint64_t digest() const noexcept {
+    auto result = report.conversation.low + report.seq;
+    for (auto user : reaches)
+      result += user.low;
+    return result | 1;
+  }
+};
+
+/// The user was invited to a room, or that is over; their part of an outbox row.
+struct invitation_news {
+  uint64_t version = 0;
+  record::invitation what;
 };
 
 /// One member's part of an outbox row.
@@ -356,10 +395,11 @@ struct hashed {
   std::string subject{}; ///< Of a JSON Web Token that passes, as its issuer spells it.
 };
 
-using inbox_event = one_of<
-  std::variant<requests, new_messages, show, head, check_user, membership_change, detach, pulse,
-               hashed, unsure, reachable, tick, file_held, take_file, check_file, naming_change,
-               unneeded_file, contact_news, presence_note, absence_note, command, closing_due>>;
+using inbox_event =
+  one_of<std::variant<requests, new_messages, show, head, check_user, membership_change, detach,
+                      pulse, hashed, unsure, reachable, tick, file_held, take_file, check_file,
+                      naming_change, unneeded_file, contact_news, presence_note, absence_note,
+                      command, closing_due, invitation_news, wipe_order>>;
 extern template struct one_of<inbox_event::variant>;
 
 struct inbox_mail {
@@ -433,6 +473,7 @@ struct outbox_added {
   record::outbox row;
   session_id to;
   uint64_t request = 0;
+  bool pending = false; ///< The answer says so in any case.
 };
 
 using relay_event = std::variant<outbox_added, outbox_confirmed, tick>;
@@ -458,6 +499,7 @@ struct parcel {
   ec close = ec::none; ///< Set when the connection is to be closed.
   bool ended = false;  ///< The inbox ended: its next life must be told of the session.
   bool live = false;   ///< Dropped, and counted, while the client does not read.
+  uint16_t misses = 0; ///< Answers that say that nobody has a name.
 };
 
 } // namespace parley

@@ -46,9 +46,13 @@ struct room_writer {
     to.setContactsFull(x.contacts_full);
     to.setBlocksFull(x.blocks_full);
     to.setAskingFull(x.asking_full);
-    to.setAskedFull(x.asked_full);
     to.setChatsFull(x.chats_full);
     to.setRefuses(x.refuses);
+    to.setInvitedOnly(x.invited_only);
+    to.setYoung(x.young);
+    to.setWrite(static_cast<wire::schema::Audience>(x.write));
+    to.setWaitMs(x.wait_ms);
+    to.setCounted(x.counted);
   }
 
   void operator()(const file_checked& x) {
@@ -66,9 +70,16 @@ struct room_writer {
     write_requests(to.initWhat(), x.what);
   }
 
-  template <class T>
-  void operator()(const T&) {
-    // Ticks and commands stay here.
+  void operator()(const wipe_order& x) {
+    out.setWipe(data(bytes_of(x)));
+  }
+
+  void operator()(const command& x) {
+    out.setCommand(data(bytes_of(x)));
+  }
+
+  void operator()(const tick&) {
+    // It stays here.
   }
 };
 
@@ -95,15 +106,23 @@ room_event read_room_event(schema::ToRoom::Reader x) {
                           checked.getContactsFull(),
                           checked.getBlocksFull(),
                           checked.getAskingFull(),
-                          checked.getAskedFull(),
                           checked.getChatsFull(),
-                          checked.getRefuses()};
+                          checked.getRefuses(),
+                          checked.getInvitedOnly(),
+                          checked.getYoung(),
+                          static_cast<wire::audience>(checked.getWrite()),
+                          checked.getWaitMs(),
+                          checked.getCounted()};
     }
     case schema::ToRoom::FILE_CHECKED: {
       auto checked = x.getFileChecked();
       return file_checked{read_id<user_id>(checked.getUser()), read_file(checked.getFile()),
                           checked.getKept()};
     }
+    case schema::ToRoom::WIPE:
+      return read_order(x.getWipe(), read_id<user_id>(x.getTo()));
+    case schema::ToRoom::COMMAND:
+      return read_command(x.getCommand());
     case schema::ToRoom::DISPATCH: {
       auto in = x.getDispatch();
       return dispatch{{read_id<conversation_id>(in.getConversation()), in.getVersion(),
@@ -138,6 +157,10 @@ struct inbox_writer {
   void operator()(const check_user& x) {
     write_id(out.initCheckUser(), x.asker);
     write_id(out.initHost(), x.host);
+    if (!x.reaches.empty())
+      record::write_ids(out.initReaches(count_of(x.reaches)), x.reaches);
+    if (x.report.conversation)
+      out.setReport(data(record::encode(record::reports_made{{x.report}})));
   }
 
   void operator()(const membership_change& x) {
@@ -197,11 +220,37 @@ struct inbox_writer {
     out.setAbsence(data(record::encode(row)));
   }
 
+  void operator()(const invitation_news& x) {
+    record::outbox row{x.what.room, x.version, wire::conversation_kind::room, {}};
+    row.invitation = x.what;
+    out.setInvitation(data(record::encode(row)));
+  }
+
+  void operator()(const wipe_order& x) {
+    out.setWipe(data(bytes_of(x)));
+  }
+
+  void operator()(const command& x) {
+    out.setCommand(data(bytes_of(x)));
+  }
+
   template <class T>
   void operator()(const T&) {
-    // Notices and shows travel in a tell; hashes, ticks and commands stay here.
+    // Notices and shows travel in a tell; hashes and ticks stay here.
   }
 };
+
+check_user read_check(schema::ToInbox::Reader x) {
+  check_user result{read_id<conversation_id>(x.getCheckUser()), read_id<user_id>(x.getHost()),
+                    record::read_ids<user_id>(x.getReaches())};
+  if (!x.hasReport())
+    return result;
+  auto made = record::decode<record::reports_made>(read_frame(x.getReport()).bytes());
+  if (!made || made->all.size() != 1)
+    malformed();
+  result.report = std::move(made->all.front());
+  return result;
+}
 
 inbox_event read_inbox_event(schema::ToInbox::Reader x) {
   switch (x.which()) {
@@ -219,19 +268,28 @@ inbox_event read_inbox_event(schema::ToInbox::Reader x) {
                   in.getOwnOrdinal()};
     }
     case schema::ToInbox::CHECK_USER:
-      return check_user{read_id<conversation_id>(x.getCheckUser()), read_id<user_id>(x.getHost())};
-    case schema::ToInbox::MEMBERSHIP: {
-      auto row = record::decode<record::outbox>(read_frame(x.getMembership()).bytes());
-      if (!row || row->members.size() != 1)
+      return read_check(x);
+    case schema::ToInbox::INVITATION: {
+      auto row = read_outbox(x.getInvitation());
+      if (!row.invitation.room)
         malformed();
-      return membership_change{row->conversation, row->version, row->kind,
-                               std::move(row->members[0])};
+      return invitation_news{row.version, std::move(row.invitation)};
+    }
+    case schema::ToInbox::WIPE:
+      return read_order(x.getWipe(), read_id<user_id>(x.getTo()));
+    case schema::ToInbox::COMMAND:
+      return read_command(x.getCommand());
+    case schema::ToInbox::MEMBERSHIP: {
+      auto row = read_outbox(x.getMembership());
+      if (row.members.size() != 1)
+        malformed();
+      return membership_change{row.conversation, row.version, row.kind, std::move(row.members[0])};
     }
     case schema::ToInbox::CONTACT: {
-      auto row = record::decode<record::outbox>(read_frame(x.getContact()).bytes());
-      if (!row || row->contacts.size() != 1)
+      auto row = read_outbox(x.getContact());
+      if (row.contacts.size() != 1)
         malformed();
-      return contact_news{row->conversation, row->version, std::move(row->contacts[0].what)};
+      return contact_news{row.conversation, row.version, std::move(row.contacts[0].what)};
     }
     case schema::ToInbox::DETACH:
       return detach{session_id{x.getDetach()}};
@@ -250,20 +308,18 @@ inbox_event read_inbox_event(schema::ToInbox::Reader x) {
       return check_file{read_id<conversation_id>(in.getRoom()), read_file(in.getFile())};
     }
     case schema::ToInbox::NAMINGS: {
-      auto row = record::decode<record::outbox>(read_frame(x.getNamings()).bytes());
-      if (!row)
-        malformed();
-      return naming_change{row->conversation, row->version, std::move(row->namings)};
+      auto row = read_outbox(x.getNamings());
+      return naming_change{row.conversation, row.version, std::move(row.namings)};
     }
     case schema::ToInbox::UNNEEDED_FILE:
       return unneeded_file{read_id<file_id>(x.getUnneededFile())};
     case schema::ToInbox::PRESENCE:
       return read_note(x.getPresence());
     case schema::ToInbox::ABSENCE: {
-      auto row = record::decode<record::outbox>(read_frame(x.getAbsence()).bytes());
-      if (!row || row->absence.users.size() != 1)
+      auto row = read_outbox(x.getAbsence());
+      if (row.absence.users.size() != 1)
         malformed();
-      return absence_note{row->conversation, row->version, row->kind, std::move(row->absence)};
+      return absence_note{row.conversation, row.version, row.kind, std::move(row.absence)};
     }
   }
   malformed();
@@ -325,12 +381,18 @@ void write_parcel(schema::Parcel::Builder out, const parcel& x) {
     write_origin(out.initLogin(), *x.login);
   out.setClose(static_cast<wire::schema::ErrorCode>(x.close));
   out.setEnded(x.ended);
+  out.setMisses(x.misses);
   out.setLive(x.live);
 }
 
 parcel read_parcel(schema::Parcel::Reader x) {
-  parcel result{session_id{x.getSession()},    {},           {},
-                static_cast<ec>(x.getClose()), x.getEnded(), x.getLive()};
+  parcel result{session_id{x.getSession()},
+                {},
+                {},
+                static_cast<ec>(x.getClose()),
+                x.getEnded(),
+                x.getLive(),
+                x.getMisses()};
   if (result.close >= ec::ec_count)
     result.close = ec::internal; // A newer node's reason.
   for (auto item : x.getFrames())
@@ -375,6 +437,10 @@ struct mail_writer {
   void operator()(const parcel& x) {
     write_parcel(out.initParcel(), x);
   }
+
+  void operator()(const outcome& x) {
+    out.setOutcome(data(bytes_of(x)));
+  }
 };
 
 node_mail read_mail(schema::Mail::Reader x) {
@@ -396,6 +462,8 @@ node_mail read_mail(schema::Mail::Reader x) {
       return read_tell(x.getTell());
     case schema::Mail::PARCEL:
       return read_parcel(x.getParcel());
+    case schema::Mail::OUTCOME:
+      return read_outcome(x.getOutcome());
   }
   malformed();
 }

@@ -9,7 +9,7 @@
 namespace parley {
 
 /// Mail that may leave its node.
-using node_mail = std::variant<room_mail, inbox_mail, relay_mail, tell, parcel>;
+using node_mail = std::variant<room_mail, inbox_mail, relay_mail, tell, parcel, outcome>;
 
 /// One burst for another node, in its order (schema/mail.capnp). Ticks, hashes
 /// and new outbox rows never leave a node and must not be among it.

@@ -1,9 +1,11 @@
 #pragma once
 
 #include "actors/core/mail/mail.hpp"
+#include "schema/admin.hpp"
 #include "schema/capnp_frame.hpp"
 #include "schema/codec.hpp"
 #include "schema/mail.capnp.h"
+#include "schema/record_parts.hpp"
 
 #include <memory>
 
@@ -36,6 +38,8 @@ inline void write_origin(schema::Origin::Builder out, const origin& x) {
   out.setDevice(x.device.value);
   out.setRole(static_cast<record::schema::Account::Role>(x.role));
   set_text(out.initName(count_of(x.name)), x.name);
+  if (!x.address.empty())
+    set_text(out.initAddress(count_of(x.address)), x.address);
   if (!x.quiet)
     return;
   out.setQuiet(true);
@@ -59,7 +63,8 @@ inline origin_ptr read_origin(schema::Origin::Reader x) {
            x.getQuiet(),
            x.getScopes(),
            {actor.begin(), actor.size()},
-           {read_id<conversation_id>(file.getConversation()), file.getSeq()}});
+           {read_id<conversation_id>(file.getConversation()), file.getSeq()},
+           std::string{view(x.getAddress())}});
 }
 
 inline void write_requests(schema::Requests::Builder out, const requests& x) {
@@ -67,6 +72,7 @@ inline void write_requests(schema::Requests::Builder out, const requests& x) {
   auto frames = out.initFrames(count_of(x.items));
   for (capnp::uint i = 0; i < frames.size(); ++i)
     frames.set(i, data(x.items[i].bytes));
+  out.setProbing(!x.items.empty() && x.items.back().probing);
 }
 
 inline requests read_requests(schema::Requests::Reader x) {
@@ -76,7 +82,8 @@ inline requests read_requests(schema::Requests::Reader x) {
     auto decoded = wire::decode_client(copy);
     if (!decoded)
       malformed();
-    result.items.push_back({decoded->request, std::move(decoded->body), std::move(copy)});
+    result.items.push_back(
+      {decoded->request, std::move(decoded->body), std::move(copy), x.getProbing()});
   }
   return result;
 }
@@ -87,14 +94,70 @@ inline void write_receipt(schema::Receipt::Builder out, const receipt& x) {
   out.setRead(x.shown.read);
   out.setTrulyDelivered(x.truly.delivered);
   out.setTrulyRead(x.truly.read);
+  out.setDiscreet(x.discreet);
+  if (x.blocked)
+    record::write_ids(out.initBlocked(count_of(*x.blocked)), *x.blocked);
 }
 
 inline receipt read_receipt(schema::Receipt::Reader x) {
   receipt result{read_id<user_id>(x.getUser()),
                  {x.getDelivered(), x.getRead()},
-                 {x.getTrulyDelivered(), x.getTrulyRead()}};
+                 {x.getTrulyDelivered(), x.getTrulyRead()},
+                 x.getDiscreet()};
+  if (x.hasBlocked())
+    result.blocked =
+      std::make_shared<const std::vector<user_id>>(record::read_ids<user_id>(x.getBlocked()));
   result.truly.merge(result.shown); // Earlier builds say nothing else.
   return result;
+}
+
+inline record::outbox read_outbox(capnp::Data::Reader x) {
+  auto row = record::decode<record::outbox>(read_frame(x).bytes());
+  if (!row)
+    malformed();
+  return *std::move(row);
+}
+
+inline frame bytes_of(const wipe_order& x) {
+  record::outbox row{x.confirms.conversation, x.confirms.version, {}, {}};
+  row.wipe = *x.what;
+  return record::encode(row);
+}
+
+inline wipe_order read_order(capnp::Data::Reader x, user_id confirmer) {
+  auto row = read_outbox(x);
+  return {{row.conversation, row.version, confirmer},
+          std::make_shared<const record::wipe>(std::move(row.wipe))};
+}
+
+inline frame bytes_of(const command& x) {
+  return admin::encode(admin::request{x.ticket, admin::give_command{user_id{}, x.what}});
+}
+
+inline command read_command(capnp::Data::Reader x) {
+  auto bytes = read_frame(x);
+  auto asked = admin::decode_request(bytes);
+  auto given = asked ? std::get_if<admin::give_command>(&asked->body) : nullptr;
+  if (given == nullptr || !travels(given->what))
+    malformed();
+  return {asked->number, std::move(given->what)};
+}
+
+inline frame bytes_of(const outcome& x) {
+  if (x.code != ec::none)
+    return admin::encode(admin::reply{x.ticket, admin::error{x.code, {}}});
+  return admin::encode(admin::reply{x.ticket, x.facts});
+}
+
+inline outcome read_outcome(capnp::Data::Reader x) {
+  auto bytes = read_frame(x);
+  auto reply = admin::decode_reply(bytes);
+  if (!reply)
+    malformed();
+  if (auto found = std::get_if<facts>(&reply->body))
+    return {reply->number, ec::none, std::move(*found)};
+  auto refused = std::get_if<admin::error>(&reply->body);
+  return {reply->number, refused != nullptr ? refused->code : ec::internal};
 }
 
 inline void write_file(schema::File::Builder out, const file_ref& x) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "schema/identity.hpp"
 #include "schema/ids.hpp"
 #include "schema/record.hpp"
 #include "schema/wire.hpp"
@@ -41,8 +42,9 @@ struct origin {
   std::string name{};
   bool quiet = false; ///< Sends requests only: the inbox does not know the connection.
   parley::scopes scopes = scope::all;
-  std::string actor{}; ///< Name of the service that asks for the user.
-  wire::cursor file{}; ///< All that may be read, if there is one.
+  std::string actor{};   ///< Name of the service that asks for the user.
+  wire::cursor file{};   ///< All that may be read, if there is one.
+  std::string address{}; ///< Of a connection that is not logged in yet.
   disconnected end{};
 
   bool is_service() const noexcept {
@@ -55,6 +57,12 @@ struct origin {
     return quiet ? device_id{~device.value} : device;
   }
 };
+
+/// What the node does in somebody's name, without a connection.
+inline origin on_behalf_of(std::string_view name) {
+  auto role = name == service_name ? record::role::service : record::role::person;
+  return {{}, user_of(name), {}, role, std::string{name}};
+}
 
 using origin_ptr = std::shared_ptr<const origin>;
 

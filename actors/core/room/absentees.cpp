@@ -17,10 +17,6 @@ void absentees::load(const wire::message& last) {
     last_ = {last.seq, last.ordinal, last.time, last.sender, std::string{last.sender_name}};
 }
 
-void absentees::skip(uint64_t version) {
-  version_ = std::max(version_, version);
-}
-
 void absentees::forget(user_id user) {
   noted_.erase(user);
 }
@@ -36,16 +32,21 @@ void absentees::note(const origin& from, const wire::content& what) {
       if (auto name = normalize_name(given); name && room_.members.current(user_of(*name)))
         mentioned.insert(user_of(*name));
   std::vector<record::absence::user> absent;
+  auto is_large = room_.members.size() > limits::noticed_members;
   auto note = [&](user_id user, bool by_name) {
-    if (user == from.user || online_.has(user))
+    if (user == from.user || online_.has(user) || room_.members.find(user)->block_of(from.user))
       return;
-    auto [at, fresh] = noted_.try_emplace(user, room_.now.steady);
-    if (!fresh && !by_name && room_.now.steady < at->second + limits::note_again_after)
+    auto now = room_.now.steady;
+    auto [at, fresh] = noted_.try_emplace(user);
+    auto& last = at->second;
+    auto is_time = fresh || now >= last.at + limits::note_again_after;
+    auto rings = by_name && now >= last.mentioned_at + limits::mention_again_after;
+    if (!is_time && !rings)
       return;
-    at->second = room_.now.steady;
-    absent.push_back({user, by_name});
+    last = {now, by_name ? now : last.mentioned_at};
+    absent.push_back({user, by_name, !is_time || is_large});
   };
-  if (room_.members.size() > limits::noticed_members)
+  if (is_large)
     for (auto user : mentioned)
       note(user, true);
   else
@@ -61,7 +62,7 @@ void absentees::note_gone(user_id user) {
   auto member = room_.members.current(user);
   auto missed = member != nullptr && last_.by != user
                 && std::max(member->truly.delivered, member->truly.read) < last_.seq;
-  if (missed && noted_.try_emplace(user, room_.now.steady).second)
+  if (missed && noted_.try_emplace(user, noted{room_.now.steady}).second)
     put({{user, false}});
 }
 
@@ -69,9 +70,8 @@ void absentees::note_gone(user_id user) {
 void absentees::put(std::vector<record::absence::user> users) {
   if (users.empty())
     return;
-  version_ = std::max(version_ + 1, static_cast<uint64_t>(room_.now.wall));
   outbox_added news{
-    {room_.id, version_ | keys::outbox_of_absence, room_.conversation->kind, {}}, {}, 0};
+    {room_.id, log_.next_version(keys::outbox_of_absence), room_.conversation->kind, {}}, {}, 0};
   news.row.absence = {last_.name, last_.seq, last_.ordinal, last_.time, std::move(users)};
   log_.put_outbox(std::move(news));
 }

@@ -10,17 +10,14 @@
 namespace parley::core {
 
 /// Members who are away when something is written, for push services. Each is noted once in a
-/// while until they come, and whenever a message mentions them. Their inbox says whether it is
-/// worth a notification (core/inbox/notification_feed.hpp).
+/// while until they come, and more often for messages that mention them. Their inbox says whether
+/// it is worth a notification (core/inbox/notification_feed.hpp).
 class absentees {
 public:
   absentees(room_state& room, room_log& log, const audience& online);
 
   /// The last message of the conversation, as a new life of the room finds it.
   void load(const wire::message& last);
-
-  /// A version of a row that an earlier life wrote: later ones are higher, whatever the clock does.
-  void skip(uint64_t version);
 
   /// The next message of `from` says this.
   void note(const origin& from, const wire::content& what);
@@ -40,14 +37,19 @@ private:
     std::string name;
   };
 
+  /// When a member was noted last, and when for a mention.
+  struct noted {
+    std::chrono::microseconds at{};
+    std::chrono::microseconds mentioned_at = std::chrono::microseconds::min();
+  };
+
   void put(std::vector<record::absence::user> users);
 
   room_state& room_;
   room_log& log_;
   const audience& online_;
-  std::map<user_id, std::chrono::microseconds> noted_; ///< And when that was.
+  std::map<user_id, noted> noted_;
   message last_;
-  uint64_t version_ = 0;
 };
 
 } // namespace parley::core

@@ -18,16 +18,25 @@ bool audience::has(user_id user) const {
   return std::binary_search(users_.begin(), users_.end(), user);
 }
 
-void audience::tell(conversation_id of, const std::variant<new_messages, show>& what, actions& out,
-                    user_id but) const {
+void audience::tell(conversation_id of, const std::variant<new_messages, show>& what,
+                    actions& out) const {
   for (auto at = users_.begin(); at != users_.end();) {
     auto shard = shard_of(*at);
     auto end = std::find_if(at, users_.end(), [shard](user_id x) { return shard_of(x) != shard; });
-    parley::tell told{of, {at, end}, what};
-    std::erase(told.to, but);
-    if (!told.to.empty())
-      out.tells.push_back(std::move(told));
+    out.tells.push_back({of, {at, end}, what});
     at = end;
+  }
+}
+
+void audience::tell_some(conversation_id of, const show& what, std::vector<parley::tell>& out,
+                         const std::function<bool(user_id)>& is_told) const {
+  auto first = out.size();
+  for (auto user : users_) {
+    if (!is_told(user))
+      continue;
+    if (out.size() == first || shard_of(out.back().to.front()) != shard_of(user))
+      out.push_back({of, {}, what});
+    out.back().to.push_back(user);
   }
 }
 

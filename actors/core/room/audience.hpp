@@ -2,6 +2,7 @@
 
 #include "actors/core/mail/actions.hpp"
 
+#include <functional>
 #include <variant>
 #include <vector>
 
@@ -29,9 +30,11 @@ public:
     return users_.end();
   }
 
-  /// Tells all `but` one.
-  void tell(conversation_id of, const std::variant<new_messages, show>& what, actions& out,
-            user_id but = {}) const;
+  void tell(conversation_id of, const std::variant<new_messages, show>& what, actions& out) const;
+
+  /// Tells those for whom `is_told` holds.
+  void tell_some(conversation_id of, const show& what, std::vector<parley::tell>& out,
+                 const std::function<bool(user_id)>& is_told) const;
 
 private:
   std::vector<user_id> users_; ///< Sorted, so that those of a shard stand together.

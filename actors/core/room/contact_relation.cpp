@@ -10,7 +10,17 @@ namespace parley::core {
 namespace {
 
 void settle(record::pair::side& x) {
-  x = {0, {}, x.blocked};
+  x = {.blocked = x.blocked, .refused = x.refused};
+}
+
+/// Whether the side that asked knows of its request.
+bool is_spoken(const record::pair::side& x) {
+  return x.asked != 0 && !x.unspoken;
+}
+
+/// Whether the other side does.
+bool is_heard(const record::pair::side& x) {
+  return x.asked != 0 && !x.unheard;
 }
 
 void settle_if_old(record::pair::side& x, time_us now) {
@@ -28,26 +38,29 @@ contact_relation::outcome contact_relation::change(side who, wire::contact_chang
   settle_if_old(now_.higher, now);
   auto& mine = of(who);
   auto& theirs = of(other(who));
-  auto end = [this, now](record::pair::side& asker) -> outcome {
-    if (now_.contacts)
-      return {ec::no_request};
-    if (asker.asked == 0)
-      return {};
-    settle(asker);
-    now_.since = now;
-    return changed();
-  };
   switch (what) {
     case change::request:
       return request(who, greeting, now);
     case change::withdraw:
-      return end(mine);
+      if (now_.contacts)
+        return {ec::no_request};
+      if (!is_spoken(mine))
+        return {};
+      settle(mine);
+      now_.since = now;
+      return changed();
     case change::reject:
-      return end(theirs);
+      if (now_.contacts)
+        return {ec::no_request};
+      if (!is_heard(theirs))
+        return {};
+      theirs.unheard = true;
+      theirs.refused = now_.since = now;
+      return changed();
     case change::accept:
       if (now_.contacts)
         return {};
-      return theirs.asked == 0 ? outcome{ec::no_request} : befriend(who, now);
+      return is_heard(theirs) ? befriend(who, now) : outcome{ec::no_request};
     case change::remove:
       if (!now_.contacts)
         return {};
@@ -59,7 +72,7 @@ contact_relation::outcome contact_relation::change(side who, wire::contact_chang
         return {};
       mine.blocked = true;
       settle(mine);
-      settle(theirs);
+      theirs.unheard = theirs.asked != 0;
       if (!now_.contacts)
         now_.since = now;
       return changed();
@@ -77,12 +90,37 @@ contact_relation::outcome contact_relation::change(side who, wire::contact_chang
 contact_relation::outcome contact_relation::request(side who, std::string_view greeting,
                                                     time_us now) {
   auto& mine = of(who);
-  if (blocked())
+  auto& theirs = of(other(who));
+  if (mine.blocked)
     return {ec::blocked};
-  if (now_.contacts || mine.asked != 0)
+  if (now_.contacts || is_spoken(mine))
     return {};
-  mine = {now, std::string{greeting}, false};
-  return of(other(who)).asked != 0 ? befriend(who, now) : changed();
+  auto wanted = is_spoken(theirs) || is_heard(theirs);
+  mine = {now,   std::string{greeting}, false, !wanted && goes_unheard(who, now),
+          false, mine.refused};
+  return wanted ? befriend(who, now) : changed();
+}
+
+bool contact_relation::goes_unheard(side who, time_us now) const {
+  constexpr std::chrono::microseconds pause = limits::contact_pause;
+  auto refused = of(who).refused;
+  return blocked_by(other(who)) || (refused != 0 && now < refused + pause.count());
+}
+
+bool contact_relation::knock(side who, std::string_view greeting, time_us now) {
+  auto& mine = of(who);
+  settle_if_old(mine, now);
+  if (now_.contacts || mine.asked != 0 || goes_unheard(who, now))
+    return false;
+  mine = {now, std::string{greeting}, false, false, true, mine.refused};
+  return changed().changed;
+}
+
+bool contact_relation::forget_knock(side who) {
+  if (!of(who).unspoken)
+    return false;
+  settle(of(who));
+  return changed().changed;
 }
 
 /// Who made them contacts has spoken last.
@@ -91,9 +129,9 @@ contact_relation::outcome contact_relation::befriend(side last, time_us now) {
   result.befriended = true;
   for (auto from : {other(last), last})
     if (auto& x = of(from); x.asked != 0) {
-      if (!x.greeting.empty())
+      if (!x.greeting.empty() && is_spoken(x) && is_heard(x))
         result.hellos.push_back({from, std::move(x.greeting)});
-      settle(x);
+      x = {};
     }
   now_.contacts = true;
   now_.since = now;
@@ -113,7 +151,8 @@ record::contact contact_relation::as_seen_by(side who) const {
   result.blocked = mine.blocked;
   if (now_.contacts) {
     result.state = state::contact;
-  } else if (auto& asker = mine.asked != 0 ? mine : theirs; asker.asked != 0) {
+  } else if (is_spoken(mine) || is_heard(theirs)) {
+    auto& asker = is_spoken(mine) ? mine : theirs;
     result.state = &asker == &mine ? state::asking : state::asked;
     result.since = asker.asked;
     result.greeting = asker.greeting;

@@ -17,11 +17,12 @@ namespace parley::core {
 ///              request                 accept, or the other one requests too
 ///   nothing ------------> one has asked ------------------------------------> contacts
 ///      ^ <---------------------+                                                 |
-///      |   withdraw, reject, block, or limits::contact_request_for               |
+///      |   withdraw, or limits::contact_request_for                              |
 ///      +------------------------------ remove -----------------------------------+
 ///
-/// A block is apart from that: it ends what was asked and lets nothing be asked,
-/// and contacts stay contacts behind it.
+/// Who is rejected or blocked is not told: their request stays for them, and is unheard by the
+/// other one. So is each new one during the block, and for limits::contact_pause after a rejection.
+/// Contacts stay contacts behind a block.
 class contact_relation {
 public:
   contact_relation() = default;
@@ -54,6 +55,22 @@ public:
   /// One side does that; not a remark, which is nobody else's business.
   outcome change(side who, wire::contact_change what, std::string_view greeting, time_us now);
 
+  /// A first message stands for a request, which only the other side is shown. Whether it is news.
+  bool knock(side who, std::string_view greeting, time_us now);
+
+  /// Takes that back. Whether it is news.
+  bool forget_knock(side who);
+
+  /// A version for another change of the direct chat.
+  uint64_t next_version() {
+    changed();
+    return now_.version;
+  }
+
+  bool blocked_by(side who) const noexcept {
+    return of(who).blocked;
+  }
+
   bool blocked() const noexcept {
     return now_.lower.blocked || now_.higher.blocked;
   }
@@ -82,6 +99,7 @@ private:
     return who == side::lower ? side::higher : side::lower;
   }
 
+  bool goes_unheard(side who, time_us now) const;
   outcome changed();
   outcome befriend(side last, time_us now);
   outcome request(side who, std::string_view greeting, time_us now);

@@ -82,13 +82,15 @@ bool exactly_once::is_new(const waiting_request& x, uint64_t counter, uint64_t p
 }
 
 void exactly_once::store(const waiting_request& x, uint64_t counter, uint64_t digest,
-                         decltype(wire::message::body) body) {
+                         decltype(wire::message::body) body, bool seen) {
   auto& now = room_.now;
   auto& stored = log_.store(*x.from, counter, std::move(body));
   auto seq = stored.seq;
   if (x.read_at.count() != 0)
     room_.trace(passed::received, *x.from, seq, now.wall - (now.steady - x.read_at).count());
   room_.trace(passed::numbered, *x.from, seq, now.wall);
+  if (!seen)
+    seq = 0;
   remember(*x.from, {0, counter, seq, stored.ordinal, room_.last_time, digest, ec::none});
   log_.answer(x, wire::sent{room_.id, seq, room_.last_time});
 }

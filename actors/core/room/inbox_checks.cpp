@@ -10,13 +10,38 @@
 namespace parley::core {
 
 bool inbox_checks::know_user(user_id user, user_id host) {
+  return know(user, {room_.id, host});
+}
+
+bool inbox_checks::know_host(user_id host, const std::vector<std::string_view>& reaches,
+                             const record::report_made& report) {
+  if (users_.contains(host))
+    return true;
+  check_user question{room_.id, host, {}, report};
+  for (auto given : reaches)
+    if (auto name = normalize_name(given); name && !room_.members.current(user_of(*name)))
+      question.reaches.push_back(user_of(*name));
+  return know(host, std::move(question));
+}
+
+bool inbox_checks::know(user_id user, check_user question) {
   if (users_.contains(user))
     return true;
-  if (asked_users_.emplace(user, host).second) {
+  if (auto [at, fresh] = asked_users_.emplace(user, std::move(question)); fresh) {
     await_answers(0);
-    ask(user, host);
+    room_.out->inboxes.push_back({user, at->second});
   }
   return false;
+}
+
+bool inbox_checks::admits(const waiting_request& x, room_log& log) const {
+  constexpr std::chrono::microseconds until_next_miss = limits::name_miss_every;
+  auto wait = time_us{of(x.from->user).wait_ms} * 1000;
+  if (x.what.probing)
+    log.postpone(x, until_next_miss.count(), too_many_misses);
+  else if (wait != 0)
+    log.postpone(x, wait, "this account reaches no more new people today");
+  return !x.what.probing && wait == 0;
 }
 
 bool inbox_checks::know_users(const std::vector<std::string_view>& names, user_id host) {
@@ -39,10 +64,6 @@ bool inbox_checks::know_file(user_id user, const wire::content& x) {
   return false;
 }
 
-void inbox_checks::ask(user_id user, user_id host) const {
-  room_.out->inboxes.push_back({user, check_user{room_.id, host}});
-}
-
 void inbox_checks::ask(const named_file& x) const {
   room_.out->inboxes.push_back({x.first, check_file{room_.id, x.second}});
 }
@@ -56,10 +77,12 @@ void inbox_checks::await_answers(unsigned repeats) {
 }
 
 bool inbox_checks::take(const user_checked& x) {
-  auto asked = asked_users_.erase(x.user) != 0;
-  if (asked)
-    users_[x.user] = x;
-  return asked;
+  auto asked = asked_users_.find(x.user);
+  if (asked == asked_users_.end() || (x.counted != 0 && x.counted != asked->second.digest()))
+    return false;
+  asked_users_.erase(asked);
+  users_[x.user] = x;
+  return true;
 }
 
 bool inbox_checks::take(const file_checked& x) {
@@ -97,8 +120,8 @@ void inbox_checks::ask_again() {
       files_[x] = ec::retry;
   for (auto& x : asked_files_)
     ask(x);
-  for (auto& [user, host] : asked_users_)
-    ask(user, host);
+  for (auto& [user, question] : asked_users_)
+    room_.out->inboxes.push_back({user, question});
 }
 
 std::chrono::microseconds inbox_checks::deadline() const noexcept {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/core/room/room_state.hpp"
+#include "actors/core/room/room_log.hpp"
 
 #include <map>
 #include <set>
@@ -21,6 +21,14 @@ public:
   /// Whether the user's inbox has said how they are; asks if not. `host` is who names them.
   bool know_user(user_id user, user_id host);
   bool know_users(const std::vector<std::string_view>& names, user_id host);
+
+  /// The same for who asks, whose inbox counts the people whom the request reaches, or its report.
+  /// Comes before all other questions.
+  bool know_host(user_id host, const std::vector<std::string_view>& reaches,
+                 const record::report_made& report = {});
+
+  /// Whether a request that names other users is within the limits of who asks. Refuses it if not.
+  bool admits(const waiting_request& x, room_log& log) const;
 
   /// Whether the user's inbox has said if they have the file that `x` names, if it names one.
   bool know_file(user_id user, const wire::content& x);
@@ -45,14 +53,14 @@ public:
 private:
   using named_file = std::pair<user_id, file_ref>;
 
-  void ask(user_id user, user_id host) const;
+  bool know(user_id user, check_user question);
   void ask(const named_file& x) const;
   void await_answers(unsigned repeats);
 
   room_state& room_;
   std::map<user_id, user_checked> users_;
-  std::map<user_id, user_id> asked_users_; ///< And on whose behalf.
-  std::map<named_file, ec> files_;         ///< Why they cannot be named.
+  std::map<user_id, check_user> asked_users_;
+  std::map<named_file, ec> files_; ///< Why they cannot be named.
   std::set<named_file> asked_files_;
   std::chrono::microseconds asked_files_at_ = never; ///< Nothing was heard since.
   std::chrono::microseconds repeat_at_ = never;

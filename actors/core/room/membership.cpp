@@ -4,65 +4,85 @@
 
 namespace parley::core {
 
-void change_members(room_state& room, room_log& log, const waiting_request& x,
-                    wire::event_kind kind, const people& who) {
-  if (who.empty())
-    return log.answer(x, wire::change{room.id, room.head, false});
-  auto enters = kind != wire::event_kind::left && kind != wire::event_kind::removed
-                && kind != wire::event_kind::banned;
-  auto seq = log.store(*x.from, 0, wire::event{kind, names_of(who)}).seq;
-  outbox_added news{{room.id, seq, room.conversation->kind, {}}, x.from->session, x.what.number};
-  for (auto& [user, name] : who) {
-    auto asked = user == x.from->user || room.members.outsiders().contains(user);
-    auto found = room.members.find(user);
-    auto member = found == nullptr ? record::member{} : *found;
-    if (enters) {
-      member.name = name;
-      member.shown = member.truly = {seq - 1, seq - 1};
-      begin_stay(member, seq);
-      room.members.erase_outsider(user, log.rows());
-    }
-    member.admin = false;
-    member.owner = kind == wire::event_kind::created && user == x.from->user;
-    if (!enters) {
-      member.left = seq;
-      log.building().removed.push_back(user);
-    }
-    room.members.put(user, member, log.rows());
-    news.row.members.push_back({user, room.conversation->title, member.joined, member.left,
-                                room.ordinal, member.earlier, !asked});
-  }
-  log.put_outbox(std::move(news));
-}
-
 namespace {
 
-void make_direct(room_state& room, room_log& log, const people& members,
-                 const std::vector<std::string>& titles) {
-  room.conversation =
-    record::conversation{wire::conversation_kind::direct, {}, false, room.now.wall};
-  log.put_conversation();
-  outbox_added news{{room.id, 1, room.conversation->kind, {}}, {}, 0};
-  for (size_t i = 0; i < members.size(); ++i) {
-    auto& [user, name] = members[i];
-    room.members.put(user, {name, false, 1}, log.rows());
-    news.row.members.push_back({user, titles[i], 1, 0, 0, {}});
-  }
-  log.put_outbox(std::move(news));
+/// Counts that the member has come back by themselves.
+void count_return(record::member& x, time_us now) {
+  if (std::exchange(x.returned_on, day_of(now)) != day_of(now))
+    x.returns = 0;
+  ++x.returns;
 }
 
 } // namespace
 
-void make_direct(room_state& room, room_log& log, const person& one, const person& other) {
-  if (one.first == other.first)
-    make_direct(room, log, people{one}, {other.second});
-  else
-    make_direct(room, log, people{one, other}, {other.second, one.second});
+void change_members(room_state& room, room_log& log, const waiting_request& x,
+                    wire::event_kind kind, const people& who, bool pending) {
+  if (who.empty())
+    return log.answer(x, wire::change{room.id, room.head, pending});
+  using event = wire::event_kind;
+  auto now = room.now.trusted();
+  auto enters = kind != event::left && kind != event::removed && kind != event::banned;
+  auto host = room.members.current(x.from->user);
+  auto vouched =
+    kind == event::created || (kind == event::added && host->role() != wire::room_role::member);
+  auto seq = log.store(*x.from, 0, wire::event{kind, names_of(who)}).seq;
+  outbox_added news{
+    {room.id, seq, room.conversation->kind, {}}, x.from->session, x.what.number, pending};
+  std::vector<user_id> invited;
+  for (auto& [user, name] : who) {
+    auto outside = room.members.list_of(user, now);
+    auto found = room.members.find(user);
+    auto member = found == nullptr ? record::member{} : *found;
+    if (enters) {
+      if (outside == wire::member_list::invited)
+        invited.push_back(user);
+      else if (kind == event::joined && found != nullptr)
+        count_return(member, now);
+      member.name = name;
+      member.shown = member.truly = {seq - 1, seq - 1};
+      member.vouched = vouched;
+      begin_stay(member, seq);
+      room.members.erase_outsider(user, log.rows());
+    } else {
+      member.left = seq;
+      log.building().removed.push_back(user);
+    }
+    member.since = now;
+    member.removed = !enters && kind != event::left;
+    member.admin = false;
+    member.owner = kind == event::created && user == x.from->user;
+    room.members.put(user, member, log.rows());
+    news.row.members.push_back(listed_as(room, user, room.conversation->title));
+    news.row.members.back().guest = user != x.from->user && outside != wire::member_list::asking;
+  }
+  log.put_outbox(std::move(news));
+  end_invitations(room, log, std::move(invited));
 }
 
-void make_direct_of_service(room_state& room, room_log& log, const person& user,
-                            const std::string& service) {
-  make_direct(room, log, people{user}, {service});
+void invite_people(room_state& room, room_log& log, const origin& from, const people& who) {
+  if (who.empty())
+    return;
+  constexpr std::chrono::microseconds holds = limits::invitation_for;
+  auto now = room.now.trusted();
+  auto until = now + holds.count();
+  record::outbox row{room.id, log.next_version(), room.conversation->kind, {}};
+  row.invitation = {room.id, room.conversation->title, from.name, until,
+                    static_cast<uint32_t>(room.members.size())};
+  for (auto& [user, name] : who) {
+    room.members.put_outsider(user, {name, false, now, until, {}, from.user}, log.rows());
+    row.invited.push_back(user);
+  }
+  log.put_outbox({std::move(row), {}, 0});
+  log.expect(until);
+}
+
+void end_invitations(room_state& room, room_log& log, std::vector<user_id> users) {
+  if (users.empty())
+    return;
+  record::outbox row{room.id, log.next_version(), room.conversation->kind, {}};
+  row.invitation = {room.id};
+  row.invited = std::move(users);
+  log.put_outbox({std::move(row), {}, 0});
 }
 
 void change_conversation(room_state& room, room_log& log, const waiting_request& x,
@@ -70,6 +90,16 @@ void change_conversation(room_state& room, room_log& log, const waiting_request&
   log.put_conversation();
   auto seq = log.store(*x.from, 0, std::move(what)).seq;
   log.answer(x, wire::change{room.id, seq, false});
+}
+
+record::membership listed_as(const room_state& room, user_id user, const std::string& title) {
+  auto& member = *room.members.find(user);
+  return {user,
+          title,
+          member.joined,
+          member.left,
+          room.is_direct() ? member.before : room.ordinal,
+          member.earlier};
 }
 
 } // namespace parley::core

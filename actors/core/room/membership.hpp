@@ -5,22 +5,29 @@
 
 namespace parley::core {
 
-// Who belongs to a conversation changes in three places at once: its timeline, the members' rows,
-// and, through the outbox, the conversation lists of those users.
+// Who belongs to a room changes in three places at once: its timeline, the members' rows, and,
+// through the outbox, the conversation lists of those users.
 
-/// Lets `who` in or out; answered when their lists have it.
+/// Lets `who` in or out; answered when their lists have it. `pending`: others were invited.
 void change_members(room_state& room, room_log& log, const waiting_request& x,
-                    wire::event_kind kind, const people& who);
+                    wire::event_kind kind, const people& who, bool pending = false);
 
-/// Makes the direct chat of two users, or of one with oneself.
-void make_direct(room_state& room, room_log& log, const person& one, const person& other);
+/// Invites `who` in the name of `from`. Their inboxes hear of it through the outbox.
+void invite_people(room_state& room, room_log& log, const origin& from, const people& who);
 
-/// The same for a service, which is not a member of its chats.
-void make_direct_of_service(room_state& room, room_log& log, const person& user,
-                            const std::string& service);
+/// The invitation of these users is over in their lists.
+void end_invitations(room_state& room, room_log& log, std::vector<user_id> users);
 
 /// The conversation itself changed: writes its row, tells of it in the timeline, and answers.
 void change_conversation(room_state& room, room_log& log, const waiting_request& x,
                          wire::event what);
+
+/// The name of the member who may claim the room; empty: nobody.
+inline std::string_view offered_to(const record::conversation& x, time_us now) {
+  return now < x.offered_until ? x.offered_to : std::string_view{};
+}
+
+/// What the list of a member is to say of the conversation.
+record::membership listed_as(const room_state& room, user_id user, const std::string& title);
 
 } // namespace parley::core

@@ -11,7 +11,7 @@ namespace parley::core {
 enum class permission : uint8_t {
   write, ///< Messages, edits, reactions.
   invite,
-  see_asking, ///< Users who ask to join, and banned ones.
+  see_asking, ///< Users who ask to join, banned and invited ones, and the log.
   approve,    ///< Or refuse.
   kick,
   ban,            ///< And unban.
@@ -21,6 +21,8 @@ enum class permission : uint8_t {
   recall_others, ///< Messages of a member with a lower role.
   rename,
   announce,
+  close, ///< The entrance.
+  pace,  ///< Slow mode, newcomers, and who may invite.
   access,
   keep,    ///< How long messages are kept.
   appoint, ///< Admins.
@@ -39,7 +41,8 @@ struct permission_row {
 inline constexpr std::array<permission_row, static_cast<size_t>(permission::count)> permissions{{
   {permission::write, "write, edit, react", wire::room_role::member},
   {permission::invite, "invite", wire::room_role::member},
-  {permission::see_asking, "see who asks to be let in and who is banned", wire::room_role::admin},
+  {permission::see_asking, "see the log, and who asks, is invited or banned",
+   wire::room_role::admin},
   {permission::approve, "approve and refuse who asks", wire::room_role::admin},
   {permission::kick, "kick", wire::room_role::admin},
   {permission::ban, "ban and unban", wire::room_role::admin},
@@ -49,6 +52,9 @@ inline constexpr std::array<permission_row, static_cast<size_t>(permission::coun
   {permission::recall_others, "recall what others wrote", wire::room_role::admin},
   {permission::rename, "rename", wire::room_role::admin},
   {permission::announce, "announce", wire::room_role::admin},
+  {permission::close, "close the entrance", wire::room_role::admin},
+  {permission::pace, "set slow mode, the wait of newcomers and who invites",
+   wire::room_role::admin},
   {permission::access, "say how one enters", wire::room_role::owner},
   {permission::keep, "say how long messages are kept", wire::room_role::owner},
   {permission::appoint, "appoint and dismiss admins", wire::room_role::owner},

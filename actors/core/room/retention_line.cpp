@@ -35,6 +35,9 @@ void retention_line::look() {
   look_at_ = never;
   if (looking_)
     return;
+  if (room_.conversation
+      && is_to_delete(*room_.conversation, room_.rules.keep.dissolved, room_.now.trusted()))
+    return expire_before(room_.committed_head + 1);
   auto keep = keeps();
   if (!room_.conversation || !is_too_long(*room_.conversation, room_.committed_ordinal, keep))
     return look_for_aged(room_.first());

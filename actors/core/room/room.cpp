@@ -11,11 +11,18 @@ namespace parley::core {
 room::room(conversation_id id, writer_id writer, uint64_t epoch)
     : state_(id), log_(state_, writer, epoch), reads_(state_), checks_(state_),
       results_(state_, log_, reads_), cursors_(state_), away_(state_, log_, online_),
-      kept_(state_, log_, reads_), sends_(state_, log_, checks_, results_, away_, online_),
-      revisions_(state_, log_, reads_, checks_, results_), contacts_(state_, log_, checks_),
-      members_(state_, log_, checks_), moderation_(state_, log_, checks_),
-      settings_(state_, log_, kept_), lists_(state_, log_, reads_), history_(state_, log_, reads_),
-      search_(state_, log_, reads_), files_(state_, log_, reads_) {
+      kept_(state_, log_, reads_), trail_(state_, log_, reads_, online_), pace_(state_, log_),
+      cases_(state_, log_, reads_), chores_(state_, log_, reads_, cases_),
+      sends_(state_, log_, checks_, results_, away_, online_, pace_),
+      revisions_(state_, log_, reads_, checks_, results_, pace_, trail_),
+      contacts_(state_, log_, checks_), members_(state_, log_, checks_, trail_),
+      moderation_(state_, log_, checks_, trail_), settings_(state_, log_, kept_, trail_),
+      lists_(state_, log_, reads_), history_(state_, log_, reads_), search_(state_, log_, reads_),
+      files_(state_, log_, reads_), links_(state_, log_, reads_, checks_, members_, trail_),
+      reports_(state_, log_, reads_, checks_, cases_), verdicts_(state_, log_, reads_, cases_),
+      wipes_(state_, log_, reads_, [this](const origin& by, seq_t target) {
+        return revisions_.recall_by_order(by, target);
+      }) {
   // nop
 }
 
@@ -69,8 +76,10 @@ void room::load(const rows& found) {
   auto& conversation = state_.conversation;
   for (auto& x : found.results[0])
     conversation = record::decode<record::conversation>(x.value.bytes());
-  if (conversation)
+  if (conversation) {
     state_.relation = contact_relation{conversation->pair};
+    state_.due = conversation->due;
+  }
   if (conversation && conversation->created == 0)
     conversation.reset(); // The row has nothing but the relation of two users.
   state_.members.load(found.results[1], found.results[4]);
@@ -85,6 +94,8 @@ void room::load(const rows& found) {
   for (auto& x : found.results[5])
     if (auto counter = record::decode<record::counter>(x.value.bytes()))
       kept_.load(counter->value);
+  if (conversation && conversation->dissolved && conversation->dissolved_at == 0)
+    conversation->dissolved_at = state_.last_time; // Format 9 does not say when.
   loaded_ = true;
   auto early = std::exchange(early_, {});
   for (auto& [user, x] : early.wishes)
@@ -93,8 +104,7 @@ void room::load(const rows& found) {
     on(x);
   for (auto& x : found.results[3])
     if (auto row = record::decode<record::outbox>(x.value.bytes())) {
-      if (!row->absence.users.empty())
-        away_.skip(row->version);
+      log_.skip_version(row->version);
       state_.out->tell_relay(shard_of(state_.id), outbox_added{*std::move(row), {}, 0});
     }
   for (auto& x : early.commands)
@@ -155,13 +165,19 @@ void room::on(const receipt& x) {
     auto& latest = early_.receipts.try_emplace(x.user, x).first->second;
     latest.shown.merge(x.shown);
     latest.truly.merge(x.truly);
+    latest.discreet = x.discreet;
+    latest.blocked = x.blocked;
     return;
   }
-  auto moved = cursors_.merge(x);
-  if (moved == nullptr || state_.members.size() > limits::receipt_members)
-    return;
-  wire::receipt news{state_.id, x.user, moved->shown.delivered, moved->shown.read};
-  online_.tell(state_.id, show{wire::encode_answer(0, news)}, *state_.out, x.user);
+  if (cursors_.merge(x) != nullptr && state_.members.size() <= limits::receipt_members)
+    cursors_.tell(x.user, online_);
+}
+
+void room::on(const wipe_order& x) {
+  if (wipes_.idle())
+    before_wipe_ = backlog_.size();
+  wipes_.take(x);
+  run();
 }
 
 void room::on(const user_checked& x) {
@@ -193,28 +209,45 @@ std::chrono::microseconds room::next_deadline() const {
 
 bool room::idle(moment now) const {
   return loaded_ && backlog_.empty() && log_.in_flight() == 0 && reads_.size() == 0
-         && !kept_.owes_reclaiming() && cursors_.size() == 0
+         && !kept_.owes_reclaiming() && cursors_.size() == 0 && wipes_.idle()
          && now.steady >= last_used_ + patience();
 }
 
 /// A room without online members is passivated early.
 std::chrono::microseconds room::patience() const {
   auto used = state_.conversation && online_.size() != 0;
-  return used ? limits::room_idle : limits::inbox_idle;
+  std::chrono::microseconds usual = used ? limits::room_idle : limits::inbox_idle;
+  return std::max(usual, pace_.needed_until() - last_used_);
 }
 
 // -- requests -----------------------------------------------------------------------------
 
+/// A wipe and the requests take turns: one step of it, then all requests that waited meanwhile.
 void room::run() {
-  while (loaded_ && kept_.has_looked() && !failed() && !backlog_.empty() && !log_.is_busy()
-         && ready(backlog_.front())) {
-    auto next = std::move(backlog_.front());
-    backlog_.pop_front();
-    decide(next);
-    checks_.forget();
+  while (loaded_ && kept_.has_looked() && !failed() && !log_.is_busy()) {
+    if (before_wipe_ == 0 && !wipes_.idle()) {
+      if (!wipes_.step())
+        break;
+      before_wipe_ = backlog_.size();
+    } else if (!decide_next()) {
+      break;
+    }
     log_.flush_if_complete();
   }
   log_.flush();
+  if (state_.due != 0 || (state_.conversation && state_.conversation->dissolved))
+    chores_.look(!kept_.owes_reclaiming());
+}
+
+bool room::decide_next() {
+  if (backlog_.empty() || !ready(backlog_.front()))
+    return false;
+  auto next = std::move(backlog_.front());
+  backlog_.pop_front();
+  before_wipe_ -= before_wipe_ != 0;
+  decide(next);
+  checks_.forget();
+  return true;
 }
 
 /// Whether all is known that the request needs; if not, its handler has asked for it.
@@ -250,8 +283,7 @@ void room::release(pending_append& done, untold& news) {
     state_.committed_ordinal = x.ordinal;
     if (out.traces())
       out.tracer->note({state_.now.wall, state_.id, x.seq, passed::durable, {}, x.device});
-    (void)cursors_.merge(
-      {x.sender, {x.seq, x.seq}, {x.seq, x.seq}}); // Senders read what they send.
+    cursors_.note_sent(x.sender, x.seq);
     news.messages.push_back(std::move(x));
   }
   if (!done.removed.empty() || !done.shows.empty())
@@ -264,6 +296,8 @@ void room::release(pending_append& done, untold& news) {
     out.tell_relay(shard_of(x.conversation), x);
   for (auto& x : done.shows)
     out.tells.push_back(std::move(x));
+  for (auto& x : done.mails)
+    out.rooms.push_back(std::move(x));
   for (auto& x : done.outcomes)
     out.outcomes.push_back(std::move(x));
 }
@@ -283,6 +317,7 @@ void room::fail(ec code) {
   for (auto& x : backlog_)
     log_.refuse(x, code);
   backlog_.clear();
+  before_wipe_ = 0;
   reads_.fail(code);
 }
 

@@ -3,16 +3,20 @@
 #include "actors/core/base/fifo.hpp"
 #include "actors/core/room/absentees.hpp"
 #include "actors/core/room/audience.hpp"
+#include "actors/core/room/case_commands.hpp"
 #include "actors/core/room/exactly_once.hpp"
+#include "actors/core/room/housekeeping.hpp"
 #include "actors/core/room/inbox_checks.hpp"
 #include "actors/core/room/lookups.hpp"
 #include "actors/core/room/member_cursors.hpp"
 #include "actors/core/room/requests/contact_requests.hpp"
 #include "actors/core/room/requests/file_requests.hpp"
 #include "actors/core/room/requests/history_requests.hpp"
+#include "actors/core/room/requests/link_requests.hpp"
 #include "actors/core/room/requests/list_requests.hpp"
 #include "actors/core/room/requests/member_requests.hpp"
 #include "actors/core/room/requests/moderation_requests.hpp"
+#include "actors/core/room/requests/report_requests.hpp"
 #include "actors/core/room/requests/revision_requests.hpp"
 #include "actors/core/room/requests/search_requests.hpp"
 #include "actors/core/room/requests/send_requests.hpp"
@@ -20,6 +24,7 @@
 #include "actors/core/room/retention_line.hpp"
 #include "actors/core/room/room_log.hpp"
 #include "actors/core/room/room_state.hpp"
+#include "actors/core/room/wipes.hpp"
 
 #include <map>
 #include <vector>
@@ -100,11 +105,13 @@ private:
   void on(const file_checked& x);
   void on(const tick& x);
   void on(const command& x);
+  void on(const wipe_order& x);
 
   void load(const rows& found);
 
   /// Decides requests as far as is known what they need.
   void run();
+  bool decide_next();
   bool ready(const waiting_request& x);
   void decide(const waiting_request& x);
 
@@ -112,7 +119,7 @@ private:
   template <class F>
   auto ask_all(F f) {
     return f(sends_, revisions_, contacts_, members_, moderation_, settings_, lists_, history_,
-             search_, files_);
+             search_, files_, links_, reports_, trail_);
   }
 
   void release(pending_append& done, untold& news);
@@ -124,6 +131,7 @@ private:
   ec execute(const inspect_state& x);
   ec execute(const passivate& x);
   ec execute(const dissolve& x);
+  ec execute(const erase_messages& x);
   void show_message(uint64_t ticket, const inspect_message& which);
   facts describe() const;
 
@@ -136,6 +144,10 @@ private:
   member_cursors cursors_;
   absentees away_;
   retention_line kept_;
+  moderation_log trail_;
+  room_pace pace_;
+  case_book cases_;
+  housekeeping chores_;
 
   send_requests sends_;
   revision_requests revisions_;
@@ -147,8 +159,13 @@ private:
   history_requests history_;
   search_requests search_;
   file_requests files_;
+  link_requests links_;
+  report_requests reports_;
+  case_commands verdicts_;
+  wipes wipes_;
 
   fifo<waiting_request> backlog_;
+  size_t before_wipe_ = 0; ///< Requests that are decided before the next step of a wipe.
   std::chrono::microseconds last_used_{};
 
   bool loaded_ = false;

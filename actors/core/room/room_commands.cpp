@@ -1,9 +1,11 @@
+#include "actors/core/base/handlers.hpp"
 #include "actors/core/room/room.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
+#include <algorithm>
 #include <array>
 
 // What operators ask of a room.
@@ -60,6 +62,9 @@ void room::on(const command& x) {
     return;
   }
   auto& out = *state_.out;
+  auto is_of_case = [&](const auto& what) { return executed_by(verdicts_, x.ticket, what); };
+  if (!failed() && std::visit(is_of_case, x.what))
+    return;
   if (!state_.conversation)
     return out.outcomes.push_back({x.ticket, failed() ? state_.failure : ec::unknown_conversation});
   if (auto message = std::get_if<inspect_message>(&x.what); message != nullptr && !failed())
@@ -96,9 +101,19 @@ ec room::execute(const dissolve&) {
   if (state_.conversation->dissolved)
     return ec::dissolved;
   state_.conversation->dissolved = true;
+  state_.conversation->dissolved_at = state_.now.trusted();
   log_.put_conversation();
-  log_.store({{}, user_of("service"), {}, record::role::service, "service"}, 0,
-             wire::event{wire::event_kind::dissolved, {}});
+  log_.store(on_behalf_of(service_name), 0, wire::event{wire::event_kind::dissolved, {}});
+  return ec::none;
+}
+
+ec room::execute(const erase_messages& x) {
+  if (failed())
+    return state_.failure;
+  auto is_none = [this](seq_t seq) { return seq == 0 || seq > state_.head; };
+  if (x.seqs.empty() || std::ranges::any_of(x.seqs, is_none))
+    return ec::unknown_message;
+  order_wipe(state_, log_, {.by = std::string{service_name}, .seqs = x.seqs});
   return ec::none;
 }
 

@@ -45,12 +45,30 @@ stored_message& room_log::store(const origin& from, uint64_t counter,
 void room_log::put_conversation() {
   auto row = room_.conversation.value_or(record::conversation{});
   row.pair = room_.relation.state();
+  row.due = room_.due;
   rows().put(keys::conversation(room_.id), record::encode(row));
 }
 
 void room_log::put_outbox(outbox_added news) {
   rows().put(keys::outbox(room_.id, news.row.version), record::encode(news.row));
   building().outbox.push_back(std::move(news));
+}
+
+uint64_t room_log::next_version(uint64_t kind) {
+  version_ = std::max(version_ + 1, static_cast<uint64_t>(room_.now.wall));
+  return version_ | kind;
+}
+
+void room_log::skip_version(uint64_t x) noexcept {
+  if ((x & (keys::outbox_of_time | keys::outbox_of_absence)) != 0)
+    version_ = std::max(version_, x % keys::outbox_of_time);
+}
+
+void room_log::expect(time_us end) {
+  if (end == 0 || (room_.due != 0 && room_.due <= end))
+    return;
+  room_.due = end;
+  put_conversation();
 }
 
 void room_log::answer(const waiting_request& x, wire::server_body body) {
@@ -75,6 +93,14 @@ void room_log::refuse(const waiting_request& x, ec code, std::string_view text) 
   if (!text.empty())
     words = std::string{text} + ": " + std::string{text_of(code)};
   answer(x, wire::make_error(code, words));
+  if (code == ec::unknown_user && building_ && !building_->answers.empty())
+    ++building_->answers.back().misses;
+}
+
+void room_log::postpone(const waiting_request& x, time_us wait, std::string_view why) {
+  room_.out->count(ec::too_fast);
+  auto ms = static_cast<uint32_t>(std::min<time_us>(wait / 1000 + 1, UINT32_MAX));
+  answer(x, wire::error{ec::too_fast, why, true, ms});
 }
 
 // -- appends --------------------------------------------------------------------------------

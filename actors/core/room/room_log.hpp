@@ -27,7 +27,8 @@ struct pending_append {
   std::vector<outbox_added> outbox;
   std::vector<user_id> removed;
   std::vector<tell> shows;
-  std::vector<outbox_confirmed> confirmed; ///< Of broadcasts.
+  std::vector<room_mail> mails;
+  std::vector<outbox_confirmed> confirmed; ///< Of broadcasts and wipes.
   std::vector<outcome> outcomes;           ///< Of commands.
   bool droppable = false; ///< Found again by a later life, if the disk takes nothing now.
 
@@ -66,12 +67,24 @@ public:
   /// News for the shards of users, which the outbox relay delivers.
   void put_outbox(outbox_added news);
 
+  /// A version for an outbox row that no seq numbers, with the bit of its `kind` (schema/keys.hpp).
+  uint64_t next_version(uint64_t kind = keys::outbox_of_time);
+
+  /// A version of a row that an earlier life wrote: later ones are higher, whatever the clock does.
+  void skip_version(uint64_t x) noexcept;
+
+  /// Something ends then (housekeeping.hpp).
+  void expect(time_us end);
+
   /// Answers once the state that the answer was computed from is durable, and is known to be the
   /// newest: another node may lead by now.
   void answer(const waiting_request& x, wire::server_body body);
 
   /// `text` names what is at fault.
   void refuse(const waiting_request& x, ec code, std::string_view text = {});
+
+  /// `too_fast`: it may come again after so many microseconds.
+  void postpone(const waiting_request& x, time_us wait, std::string_view why);
 
   /// Hands over what was built.
   void flush();
@@ -99,6 +112,11 @@ public:
     return in_flight_.size();
   }
 
+  /// Whether the disk has all that the room has decided: a row that is read now is the newest.
+  bool is_settled() const noexcept {
+    return !building_ && in_flight_.empty();
+  }
+
   /// Whether the disk has enough to do.
   bool is_busy() const noexcept {
     return in_flight_.size() >= limits::appends_in_flight;
@@ -122,6 +140,7 @@ private:
   writer_id writer_;
   uint64_t epoch_;
   uint64_t appends_ = 0;
+  uint64_t version_ = 0; ///< The last time that numbered an outbox row.
   std::optional<pending_append> building_;
   fifo<pending_append> in_flight_;
 };

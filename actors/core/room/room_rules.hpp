@@ -1,7 +1,10 @@
 #pragma once
 
 #include "actors/core/room/writing.hpp"
-#include "schema/wire.hpp"
+#include "actors/core/timeline/retention.hpp"
+#include "schema/limits.hpp"
+
+#include <chrono>
 
 namespace parley {
 
@@ -10,8 +13,10 @@ struct room_rules {
   bool search = false;         ///< What is written can be found by its words.
   bool forget_digests = false; ///< Of what is recalled.
   bool notices = false;        ///< Who is away when something is written is noted.
+  bool upgrading = false;      ///< Some node does not know record::format_with_safety.
   parley::writing writing = parley::writing::anyone;
-  wire::retention keep{}; ///< How long messages are, unless the room lets them go sooner.
+  core::retention_rules keep{}; ///< How long messages are, unless the room lets them go sooner.
+  std::chrono::seconds keep_reports = limits::decided_case_for; ///< After their decision.
 };
 
 } // namespace parley

@@ -12,59 +12,113 @@ seq_t room_state::first() const noexcept {
 
 bool room_state::sees(user_id user, seq_t seq) const {
   auto member = members.find(user);
-  if (member == nullptr || seq < first() || seq > visible_end(*member, head))
-    return false;
-  auto stay = stay_at_or_after(*member, seq);
-  return stay && stay->first <= seq;
+  return member != nullptr && seq >= first() && seq <= head && is_in_stay(*member, seq);
 }
 
 std::optional<record::revised> room_state::revised_for(user_id user, const row& x) const {
   auto now = record::decode<record::revised>(x.value.bytes());
-  if (auto member = members.find(user); now && member != nullptr && member->left != 0)
-    std::erase_if(now->edits, [member](seq_t edit) { return edit > member->left; });
+  auto member = members.find(user);
+  if (!now || member == nullptr)
+    return now;
+  auto unseen = [member](seq_t seq) { return !is_in_stay(*member, seq); };
+  std::erase_if(now->edits, unseen);
+  std::erase_if(now->reactions, [&unseen](record::revised::reaction& kind) {
+    auto all_known = kind.records.size() == kind.count;
+    auto hidden = static_cast<uint32_t>(std::erase_if(kind.records, unseen));
+    kind.count -= std::min(hidden, kind.count);
+    return kind.records.empty() && (all_known || hidden != 0);
+  });
   return now;
 }
 
 ec room_state::allows(const origin& who, permission what) const {
-  auto member = members.current(who.user);
-  if (member == nullptr && what == permission::write && conversation && who.is_service()) {
-    if (is_direct())
-      return may_write(who.role, false);
-    return conversation->dissolved ? ec::dissolved : ec::none;
-  }
-  if (member == nullptr)
-    return conversation ? ec::not_member : ec::unknown_conversation;
+  if (!conversation)
+    return ec::unknown_conversation;
+  auto member = participant(who.user);
+  auto served = what == permission::write && who.is_service();
+  if (member == nullptr && !served)
+    return ec::not_member;
   if (is_direct())
-    return what == permission::write ? may_write(who.role, members.size() == 1) : ec::forbidden;
+    return what == permission::write ? may_write(who, other_than(who.user)) : ec::forbidden;
   if (conversation->dissolved)
     return ec::dissolved;
+  if (member == nullptr)
+    return ec::none;
   auto role = member->role();
-  if (!may(role, what))
+  if (!may(role, what) || (what == permission::invite && role < conversation->inviters))
     return ec::forbidden;
-  if (what != permission::write)
+  if (what != permission::write && what != permission::invite)
     return ec::none;
   auto silent = conversation->quiet && !may(role, permission::write_in_quiet);
   return silent || member->muted_until > now.trusted() ? ec::muted : ec::none;
 }
 
-ec room_state::may_write(record::role role, bool to_oneself) const {
-  if (relation.blocked())
-    return ec::blocked;
-  auto free = rules.writing == writing::anyone || to_oneself || role == record::role::service;
-  return free || relation.contacts() ? ec::none : ec::not_contact;
+/// The deployment's rule comes first, so that a block changes no answer of who is blocked.
+ec room_state::may_write(const origin& who, user_id other) const {
+  auto alone = other == who.user; // With oneself, or with a service, which is no member.
+  auto free = rules.writing == writing::anyone || alone || who.is_service();
+  if (!free && !relation.contacts())
+    return ec::not_contact;
+  if (!relation.blocked())
+    return ec::none;
+  auto own = alone || relation.blocked_by(contact_relation::side_of(who.user, other));
+  return own || rules.upgrading ? ec::blocked : ec::none;
+}
+
+user_id room_state::other_than(user_id user) const {
+  for (auto& [id, member] : members.members())
+    if (id != user)
+      return id;
+  return user;
+}
+
+const record::member* room_state::participant(user_id user) const {
+  return is_direct() ? members.find(user) : members.current(user);
+}
+
+bool room_state::are_apart(user_id one, user_id other) const {
+  auto blocks = [this](user_id who, user_id whom) {
+    auto member = members.find(who);
+    return member != nullptr && member->block_of(whom) != nullptr;
+  };
+  return blocks(one, other) || blocks(other, one);
+}
+
+record::reach room_state::reach_of(user_id member, user_id asker) const {
+  auto& theirs = *members.find(member);
+  auto& own = *members.find(asker);
+  auto result = theirs.shown;
+  if (member == asker)
+    return result;
+  if (auto their_block = theirs.block_of(asker))
+    result = their_block->own;
+  else if (auto own_block = own.block_of(member))
+    result = own_block->theirs;
+  if (own.discreet) // In rooms `delivered` moves with `read`.
+    result = {is_direct() ? result.delivered : 0, 0};
+  auto end = visible_end(own, head);
+  return {std::min(result.delivered, end), std::min(result.read, end)};
 }
 
 bool room_state::is_hidden_from(const waiting_request& x) const {
-  auto& body = x.what.body;
-  auto message = std::get_if<wire::send>(&body);
-  auto begins = (message != nullptr && !message->user.empty())
-                || wire::is_any<wire::create_room, wire::change_contact, wire::broadcast>(body);
-  auto served = message != nullptr && x.from->is_service();
-  auto nobody_may = std::holds_alternative<wire::search>(body) && !rules.search;
-  if (members.find(x.from->user) != nullptr || begins || served || nobody_may)
+  auto user = x.from->user;
+  if (members.find(user) != nullptr)
     return false;
-  auto enters = std::holds_alternative<wire::join>(body) && conversation && !is_direct();
-  return !enters || conversation->access == wire::room_access::closed;
+  auto& body = x.what.body;
+  if (auto message = std::get_if<wire::send>(&body))
+    return message->user.empty() && !x.from->is_service();
+  if (auto report = std::get_if<wire::report>(&body); report != nullptr && !report->conversation)
+    return false;
+  if (wire::is_any<wire::create_room, wire::change_contact, wire::broadcast, wire::enter>(body))
+    return false;
+  if (std::holds_alternative<wire::search>(body) && !rules.search)
+    return false; // Nobody may.
+  if (!conversation || is_direct())
+    return true;
+  if (members.list_of(user, now.trusted()) == wire::member_list::invited)
+    return !wire::is_any<wire::join, wire::leave, wire::report>(body);
+  return !std::holds_alternative<wire::join>(body)
+         || conversation->access == wire::room_access::closed;
 }
 
 void room_state::trace(passed what, const origin& from, seq_t seq, time_us at) const {

@@ -31,6 +31,7 @@ struct room_state {
   seq_t head = 0;
   ordinal_t ordinal = 0;
   time_us last_time = 0;
+  time_us due = 0; ///< When something ends that is kept for a time (housekeeping.hpp); 0: never.
 
   // What is durable.
   seq_t committed_head = 0;
@@ -55,15 +56,27 @@ struct room_state {
   /// Whether it lies in a stay of the user, and is kept.
   bool sees(user_id user, seq_t seq) const;
 
-  /// What has become of a message, from its row. Past members do not learn what was written since
-  /// they left, but what was recalled is recalled for all.
+  /// What has become of a message, from its row. Nobody learns what was written outside their
+  /// stays, but what was recalled is recalled for all.
   std::optional<record::revised> revised_for(user_id user, const row& x) const;
 
   /// Whether the user may do that here; the code says why not.
   ec allows(const origin& who, permission what) const;
 
-  /// The same for the direct chat that a first message would create.
-  ec may_write(record::role role, bool to_oneself) const;
+  /// The same for a direct chat with `other`, also one that a first message would create.
+  ec may_write(const origin& who, user_id other) const;
+
+  /// Of a direct chat: the member who is not this user, or else this user.
+  user_id other_than(user_id user) const;
+
+  /// Null unless the user is in the room now, or is one of the two of a direct chat.
+  const record::member* participant(user_id user) const;
+
+  /// Whether one of two members has blocked the other: no receipts or typing pass between them.
+  bool are_apart(user_id one, user_id other) const;
+
+  /// How far `member` came, as `asker` may know it.
+  record::reach reach_of(user_id member, user_id asker) const;
 
   /// Whether the user may not even learn that there is this conversation. All who were never in
   /// it get one answer to whatever they ask, and at once.

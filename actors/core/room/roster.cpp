@@ -36,6 +36,12 @@ void roster::put(user_id user, const record::member& x, effect& rows) {
   write(user, rows);
 }
 
+void roster::erase(user_id user, effect& rows) {
+  current_ -= current(user) != nullptr;
+  members_.erase(user);
+  rows.erase(keys::member(id_, user));
+}
+
 void roster::appoint(user_id user, wire::room_role role, effect& rows) {
   auto member = members_.at(user);
   member.owner = role == wire::room_role::owner;
@@ -53,14 +59,9 @@ void roster::write(user_id user, effect& rows) const {
     rows.put(keys::member(id_, user), record::encode(*member));
 }
 
-bool roster::is_banned(user_id user) const {
+wire::member_list roster::list_of(user_id user, time_us now) const {
   auto at = outsiders_.find(user);
-  return at != outsiders_.end() && at->second.banned;
-}
-
-bool roster::asks_to_join(user_id user) const {
-  auto at = outsiders_.find(user);
-  return at != outsiders_.end() && !at->second.banned;
+  return at == outsiders_.end() ? wire::member_list::members : at->second.list(now);
 }
 
 void roster::put_outsider(user_id user, const record::outsider& x, effect& rows) {

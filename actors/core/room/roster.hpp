@@ -8,8 +8,8 @@
 
 namespace parley::core {
 
-/// Who is in a conversation: members, past members, and outsiders, who asked to join or are banned.
-/// Each change is made here and in the rows of the same append.
+/// Who is in a conversation: members, past members, and outsiders, who asked to join, are banned or
+/// invited. Each change is made here and in the rows of the same append.
 class roster {
 public:
   explicit roster(conversation_id id) : id_(id) {
@@ -43,6 +43,7 @@ public:
   }
 
   void put(user_id user, const record::member& x, effect& rows);
+  void erase(user_id user, effect& rows);
   void appoint(user_id user, wire::room_role role, effect& rows);
 
   /// How far a current member came: kept here, and written when the caller wants it.
@@ -53,8 +54,9 @@ public:
     return outsiders_;
   }
 
-  bool is_banned(user_id user) const;
-  bool asks_to_join(user_id user) const;
+  /// Among which outsiders the user stands now; `members` if among none.
+  wire::member_list list_of(user_id user, time_us now) const;
+
   void put_outsider(user_id user, const record::outsider& x, effect& rows);
   void erase_outsider(user_id user, effect& rows);
 

@@ -36,6 +36,11 @@ public:
   /// Its outcome will be told.
   void watch(const origin& who, const request& x);
 
+  /// Where the client is, as far as the operator keeps that.
+  std::string_view address() const noexcept {
+    return node_.keep_addresses ? from_->first : std::string_view{};
+  }
+
   /// Another user asks from now on.
   void change_user() noexcept {
     rate_.reset();

@@ -1,6 +1,7 @@
 #include "actors/core/session/request_check.hpp"
 
 #include "actors/core/base/new_password.hpp"
+#include "actors/core/session/reserved_names.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "schema/record.hpp"
@@ -155,7 +156,11 @@ struct body_check {
       return over(limits::display_name_bytes, "bytes in a display name");
     if (x.shown.avatar.size() > limits::avatar_bytes)
       return over(limits::avatar_bytes, "bytes in the address of a picture");
-    return is_utf8(x.shown.display_name) && is_utf8(x.shown.avatar) ? ec::none : ec::bad_text;
+    if (!is_utf8(x.shown.display_name) || !is_utf8(x.shown.avatar))
+      return ec::bad_text;
+    if (!x.shown.display_name.empty() && !is_readable(x.shown.display_name))
+      return {ec::bad_text, "a display name is not blank, and has no direction marks"};
+    return ec::none;
   }
 
   complaint operator()(const wire::ask_profile& x) const {
@@ -210,7 +215,8 @@ struct body_check {
   }
 
   complaint operator()(const wire::revise& x) const {
-    return x.counter == 0 || x.what.count != 0 ? ec::malformed : check_revision(x.what);
+    return x.counter == 0 || x.what.count != 0 || x.what.message != 0 ? ec::malformed
+                                                                      : check_revision(x.what);
   }
 
   complaint operator()(const wire::hide& x) const {
@@ -230,7 +236,8 @@ struct body_check {
   }
 
   complaint operator()(const wire::change_room& x) const {
-    if (x.access > wire::room_access::by_request || x.keep.seconds > limits::retention_seconds_max)
+    if (x.access > wire::room_access::by_request || x.keep.seconds > limits::retention_seconds_max
+        || x.inviters > wire::room_role::owner || x.seconds > limits::room_wait_seconds_max)
       return ec::malformed;
     if (x.what == wire::room_change::transfer)
       return normalize_name(x.text) ? ec::none : ec::bad_name;
@@ -282,7 +289,7 @@ struct body_check {
   }
 
   complaint operator()(const wire::list_members& x) const {
-    return x.which <= wire::member_list::banned ? ec::none : ec::malformed;
+    return x.which <= wire::member_list::invited ? ec::none : ec::malformed;
   }
 
   complaint operator()(const wire::put_file& x) const {
@@ -303,6 +310,36 @@ struct body_check {
 
   complaint operator()(const wire::kick& x) const {
     return check_names(x.members);
+  }
+
+  complaint operator()(const wire::set_privacy& x) const {
+    return x.who <= wire::audience::nobody ? ec::none : ec::malformed;
+  }
+
+  complaint operator()(const wire::expel& x) const {
+    if (x.reason.size() > limits::ban_reason_bytes)
+      return over(limits::ban_reason_bytes, "bytes in the reason of a ban");
+    if (!is_utf8(x.reason))
+      return ec::bad_text;
+    return x.until < 0 ? ec::malformed : check_names(x.members);
+  }
+
+  complaint operator()(const wire::change_links& x) const {
+    if (x.what == wire::link_change::make && x.code.size() != limits::link_code_bytes)
+      return {ec::malformed, "the code of a link has 16 bytes"};
+    return ec::none;
+  }
+
+  complaint operator()(const wire::report& x) const {
+    if (x.seqs.size() > limits::messages_per_report)
+      return over(limits::messages_per_report, "messages in a report");
+    if (x.text.size() > limits::report_text_bytes)
+      return over(limits::report_text_bytes, "bytes in the text of a report");
+    if (x.reason > wire::report_reason::other || (!x.conversation && !x.seqs.empty()))
+      return ec::malformed;
+    if ((!x.conversation || !x.user.empty()) && !normalize_name(x.user))
+      return ec::bad_name;
+    return is_utf8(x.text) ? ec::none : ec::bad_text;
   }
 
   template <class T>

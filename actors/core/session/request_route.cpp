@@ -26,6 +26,10 @@ struct request_route::by_contents {
     return room_conversation(from.user, from.device, x.nonce);
   }
 
+  decider operator()(const wire::report& x) const {
+    return x.conversation ? x.conversation : reports_of(user_of(*normalize_name(x.user)));
+  }
+
   decider operator()(const wire::broadcast&) const {
     return room_conversation(from.user, {}, 0); // No device makes a room without an id of its own.
   }
@@ -50,11 +54,6 @@ struct request_route::by_contents {
   decider operator()(const T&) const {
     static_assert(request_table[index_of<T>].decided != by::contents, "say above who decides it");
     return from.user;
-  }
-
-  /// The inbox of nobody, who reads and writes what belongs to a shard and to no user.
-  static user_id nobody_in(shard_id shard) {
-    return {uint64_t{shard.value} << 58, 1};
   }
 };
 

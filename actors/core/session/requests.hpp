@@ -69,7 +69,16 @@ inline constexpr std::array features{
   wire::feature_presence,  wire::feature_list,       wire::feature_devices,
   wire::feature_search,    wire::feature_history,    wire::feature_live_rooms,
   wire::feature_retention, wire::feature_broadcasts, wire::feature_notices,
+  wire::feature_safety,
 };
+
+/// What requests of the feature `safety` have in common.
+consteval request_extras of_safety(parley::scopes needed = scope::none, bool paged = false) {
+  return {.format = record::format_with_safety,
+          .feature = wire::feature_safety,
+          .paged = paged,
+          .scopes = needed};
+}
 
 /// THE table of requests: docs/wire.md shows it, and a test walks it as everybody.
 inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>> request_table{{
@@ -167,6 +176,16 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
                              .paged = true,
                              .moves_piece = true,
                              .scopes = scope::send}),
+  row_for<wire::set_privacy>("setPrivacy", right::user, by::inbox, of_safety()),
+  row_for<wire::ask_privacy>("privacy", right::user, by::inbox, of_safety()),
+  row_for<wire::expel>("expel", right::member, by::room, of_safety(scope::rooms)),
+  row_for<wire::enter>("enter", right::user, by::room, of_safety()),
+  row_for<wire::change_links>("links", right::member, by::room, of_safety(scope::rooms, true)),
+  row_for<wire::read_room_log>("roomLog", right::member, by::room, of_safety(scope::rooms, true)),
+  row_for<wire::list_invitations>("invitations", right::user, by::inbox,
+                                  of_safety(scope::none, true)),
+  row_for<wire::report>("report", right::user, by::contents, of_safety()),
+  row_for<wire::list_reports>("reports", right::user, by::inbox, of_safety(scope::none, true)),
 }};
 
 constexpr bool in_order(const decltype(request_table)& table) {

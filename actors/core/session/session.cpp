@@ -181,7 +181,19 @@ complaint session::check(const request& x) const {
     return ec::forbidden;
   if (x.number == 0 && !std::holds_alternative<wire::ack>(x.body))
     return ec::malformed;
-  return check_request(x.body);
+  auto wrong = check_request(x.body);
+  return wrong != ec::none ? wrong : check_reserved(x.body);
+}
+
+complaint session::check_reserved(const wire::client_body& x) const {
+  auto& reserved = node_.reserved_names;
+  if (auto account = std::get_if<wire::register_account>(&x))
+    return reserved.has(*normalize_name(account->name)) ? ec::name_taken : ec::none;
+  auto profile = std::get_if<wire::set_profile>(&x);
+  if (profile != nullptr && reserved.sounds_official(profile->shown.display_name)
+      && !who_->is_service() && !reserved.has(who_->name))
+    return {ec::bad_text, "this display name sounds official"};
+  return ec::none;
 }
 
 /// Who came with an API key, or a ticket, may not do all that the user may.
@@ -230,8 +242,10 @@ void session::bind_to_certificate(request& x) const {
 void session::route(request&& x) {
   if (std::holds_alternative<wire::prove>(x.body))
     bind_to_certificate(x);
-  if (logs_in(x.body) && who_->quiet && !std::holds_alternative<wire::act_for>(x.body))
-    who_ = std::make_shared<const origin>(origin{who_->session, {}, {}, {}, {}});
+  if (logs_in(x.body) && !std::holds_alternative<wire::act_for>(x.body))
+    who_ = std::make_shared<const origin>(
+      origin{.session = who_->session, .address = std::string{attempts_.address()}});
+  x.probing = node_.name_misses.is_probing(who_->user, heard_at_);
   auto to = route_.of(*who_, x.body);
   auto shard = std::visit([](auto id) { return shard_of(id); }, to);
   if (!std::holds_alternative<wire::ack>(x.body) && !credit_.take(x, shard, heard_at_))
@@ -323,6 +337,8 @@ void session::deliver(parcel& x) {
 }
 
 void session::write(parcel& x) {
+  if (x.misses != 0 && !who_->is_service() && who_->actor.empty())
+    node_.name_misses.add(who_->user, x.misses, host_.now());
   time now{};
   for (auto& item : x.frames) {
     auto is_answer = item.request != 0;

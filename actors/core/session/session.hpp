@@ -94,6 +94,7 @@ private:
   void take(request&& x);
   void welcome(uint64_t number);
   complaint check(const request& x) const;
+  complaint check_reserved(const wire::client_body& x) const;
   bool allows(const request& x) const;
   bool enter_again(const request& x);
   void bind_to_certificate(request& x) const;

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "actors/core/session/name_misses.hpp"
+#include "actors/core/session/reserved_names.hpp"
 #include "actors/core/session/trusted_logins.hpp"
 #include "actors/core/session/user_rates.hpp"
 #include "actors/core/telemetry/meters.hpp"
@@ -38,14 +40,17 @@ struct session_commons {
   std::atomic<std::shared_ptr<const std::string>> certificate;
 
   core::trusted_logins trusted_logins;
+  core::name_misses name_misses;
 
   /// What operators see.
   parley::meters meters;
 
   // What the operator wants.
-  bool search = false;         ///< Messages can be searched.
-  bool notices = false;        ///< There is a feed of members who were away.
-  bool registrations = true;   ///< Else accounts come with their first JSON Web Token.
+  bool search = false;        ///< Messages can be searched.
+  bool notices = false;       ///< There is a feed of members who were away.
+  bool registrations = true;  ///< Else accounts come with their first JSON Web Token.
+  bool keep_addresses = true; ///< From which devices logged in.
+  core::reserved_names reserved_names;
   core::user_rates user_rates; ///< How much each user may ask for.
 };
 

@@ -52,11 +52,17 @@ void outbox_relay::on(outbox_added&& x) {
       mine.missing.insert(user.id);
     if (x.row.closing)
       mine.missing.insert(x.row.closing);
+    mine.missing.insert(x.row.invited.begin(), x.row.invited.end());
+    for (auto room : x.row.wiped)
+      mine.missing.insert(as_confirmer(room));
+    if (x.row.wiped.empty())
+      mine.missing.insert(x.row.wipe.users.begin(), x.row.wipe.users.end());
     mine.row = std::move(x.row);
   }
   if (x.request != 0) {
     mine.answer_to = x.to;
     mine.request = x.request;
+    mine.pending = x.pending;
     mine.answer_at = now_.steady + limits::pending_after;
   }
   if (!added)
@@ -76,7 +82,7 @@ void outbox_relay::on(const outbox_confirmed& x) {
     return;
   if (row.row.walk.service)
     return page_done(row);
-  answer(row, false);
+  answer(row, row.pending);
   delivered_[at->first] = 0;
   rows_.erase(at);
   erase_rows();
@@ -143,7 +149,23 @@ void outbox_relay::deliver(delivery& x) {
       note.what.users = {user};
       out_->inboxes.push_back({user.id, std::move(note)});
     }
+  for (auto user : x.row.invited)
+    if (x.missing.contains(user))
+      out_->inboxes.push_back({user, invitation_news{x.row.version, x.row.invitation}});
+  if (!x.row.wipe.by.empty())
+    order_wipe(x);
   repeat_later(x);
+}
+
+void outbox_relay::order_wipe(const delivery& x) {
+  auto what = std::make_shared<const record::wipe>(x.row.wipe);
+  for (auto who : x.missing) {
+    wipe_order order{{x.row.conversation, x.row.version, who}, what};
+    if (x.row.wiped.empty())
+      out_->inboxes.push_back({who, std::move(order)});
+    else
+      out_->rooms.push_back({{who.high, who.low}, std::move(order)});
+  }
 }
 
 void outbox_relay::repeat_later(delivery& x) {

@@ -48,6 +48,7 @@ private:
     std::set<user_id> missing;
     session_id answer_to;
     uint64_t request = 0; ///< 0 once answered.
+    bool pending = false; ///< The answer says so in any case.
     std::chrono::microseconds answer_at = never;
     std::chrono::microseconds repeat_at = never;
     unsigned tries = 0;
@@ -63,6 +64,7 @@ private:
   void on(const outbox_confirmed& x);
   void on(const tick& x);
   void deliver(delivery& x);
+  void order_wipe(const delivery& x);
   void repeat_later(delivery& x);
   void next_broadcast(conversation_id of);
   void read_page(const row_key& of);

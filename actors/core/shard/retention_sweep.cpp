@@ -1,6 +1,5 @@
 #include "actors/core/shard/retention_sweep.hpp"
 
-#include "actors/core/timeline/retention.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
 
@@ -30,7 +29,7 @@ void retention_sweep::tick(moment now, actions& out) {
 }
 
 std::vector<conversation_id> retention_sweep::answered(const rows& found,
-                                                       const wire::retention& general, moment now,
+                                                       const retention_rules& general, moment now,
                                                        actions& out) {
   if (found.token != token_ || found.code != ec::none)
     return {};
@@ -40,7 +39,7 @@ std::vector<conversation_id> retention_sweep::answered(const rows& found,
 
 /// At a page of conversations.
 std::vector<conversation_id> retention_sweep::look_at(const std::vector<row>& rows,
-                                                      const wire::retention& general, moment now,
+                                                      const retention_rules& general, moment now,
                                                       actions& out) {
   auto last = rows.size() < limits::retention_page;
   last_of_page_ = last ? conversation_id{} : keys::conversation_at_end(rows.back().key.bytes());
@@ -50,13 +49,15 @@ std::vector<conversation_id> retention_sweep::look_at(const std::vector<row>& ro
   std::vector<query> queries;
   for (auto& row : rows) {
     auto what = record::decode<record::conversation>(row.value.bytes());
-    if (!what || what->created == 0)
+    if (!what)
       continue;
     auto id = keys::conversation_at_end(row.key.bytes());
     auto keep = stricter(what->keep, general);
-    if (is_over(oldest_of(*what), keep, now.trusted())) {
+    auto made = what->created != 0;
+    if ((made && is_over(oldest_of(*what), keep, now.trusted())) || is_due(what->due, now.trusted())
+        || is_to_delete(*what, general.dissolved, now.trusted())) {
       over.push_back(id);
-    } else if (keep.messages != 0 || what->first > 1) {
+    } else if (made && (keep.messages != 0 || what->first > 1)) {
       queries.push_back({.range = keys::messages(id, 0, UINT64_MAX), .last = true});
       queries.push_back({keys::with_prefix(keys::reclaimed(id))});
       page_.push_back({id, *std::move(what)});
@@ -74,7 +75,7 @@ std::vector<conversation_id> retention_sweep::look_at(const std::vector<row>& ro
 
 /// At how far they go, and whether what is out of sight is off the disk.
 std::vector<conversation_id>
-retention_sweep::look_closer(const rows& found, const wire::retention& general, moment now) {
+retention_sweep::look_closer(const rows& found, const retention_rules& general, moment now) {
   std::vector<conversation_id> over;
   next_at_ = std::max(then_, now.steady);
   after_ = last_of_page_;

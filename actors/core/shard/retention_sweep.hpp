@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/mail/actions.hpp"
+#include "actors/core/timeline/retention.hpp"
 
 #include <vector>
 
@@ -25,7 +26,7 @@ public:
   void tick(moment now, actions& out);
 
   /// Those of a page that are to be woken. `general`: what the deployment keeps.
-  std::vector<conversation_id> answered(const rows& found, const wire::retention& general,
+  std::vector<conversation_id> answered(const rows& found, const retention_rules& general,
                                         moment now, actions& out);
 
   /// Whether this answers the sweep.
@@ -38,9 +39,9 @@ public:
   }
 
 private:
-  std::vector<conversation_id> look_at(const std::vector<row>& rows, const wire::retention& general,
+  std::vector<conversation_id> look_at(const std::vector<row>& rows, const retention_rules& general,
                                        moment now, actions& out);
-  std::vector<conversation_id> look_closer(const rows& found, const wire::retention& general,
+  std::vector<conversation_id> look_closer(const rows& found, const retention_rules& general,
                                            moment now);
 
   /// Beyond those of subscriptions.

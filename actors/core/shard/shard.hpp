@@ -178,8 +178,7 @@ public:
     hand_over();
   }
 
-  /// `general`: for how long this deployment keeps messages.
-  void take(const rows& x, const wire::retention& general) {
+  void take(const rows& x, const retention_rules& general) {
     actions out;
     std::vector<conversation_id> found;
     if (retention_sweep::asked(x.token))
@@ -365,14 +364,15 @@ private:
       host_.send_on(route_.leader(), std::move(mail));
   }
 
-  /// Operators ask the leader themselves; a hash was asked for by a life that is over; and the
-  /// relay that leads has found its rows on disk.
+  /// For most commands operators ask the leader themselves; a hash was asked for by a life that is
+  /// over; and the relay that leads has found its rows on disk.
   template <class What>
   static bool is_for_this_node(const What& x) {
+    auto stays = [](const command* y) { return y != nullptr && !travels(y->what); };
     if constexpr (std::is_same_v<What, room_event>)
-      return std::holds_alternative<command>(x);
+      return stays(std::get_if<command>(&x));
     else if constexpr (std::is_same_v<What, inbox_event>)
-      return std::holds_alternative<command>(x) || std::holds_alternative<hashed>(x);
+      return stays(std::get_if<command>(&x)) || std::holds_alternative<hashed>(x);
     else if constexpr (std::is_same_v<What, relay_event>)
       return !std::holds_alternative<outbox_confirmed>(x);
     else

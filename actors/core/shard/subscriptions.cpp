@@ -73,7 +73,7 @@ void subscriptions::answered(const rows& found, actions& out) {
     for (auto& row : *next++)
       if (auto member = record::decode<record::member>(row.value.bytes())) {
         knows = member->joined == x.joined && member->left == 0;
-        answer.told = {x.user, member->shown, member->truly};
+        answer.told = {x.user, member->shown, member->truly, member->discreet};
       }
     answer.has_own = x.want_own;
     if (x.want_own)

@@ -1,6 +1,7 @@
 #include "actors/core/timeline/present.hpp"
 
 #include "actors/core/timeline/tombstone.hpp"
+#include "schema/message_row.hpp"
 
 namespace parley::core {
 
@@ -10,6 +11,18 @@ std::optional<wire::message> written(const frame& bytes) {
   if (message == nullptr || !std::holds_alternative<wire::content>(message->body))
     return std::nullopt;
   return std::move(*message);
+}
+
+std::vector<frame> messages_of(const frame& row) {
+  std::vector<frame> result;
+  for (auto rest = row.bytes(); !rest.empty();) {
+    frame bytes{first_message(rest)};
+    if (!wire::decode_server(bytes))
+      break;
+    rest.remove_prefix(bytes.size_bytes());
+    result.push_back(std::move(bytes));
+  }
+  return result;
 }
 
 frame present(const frame& bytes, const record::revised& now, const frame& last_edit) {
@@ -26,7 +39,7 @@ frame present(const frame& bytes, const record::revised& now, const frame& last_
       shown.edited = now.edits.back();
     }
   for (auto& x : now.reactions)
-    shown.reactions.push_back({x.what, x.count});
+    shown.reactions.push_back({x.what, x.count, x.records.empty() ? 0 : x.records.back()});
   message->body = std::move(shown);
   return wire::encode_answer(0, *std::move(message));
 }

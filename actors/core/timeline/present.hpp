@@ -4,11 +4,15 @@
 #include "schema/record.hpp"
 
 #include <optional>
+#include <vector>
 
 namespace parley::core {
 
 /// The message in a row's bytes, if it is one that somebody wrote.
 std::optional<wire::message> written(const frame& bytes);
+
+/// Those of a row; of a damaged one, those before the damage.
+std::vector<frame> messages_of(const frame& row);
 
 /// A message as it is now: with the edit, in `last_edit`, that has what it says.
 frame present(const frame& bytes, const record::revised& now, const frame& last_edit);

@@ -6,6 +6,22 @@
 
 namespace parley::core {
 
+/// For how long a deployment keeps what its users leave behind.
+struct retention_rules : wire::retention {
+  uint64_t dissolved = 0; ///< Seconds for which a dissolved room is kept; 0: for ever.
+};
+
+/// Whether a room was dissolved so long ago that it is to be deleted. Without a title it is.
+inline bool is_to_delete(const record::conversation& x, uint64_t seconds, time_us now) noexcept {
+  return x.dissolved && !x.title.empty() && seconds != 0
+         && now - x.dissolved_at >= static_cast<time_us>(seconds) * 1'000'000;
+}
+
+/// Whether something has ended that a conversation keeps for a time.
+inline bool is_due(time_us due, time_us now) noexcept {
+  return due != 0 && due <= now;
+}
+
 /// What is over by either is over; 0 is no limit.
 inline wire::retention stricter(const wire::retention& a, const wire::retention& b) noexcept {
   auto least = [](uint64_t x, uint64_t y) {

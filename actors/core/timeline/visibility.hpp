@@ -13,10 +13,18 @@ namespace parley {
 /// the event that let them in to the one that let them out. Works on a member
 /// or a mailbox row.
 
+/// Of a member of a direct chat who has not seen anything of it. It has ended, and is empty.
+inline constexpr record::stay no_stay{2, 1};
+
+template <class Row>
+bool has_stay(const Row& x) {
+  return x.joined != 0 && (x.left == 0 || x.joined <= x.left);
+}
+
 /// Starts a new stay at `first`; the one before it becomes an earlier one.
 template <class Row>
 void begin_stay(Row& x, seq_t first) {
-  if (x.joined != 0)
+  if (has_stay(x))
     x.earlier.push_back({x.joined, x.left});
   if (x.earlier.size() > limits::stays_per_member)
     x.earlier.erase(x.earlier.begin());
@@ -30,7 +38,7 @@ std::optional<record::stay> stay_at_or_after(const Row& x, seq_t seq) {
   for (auto& y : x.earlier)
     if (seq <= y.last)
       return y;
-  if (x.left == 0 || seq <= x.left)
+  if (x.left == 0 || (seq <= x.left && has_stay(x)))
     return record::stay{x.joined, x.left};
   return std::nullopt;
 }
@@ -56,13 +64,24 @@ std::optional<seq_t> visible_from(const Row& x, seq_t seq) {
 /// The last visible message of a conversation that reaches to `head`.
 template <class Row>
 seq_t visible_end(const Row& x, seq_t head) {
-  return x.left == 0 ? head : std::min(head, x.left);
+  if (x.left == 0)
+    return head;
+  return has_stay(x) ? std::min(head, x.left) : 0;
 }
 
 /// The first message that was ever visible.
 template <class Row>
 seq_t visible_begin(const Row& x) {
-  return x.earlier.empty() ? x.joined : x.earlier.front().first;
+  if (!x.earlier.empty())
+    return x.earlier.front().first;
+  return has_stay(x) ? x.joined : 1;
+}
+
+/// Whether `seq` lies in a stay.
+template <class Row>
+bool is_in_stay(const Row& x, seq_t seq) {
+  auto stay = stay_at_or_after(x, seq);
+  return stay && stay->first <= seq;
 }
 
 } // namespace parley

@@ -210,7 +210,9 @@ void change_profile(http_call& x) {
 
 void close_account(http_call& x) {
   x.ask("close_account", x.arguments(), [&x](const wire::server_body&) {
-    x.reply(202, {{"remains", {"what the user wrote, with the name", "a hash of the name"}}});
+    x.reply(202, {{"remains",
+                   {"a hash of the name", "what other people wrote", "evidence in reports",
+                    "the audit log", "older backups"}}});
   });
 }
 

@@ -1,15 +1,15 @@
 #include "actors/core/room/requests/contact_requests.hpp"
 
-#include "actors/core/room/membership.hpp"
+#include "actors/core/room/direct_chat.hpp"
 #include "schema/identity.hpp"
 
 namespace parley::core {
 
 namespace {
 
-bool looks_alike(const record::contact& a, const record::contact& b) {
-  auto since = a.state == wire::contact_state::none || a.since == b.since;
-  return a.state == b.state && since && a.blocked == b.blocked;
+/// What cannot be done with an account that was closed.
+bool makes_ties(wire::contact_change x) {
+  return x == wire::contact_change::request || x == wire::contact_change::accept;
 }
 
 } // namespace
@@ -20,7 +20,10 @@ contact_requests::contact_requests(room_state& room, room_log& log, inbox_checks
 }
 
 bool contact_requests::ready(const waiting_request& x, const wire::change_contact& body) {
-  auto known = checks_.know_user(x.from->user, x.from->user);
+  std::vector<std::string_view> reaches;
+  if (body.what == wire::contact_change::request && !room_.conversation)
+    reaches.push_back(body.name);
+  auto known = checks_.know_host(x.from->user, reaches);
   return checks_.know_users({body.name}, x.from->user) && known;
 }
 
@@ -29,7 +32,10 @@ void contact_requests::decide(const waiting_request& x, const wire::change_conta
   person other{user_of(name), name};
   if (other.first == x.from->user)
     return log_.refuse(x, ec::forbidden, "yourself");
-  if (!checks_.of(other.first).exists)
+  auto strangers = !room_.conversation && room_.relation.state().version == 0;
+  if ((strangers || checks_.of(x.from->user).wait_ms != 0) && !checks_.admits(x, log_))
+    return;
+  if (!checks_.of(other.first).exists && (strangers || makes_ties(body.what)))
     return log_.refuse(x, ec::unknown_user);
   auto mine = contact_relation::side_of(x.from->user, other.first);
   auto before = room_.relation;
@@ -42,11 +48,16 @@ void contact_requests::decide(const waiting_request& x, const wire::change_conta
   if (auto code = has_place(body, done, x.from->user, other.first); code != ec::none)
     return log_.refuse(x, code);
   room_.relation = std::move(next);
+  person own{x.from->user, x.from->name};
   if (done.befriended && !room_.conversation)
-    make_direct(room_, log_, {x.from->user, x.from->name}, other);
-  else
-    log_.put_conversation();
-  tell_both(x, other, before);
+    make_direct(room_, log_, {.user = own.first, .name = own.second}, other);
+  tell_contacts(room_, log_, {x, true, checks_.of(own.first).young}, other, before);
+  if (before.blocked_by(mine) != room_.relation.blocked_by(mine))
+    follow_block(room_, log_, own.first, other);
+  if (done.befriended) {
+    let_through(room_, log_, own.first, other);
+    let_through(room_, log_, other.first, own);
+  }
   for (auto& hello : done.hellos) {
     origin from{{}, x.from->user, {}, x.from->role, x.from->name};
     if (hello.from != mine)
@@ -67,31 +78,11 @@ ec contact_requests::has_place(const wire::change_contact& body,
     auto full = mine.chats_full || theirs.chats_full;
     return full && !room_.conversation ? ec::too_many_conversations : ec::none;
   }
-  if (body.what == wire::contact_change::request && (mine.asking_full || theirs.asked_full))
+  if (body.what == wire::contact_change::request && mine.asking_full)
     return ec::too_many_requests;
   if (body.what == wire::contact_change::block && mine.blocks_full)
     return ec::too_many_contacts;
   return ec::none;
-}
-
-/// Each for whom it looks different now; answered when they have it. Who is blocked is not told.
-void contact_requests::tell_both(const waiting_request& x, const person& other,
-                                 const contact_relation& before) {
-  auto version = room_.relation.state().version;
-  outbox_added news{
-    {room_.id, version, wire::conversation_kind::direct, {}}, x.from->session, x.what.number};
-  auto add = [&](user_id whose, const person& of) {
-    auto side = contact_relation::side_of(whose, of.first);
-    auto seen = room_.relation.as_seen_by(side);
-    if (looks_alike(seen, before.as_seen_by(side)))
-      return;
-    seen.user = of.first;
-    seen.name = of.second;
-    news.row.contacts.push_back({whose, std::move(seen)});
-  };
-  add(x.from->user, other);
-  add(other.first, {x.from->user, x.from->name});
-  log_.put_outbox(std::move(news));
 }
 
 } // namespace parley::core

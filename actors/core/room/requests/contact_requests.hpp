@@ -19,7 +19,6 @@ public:
 private:
   ec has_place(const wire::change_contact& body, const contact_relation::outcome& done,
                user_id from, user_id other) const;
-  void tell_both(const waiting_request& x, const person& other, const contact_relation& before);
 
   room_state& room_;
   room_log& log_;

@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/history_requests.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/room/moderation_log.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "actors/core/timeline/tombstone.hpp"
 #include "actors/core/timeline/visibility.hpp"
@@ -10,6 +11,25 @@
 #include <map>
 
 namespace parley::core {
+
+namespace {
+
+/// Format 9 tells in the timeline who asked, and who was refused, banned or muted. That is for
+/// admins and for the user concerned; the sender of `asked` is who asked.
+void hide_if_private(frame& record, const record::member& reader) {
+  auto stored = wire::decode_server(record);
+  auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
+  auto event = message != nullptr ? std::get_if<wire::event>(&message->body) : nullptr;
+  if (event == nullptr || !moderation_log::is_private(event->kind)
+      || std::ranges::count(event->members, reader.name) != 0)
+    return;
+  message->sender = user_of(service_name);
+  message->sender_name = service_name;
+  message->device = {};
+  record = tombstone_of(*message, {wire::tombstone_kind::hidden, 0});
+}
+
+} // namespace
 
 history_requests::history_requests(room_state& room, room_log& log, lookups& reads)
     : room_(room), log_(log), reads_(reads) {
@@ -50,6 +70,8 @@ row_reader history_requests::reader_for(const waiting_request& x) {
 
 /// What the user may see of it, in one stay.
 void history_requests::show_excerpt(const waiting_request& x, excerpt what) {
+  if (room_.is_hidden_from(x)) // The room was deleted meanwhile.
+    return log_.refuse(x, ec::unknown_conversation);
   auto& member = *room_.members.find(x.from->user);
   auto last = visible_end(member, room_.committed_head);
   what.to = std::min(what.to, last);
@@ -133,9 +155,16 @@ void history_requests::show_page(const waiting_request& x, excerpt what, const r
     for (auto& y : edited.results)
       for (auto& z : y)
         last_edits[seq_of(z)] = z.value;
-    wire::history_page result{room_.id, room_.committed_head, {}, false, room_.conversation->first};
+    auto reader = room_.members.find(x.from->user);
+    if (reader == nullptr)
+      return log_.refuse(x, ec::unknown_conversation);
+    wire::history_page result{
+      room_.id, visible_end(*reader, room_.committed_head), {}, false, room_.conversation->first};
+    auto has_secrets = !room_.is_direct() && !may(reader->role(), permission::see_asking);
     size_t bytes = 0;
     for (auto& y : page) {
+      if (has_secrets)
+        hide_if_private(y.value, *reader);
       if (auto at = changed.find(seq_of(y)); at != changed.end()) {
         auto& now = at->second;
         y.value = present(y.value, now, now.edits.empty() ? frame{} : last_edits[now.edits.back()]);

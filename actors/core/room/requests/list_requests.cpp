@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/list_requests.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/room/membership.hpp"
 #include "schema/codec.hpp"
 
 #include <algorithm>
@@ -13,54 +14,96 @@ list_requests::list_requests(room_state& room, room_log& log, lookups& reads)
 }
 
 void list_requests::decide(const waiting_request& x, const wire::list_members& body) {
-  if (!room_.members.current(x.from->user))
+  auto asker = x.from->user;
+  if (!room_.participant(asker))
     return log_.refuse(x, ec::not_member);
-  if (body.which != wire::member_list::members)
+  auto newest = body.which == wire::member_list::newest;
+  if (body.which != wire::member_list::members && !newest)
     return list_outsiders(x, body);
-  auto limit = rows_of_page(body.limit);
   auto& now = *room_.conversation;
-  wire::members_page page{{},        static_cast<uint32_t>(room_.members.size()),
-                          false,     now.access,
-                          now.quiet, now.announcement,
-                          now.keep};
-  auto& members = room_.members.members();
-  for (auto at = members.upper_bound(body.after); at != members.end(); ++at) {
-    auto& [user, member] = *at;
-    if (member.left != 0)
-      continue;
-    if (page.members.size() == limit) {
-      page.more = true;
-      break;
-    }
-    page.members.push_back({user, member.name, member.owner, member.shown.delivered,
-                            member.shown.read, member.role(), member.muted_until});
+  auto total = room_.is_direct() ? room_.members.members().size() : room_.members.size();
+  wire::members_page page{{},
+                          static_cast<uint32_t>(total),
+                          false,
+                          now.access,
+                          now.quiet,
+                          now.announcement,
+                          now.keep,
+                          now.creator,
+                          offered_to(now, room_.now.trusted()),
+                          now.inviters,
+                          now.slow,
+                          now.newcomers};
+  auto limit = rows_of_page(body.limit);
+  auto users = newest ? newest_after(body.after, limit + 1) : by_id_after(body.after, limit + 1);
+  page.more = users.size() > limit;
+  users.resize(std::min(users.size(), limit));
+  auto is_admin = may(room_.members.find(asker)->role(), permission::see_asking);
+  for (auto user : users) {
+    auto& member = *room_.members.find(user);
+    auto reach = total <= limits::readers_members ? room_.reach_of(user, asker) : record::reach{};
+    page.members.push_back({user, member.name, member.owner, reach.delivered, reach.read,
+                            member.role(), is_admin || user == asker ? member.muted_until : 0,
+                            is_admin ? member.since : 0});
   }
   log_.answer(x, std::move(page));
 }
 
+std::vector<user_id> list_requests::by_id_after(user_id after, size_t most) const {
+  std::vector<user_id> result;
+  auto& all = room_.members.members();
+  for (auto at = all.upper_bound(after); at != all.end() && result.size() < most; ++at)
+    if (at->second.left == 0 || room_.is_direct())
+      result.push_back(at->first);
+  return result;
+}
+
+std::vector<user_id> list_requests::newest_after(user_id after, size_t most) const {
+  if (room_.is_direct()) // Stays would tell of a block.
+    return by_id_after(after, most);
+  auto last = room_.members.find(after);
+  std::pair behind{last != nullptr ? last->joined : UINT64_MAX, after};
+  std::vector<std::pair<seq_t, user_id>> found;
+  for (auto& [user, member] : room_.members.members())
+    if (member.left == 0 && std::pair{member.joined, user} < behind)
+      found.emplace_back(member.joined, user);
+  auto end = found.begin() + static_cast<ptrdiff_t>(std::min(most, found.size()));
+  std::partial_sort(found.begin(), end, found.end(), std::greater{});
+  std::vector<user_id> result;
+  std::for_each(found.begin(), end, [&result](auto& y) { result.push_back(y.second); });
+  return result;
+}
+
+/// For admins. Other members see whom they have invited themselves.
 void list_requests::list_outsiders(const waiting_request& x, const wire::list_members& body) {
-  if (auto code = room_.allows(*x.from, permission::see_asking); code != ec::none)
+  auto code = room_.allows(*x.from, permission::see_asking);
+  auto only_own = code == ec::forbidden && body.which == wire::member_list::invited;
+  if (code != ec::none && !only_own)
     return log_.refuse(x, code);
-  auto banned = body.which == wire::member_list::banned;
   auto limit = rows_of_page(body.limit);
-  auto& outsiders = room_.members.outsiders();
   wire::members_page page;
-  for (auto& [user, outsider] : outsiders)
-    page.total += outsider.banned == banned;
-  for (auto at = outsiders.upper_bound(body.after); at != outsiders.end(); ++at) {
-    if (at->second.banned != banned)
+  size_t bytes = 0;
+  for (auto& [user, outsider] : room_.members.outsiders()) {
+    if (outsider.list(room_.now.trusted()) != body.which
+        || (only_own && outsider.invited_by != x.from->user))
       continue;
-    if (page.members.size() == limit) {
-      page.more = true;
-      break;
-    }
-    page.members.push_back({at->first, at->second.name});
+    ++page.total;
+    if (user <= body.after)
+      continue;
+    bytes += outsider.name.size() + outsider.reason.size();
+    page.more = page.members.size() == limit || bytes > limits::page_bytes / 2;
+    if (!page.more)
+      page.members.push_back({.user = user,
+                              .name = outsider.name,
+                              .since = outsider.since,
+                              .until = outsider.until,
+                              .reason = outsider.reason});
   }
   log_.answer(x, std::move(page));
 }
 
 void list_requests::decide(const waiting_request& x, const wire::list_readers& body) {
-  if (!room_.members.current(x.from->user))
+  if (!room_.participant(x.from->user))
     return log_.refuse(x, ec::not_member);
   if (room_.members.size() > limits::readers_members)
     return log_.refuse(x, ec::too_many_members);
@@ -74,17 +117,19 @@ void list_requests::show_readers(const waiting_request& x, const wire::list_read
                                  const rows& found) {
   auto stored =
     found.results[0].empty() ? std::nullopt : wire::decode_server(found.results[0][0].value);
-  if (!stored)
+  if (!stored || !room_.members.find(x.from->user))
     return log_.refuse(x, ec::unknown_message);
   auto sender = std::get<wire::message>(stored->body).sender;
   auto limit = rows_of_page(body.limit);
   wire::readers_page page{room_.id, body.seq};
   for (auto& [user, member] : room_.members.members()) {
-    if (member.left != 0 || user == sender || !room_.sees(user, body.seq))
+    auto sees = room_.is_direct() || (member.left == 0 && room_.sees(user, body.seq));
+    if (!sees || user == sender || (member.discreet && !room_.is_direct()))
       continue;
+    auto reach = room_.reach_of(user, x.from->user);
     ++page.members;
-    page.delivered += std::max(member.shown.delivered, member.shown.read) >= body.seq;
-    if (member.shown.read < body.seq)
+    page.delivered += std::max(reach.delivered, reach.read) >= body.seq;
+    if (reach.read < body.seq)
       continue;
     ++page.read;
     if (user <= body.after)

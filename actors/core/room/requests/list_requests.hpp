@@ -5,8 +5,8 @@
 
 namespace parley::core {
 
-/// Lists of people: members, those who ask to join or are banned, and those who have read a
-/// message.
+/// Lists of people: members, those who ask to join, are banned or invited, and those who have read
+/// a message.
 class list_requests {
 public:
   list_requests(room_state& room, room_log& log, lookups& reads);
@@ -15,6 +15,8 @@ public:
   void decide(const waiting_request& x, const wire::list_readers& body);
 
 private:
+  std::vector<user_id> by_id_after(user_id after, size_t most) const;
+  std::vector<user_id> newest_after(user_id after, size_t most) const;
   void list_outsiders(const waiting_request& x, const wire::list_members& body);
   void show_readers(const waiting_request& x, const wire::list_readers& body, const rows& found);
 

@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/member_requests.hpp"
 
 #include "actors/core/room/membership.hpp"
+#include "actors/core/timeline/visibility.hpp"
 #include "schema/body_digest.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
@@ -9,17 +10,18 @@
 
 namespace parley::core {
 
-member_requests::member_requests(room_state& room, room_log& log, inbox_checks& checks)
-    : room_(room), log_(log), checks_(checks) {
+member_requests::member_requests(room_state& room, room_log& log, inbox_checks& checks,
+                                 moderation_log& trail)
+    : room_(room), log_(log), checks_(checks), trail_(trail) {
   // nop
 }
 
-// -- who comes ------------------------------------------------------------------------------
+// -- who is brought in ----------------------------------------------------------------------
 
 bool member_requests::ready(const waiting_request& x, const wire::create_room& body) {
   if (room_.conversation)
     return true;
-  auto known = checks_.know_user(x.from->user, x.from->user);
+  auto known = checks_.know_host(x.from->user, body.members);
   return checks_.know_users(body.members, x.from->user) && known;
 }
 
@@ -32,93 +34,149 @@ void member_requests::decide(const waiting_request& x, const wire::create_room& 
   }
   if (checks_.of(x.from->user).full)
     return log_.refuse(x, ec::too_many_conversations);
-  people who{{x.from->user, x.from->name}};
-  std::string culprit;
-  if (auto code = check_names(body.members, who, culprit); code != ec::none)
-    return log_.refuse(x, code, culprit);
+  guests who{{{x.from->user, x.from->name}}, {}};
+  if (!sort_guests(x, body.members, who))
+    return;
   auto kind = body.live ? wire::conversation_kind::live : wire::conversation_kind::room;
   room_.conversation =
     record::conversation{kind, std::string{body.title}, body.entrance() == wire::room_access::open,
                          room_.now.wall, body.entrance()};
+  room_.conversation->creator = x.from->name;
   if (x.from->quiet)
     room_.conversation->request = digest;
   log_.put_conversation();
-  change_members(room_, log_, x, wire::event_kind::created, who);
+  change_members(room_, log_, x, wire::event_kind::created, who.added, who.pending);
+  invite(*x.from, who.invited);
 }
 
 bool member_requests::ready(const waiting_request& x, const wire::invite& body) {
-  return checks_.know_users(body.members, x.from->user);
+  if (room_.allows(*x.from, permission::invite) != ec::none)
+    return true;
+  auto known = checks_.know_host(x.from->user, body.members);
+  return checks_.know_users(body.members, x.from->user) && known;
 }
 
 void member_requests::decide(const waiting_request& x, const wire::invite& body) {
   if (auto code = room_.allows(*x.from, permission::invite); code != ec::none)
     return log_.refuse(x, code);
-  people who;
-  std::string culprit;
-  if (auto code = check_names(body.members, who, culprit); code != ec::none)
-    return log_.refuse(x, code, culprit);
-  for (auto& [user, name] : who)
-    if (room_.members.is_banned(user))
-      return log_.refuse(x, ec::banned, name);
-  if (room_.members.size() + who.size() > limits::members_per_room)
+  guests who;
+  if (!sort_guests(x, body.members, who))
+    return;
+  if (room_.members.size() + who.added.size() > limits::members_per_room
+      || room_.members.outsiders().size() + who.invited.size() > limits::outsiders_per_room)
     return log_.refuse(x, ec::too_many_members);
-  change_members(room_, log_, x, wire::event_kind::added, who);
+  change_members(room_, log_, x, wire::event_kind::added, who.added, who.pending);
+  invite(*x.from, who.invited);
 }
 
-ec member_requests::check_names(const std::vector<std::string_view>& names, people& out,
-                                std::string& culprit) const {
-  for (auto given : names) {
-    culprit = given;
-    auto name = normalize_name(given);
-    if (!name)
-      return ec::bad_name;
-    auto user = user_of(*name);
-    auto same = [user](const person& x) { return x.first == user; };
-    if (room_.members.current(user) || std::any_of(out.begin(), out.end(), same))
-      continue;
-    auto& checked = checks_.of(user);
+/// A block and a setting look alike: the user is invited, and nobody is told why.
+bool member_requests::sort_guests(const waiting_request& x,
+                                  const std::vector<std::string_view>& names, guests& out) {
+  auto refuse = [&](ec code, std::string_view culprit) {
+    log_.refuse(x, code, culprit);
+    return false;
+  };
+  people named;
+  std::string_view culprit;
+  if (auto code = read_names(names, named, culprit); code != ec::none)
+    return refuse(code, culprit);
+  std::erase_if(named, [&](const person& y) {
+    return y.first == x.from->user || room_.members.current(y.first);
+  });
+  if (!named.empty() && !checks_.admits(x, log_))
+    return false;
+  for (auto& one : named) {
+    auto& checked = checks_.of(one.first);
+    auto outside = room_.members.list_of(one.first, room_.now.trusted());
     if (!checked.exists)
-      return ec::unknown_user;
-    if (checked.refuses)
-      continue; // And nobody is told why they are not in.
-    if (checked.full)
-      return ec::too_many_conversations;
-    out.emplace_back(user, *std::move(name));
+      return refuse(ec::unknown_user, one.second);
+    if (outside == wire::member_list::banned)
+      return refuse(ec::banned, one.second);
+    auto objects = checked.refuses || (checked.invited_only && !x.from->is_service());
+    if (objects && outside != wire::member_list::asking) {
+      out.pending = true;
+      if (outside != wire::member_list::invited && !room_.rules.upgrading)
+        out.invited.push_back(one);
+    } else if (checked.full) {
+      return refuse(ec::too_many_conversations, one.second);
+    } else {
+      out.added.push_back(one);
+    }
   }
-  return ec::none;
+  return true;
 }
+
+void member_requests::invite(const origin& from, const people& who) {
+  invite_people(room_, log_, from, who);
+  if (!who.empty())
+    trail_.add(from, {wire::event_kind::invited, names_of(who)});
+}
+
+// -- who comes by themselves ----------------------------------------------------------------
 
 bool member_requests::ready(const waiting_request& x, const wire::join&) {
   return room_.members.current(x.from->user) || checks_.know_user(x.from->user, x.from->user);
 }
 
 void member_requests::decide(const waiting_request& x, const wire::join&) {
-  if (room_.members.current(x.from->user))
-    return log_.answer(x, wire::change{room_.id, room_.head, false});
+  auto user = x.from->user;
+  if (room_.participant(user))
+    return log_.answer(x,
+                       wire::change{room_.id, visible_end(*room_.members.find(user), room_.head)});
+  if (keeps_out(x))
+    return;
+  auto access = room_.conversation->access;
+  auto before = room_.members.find(user);
+  if (room_.members.list_of(user, room_.now.trusted()) == wire::member_list::invited)
+    let_in(x);
+  else if (access == wire::room_access::by_request)
+    ask_to_join(x);
+  else if (access != wire::room_access::open)
+    log_.refuse(x, ec::forbidden);
+  else if (before != nullptr && before->removed)
+    log_.refuse(x, ec::forbidden, "who was removed comes back by invitation");
+  else
+    let_in(x);
+}
+
+bool member_requests::keeps_out(const waiting_request& x) {
+  auto user = x.from->user;
+  auto banned = room_.members.list_of(user, room_.now.trusted()) == wire::member_list::banned;
   if (room_.conversation->dissolved)
-    return log_.refuse(x, ec::dissolved);
-  if (room_.members.is_banned(x.from->user))
-    return log_.refuse(x, ec::banned);
-  if (room_.conversation->access == wire::room_access::by_request)
-    return ask_to_join(x);
-  if (room_.conversation->access != wire::room_access::open)
-    return log_.refuse(x, ec::forbidden);
-  if (checks_.of(x.from->user).full)
-    return log_.refuse(x, ec::too_many_conversations);
-  if (room_.members.size() >= limits::members_per_room)
-    return log_.refuse(x, ec::too_many_members);
-  change_members(room_, log_, x, wire::event_kind::joined, {{x.from->user, x.from->name}});
+    log_.refuse(x, ec::dissolved);
+  else if (banned)
+    log_.refuse(x, ec::banned, room_.members.outsiders().at(user).reason);
+  return room_.conversation->dissolved || banned;
+}
+
+bool member_requests::let_in(const waiting_request& x) {
+  constexpr time_us day = std::chrono::microseconds{std::chrono::hours{24}}.count();
+  auto user = x.from->user;
+  auto now = room_.now.trusted();
+  auto invited = room_.members.list_of(user, now) == wire::member_list::invited;
+  auto before = invited ? nullptr : room_.members.find(user);
+  if (before != nullptr && before->muted_until > now)
+    log_.refuse(x, ec::muted);
+  else if (before != nullptr && before->returned_on == day_of(now)
+           && before->returns >= limits::returns_per_day)
+    log_.postpone(x, day - now % day, "you have come back to this room too often today");
+  else if (checks_.of(user).full)
+    log_.refuse(x, ec::too_many_conversations);
+  else if (room_.members.size() >= limits::members_per_room)
+    log_.refuse(x, ec::too_many_members);
+  else
+    change_members(room_, log_, x, wire::event_kind::joined, {{user, x.from->name}});
+  return room_.members.current(user) != nullptr;
 }
 
 void member_requests::ask_to_join(const waiting_request& x) {
   auto user = x.from->user;
-  auto& outsiders = room_.members.outsiders();
-  if (outsiders.contains(user))
-    return log_.answer(x, wire::change{room_.id, 0, false, true});
-  if (outsiders.size() >= limits::outsiders_per_room)
-    return log_.refuse(x, ec::too_many_members);
-  room_.members.put_outsider(user, {x.from->name, false, room_.now.wall}, log_.rows());
-  log_.store(*x.from, 0, wire::event{wire::event_kind::asked, {x.from->name}});
+  if (room_.members.list_of(user, room_.now.trusted()) != wire::member_list::asking) {
+    if (room_.members.outsiders().size() >= limits::outsiders_per_room)
+      return log_.refuse(x, ec::too_many_members);
+    room_.members.put_outsider(user, {x.from->name, false, room_.now.wall}, log_.rows());
+    trail_.add_in_private(*x.from, {wire::event_kind::asked, {x.from->name}});
+  }
   log_.answer(x, wire::change{room_.id, 0, false, true});
 }
 
@@ -137,37 +195,28 @@ void member_requests::decide(const waiting_request& x, const wire::kick& body) {
       return log_.refuse(x, ec::forbidden, "to go, leave the room");
     else if (!room_.members.outranks(x.from->user, user))
       return log_.refuse(x, ec::forbidden, name);
+  if (!who.empty())
+    trail_.add(*x.from, {wire::event_kind::removed, names_of(who)});
   change_members(room_, log_, x, wire::event_kind::removed, who);
 }
 
+/// Who is invited declines, and the room goes on to list them: nobody learns of it.
 void member_requests::decide(const waiting_request& x, const wire::leave&) {
+  auto user = x.from->user;
   if (room_.is_direct())
     return log_.refuse(x, ec::forbidden);
-  auto member = room_.members.current(x.from->user);
-  if (member == nullptr)
-    return log_.answer(x, wire::change{room_.id, room_.head, false});
-  if (member->owner && !room_.conversation->dissolved)
-    pass_ownership(*x.from); // First: members who go are told of nothing that comes after.
-  change_members(room_, log_, x, wire::event_kind::left, {{x.from->user, x.from->name}});
-}
-
-/// To an admin, if there is one; and among them to the one who is in for longest.
-void member_requests::pass_ownership(const origin& from) {
-  auto& members = room_.members.members();
-  auto heir = members.end();
-  auto before = [](const record::member& a, const record::member& b) {
-    return a.admin != b.admin ? a.admin : a.joined < b.joined;
-  };
-  for (auto at = members.begin(); at != members.end(); ++at)
-    if (at->second.left == 0 && at->first != from.user
-        && (heir == members.end() || before(at->second, heir->second)))
-      heir = at;
-  if (heir == members.end())
-    return;
-  room_.members.appoint(heir->first, wire::room_role::owner, log_.rows());
-  wire::event what{wire::event_kind::appointed, {heir->second.name}};
-  what.role = wire::room_role::owner;
-  log_.store(from, 0, std::move(what));
+  auto member = room_.members.current(user);
+  if (member == nullptr) {
+    if (room_.members.list_of(user, room_.now.trusted()) == wire::member_list::invited)
+      end_invitations(room_, log_, {user});
+    auto before = room_.members.find(user);
+    return log_.answer(x, wire::change{room_.id, before == nullptr ? 0 : before->left, false});
+  }
+  if (member->owner) {
+    room_.conversation->orphaned = room_.head + 1;
+    log_.put_conversation();
+  }
+  change_members(room_, log_, x, wire::event_kind::left, {{user, x.from->name}});
 }
 
 } // namespace parley::core

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/core/room/inbox_checks.hpp"
+#include "actors/core/room/moderation_log.hpp"
 #include "actors/core/room/people.hpp"
-#include "actors/core/room/room_log.hpp"
 
 #include <string>
 #include <string_view>
@@ -13,7 +13,7 @@ namespace parley::core {
 /// Who comes into a room and who goes.
 class member_requests {
 public:
-  member_requests(room_state& room, room_log& log, inbox_checks& checks);
+  member_requests(room_state& room, room_log& log, inbox_checks& checks, moderation_log& trail);
 
   bool ready(const waiting_request& x, const wire::create_room& body);
   bool ready(const waiting_request& x, const wire::invite& body);
@@ -25,17 +25,31 @@ public:
   void decide(const waiting_request& x, const wire::join& body);
   void decide(const waiting_request& x, const wire::leave& body);
 
-private:
-  /// Adds those who are not members yet; `culprit` is the name at fault.
-  ec check_names(const std::vector<std::string_view>& names, people& out,
-                 std::string& culprit) const;
+  /// Whether a user who is no member is kept out whatever the entrance says; refuses if so.
+  bool keeps_out(const waiting_request& x);
 
+  /// Lets in who comes by themselves, unless a limit forbids it. Answers in either case.
+  bool let_in(const waiting_request& x);
+
+private:
+  /// The people whom a request names, by what their settings allow.
+  struct guests {
+    people added;
+    people invited;
+    bool pending = false; ///< Somebody is invited, now or since earlier.
+  };
+
+  /// Refuses the request if a name is at fault.
+  bool sort_guests(const waiting_request& x, const std::vector<std::string_view>& names,
+                   guests& out);
+
+  void invite(const origin& from, const people& who);
   void ask_to_join(const waiting_request& x);
-  void pass_ownership(const origin& from);
 
   room_state& room_;
   room_log& log_;
   inbox_checks& checks_;
+  moderation_log& trail_;
 };
 
 } // namespace parley::core

@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/moderation_requests.hpp"
 
 #include "actors/core/room/membership.hpp"
+#include "actors/core/room/wipes.hpp"
 #include "schema/limits.hpp"
 
 namespace parley::core {
@@ -25,8 +26,9 @@ permission permission_for(wire::member_change x) {
 
 } // namespace
 
-moderation_requests::moderation_requests(room_state& room, room_log& log, inbox_checks& checks)
-    : room_(room), log_(log), checks_(checks) {
+moderation_requests::moderation_requests(room_state& room, room_log& log, inbox_checks& checks,
+                                         moderation_log& trail)
+    : room_(room), log_(log), checks_(checks), trail_(trail) {
   // nop
 }
 
@@ -44,13 +46,15 @@ void moderation_requests::decide(const waiting_request& x, const wire::change_me
     return log_.refuse(x, code, culprit);
   switch (body.what) {
     case wire::member_change::ban:
-      return ban(x, who);
+      return ban(x, who, {});
     case wire::member_change::approve:
       return approve(x, who);
     case wire::member_change::refuse:
       return turn_down(x, who);
     case wire::member_change::unban:
-      std::erase_if(who, [this](const person& y) { return !room_.members.is_banned(y.first); });
+      std::erase_if(who, [this](const person& y) {
+        return room_.members.list_of(y.first, room_.now.trusted()) != wire::member_list::banned;
+      });
       return change_each(x, body, who);
     case wire::member_change::role:
     case wire::member_change::mute:
@@ -83,39 +87,85 @@ void moderation_requests::change_each(const waiting_request& x, const wire::chan
       room_.members.put(user, member, log_.rows());
     }
   }
-  change_conversation(room_, log_, x, std::move(what));
+  if (what.kind == wire::event_kind::appointed) {
+    trail_.add(*x.from, what);
+    return change_conversation(room_, log_, x, std::move(what));
+  }
+  trail_.add_in_private(*x.from, what);
+  log_.answer(x, wire::change{room_.id, room_.head, false});
 }
 
-/// Members go, and none of them comes in again.
-void moderation_requests::ban(const waiting_request& x, const people& who) {
+/// A ban says itself how long somebody stays out.
+void moderation_requests::forgive(user_id user) {
+  if (auto found = room_.members.find(user); found != nullptr && found->removed) {
+    auto member = *found;
+    member.removed = false;
+    room_.members.put(user, member, log_.rows());
+  }
+}
+
+void moderation_requests::decide(const waiting_request& x, const wire::expel& body) {
+  if (auto code = room_.allows(*x.from, permission::ban); code != ec::none)
+    return log_.refuse(x, code);
+  people who;
+  std::string_view culprit;
+  if (auto code = read_names(body.members, who, culprit); code != ec::none)
+    return log_.refuse(x, code, culprit);
+  ban(x, who, body);
+}
+
+/// Members go, and none of them comes in again. To other members that is a removal.
+void moderation_requests::ban(const waiting_request& x, const people& who, const wire::expel& how) {
+  auto& outsiders = room_.members.outsiders();
   people fresh;
   for (auto& [user, name] : who) {
     auto may = !room_.members.current(user) || room_.members.outranks(x.from->user, user);
     if (user == x.from->user || !may)
       return log_.refuse(x, ec::forbidden, name);
-    if (!room_.members.is_banned(user))
+    auto at = outsiders.find(user);
+    if (at == outsiders.end() || !at->second.banned || at->second.until != how.until
+        || at->second.reason != how.reason)
       fresh.emplace_back(user, name);
   }
-  if (fresh.empty())
-    return log_.answer(x, wire::change{room_.id, room_.head, false});
-  if (room_.members.outsiders().size() + fresh.size() > limits::outsiders_per_room)
+  if (outsiders.size() + fresh.size() > limits::outsiders_per_room)
     return log_.refuse(x, ec::too_many_members);
   people inside;
   people outside;
   for (auto& [user, name] : fresh) {
-    room_.members.put_outsider(user, {name, true, room_.now.wall}, log_.rows());
+    room_.members.put_outsider(
+      user, {name, true, room_.now.wall, how.until, std::string{how.reason}}, log_.rows());
     (room_.members.current(user) ? inside : outside).emplace_back(user, name);
   }
-  if (!outside.empty())
-    log_.store(*x.from, 0, wire::event{wire::event_kind::banned, names_of(outside)});
-  change_members(room_, log_, x, wire::event_kind::banned, inside);
+  log_.expect(how.until);
+  if (auto& told = room_.rules.upgrading ? outside : fresh; !told.empty())
+    trail_.add_in_private(*x.from, {.kind = wire::event_kind::banned,
+                                    .members = names_of(told),
+                                    .text = how.reason,
+                                    .until = how.until,
+                                    .seconds = how.wipe});
+  if (how.wipe != 0)
+    order_wipe(*x.from, who, std::chrono::seconds{how.wipe});
+  change_members(room_, log_, x, wire::event_kind::removed, inside);
+  for (auto& [user, name] : fresh)
+    forgive(user);
+}
+
+void moderation_requests::order_wipe(const origin& by, const people& of,
+                                     std::chrono::microseconds back) {
+  auto now = std::max(room_.last_time, room_.now.wall);
+  record::wipe what{.by = by.name, .since = now - back.count(), .until = now};
+  for (auto& [user, name] : of)
+    if (room_.members.find(user) != nullptr)
+      what.users.push_back(user);
+  if (!what.users.empty())
+    core::order_wipe(room_, log_, std::move(what));
 }
 
 /// Users who withdrew or came in meanwhile are passed over.
 people moderation_requests::those_who_ask(const people& who) const {
   people result;
   for (auto& one : who)
-    if (room_.members.asks_to_join(one.first))
+    if (room_.members.list_of(one.first, room_.now.trusted()) == wire::member_list::asking)
       result.push_back(one);
   return result;
 }
@@ -127,6 +177,8 @@ void moderation_requests::approve(const waiting_request& x, const people& who) {
       return log_.refuse(x, ec::too_many_conversations, name);
   if (room_.members.size() + asking.size() > limits::members_per_room)
     return log_.refuse(x, ec::too_many_members);
+  if (!asking.empty())
+    trail_.add(*x.from, {wire::event_kind::added, names_of(asking)});
   change_members(room_, log_, x, wire::event_kind::added, asking);
 }
 
@@ -135,7 +187,7 @@ void moderation_requests::turn_down(const waiting_request& x, const people& who)
   for (auto& [user, name] : asking)
     room_.members.erase_outsider(user, log_.rows());
   if (!asking.empty())
-    log_.store(*x.from, 0, wire::event{wire::event_kind::refused, names_of(asking)});
+    trail_.add_in_private(*x.from, {wire::event_kind::refused, names_of(asking)});
   log_.answer(x, wire::change{room_.id, room_.head, false});
 }
 

@@ -3,6 +3,8 @@
 #include "actors/core/room/cached_rows.hpp"
 #include "actors/core/room/exactly_once.hpp"
 #include "actors/core/room/inbox_checks.hpp"
+#include "actors/core/room/moderation_log.hpp"
+#include "actors/core/room/room_pace.hpp"
 
 #include <map>
 #include <optional>
@@ -18,15 +20,20 @@ namespace parley::core {
 ///   records:     ... 5 ...................... 9 ..12 ...+--+     each pushed like a message
 ///
 /// A stored message never changes, but for a recall: that makes tombstones of 5, 9 and 12 where
-/// they stand, so that nobody reads any more what they said.
+/// they stand, so that nobody reads any more what they said. The record of a reaction is
+/// recalled in the same way, and the reaction goes with it.
 class revision_requests {
 public:
   revision_requests(room_state& room, room_log& log, lookups& reads, inbox_checks& checks,
-                    exactly_once& results);
+                    exactly_once& results, room_pace& pace, moderation_log& trail);
 
   bool ready(const waiting_request& x, const wire::revise& body);
   void decide(const waiting_request& x, const wire::revise& body);
   void decide(const waiting_request& x, const wire::hide& body);
+
+  /// Recalls whatever stands there, without asking who may (wipes.hpp). False while it waits for
+  /// rows; no request may be decided until it has returned true.
+  bool recall_by_order(const origin& by, seq_t target);
 
   /// Messages in memory.
   size_t size() const noexcept {
@@ -34,13 +41,24 @@ public:
   }
 
 private:
-  /// A message that a member changes.
+  /// A record that somebody changes.
   struct subject {
-    bool content = false; ///< It is one that somebody wrote and did not recall.
-    user_id by;
+    enum kind : uint8_t { nothing, message, reaction, words_of_event };
+
+    kind is = nothing; ///< Also what was recalled.
+    user_id by{};
     time_us time = 0;
-    record::revised now;
+    record::revised now{};
+    seq_t stands_at = 0; ///< The message to which this record has put a reaction.
+    std::string text{};  ///< Of a reaction or an event.
+
+    /// Whether a member may ask for that. The words of events go by order only.
+    bool takes(wire::revision_kind x) const noexcept {
+      return is == message || (is == reaction && x == wire::revision_kind::recall);
+    }
   };
+
+  using reactor_key = std::pair<seq_t, user_id>;
 
   struct reactions {
     record::reacted now;
@@ -50,17 +68,26 @@ private:
   struct redacted_rows {
     std::vector<row> messages;
     std::vector<row> results;
+    std::vector<row> reacted;
   };
 
-  bool know_subject(const origin& from, const wire::revision& x);
+  static subject subject_of(const wire::message& x);
+
+  bool know_subject(seq_t target, user_id reactor);
+  void learn(const reactor_key& who, const rows& found);
+  void forget_some();
+  bool know_recall(seq_t target);
   bool know_redacted(seq_t target);
   void load_redacted(std::vector<seq_t> all);
   std::vector<seq_t> with_edits(seq_t target) const;
 
-  ec change(const origin& from, wire::revision& what, subject& of,
-            const std::optional<redacted_rows>& rows);
-  ec edit(const origin& from, const wire::revision& what, subject& of);
-  ec recall(const origin& from, seq_t target, subject& of, const redacted_rows& rows);
+  void revise(const waiting_request& x, const wire::revise& body,
+              const std::optional<redacted_rows>& rows);
+  void write(seq_t target, cached<subject>& of);
+  ec edit(const origin& from, wire::revision& what, subject& of);
+  ec may_recall(const origin& from, const subject& of) const;
+  wire::revision recall(const origin& from, seq_t target, const redacted_rows& rows);
+  bool take_away(seq_t record, const subject& reaction);
   ec react(const origin& from, wire::revision& what, subject& of);
   void redact(seq_t target, seq_t by, const redacted_rows& rows);
 
@@ -69,8 +96,10 @@ private:
   lookups& reads_;
   inbox_checks& checks_;
   exactly_once& results_;
+  room_pace& pace_;
+  moderation_log& trail_;
   std::map<seq_t, cached<subject>> subjects_;
-  std::map<std::pair<seq_t, user_id>, cached<reactions>> reactions_;
+  std::map<reactor_key, cached<reactions>> reactions_;
   std::optional<redacted_rows> redacted_; ///< Of the request at the front.
 };
 

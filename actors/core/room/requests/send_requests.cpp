@@ -1,7 +1,8 @@
 #include "actors/core/room/requests/send_requests.hpp"
 
+#include "actors/core/room/direct_chat.hpp"
 #include "actors/core/room/file_names.hpp"
-#include "actors/core/room/membership.hpp"
+#include "actors/core/room/forwards.hpp"
 #include "actors/core/room/search_index.hpp"
 #include "schema/body_digest.hpp"
 #include "schema/codec.hpp"
@@ -11,9 +12,23 @@
 
 namespace parley::core {
 
+namespace {
+
+/// At most so many bytes of a text, and no part of a character.
+std::string_view cut_to(std::string_view text, size_t most) {
+  text = text.substr(0, most);
+  while (!is_utf8(text))
+    text.remove_suffix(1);
+  return text;
+}
+
+} // namespace
+
 send_requests::send_requests(room_state& room, room_log& log, inbox_checks& checks,
-                             exactly_once& results, absentees& away, const audience& online)
-    : room_(room), log_(log), checks_(checks), results_(results), away_(away), online_(online) {
+                             exactly_once& results, absentees& away, const audience& online,
+                             room_pace& pace)
+    : room_(room), log_(log), checks_(checks), results_(results), away_(away), online_(online),
+      pace_(pace) {
   // nop
 }
 
@@ -22,8 +37,12 @@ send_requests::send_requests(room_state& room, room_log& log, inbox_checks& chec
 bool send_requests::ready(const waiting_request& x, const wire::send& body) {
   auto from = x.from->user;
   if (!room_.conversation && !body.user.empty()) {
-    auto known = x.from->is_service() || checks_.know_user(from, from);
+    auto known = x.from->is_service() || checks_.know_host(from, {body.user});
     if (!checks_.know_users({body.user}, from) || !known)
+      return false;
+  } else if (has_shut_view()) {
+    auto other = room_.other_than(from);
+    if (room_.members.find(other)->waits_from != 0 && !checks_.know_user(other, from))
       return false;
   }
   return results_.know(*x.from, body.counter)
@@ -31,52 +50,92 @@ bool send_requests::ready(const waiting_request& x, const wire::send& body) {
 }
 
 void send_requests::decide(const waiting_request& x, const wire::send& body) {
-  std::string culprit;
-  if (!room_.conversation && !body.user.empty())
-    if (auto code = create_direct(*x.from, body.user, culprit); code != ec::none)
-      return log_.refuse(x, code, culprit);
+  if (!room_.conversation && !body.user.empty() && !create_direct(x, body.user))
+    return;
   auto digest = digest_of(body.content);
   if (!results_.is_new(x, body.counter, body.previous, digest))
     return;
   auto refuse = [&](ec code) { results_.refuse(x, body.counter, digest, code); };
   if (auto code = room_.allows(*x.from, permission::write); code != ec::none)
     return refuse(code);
-  if (room_.is_live())
-    return say_live(x, body, digest);
-  if (auto extra = body.content.extra.get()) {
-    if (extra->reply_to != 0 && !room_.sees(x.from->user, extra->reply_to))
-      return refuse(ec::unknown_message);
+  auto extra = body.content.extra.get();
+  if (extra != nullptr && extra->reply_to != 0 && !room_.sees(x.from->user, extra->reply_to))
+    return refuse(ec::unknown_message);
+  if (extra != nullptr && !room_.is_live())
     if (auto code = checks_.may_name(x.from->user, body.content); code != ec::none)
       return refuse(code);
+  if (!pace_.lets_send(x))
+    return;
+  if (room_.is_live())
+    return say_live(x, body, digest);
+  if (has_shut_view() || room_.relation.blocked())
+    look_after_views(x, body.content);
+  if (extra != nullptr) {
     put_mentions(*x.from, *extra);
     put_naming(room_, log_, x.from->user, body.content);
   }
   put_terms(room_, log_, room_.head + 1, body.content);
   away_.note(*x.from, body.content);
-  results_.store(x, body.counter, digest, body.content);
+  results_.store(x, body.counter, digest, with_checked_author(*x.from, body.content));
 }
 
-/// Makes the direct chat that its first message asks for; `culprit` is the name at fault.
-ec send_requests::create_direct(const origin& from, std::string_view peer, std::string& culprit) {
+/// Makes the direct chat that its first message asks for, or refuses the message.
+bool send_requests::create_direct(const waiting_request& x, std::string_view peer) {
+  auto& from = *x.from;
+  auto refuse = [&](ec code, std::string_view culprit = {}) {
+    log_.refuse(x, code, culprit);
+    return false;
+  };
   auto name = normalize_name(peer);
   if (!name)
-    return ec::bad_name;
+    return refuse(ec::bad_name);
   person to{user_of(*name), *name};
   person own{from.user, from.name};
+  if (!checks_.admits(x, log_))
+    return false;
   if (!checks_.of(to.first).exists)
-    return ec::unknown_user;
-  if (auto code = room_.may_write(from.role, to.first == from.user); code != ec::none)
-    return code;
+    return refuse(ec::unknown_user);
+  if (auto code = room_.may_write(from, to.first); code != ec::none)
+    return refuse(code);
   for (auto& [id, called] : {to, own})
-    if (checks_.of(id).chats_full && !(from.is_service() && id == from.user)) {
-      culprit = called;
-      return ec::too_many_conversations;
-    }
-  if (from.is_service() && to.first != from.user)
-    make_direct_of_service(room_, log_, to, from.name);
-  else
-    make_direct(room_, log_, own, to);
-  return ec::none;
+    if (checks_.of(id).chats_full && !(from.is_service() && id == from.user))
+      return refuse(ec::too_many_conversations, called);
+  make_direct(room_, log_, from, to, !is_welcome(from, to.first));
+  return true;
+}
+
+bool send_requests::has_shut_view() const noexcept {
+  return room_.members.size() != room_.members.members().size() && room_.is_direct();
+}
+
+/// Whether the settings of `to` let this user write.
+bool send_requests::is_welcome(const origin& from, user_id to) const {
+  auto theirs = room_.relation.as_seen_by(contact_relation::side_of(to, from.user)).state;
+  return checks_.of(to).write == wire::audience::everybody || from.is_service() || to == from.user
+         || theirs == wire::contact_state::contact || theirs == wire::contact_state::asking;
+}
+
+/// Before a message is numbered in a direct chat in which somebody is kept out.
+void send_requests::look_after_views(const waiting_request& x, const wire::content& what) {
+  person own{x.from->user, x.from->name};
+  auto to = room_.other_than(own.first);
+  if (to == own.first)
+    return;
+  person other{to, room_.members.find(to)->name};
+  let_through(room_, log_, own.first, other);
+  forget_knock(room_, log_, to);
+  if (room_.members.find(to)->waits_from == 0)
+    return follow_block(room_, log_, to, own); // A block of format 9 has not shut the view yet.
+  if (is_welcome(*x.from, to)) {
+    forget_knock(room_, log_, own.first);
+    return let_through(room_, log_, to, own);
+  }
+  auto before = room_.relation;
+  auto greeting = what.is_text() ? cut_to(what.body, limits::greeting_bytes) : std::string_view{};
+  if (checks_.of(to).write == wire::audience::contacts
+      && room_.relation.knock(contact_relation::side_of(own.first, to), greeting,
+                              room_.now.trusted()))
+    tell_contacts(room_, log_, {x, false, checks_.of(own.first).young}, other, before);
 }
 
 /// Of the next message.
@@ -86,12 +145,12 @@ void send_requests::put_mentions(const origin& from, const wire::content_extra& 
     auto user = name ? user_of(*name) : user_id{};
     if (user != from.user && room_.members.current(user))
       log_.rows().put(keys::mention(room_.id, user, room_.head + 1),
-                      record::encode(record::counter{1}));
+                      record::encode(record::mention{from.user}));
   }
 }
 
 void send_requests::decide(const waiting_request& x, const wire::typing&) {
-  if (!room_.members.current(x.from->user))
+  if (!room_.participant(x.from->user))
     return log_.refuse(x, ec::not_member);
   // At once: nobody relies on it.
   room_.out->answer(x.from->session, x.what.number,
@@ -107,7 +166,10 @@ void send_requests::decide(const waiting_request& x, const wire::typing&) {
     return;
   at->second = now;
   auto news = wire::encode_answer(0, wire::typing{room_.id, x.from->user});
-  online_.tell(room_.id, show{std::move(news), true}, *room_.out, x.from->user);
+  if (room_.members.current(x.from->user)) // Not of a view that is shut.
+    online_.tell_some(
+      room_.id, show{std::move(news), true}, room_.out->tells,
+      [this, by = x.from->user](user_id to) { return to != by && !room_.are_apart(by, to); });
 }
 
 // -- broadcasts -----------------------------------------------------------------------------
@@ -130,19 +192,15 @@ void send_requests::decide(const waiting_request& x, const wire::broadcast& body
   outbox_added news{{room_.id, room_.head + 1, room_.conversation->kind, {}}, {}, 0};
   news.row.walk = {x.from->user, x.from->name, {}, {}};
   log_.put_outbox(std::move(news));
-  results_.store(x, body.counter, digest, body.content);
+  results_.store(x, body.counter, digest, with_checked_author(*x.from, body.content));
 }
 
 // -- live rooms -----------------------------------------------------------------------------
 
 /// Answered at once: there is nothing to wait for.
 void send_requests::say_live(const waiting_request& x, const wire::send& body, uint64_t digest) {
-  if (auto extra = body.content.extra.get()) {
-    if (std::holds_alternative<wire::file>(extra->thing))
-      return log_.refuse(x, ec::forbidden, "nobody could fetch a file that no message names");
-    if (extra->reply_to != 0 && !room_.sees(x.from->user, extra->reply_to))
-      return log_.refuse(x, ec::unknown_message);
-  }
+  if (file_in(body.content))
+    return log_.refuse(x, ec::forbidden, "nobody could fetch a file that no message names");
   room_.last_time = std::max(room_.last_time, room_.now.wall);
   results_.remember_live(*x.from, body.counter, digest);
   room_.out->answer(x.from->session, x.what.number,
@@ -150,9 +208,15 @@ void send_requests::say_live(const waiting_request& x, const wire::send& body, u
   if (!flow_.take(online_.size(), room_.now.steady))
     return;
   tell_dropped();
-  wire::message what{
-    room_.id,     0,           0, room_.last_time, x.from->user, x.from->name, x.from->sender(),
-    body.counter, body.content};
+  wire::message what{room_.id,
+                     0,
+                     0,
+                     room_.last_time,
+                     x.from->user,
+                     x.from->name,
+                     x.from->sender(),
+                     body.counter,
+                     with_checked_author(*x.from, body.content)};
   auto bytes = wire::encode_answer(0, wire::live_message{std::move(what)});
   online_.tell(room_.id, show{std::move(bytes), false, true}, *room_.out);
 }

@@ -4,6 +4,7 @@
 #include "actors/core/room/exactly_once.hpp"
 #include "actors/core/room/inbox_checks.hpp"
 #include "actors/core/room/live_flow.hpp"
+#include "actors/core/room/room_pace.hpp"
 
 #include <map>
 #include <string>
@@ -25,7 +26,7 @@ namespace parley::core {
 class send_requests {
 public:
   send_requests(room_state& room, room_log& log, inbox_checks& checks, exactly_once& results,
-                absentees& away, const audience& online);
+                absentees& away, const audience& online, room_pace& pace);
 
   bool ready(const waiting_request& x, const wire::send& body);
   bool ready(const waiting_request& x, const wire::broadcast& body);
@@ -41,7 +42,10 @@ public:
   }
 
 private:
-  ec create_direct(const origin& from, std::string_view peer, std::string& culprit);
+  bool create_direct(const waiting_request& x, std::string_view peer);
+  bool has_shut_view() const noexcept;
+  bool is_welcome(const origin& from, user_id to) const;
+  void look_after_views(const waiting_request& x, const wire::content& what);
   void say_live(const waiting_request& x, const wire::send& body, uint64_t digest);
   void put_mentions(const origin& from, const wire::content_extra& x);
   void tell_dropped();
@@ -52,6 +56,7 @@ private:
   exactly_once& results_;
   absentees& away_;
   const audience& online_;
+  room_pace& pace_;
   live_flow flow_;
   std::map<user_id, std::chrono::microseconds> typing_; ///< When the others were told of them.
 };

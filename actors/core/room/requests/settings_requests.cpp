@@ -4,47 +4,60 @@
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
+#include <algorithm>
+
 namespace parley::core {
 
 namespace {
 
-permission permission_for(wire::room_change x) {
-  switch (x) {
+permission permission_for(const wire::change_room& x) {
+  switch (x.what) {
     case wire::room_change::title:
       return permission::rename;
     case wire::room_change::announcement:
       return permission::announce;
     case wire::room_change::access:
-      return permission::access;
+      return x.access == wire::room_access::closed ? permission::close : permission::access;
     case wire::room_change::quiet:
       return permission::quiet;
     case wire::room_change::transfer:
+    case wire::room_change::claim:
       return permission::transfer;
     case wire::room_change::dissolve:
       return permission::dissolve;
     case wire::room_change::keep:
       return permission::keep;
+    case wire::room_change::inviters:
+    case wire::room_change::slow:
+    case wire::room_change::newcomers:
+      return permission::pace;
   }
   return permission::dissolve;
 }
 
 } // namespace
 
-settings_requests::settings_requests(room_state& room, room_log& log, retention_line& kept)
-    : room_(room), log_(log), kept_(kept) {
+settings_requests::settings_requests(room_state& room, room_log& log, retention_line& kept,
+                                     moderation_log& trail)
+    : room_(room), log_(log), kept_(kept), trail_(trail) {
   // nop
 }
 
 void settings_requests::decide(const waiting_request& x, const wire::change_room& body) {
-  if (auto code = room_.allows(*x.from, permission_for(body.what)); code != ec::none)
+  if (body.what == wire::room_change::claim)
+    return claim(x);
+  auto needed = permission_for(body);
+  if (auto code = room_.allows(*x.from, needed); code != ec::none)
     return log_.refuse(x, code);
+  if (needed == permission::pace && room_.rules.upgrading)
+    return log_.refuse(x, ec::unsupported);
   auto& now = *room_.conversation;
   auto changed = [&](wire::event what) { change_conversation(room_, log_, x, std::move(what)); };
   switch (body.what) {
     case wire::room_change::title:
       return rename(x, body.text);
     case wire::room_change::transfer:
-      return transfer(x, body.text);
+      return offer(x, body.text);
     case wire::room_change::announcement:
       now.announcement = body.text;
       return changed({wire::event_kind::announced, {}, body.text});
@@ -57,11 +70,25 @@ void settings_requests::decide(const waiting_request& x, const wire::change_room
       return changed({body.quiet ? wire::event_kind::quieted : wire::event_kind::unquieted, {}});
     case wire::room_change::dissolve:
       now.dissolved = true;
+      now.dissolved_at = room_.now.trusted();
       return changed({wire::event_kind::dissolved, {}});
     case wire::room_change::keep:
       now.keep = body.keep;
       changed({.kind = wire::event_kind::keep_changed, .members{}, .keep = body.keep});
       return kept_.look();
+    case wire::room_change::inviters:
+      now.inviters = body.inviters;
+      return changed(
+        {.kind = wire::event_kind::inviters_changed, .members{}, .role = body.inviters});
+    case wire::room_change::slow:
+      now.slow = body.seconds;
+      return changed({.kind = wire::event_kind::slow_changed, .members{}, .seconds = body.seconds});
+    case wire::room_change::newcomers:
+      now.newcomers = body.seconds;
+      return changed(
+        {.kind = wire::event_kind::newcomers_changed, .members{}, .seconds = body.seconds});
+    case wire::room_change::claim:
+      break;
   }
   log_.refuse(x, ec::unsupported);
 }
@@ -79,24 +106,64 @@ void settings_requests::rename(const waiting_request& x, std::string_view title)
   outbox_added news{{room_.id, seq, now.kind, {}}, x.from->session, x.what.number};
   for (auto& [user, member] : room_.members.members())
     if (member.left == 0)
-      news.row.members.push_back(
-        {user, now.title, member.joined, member.left, room_.ordinal, member.earlier});
+      news.row.members.push_back(listed_as(room_, user, now.title));
   log_.put_outbox(std::move(news));
 }
 
-void settings_requests::transfer(const waiting_request& x, std::string_view to) {
+// -- the owner ------------------------------------------------------------------------------
+
+/// Nothing changes until the member claims the room.
+void settings_requests::offer(const waiting_request& x, std::string_view to) {
+  constexpr std::chrono::microseconds holds = limits::offer_for;
   auto name = normalize_name(to);
-  auto user = name ? user_of(*name) : user_id{};
-  auto heir = room_.members.current(user);
+  auto heir = room_.members.current(name ? user_of(*name) : user_id{});
   if (heir == nullptr)
     return log_.refuse(x, ec::not_member, to);
-  if (heir->owner)
+  auto& now = *room_.conversation;
+  auto offered = heir->owner ? std::string{} : *name;
+  if (offered == offered_to(now, room_.now.trusted()))
     return log_.answer(x, wire::change{room_.id, room_.head, false});
-  room_.members.appoint(x.from->user, wire::room_role::admin, log_.rows());
-  room_.members.appoint(user, wire::room_role::owner, log_.rows());
-  wire::event what{wire::event_kind::appointed, {*name}};
-  what.role = wire::room_role::owner;
+  now.offered_to = offered;
+  now.offered_until = heir->owner ? 0 : room_.now.trusted() + holds.count();
+  wire::event what{.kind = wire::event_kind::offered, .members{}, .until = now.offered_until};
+  if (!heir->owner)
+    what.members.emplace_back(offered);
   change_conversation(room_, log_, x, std::move(what));
+}
+
+void settings_requests::claim(const waiting_request& x) {
+  auto& now = *room_.conversation;
+  auto member = room_.members.current(x.from->user);
+  if (member == nullptr || room_.is_direct())
+    return log_.refuse(x, room_.is_direct() ? ec::forbidden : ec::not_member);
+  if (now.dissolved)
+    return log_.refuse(x, ec::dissolved);
+  if (member->owner)
+    return log_.answer(x, wire::change{room_.id, room_.head, false});
+  if (offered_to(now, room_.now.trusted()) != x.from->name && !inherits(*member))
+    return log_.refuse(x, ec::forbidden);
+  for (auto& [user, other] : room_.members.members())
+    if (other.owner)
+      room_.members.appoint(user, wire::room_role::admin, log_.rows());
+  room_.members.appoint(x.from->user, wire::room_role::owner, log_.rows());
+  now.offered_to.clear();
+  now.offered_until = 0;
+  now.orphaned = 0;
+  wire::event what{wire::event_kind::appointed, {x.from->name}};
+  what.role = wire::room_role::owner;
+  trail_.add(*x.from, what);
+  change_conversation(room_, log_, x, std::move(what));
+}
+
+/// A room without an owner is for its admins; without any, for those who were in it before the
+/// owner left; without those, for every member.
+bool settings_requests::inherits(const record::member& who) const {
+  auto rank = [orphaned = room_.conversation->orphaned](const record::member& x) {
+    return std::pair{x.role(), x.admin || x.joined < orphaned};
+  };
+  return std::ranges::none_of(room_.members.members(), [&](const auto& x) {
+    return x.second.left == 0 && rank(x.second) > rank(who);
+  });
 }
 
 } // namespace parley::core

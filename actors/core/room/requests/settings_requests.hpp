@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/core/room/moderation_log.hpp"
 #include "actors/core/room/retention_line.hpp"
-#include "actors/core/room/room_log.hpp"
 
 #include <string_view>
 
@@ -11,17 +11,20 @@ namespace parley::core {
 /// an event in the timeline, in the append of the rows that it changes.
 class settings_requests {
 public:
-  settings_requests(room_state& room, room_log& log, retention_line& kept);
+  settings_requests(room_state& room, room_log& log, retention_line& kept, moderation_log& trail);
 
   void decide(const waiting_request& x, const wire::change_room& body);
 
 private:
   void rename(const waiting_request& x, std::string_view title);
-  void transfer(const waiting_request& x, std::string_view to);
+  void offer(const waiting_request& x, std::string_view to);
+  void claim(const waiting_request& x);
+  bool inherits(const record::member& who) const;
 
   room_state& room_;
   room_log& log_;
   retention_line& kept_;
+  moderation_log& trail_;
 };
 
 } // namespace parley::core

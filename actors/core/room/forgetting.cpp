@@ -1,0 +1,82 @@
+#include "actors/core/room/forgetting.hpp"
+
+#include "actors/core/room/membership.hpp"
+#include "actors/core/timeline/present.hpp"
+#include "actors/core/timeline/visibility.hpp"
+#include "schema/message_row.hpp"
+
+namespace parley::core {
+
+namespace {
+
+/// Whether there was something to replace.
+bool replace_name(wire::message& x, const std::string& name) {
+  auto found = false;
+  auto replace = [&](std::string_view& given) {
+    if (normalize_name(given) != name)
+      return;
+    given = deleted_name;
+    found = true;
+  };
+  replace(x.sender_name);
+  if (auto event = std::get_if<wire::event>(&x.body))
+    std::ranges::for_each(event->members, replace);
+  auto change = std::get_if<wire::revision>(&x.body);
+  auto content = change != nullptr ? &change->content : std::get_if<wire::content>(&x.body);
+  if (content != nullptr && content->extra) {
+    auto extra = *content->extra;
+    std::ranges::for_each(extra.mentions, replace);
+    replace(extra.forwarded);
+    content->extra = std::make_shared<const wire::content_extra>(std::move(extra));
+  }
+  return found;
+}
+
+} // namespace
+
+bool names(const wire::message& record, const std::string& name) {
+  auto copy = record;
+  return replace_name(copy, name);
+}
+
+void put_without_name(room_log& log, const row& x, const std::string& name) {
+  auto messages = messages_of(x.value);
+  auto changed = false;
+  for (auto& bytes : messages) {
+    auto stored = wire::decode_server(bytes);
+    if (auto& message = std::get<wire::message>(stored->body); replace_name(message, name)) {
+      bytes = wire::encode_answer(0, message);
+      changed = true;
+    }
+  }
+  if (!changed)
+    return;
+  log.rows().put(x.key, join_messages(messages));
+  log.flush_if_complete();
+}
+
+void forget_member(room_state& room, room_log& log, const std::string& name) {
+  auto user = user_of(name);
+  auto& conversation = *room.conversation;
+  room.members.erase_outsider(user, log.rows());
+  if (auto found = room.members.find(user)) {
+    auto member = *found;
+    member.name = deleted_name;
+    room.members.put(user, member, log.rows());
+  }
+  if (conversation.creator == name)
+    conversation.creator = deleted_name;
+  if (conversation.offered_to == name)
+    conversation.offered_to.clear();
+  if (auto other = room.other_than(user);
+      room.is_direct() && other != user && has_stay(*room.members.find(other)))
+    log.put_outbox({{room.id,
+                     room.relation.next_version(),
+                     conversation.kind,
+                     {listed_as(room, other, std::string{deleted_name})}},
+                    {},
+                    0});
+  log.put_conversation();
+}
+
+} // namespace parley::core

@@ -1,0 +1,113 @@
+#include "actors/core/room/requests/report_requests.hpp"
+
+#include "actors/core/room/evidence.hpp"
+
+#include <algorithm>
+
+namespace parley::core {
+
+namespace {
+
+/// Several messages in one report are a case of the first.
+seq_t case_of(const wire::report& x) {
+  return x.seqs.empty() ? 0 : x.seqs.front();
+}
+
+} // namespace
+
+report_requests::report_requests(room_state& room, room_log& log, lookups& reads,
+                                 inbox_checks& checks, case_book& cases)
+    : room_(room), log_(log), reads_(reads), checks_(checks), cases_(cases) {
+  // nop
+}
+
+/// The case is read last, so that no moderator changes it while the request waits for more.
+bool report_requests::ready(const waiting_request& x, const wire::report& body) {
+  auto from = x.from->user;
+  if (reads_.hold_up())
+    return false;
+  if (!evidence_) {
+    auto read = [this](auto what, auto then) { reads_.load(std::move(what), std::move(then)); };
+    auto seen = std::ranges::all_of(body.seqs, [&](seq_t seq) { return room_.sees(from, seq); });
+    if (!seen)
+      return true;
+    if (std::ranges::any_of(body.seqs, [this](seq_t seq) { return seq > room_.committed_head; }))
+      return false;
+    gather_evidence(room_, read, from, body.seqs,
+                    [this](auto found) { evidence_ = std::move(found); });
+    if (!evidence_)
+      return false;
+  }
+  if (!body.conversation && !checks_.know_users({body.user}, from))
+    return false;
+  if (check(x, body) != ec::none)
+    return true;
+  auto name = normalize_name(body.user).value_or("");
+  if (!checks_.know_host(from, {}, {0, room_.id, case_of(body), name, body.reason}))
+    return false;
+  if (!known_)
+    cases_.find(case_of(body), [this](auto found) { known_ = std::move(found); }, true);
+  return known_.has_value();
+}
+
+ec report_requests::check(const waiting_request& x, const wire::report& body) const {
+  if (!evidence_ || (!body.seqs.empty() && !record_at(*evidence_, case_of(body))))
+    return ec::unknown_message;
+  if (body.conversation)
+    return ec::none;
+  auto user = user_of(*normalize_name(body.user));
+  if (user == x.from->user)
+    return ec::forbidden;
+  return checks_.of(user).exists ? ec::none : ec::unknown_user;
+}
+
+void report_requests::decide(const waiting_request& x, const wire::report& body) {
+  constexpr std::chrono::microseconds kept = limits::open_case_for;
+  auto code = check(x, body);
+  auto evidence = std::exchange(evidence_, std::nullopt);
+  auto known = std::exchange(known_, std::nullopt);
+  if (!body.conversation && x.what.probing && !checks_.admits(x, log_))
+    return;
+  if (code != ec::none)
+    return log_.refuse(x, code);
+  if (auto wait = checks_.of(x.from->user).wait_ms; wait != 0)
+    return log_.postpone(x, time_us{wait} * 1000, "this account makes no more reports today");
+  auto is_new = known->version == 0;
+  auto now = is_new ? new_case(body, *evidence) : *std::move(known);
+  auto is_repeat = std::ranges::any_of(now.reports, [&](const record::report_case::report& y) {
+    auto same = y.reason == body.reason && y.text == body.text;
+    return y.by == x.from->name && (same || now.decision == record::case_decision::open);
+  });
+  if (!is_repeat) {
+    ++now.count;
+    if (now.reports.size() < limits::reporters_per_case)
+      now.reports.push_back({x.from->name, room_.now.wall, body.reason, std::string{body.text}});
+    auto reopens =
+      std::exchange(now.decision, record::case_decision::open) != record::case_decision::open;
+    if ((is_new || reopens) && !now.held)
+      now.until = room_.now.trusted() + kept.count();
+    now.decided = 0;
+    is_new ? cases_.open(case_of(body), std::move(now), *evidence)
+           : cases_.change(case_of(body), now);
+  }
+  log_.answer(x, wire::done{});
+}
+
+record::report_case report_requests::new_case(const wire::report& body,
+                                              const record::evidence& evidence) const {
+  using enum record::case_subject;
+  record::report_case result{.seqs = body.seqs, .opened = room_.now.wall};
+  if (room_.conversation)
+    result.title = room_.conversation->title;
+  if (!body.seqs.empty()) {
+    result.user = record_at(evidence, case_of(body))->sender_name;
+  } else if (!body.conversation || room_.is_live()) {
+    result.about = body.conversation ? live : user;
+    result.user = normalize_name(body.user).value_or("");
+  } else {
+    result.about = room;
+  }
+  return result;
+}
+
+} // namespace parley::core

@@ -1,0 +1,102 @@
+#include "actors/core/timeline/case_facts.hpp"
+
+#include "schema/codec.hpp"
+#include "schema/id_text.hpp"
+#include "schema/identity.hpp"
+
+#include <array>
+
+namespace parley::core {
+
+namespace {
+
+template <size_t N, class Enum>
+std::string_view word_for(Enum x, const std::array<std::string_view, N>& words) {
+  return static_cast<size_t>(x) < N ? words[static_cast<size_t>(x)] : "unknown";
+}
+
+void add_content(facts& out, const wire::content& x) {
+  auto thing = x.extra ? &x.extra->thing : nullptr;
+  if (auto file = std::get_if<wire::file>(thing))
+    out.insert(
+      out.end(),
+      {{"file", file->name}, {"size", fact::bytes{file->size}}, {"sha256", to_hex(file->hash)}});
+  else if (auto place = std::get_if<wire::location>(thing))
+    out.insert(
+      out.end(),
+      {{"latitude", place->latitude}, {"longitude", place->longitude}, {"text", place->label}});
+  else if (x.is_text())
+    out.push_back({"text", x.body});
+  else
+    out.insert(out.end(), {{"custom", x.kind}, {"body", to_hex(x.body)}});
+}
+
+fact fact_of(const wire::message& x) {
+  fact result{"record", x.seq, {{"time", fact::moment{x.time}}, {"sender", x.sender_name}}};
+  auto& out = result.facts;
+  auto change = std::get_if<wire::revision>(&x.body);
+  if (auto content = std::get_if<wire::content>(&x.body)) {
+    add_content(out, *content);
+  } else if (change != nullptr && change->kind == wire::revision_kind::edit) {
+    out.push_back({"edit-of", change->target});
+    add_content(out, change->content);
+  } else if (change != nullptr && change->kind != wire::revision_kind::recall) {
+    out.insert(out.end(), {{"reaction-to", change->target}, {"text", change->reaction}});
+  } else if (auto event = std::get_if<wire::event>(&x.body)) {
+    out.insert(out.end(), {{"event", true}, {"text", event->text}});
+  } else {
+    out.push_back({"recall", true});
+  }
+  return result;
+}
+
+} // namespace
+
+fact summary_of(conversation_id id, seq_t seq, const record::report_case& x) {
+  constexpr std::array<std::string_view, 4> subjects{"message", "room", "user", "unproven"};
+  constexpr std::array<std::string_view, 4> states{"open", "dismissed", "erased", "locked"};
+  auto reason = x.reports.empty() ? wire::report_reason::other : x.reports.front().reason;
+  return {"case",
+          in_hex(id) + "-" + std::to_string(seq),
+          {{"opened", fact::moment{x.opened}},
+           {"state", word_for(x.decision, states)},
+           {"about", word_for(x.about, subjects)},
+           {"user", x.user},
+           {"reason", word_for(reason, wire::report_reason_names)},
+           {"reported", x.count},
+           {"version", x.version}}};
+}
+
+facts facts_of(conversation_id id, seq_t seq, const record::report_case& x) {
+  auto summary = summary_of(id, seq, x);
+  auto result = std::exchange(summary.facts, {});
+  result.insert(result.begin(), std::move(summary));
+  facts reports;
+  for (auto& y : x.reports)
+    reports.push_back({"reporter",
+                       y.by,
+                       {{"time", fact::moment{y.time}},
+                        {"reason", word_for(y.reason, wire::report_reason_names)},
+                        {"text", y.text}}});
+  facts seqs;
+  for (auto y : x.seqs)
+    seqs.push_back({"seq", y});
+  result.insert(result.end(), {{"title", x.title},
+                               {"decided", fact::moment{x.decided}},
+                               {"kept-until", fact::moment{x.until}},
+                               {"messages", fact::list{x.seqs.size()}, std::move(seqs)},
+                               {"reports", fact::list{x.count}, std::move(reports)}});
+  return result;
+}
+
+fact fact_of(const record::evidence& x) {
+  facts records;
+  for (auto& bytes : x.records) {
+    auto stored = wire::decode_server(bytes);
+    if (auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr)
+      records.push_back(fact_of(*message));
+  }
+  return {"evidence", fact::list{x.records.size() + x.cut}, std::move(records)};
+}
+
+} // namespace parley::core
