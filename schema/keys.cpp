@@ -138,7 +138,7 @@ key posting(conversation_id conversation, uint64_t term, seq_t seq) {
   return start(conversation, 'j').number(term).number(~seq);
 }
 
-key log_entry(conversation_id room, uint64_t index) {
+key room_log_entry(conversation_id room, uint64_t index) {
   return start(room, 'l').number(~index);
 }
 
@@ -373,8 +373,8 @@ key_range keepers(shard_id shard, file_id file) {
   return with_prefix(shard_key(shard, 'y').id(file));
 }
 
-key_range log_entries(conversation_id room, uint64_t before) {
-  return {log_entry(room, before - 1), with_prefix(start(room, 'l')).to};
+key_range room_log(conversation_id room, uint64_t before) {
+  return {room_log_entry(room, before - 1), with_prefix(start(room, 'l')).to};
 }
 
 key_range postings(conversation_id conversation, uint64_t term, seq_t before) {

@@ -156,7 +156,7 @@ key outsider(conversation_id conversation, user_id user);
 key mention(conversation_id conversation, user_id user, seq_t seq);
 key hidden(conversation_id conversation, user_id user, seq_t seq);
 key posting(conversation_id conversation, uint64_t term, seq_t seq);
-key log_entry(conversation_id room, uint64_t index);
+key room_log_entry(conversation_id room, uint64_t index);
 key links(conversation_id room);
 key report_case(conversation_id conversation, seq_t seq);
 key evidence(conversation_id conversation, seq_t seq);
@@ -231,7 +231,7 @@ key_range cases(shard_id shard);
 key_range keepers(shard_id shard, file_id file);
 
 /// Newest first, from before `before` on.
-key_range log_entries(conversation_id room, uint64_t before);
+key_range room_log(conversation_id room, uint64_t before);
 key_range postings(conversation_id conversation, uint64_t term, seq_t before);
 
 /// The files of users of a shard whose ids begin with this byte: all their rows come

@@ -13,6 +13,7 @@ parley_test(NAME room_test
           core/room/room_log_test.cpp core/room/room_named_test.cpp
           core/room/room_notifications_test.cpp core/room/room_readers_test.cpp
           core/room/room_retention_test.cpp core/room/room_revisions_test.cpp
+          core/room/room_safety_test.cpp
           core/room/room_search_test.cpp core/room/room_service_test.cpp core/room/room_test.cpp
           core/room/roster_test.cpp core/room/search_terms_test.cpp
   LIBS parley_core parley_persistence)
@@ -70,6 +71,9 @@ parley_test(NAME actors_test
           journal_test.cpp limits_test.cpp outgoing_router_test.cpp rights_test.cpp session_test.cpp
           session_limits_test.cpp shard_test.cpp
   LIBS parley_actors LABELS actors)
+
+parley_test(NAME who_learns_test SOURCES who_learns_test.cpp LIBS parley_actors parley_json LABELS actors)
+target_compile_definitions(who_learns_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 
 # What runs actors, with real threads and jobs in place of actors.
 parley_test(NAME threads_test

@@ -107,8 +107,9 @@ struct client_fixture : node_fixture {
     return token;
   }
 
-  void import(const std::string& name, device_id device, const std::string& token) {
-    record::account account{name, record::role::person, {}, {}, 1};
+  void import(const std::string& name, device_id device, const std::string& token,
+              record::role role = record::role::person) {
+    record::account account{name, role, {}, {}, 1};
     account.devices.push_back({device, hash_token(token), 1, true});
     effect change;
     change.put(keys::account(user_of(name)), record::encode(account));

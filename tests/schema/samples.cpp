@@ -151,6 +151,17 @@ std::vector<wire::client_frame> client_samples() {
                0,
                with({}, {wire::file{"a.png", "image/png", 77, "a hash of thirty-two bytes .....",
                                     640, 480, "tiny"}})},
+    wire::set_privacy{wire::privacy_change::add, wire::audience::contacts},
+    wire::set_privacy{wire::privacy_change::receipts, {}, false},
+    wire::ask_privacy{},
+    wire::expel{room, {"bob", "carol"}, 77, "a reason", 600},
+    wire::enter{room, "sixteen bytes ..", true},
+    wire::change_links{room, wire::link_change::make, "sixteen bytes ..", 600, 5},
+    wire::change_links{room, wire::link_change::revoke, {}, 0, 0, 77},
+    wire::read_room_log{room, 7, 30},
+    wire::list_invitations{room, 30},
+    wire::report{room, {5, 6}, "bob", wire::report_reason::threat, "some words"},
+    wire::list_reports{},
   };
   std::vector<wire::client_frame> result;
   result.reserve(bodies.size());
@@ -253,6 +264,15 @@ std::vector<wire::server_frame> server_samples() {
     wire::file_piece{77, 0, {}, {"a.png", "image/png", 77, "a hash of thirty-two bytes ....."}},
     wire::accounts_page{{{alice, "alice", true, 1, 2, true}}, alice},
     wire::rooms_page{{{room, "the title", 1, wire::room_access::open, true, true}}, room},
+    wire::privacy{wire::audience::contacts, wire::audience::nobody, wire::audience::contacts,
+                  false},
+    wire::invitation{room, "the title", "bob", 77, 3},
+    wire::invitations_page{{{room, "the title", "bob", 77, 3}}, true},
+    wire::links{room, {{7, "bob", 5, 77, 3, "sixteen bytes .."}}},
+    wire::room_log_page{room, {"a record"}, 7},
+    wire::logged{sample_message()},
+    wire::device_added{{.id = device_id{9}, .address = "192.0.2.1"}},
+    wire::reports{{{77, room, 5, "bob", wire::report_reason::threat}}},
   };
   std::vector<wire::server_frame> result;
   result.reserve(bodies.size());

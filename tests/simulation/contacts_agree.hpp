@@ -26,7 +26,7 @@ contacts_agree(std::string_view at, std::string_view value,
   auto since = row.state == state::none || row.since == seen.since;
   if (row.state != seen.state || !since || row.blocked != seen.blocked)
     return row.name + " stands otherwise in a list than in the chat\n";
-  if (row.state != state::none && !find(keys::contact(row.user, user)))
+  if (row.state == state::contact && !find(keys::contact(row.user, user)))
     return row.name + " has nobody in their list who has them\n";
   return {};
 }

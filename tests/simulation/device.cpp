@@ -84,7 +84,7 @@ void device::disconnect() {
 
 void device::say(wire::client_body body, pending what) {
   auto number = ++requests_;
-  pending_[number] = what;
+  pending_[number] = std::move(what);
   node_.submit(session_, wire::encode(wire::client_frame{number, std::move(body)}));
 }
 
@@ -146,6 +146,16 @@ void device::enqueue(conversation_id id, std::string text) {
   x.own[counter] =
     wire::encode_answer(0, wire::message{id, 0, 0, 0, user_of(user_), user_, id_, counter, what});
   flush_sends(id, x);
+}
+
+void device::ask(wire::client_body what, std::function<void()> done) {
+  if (logged_in_)
+    say(std::move(what), {.conversation = {}, .done = std::move(done)});
+}
+
+bool device::has(conversation_id id, seq_t seq) const {
+  auto at = conversations_.find(id);
+  return at != conversations_.end() && at->second.shown.has(seq);
 }
 
 /// Without greetings: nobody would know who sent them. Blocks are lifted more often than made.
@@ -297,6 +307,11 @@ void device::take(const frame& bytes) {
   if (!decoded)
     std::abort();
   auto number = decoded->request;
+  if (watcher_)
+    watcher_->received(bytes.bytes());
+  if (auto asked = pending_.find(number); asked != pending_.end() && asked->second.done
+                                          && !std::holds_alternative<wire::error>(decoded->body))
+    asked->second.done();
   if (auto x = std::get_if<wire::message>(&decoded->body))
     take(number, *x, bytes);
   else if (auto sent = std::get_if<wire::sent>(&decoded->body))
@@ -352,11 +367,16 @@ void device::hand_over(std::string_view bytes) {
     digest = 0;
   judge_.delivered(id_, x.conversation, x.seq, x.device, x.counter, digest);
   if (auto now = version_of(x); now && now->by != 0)
-    judge_.shown(id_, x.conversation, x.seq, *now);
+    tell_version(x, *now);
   if (out) {
     to.was_away = true;
     judge_.left(id_, x.conversation, x.seq);
   }
+}
+
+void device::tell_version(const wire::message& x, const checker::version& now) {
+  if (!now.recalled || !watcher_)
+    judge_.shown(id_, x.conversation, x.seq, now);
 }
 
 void device::hand_over_waiting(conversation& x) {
@@ -371,12 +391,17 @@ void device::take(uint64_t request, const wire::sent& x) {
   from.user.clear();
   if (!from.sends.acknowledged(what.counter))
     return;
+  if (x.seq == 0) // A recall by somebody who is out: others see where it stands.
+    return flush_sends(x.conversation, from);
+  from.last_own = std::max(from.last_own, x.seq);
   judge_.acknowledged(id_, x.conversation, what.counter, x.seq);
   if (auto own = from.own.extract(what.counter); !own.empty()) {
     auto stored = wire::decode_server(own.mapped());
     auto& message = std::get<wire::message>(stored->body);
     message.seq = x.seq;
     from.shown.add(message, true);
+    if (auto content = std::get_if<wire::content>(&message.body); content && watcher_)
+      watcher_->stored(content->body, x);
   }
   from.order.sent(x.seq, clock());
   hand_over_waiting(from);
@@ -413,7 +438,7 @@ void device::compare(const wire::history_page& x) {
     auto& message = std::get<wire::message>(decoded->body);
     last = message.seq;
     if (auto now = version_of(message))
-      judge_.shown(id_, x.conversation, message.seq, *now);
+      tell_version(message, *now);
     if (auto why = known.compare(message); !why.empty())
       disagreements_ += user_ + ": " + why;
   }
@@ -447,18 +472,28 @@ void device::take(uint64_t request, const wire::conversation& x) {
       rooms_.insert(x.id);
     else
       rooms_.erase(x.id);
-    if (x.last_seq != 0)
-      of(x.id).was_away = true;
   }
   auto& to = of(x.id);
-  if (x.kind == wire::conversation_kind::direct)
-    judge_.joined(id_, x.id, x.first_seq);
-  // An answer says nothing of where the pushes are, but a direct chat has one stay.
-  auto next = request != 0 && x.kind == wire::conversation_kind::direct ? x.first_seq : x.next;
-  if (next != 0) {
-    to.order.stay_begins(next, clock());
-    hand_over_waiting(to);
-  }
+  to.was_away |= x.last_seq != 0;
+  auto direct = x.kind == wire::conversation_kind::direct;
+  // An answer says nothing of where the pushes are. Who has only written knows no more.
+  auto next = request != 0 && direct && to.order.held() == 0 ? x.first_seq : x.next;
+  if (next == 0)
+    return;
+  if (direct)
+    note_view(x, to);
+  to.order.stay_begins(next, clock());
+  hand_over_waiting(to);
+}
+
+/// No event marks where a view of a direct chat was shut: it goes on somewhere else.
+void device::note_view(const wire::conversation& x, conversation& to) {
+  auto before = [&x](seq_t seq) { return seq < x.first_seq ? seq : 0; };
+  auto last = std::max({to.order.held(), before(to.order.pushed()), before(to.last_own)});
+  to.was_away |= x.first_seq > 1;
+  if (last != 0 && last + 1 < x.first_seq)
+    judge_.left(id_, x.id, last);
+  judge_.joined(id_, x.id, x.first_seq);
 }
 
 /// What the other members have got and read; of oneself only one's reads are there.

@@ -7,7 +7,9 @@
 #include "tools/client/receive_order.hpp"
 #include "tools/client/send_queue.hpp"
 
+#include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -21,6 +23,13 @@ struct pending {
   bool audit = false;   ///< A history that is to be compared.
   std::vector<seq_t> hides{};
   seq_t reads = 0; ///< Up to here the user has read.
+  std::function<void()> done{};
+};
+
+/// Who looks over a device's shoulder in a life with wipes.
+struct watcher {
+  std::function<void(std::string_view frame)> received;
+  std::function<void(std::string_view text, const wire::sent&)> stored;
 };
 
 /// A simulated client on one device. It keeps its sends and repeats them, brings
@@ -49,6 +58,20 @@ public:
   void change(conversation_id room, const std::string& member, bool in);
   void leave(conversation_id room);
   void read(conversation_id conversation);
+
+  /// Any request, once. `done` is called if it succeeds.
+  void ask(wire::client_body what, std::function<void()> done = {});
+
+  /// From now on messages may be recalled by no device.
+  void watch(watcher who) {
+    watcher_ = std::move(who);
+  }
+
+  /// Whether the application got the message.
+  bool has(conversation_id id, seq_t seq) const;
+
+  /// Of `meet`: with a lower `n` nobody is blocked or unblocked.
+  static constexpr uint64_t meetings_without_blocks = 7;
 
   /// Asks somebody to be a contact, accepts, blocks and so on; `n` says what.
   void meet(const std::string& other, uint64_t n);
@@ -109,6 +132,7 @@ private:
     client::send_queue sends;
     client::receive_order order;
     bool joined = false;
+    seq_t last_own = 0;
     simulation::shown shown;
     std::map<uint64_t, frame> own; ///< Sends that are not acknowledged, as a message.
     bool was_away = false;         ///< So that something of it may be unknown here.
@@ -126,6 +150,8 @@ private:
   void take(uint64_t request, const wire::done&);
   void take(uint64_t request, const wire::members_page& x);
   void take(const wire::receipt& x);
+  void tell_version(const wire::message& x, const checker::version& now);
+  void note_view(const wire::conversation& x, conversation& to);
   void compare(const wire::history_page& x);
   void ask_audit(conversation_id id, seq_t from);
   void read_to(conversation_id id, seq_t seq);
@@ -151,6 +177,7 @@ private:
   std::set<conversation_id> audits_;                                      ///< Without an end.
   std::map<std::pair<conversation_id, user_id>, wire::receipt> receipts_; ///< The maximum.
   std::string disagreements_;
+  std::optional<watcher> watcher_;
 };
 
 } // namespace parley::simulation

@@ -18,6 +18,7 @@ void shown::add(const wire::message& x, bool acknowledged) {
   } else if (std::holds_alternative<wire::tombstone>(x.body)) {
     messages_.try_emplace(x.seq, state{x.sender, 0, 0, true, {}});
   } else if (auto what = std::get_if<wire::revision>(&x.body)) {
+    wiped_ |= x.counter == 0;
     changes_.try_emplace(x.seq, change{what->target, what->kind, digest_of(what->content),
                                        std::string{what->reaction}, what->count, !acknowledged});
   }
@@ -74,6 +75,8 @@ std::string shown::compare(const wire::message& x) const {
   if (digest_of(theirs.content) != mine.digest || theirs.edited != mine.edited)
     return differs("edited at " + std::to_string(theirs.edited) + ", here at "
                    + std::to_string(mine.edited));
+  if (wiped_)
+    return {};
   for (auto& y : theirs.reactions) {
     auto at = mine.reactions.find(y.what);
     if (at == mine.reactions.end() || (at->second != 0 && at->second != y.count))

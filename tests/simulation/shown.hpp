@@ -27,6 +27,10 @@ public:
   /// A message that somebody wrote; 0 if there is none. `n` says which.
   seq_t some(uint64_t n) const;
 
+  bool has(seq_t seq) const {
+    return messages_.contains(seq);
+  }
+
   /// As above, of those that this device's user wrote.
   seq_t some_of(user_id by, uint64_t n) const;
 
@@ -53,6 +57,7 @@ private:
   };
   std::map<seq_t, change> changes_; ///< In their places.
   std::set<seq_t> hidden_;
+  bool wiped_ = false; ///< Reactions were recalled, too: a client reads their messages again.
 };
 
 } // namespace parley::simulation

@@ -39,6 +39,11 @@ void simulated_node::make_account(const std::string& user, device_id device,
     std::abort();
 }
 
+void simulated_node::order(user_id to, const erase_user& what, std::function<void()> done) {
+  forward({'A', 0, 0}, shard_of(to), inbox_mails{{{to, command{orders_.size(), what}}}});
+  orders_.push_back(std::move(done));
+}
+
 // -- the node -----------------------------------------------------------------------
 
 void simulated_node::start_node() {
@@ -96,6 +101,9 @@ void simulated_node::carry(name from, writer_id as, actions&& what) {
   for (auto& x : what.parcels)
     hand(from, {'G', 0, 0},
          [this, x = std::move(x)]() mutable { sessions_.deliver(std::move(x)); });
+  for (auto& x : what.outcomes)
+    if (x.code == ec::none)
+      orders_.at(x.ticket)();
   // What somebody repeats may be lost.
   auto is_lost = [this](const auto&) { return chance(faults_.lose); };
   std::erase_if(what.tells, is_lost);

@@ -39,6 +39,9 @@ public:
   void close(session_id session) override;
   void submit(session_id session, const frame& bytes) override;
 
+  /// As an operator does. `done` is called if the user's inbox answers that it has.
+  void order(user_id to, const erase_user& what, std::function<void()> done);
+
   /// Takes one hand-over, or lets time pass to the next deadline. False if
   /// there is nothing to do before `until`.
   bool step(std::chrono::microseconds until);
@@ -140,6 +143,7 @@ private:
   std::map<shard_id, shard> shards_;
   std::map<writer_id, owner> owners_;
   simulated_sessions<simulated_node> sessions_{*this};
+  std::vector<std::function<void()>> orders_; ///< By ticket.
   std::vector<append> journal_;
   std::set<writer_id> refused_;
 };

@@ -75,6 +75,12 @@ BOOST_AUTO_TEST_CASE(who_were_asked_and_know_nothing_of_it) {
   BOOST_TEST(contacts_of(with(asked(), {lists(ada), lists(bob)})) == 1u);
 }
 
+BOOST_AUTO_TEST_CASE(who_ask_and_are_not_heard_though_nobody_refused) {
+  BOOST_TEST(
+    contacts_of(with(asked(), {lists(ada, {is(bob_himself, standing::asking)}), lists(bob)}))
+    == 1u);
+}
+
 BOOST_AUTO_TEST_CASE(who_were_accepted_and_still_wait) {
   BOOST_TEST(contacts_of(with(accepted(), {lists(ada, {is(bob_himself, standing::asking)}),
                                            lists(bob, {is(ada_herself, standing::asked)})}))
@@ -114,6 +120,12 @@ BOOST_AUTO_TEST_CASE(of_whom_one_said_nothing_in_the_end) {
 BOOST_AUTO_TEST_CASE(who_were_let_go_again) {
   BOOST_TEST(check(with(accepted(), {steps(ada, bob_himself), taken(ada, bob_himself, other),
                                      lists(ada), lists(bob)}))
+               .ok());
+}
+
+BOOST_AUTO_TEST_CASE(who_are_not_told_of_a_refusal) {
+  BOOST_TEST(check(with(asked(), {steps(bob, ada_herself), taken(bob, ada_herself, other),
+                                  lists(ada, {is(bob_himself, standing::asking)}), lists(bob)}))
                .ok());
 }
 

@@ -34,6 +34,7 @@ void contacts::invoked(user_id by, user_id with) {
 void contacts::answered(user_id by, user_id with, contact_step what, bool taken) {
   auto& x = between(by, with);
   if (taken) {
+    x.did_other |= what == contact_step::other;
     x.last = x.crossed ? contact_step::other : what;
     x.by = by;
   }
@@ -61,16 +62,18 @@ std::optional<standing> contacts::state(user_id of, user_id with) const {
 void contacts::finish() {
   for (auto& [users, x] : pairs_) {
     auto [first, second] = users;
-    judge_lists(first, second);
+    judge_lists(first, second, x.did_other || x.open != 0);
     if (x.open == 0)
       judge_last(x, x.by == first ? second : first);
   }
 }
 
-void contacts::judge_lists(user_id x, user_id y) {
+void contacts::judge_lists(user_id x, user_id y, bool may_have_refused) {
   auto here = state(x, y);
   auto there = state(y, x);
-  if (here && there && *there != mirrored(*here))
+  auto unheard = (here == standing::asking && there == standing::none)
+                 || (here == standing::none && there == standing::asking);
+  if (here && there && *there != mirrored(*here) && !(unheard && may_have_refused))
     fault("stand otherwise in the list of one than in that of the other", x, y);
 }
 

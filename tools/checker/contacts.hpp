@@ -25,7 +25,7 @@ struct contact {
 /// Who asked whom to be a contact, and what both lists say in the end. Used by
 /// `checker` only.
 ///
-///   none - none     asking - asked     contact - contact
+///   none - none     asking - asked     contact - contact     asking - none, after a refusal
 ///
 /// When nothing else was under way, a request that was the last step has to stand, or
 /// be accepted, and what was accepted last has to be. One record per pair.
@@ -45,15 +45,16 @@ public:
 
 private:
   struct pair {
-    unsigned open = 0;    ///< Steps that are not answered.
-    bool crossed = false; ///< More than one was, so nobody knows which was last.
+    unsigned open = 0;      ///< Steps that are not answered.
+    bool crossed = false;   ///< More than one was, so nobody knows which was last.
+    bool did_other = false; ///< Some step may have been a refusal or a block.
     contact_step last = contact_step::other;
     user_id by; ///< Who took the last step.
   };
 
   pair& between(user_id x, user_id y);
   std::optional<standing> state(user_id of, user_id with) const;
-  void judge_lists(user_id x, user_id y);
+  void judge_lists(user_id x, user_id y, bool may_have_refused);
   void judge_last(const pair& what, user_id with);
   void fault(std::string_view what, user_id x, user_id y);
 

@@ -214,7 +214,7 @@ private:
     x.members[n % (x.members.size() - 2)]->revise(x.id, n / x.members.size());
   }
 
-  /// Leave, join, kick, invite, in turn.
+  /// Leave, join, kick, invite, in turn. Who has come back too often is invited.
   void change(hall& x) {
     auto& owner = *x.members.front();
     auto& guest = *x.members[x.members.size() - 1];
@@ -223,6 +223,8 @@ private:
       case 0:
         return ask(x, guest, wire::leave{x.id});
       case 1:
+        if (x.round / 4 >= limits::returns_per_day)
+          return ask(x, owner, wire::invite{x.id, {guest.name()}});
         return ask(x, guest, wire::join{x.id});
       case 2:
         return ask(x, owner, wire::kick{x.id, {victim.name()}});

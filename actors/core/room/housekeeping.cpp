@@ -21,7 +21,7 @@ void housekeeping::look(bool reclaimed) {
   if ((!ends && !goes) || reading_ || room_.failed() || !log_.is_settled())
     return;
   reading_ = true;
-  query entries{keys::log_entries(room_.id, UINT64_MAX)};
+  query entries{keys::room_log(room_.id, UINT64_MAX)};
   if (ends)
     return reads_.load({entries, {keys::cases(room_.id)}},
                        [this](const rows& found) { end_what_is_over(found); });

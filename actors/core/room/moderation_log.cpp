@@ -22,9 +22,9 @@ void moderation_log::add(const origin& by, const wire::event& what) {
   constexpr std::chrono::microseconds kept = limits::room_log_for;
   auto index = ++room_.conversation->logged;
   wire::message entry{room_.id, index, 0, room_.now.wall, by.user, by.name, {}, 0, what};
-  log_.rows().put(keys::log_entry(room_.id, index), wire::encode_answer(0, entry));
+  log_.rows().put(keys::room_log_entry(room_.id, index), wire::encode_answer(0, entry));
   if (index > limits::room_log_entries)
-    log_.rows().erase(keys::log_entry(room_.id, index - limits::room_log_entries));
+    log_.rows().erase(keys::room_log_entry(room_.id, index - limits::room_log_entries));
   log_.expect(room_.now.trusted() + kept.count());
   log_.put_conversation();
   online_.tell_some(room_.id, {wire::encode_answer(0, wire::logged{std::move(entry)})},
@@ -49,7 +49,7 @@ void moderation_log::decide(const waiting_request& x, const wire::read_room_log&
   if (code != ec::none)
     return log_.refuse(x, code);
   auto before = body.before == 0 ? UINT64_MAX : body.before;
-  query page{keys::log_entries(room_.id, before), rows_of_page(body.limit) + 1, limits::page_bytes};
+  query page{keys::room_log(room_.id, before), rows_of_page(body.limit) + 1, limits::page_bytes};
   reads_.load_for(x, {page}, [this, x, most = page.max_rows - 1](const rows& found) {
     wire::room_log_page result{room_.id};
     size_t bytes = 0;

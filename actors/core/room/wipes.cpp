@@ -131,7 +131,7 @@ bool wipes::finish(walk& x) {
   if (!name.empty() && room_.conversation) {
     if (!std::exchange(has_read_, false)) {
       if (log_.is_settled())
-        reads_.load({{keys::log_entries(room_.id, UINT64_MAX)}}, [this, &x](const rows& found) {
+        reads_.load({{keys::room_log(room_.id, UINT64_MAX)}}, [this, &x](const rows& found) {
           x.renamed = found.results[0];
           has_read_ = true;
         });

@@ -141,16 +141,16 @@ BOOST_AUTO_TEST_CASE(visibility_is_durable_and_told_to_its_owner) {
   BOOST_TEST((found.visibility == wire::visibility::nobody));
 }
 
-BOOST_AUTO_TEST_CASE(a_block_hides_both) {
+BOOST_AUTO_TEST_CASE(a_block_hides_both_and_looks_like_going_away) {
   auto ada = come("ada");
   auto bob = come("bob");
   seen(ada);
   seen(bob);
   set_contact("ada", "bob", wire::contact_state::contact, true);
   BOOST_TEST((seen(ada) == strings{"bob offline"}));
-  BOOST_TEST((seen(bob) == strings{"ada offline"}));
+  BOOST_TEST((seen(bob) == strings{"ada offline, seen"}));
   show_to(ada, wire::visibility::everyone);
-  BOOST_TEST((ask(bob, {"ada"}, wish::watch) == strings{"ada offline"}));
+  BOOST_TEST((ask(bob, {"ada"}, wish::watch) == strings{"ada offline, seen"}));
   BOOST_TEST((ask(ada, {"bob"}) == strings{"bob offline"}));
   pass(10s);
   leave(ada);

@@ -77,7 +77,7 @@ BOOST_AUTO_TEST_CASE(a_profile_is_durable_when_that_is_answered) {
   BOOST_TEST((answers.contains({from, number})));
 }
 
-BOOST_AUTO_TEST_CASE(who_is_blocked_sees_no_profile) {
+BOOST_AUTO_TEST_CASE(who_is_blocked_sees_the_profile_as_any_second_account_would) {
   effect what;
   record::contact bob{user_of("bob"), "bob"};
   bob.blocked = true;
@@ -88,8 +88,8 @@ BOOST_AUTO_TEST_CASE(who_is_blocked_sees_no_profile) {
   ask(from, wire::set_profile{{"Ada L.", "pic"}});
   auto seen = std::get<wire::user_profile>(bob_asks(wire::ask_profile{"ada"}));
   BOOST_TEST(seen.name == "ada");
-  BOOST_TEST(seen.shown.display_name == "");
-  BOOST_TEST(seen.shown.avatar == "");
+  BOOST_TEST(seen.shown.display_name == "Ada L.");
+  BOOST_TEST(seen.shown.avatar == "pic");
 }
 
 BOOST_AUTO_TEST_CASE(nobody_has_no_profile) {

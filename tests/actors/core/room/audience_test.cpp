@@ -26,7 +26,7 @@ BOOST_AUTO_TEST_CASE(one_may_be_left_out_and_a_shard_with_nobody_else_hears_noth
   online.add({0, 1});
   online.add({UINT64_MAX, 1});
   actions out;
-  online.tell({1, 2}, show{}, out, {0, 1});
+  online.tell_some({1, 2}, show{}, out.tells, [](user_id x) { return x != user_id{0, 1}; });
   BOOST_REQUIRE(out.tells.size() == 1u);
   BOOST_TEST((out.tells[0].to == std::vector{user_id{UINT64_MAX, 1}}));
 }

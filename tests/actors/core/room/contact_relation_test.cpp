@@ -95,17 +95,38 @@ BOOST_AUTO_TEST_CASE(a_request_is_over_some_day_and_may_be_made_anew) {
   BOOST_TEST(does(bob, change::accept).hellos.at(0).greeting == "again");
 }
 
-BOOST_AUTO_TEST_CASE(a_block_ends_requests_and_lets_none_be_made) {
+BOOST_AUTO_TEST_CASE(behind_a_block_requests_reach_nobody_and_the_asker_does_not_know) {
   does(ada, change::request);
   BOOST_TEST(does(bob, change::block).changed);
-  BOOST_TEST(is(state::none, state::none));
-  BOOST_TEST((does(ada, change::request).code == ec::blocked));
+  BOOST_TEST(is(state::asking, state::none));
+  does(ada, change::withdraw);
+  BOOST_TEST((does(ada, change::request).code == ec::none));
+  BOOST_TEST(is(state::asking, state::none));
   BOOST_TEST((does(bob, change::request).code == ec::blocked));
   BOOST_TEST((does(bob, change::accept).code == ec::no_request));
   BOOST_TEST(between.as_seen_by(bob).blocked);
   BOOST_TEST(!between.as_seen_by(ada).blocked);
   does(bob, change::unblock);
-  BOOST_TEST(does(ada, change::request).changed);
+  does(ada, change::withdraw);
+  does(ada, change::request);
+  BOOST_TEST(is(state::asking, state::asked));
+}
+
+BOOST_AUTO_TEST_CASE(after_a_refusal_requests_pause_unless_the_other_one_asks) {
+  auto asks_again = [this] {
+    does(ada, change::withdraw);
+    does(ada, change::request);
+  };
+  does(ada, change::request);
+  does(bob, change::reject);
+  asks_again();
+  BOOST_TEST(is(state::asking, state::none));
+  wait(limits::contact_pause);
+  asks_again();
+  BOOST_TEST(is(state::asking, state::asked));
+  does(bob, change::reject);
+  does(bob, change::request);
+  BOOST_TEST(is(state::contact, state::contact));
 }
 
 BOOST_AUTO_TEST_CASE(who_blocks_only_lifts_the_own_block) {
@@ -148,11 +169,12 @@ BOOST_AUTO_TEST_CASE(whatever_both_do_each_sees_the_other_side_of_one_state) {
     auto done = does(dice() % 2 ? ada : bob, static_cast<change>(dice() % 7), "hi");
     BOOST_REQUIRE(done.changed == (before.version != between.state().version));
     BOOST_REQUIRE(between.state().version >= before.version);
-    BOOST_REQUIRE((is(state::none, state::none) || is(state::asking, state::asked)
+    auto unheard = is(state::asking, state::none) || is(state::none, state::asking);
+    BOOST_REQUIRE((is(state::none, state::none) || is(state::asking, state::asked) || unheard
                    || is(state::asked, state::asking) || is(state::contact, state::contact)));
-    BOOST_REQUIRE(between.as_seen_by(ada).since == between.as_seen_by(bob).since);
+    BOOST_REQUIRE((unheard || between.as_seen_by(ada).since == between.as_seen_by(bob).since));
     BOOST_REQUIRE(done.befriended == (done.changed && between.contacts() && !before.contacts));
-    BOOST_REQUIRE((!between.blocked() || of(ada) == state::none || of(ada) == state::contact));
+    BOOST_REQUIRE((!between.blocked() || (of(ada) != state::asked && of(bob) != state::asked)));
     if (dice() % 100 == 0)
       wait(limits::contact_request_for);
   }

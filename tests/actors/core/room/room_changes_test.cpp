@@ -91,6 +91,12 @@ struct fixture : room_on_disk {
     BOOST_REQUIRE(std::holds_alternative<wire::event>(last.body));
     return std::get<wire::event>(last.body);
   }
+
+  wire::event last_entry() {
+    auto log = std::get<wire::room_log_page>(ask("olga", wire::read_room_log{id}));
+    auto last = std::get<wire::message>(wire::decode_server(log.records.at(0))->body);
+    return std::get<wire::event>(last.body);
+  }
 };
 
 /// How each permission is tried out, on a member.
@@ -128,6 +134,9 @@ const attempt attempts[] = {
    [](fixture& x, auto& who) { return x.set(who, room_change::title, "title"); }},
   {core::permission::announce,
    [](fixture& x, auto& who) { return x.set(who, room_change::announcement, "news"); }},
+  {core::permission::close,
+   [](fixture& x, auto& who) { return x.enter_by(who, wire::room_access::closed); }},
+  {core::permission::pace, [](fixture& x, auto& who) { return x.set(who, room_change::slow); }},
   {core::permission::access,
    [](fixture& x, auto& who) { return x.enter_by(who, wire::room_access::by_request); }},
   {core::permission::keep, [](fixture& x, auto& who) { return x.set(who, room_change::keep); }},
@@ -184,7 +193,8 @@ BOOST_AUTO_TEST_CASE(an_admin_recalls_what_is_old) {
 
 BOOST_AUTO_TEST_CASE(who_is_banned_is_out_and_stays_out) {
   BOOST_TEST(with("adam", member_change::ban, {"max", "sue"}) == ec::none);
-  BOOST_TEST((last_event().kind == event_kind::banned));
+  BOOST_TEST((last_event().kind == event_kind::removed));
+  BOOST_TEST((last_entry().kind == event_kind::banned));
   BOOST_TEST(!member("max"));
   for (auto who : {"max", "sue"}) {
     BOOST_TEST(does(who, wire::join{id}) == ec::banned);
@@ -194,7 +204,7 @@ BOOST_AUTO_TEST_CASE(who_is_banned_is_out_and_stays_out) {
   BOOST_TEST(does("max", wire::join{id}) == ec::banned);
   BOOST_TEST(list(wire::member_list::banned).total == 2u);
   BOOST_TEST(with("adam", member_change::unban, {"max", "mia"}) == ec::none);
-  BOOST_TEST((last_event().members == std::vector<std::string_view>{"max"}));
+  BOOST_TEST((last_entry().members == std::vector<std::string_view>{"max"}));
   BOOST_TEST(does("max", wire::join{id}) == ec::none);
   BOOST_TEST(member("max").has_value());
 }
@@ -202,7 +212,7 @@ BOOST_AUTO_TEST_CASE(who_is_banned_is_out_and_stays_out) {
 BOOST_AUTO_TEST_CASE(who_is_muted_writes_again_when_the_time_is_over) {
   auto seq = write("max", "before");
   BOOST_TEST(mute("adam", "max", now.wall + 1000) == ec::none);
-  BOOST_TEST(last_event().until == now.wall + 1000);
+  BOOST_TEST(last_entry().until == now.wall + 1000);
   BOOST_TEST(writes("max") == ec::muted);
   BOOST_TEST(does("max", change("max", {seq, wire::revision_kind::react, {}, "+1"})) == ec::muted);
   wake();
@@ -218,7 +228,8 @@ BOOST_AUTO_TEST_CASE(who_is_muted_writes_again_when_the_time_is_over) {
 BOOST_AUTO_TEST_CASE(a_mute_outlasts_leaving) {
   mute("adam", "max", now.wall + 1000);
   does("max", wire::leave{id});
-  does("max", wire::join{id});
+  BOOST_TEST(does("max", wire::join{id}) == ec::muted);
+  does("mia", wire::invite{id, {"max"}});
   BOOST_TEST(writes("max") == ec::muted);
 }
 
@@ -247,7 +258,7 @@ BOOST_AUTO_TEST_CASE(who_asks_is_let_in_when_an_admin_says_so) {
     auto answer = ask("sue", wire::join{id});
     BOOST_TEST(std::get<wire::change>(answer).asked);
   }
-  BOOST_TEST((last_event().kind == event_kind::asked));
+  BOOST_TEST((last_entry().kind == event_kind::asked));
   BOOST_TEST(!member("sue"));
   wake();
   BOOST_TEST(list(wire::member_list::asking).members.at(0).name == "sue");
@@ -257,7 +268,7 @@ BOOST_AUTO_TEST_CASE(who_asks_is_let_in_when_an_admin_says_so) {
   BOOST_TEST(list(wire::member_list::asking).total == 0u);
   ask("kit", wire::join{id});
   BOOST_TEST(with("adam", member_change::refuse, {"kit"}) == ec::none);
-  BOOST_TEST((last_event().kind == event_kind::refused));
+  BOOST_TEST((last_entry().kind == event_kind::refused));
   BOOST_TEST(list(wire::member_list::asking).total == 0u);
   BOOST_TEST(std::get<wire::change>(ask("kit", wire::join{id})).asked); // May ask again.
 }
@@ -273,17 +284,19 @@ BOOST_AUTO_TEST_CASE(a_closed_room_is_entered_by_invitation) {
 
 BOOST_AUTO_TEST_CASE(a_room_has_one_owner_and_the_old_one_becomes_admin) {
   BOOST_TEST(set("olga", room_change::transfer, "mia") == ec::none);
+  BOOST_TEST((member("olga")->role == room_role::owner));
+  BOOST_TEST(set("mia", room_change::claim) == ec::none);
   BOOST_TEST((member("mia")->role == room_role::owner));
   BOOST_TEST((member("olga")->role == room_role::admin));
   BOOST_TEST(set("olga", room_change::transfer, "olga") == ec::forbidden);
   BOOST_TEST(set("mia", room_change::transfer, "sue") == ec::not_member);
 }
 
-BOOST_AUTO_TEST_CASE(when_the_owner_leaves_an_admin_follows_and_all_are_told) {
+BOOST_AUTO_TEST_CASE(when_the_owner_leaves_an_admin_may_claim_and_all_are_told) {
   does("olga", wire::leave{id});
-  auto all = history("mia");
-  BOOST_TEST((std::get<wire::event>(all.back().body).kind == event_kind::left));
-  auto what = std::get<wire::event>(all[all.size() - 2].body);
+  BOOST_TEST(set("mia", room_change::claim) == ec::forbidden);
+  BOOST_TEST(set("adam", room_change::claim) == ec::none);
+  auto what = std::get<wire::event>(history("mia").back().body);
   BOOST_TEST((what.kind == event_kind::appointed));
   BOOST_TEST((what.role == room_role::owner));
   BOOST_TEST((what.members == std::vector<std::string_view>{"adam"}));

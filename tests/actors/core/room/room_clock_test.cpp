@@ -36,7 +36,7 @@ struct fixture : with_clocks<room_on_disk> {
   }
 
   void keep(wire::retention x) {
-    rules.keep = x;
+    rules.keep = {x};
     wake();
   }
 };

@@ -109,29 +109,32 @@ BOOST_AUTO_TEST_CASE(a_greeting_goes_to_a_chat_that_is_there_already) {
   BOOST_TEST(history("bob").size() == 2u);
 }
 
-BOOST_AUTO_TEST_CASE(a_block_holds_both_ways_and_for_what_was_there_before) {
+BOOST_AUTO_TEST_CASE(a_block_refuses_who_blocks_and_keeps_from_them_what_the_other_does) {
   befriend();
+  auto length = history("bob").size();
   does("bob", "ada", how::block);
   restart();
-  BOOST_TEST((writes("ada", "bob") == ec::blocked));
   BOOST_TEST((writes("bob", "ada") == ec::blocked));
-  BOOST_TEST((refusal("ada", text("ada", "words")) == ec::blocked));
+  BOOST_TEST((writes("ada", "bob") == ec::none));
+  BOOST_TEST((refusal("ada", text("ada", "words")) == ec::none));
   BOOST_TEST(
-    (refusal("ada", change("ada", {1, wire::revision_kind::react, {}, "+1"})) == ec::blocked));
+    (refusal("ada", change("ada", {1, wire::revision_kind::react, {}, "+1"})) == ec::none));
   BOOST_TEST((refusal("ada", change("ada", {1, wire::revision_kind::recall})) == ec::none));
   does("bob", "ada", how::unblock);
+  BOOST_TEST(history("bob").size() == length);
   BOOST_TEST((writes("ada", "bob") == ec::none));
+  BOOST_TEST(history("bob").size() == length + 1);
 }
 
 BOOST_AUTO_TEST_CASE(what_was_refused_for_good_stays_refused) {
   befriend();
-  does("bob", "ada", how::block);
+  does("ada", "bob", how::block);
   auto words = text("ada", "words");
   auto plus = change("ada", {1, wire::revision_kind::react, {}, "+1"});
   auto more = text("ada", "more words");
   BOOST_TEST((refusal("ada", words) == ec::blocked));
   BOOST_TEST((refusal("ada", plus) == ec::blocked));
-  does("bob", "ada", how::unblock);
+  does("ada", "bob", how::unblock);
   auto length = history("bob").size();
   restart();
   BOOST_TEST((refusal("ada", words) == ec::blocked)); // Came late, over a connection that broke.
@@ -144,7 +147,7 @@ BOOST_AUTO_TEST_CASE(what_was_refused_for_good_stays_refused) {
 
 BOOST_AUTO_TEST_CASE(a_refusal_is_answered_when_it_will_be_remembered) {
   befriend();
-  does("bob", "ada", how::block);
+  does("ada", "bob", how::block);
   holds_commits = true;
   auto number = say("ada", text("ada", "words"));
   BOOST_TEST(!answers.contains(number));
@@ -161,11 +164,16 @@ BOOST_AUTO_TEST_CASE(nothing_is_kept_of_a_stranger_who_is_refused) {
   BOOST_TEST(rows == 0);
 }
 
-BOOST_AUTO_TEST_CASE(who_is_blocked_before_the_first_word_makes_no_conversation) {
+BOOST_AUTO_TEST_CASE(who_is_blocked_before_the_first_word_has_the_conversation_alone) {
   does("bob", "ada", how::block);
-  BOOST_TEST((writes("ada", "bob") == ec::blocked));
-  BOOST_TEST((does("ada", "bob", how::request) == ec::blocked));
-  BOOST_TEST((refusal("ada", wire::read_history{id, 1, 0, 0}) == ec::unknown_conversation));
+  outbox.clear();
+  BOOST_TEST((writes("ada", "bob") == ec::none));
+  BOOST_TEST((does("ada", "bob", how::request) == ec::none));
+  BOOST_TEST(history("ada").size() == 1u);
+  BOOST_TEST(told("bob").empty());
+  for (auto& row : outbox)
+    for (auto& x : row.members)
+      BOOST_TEST((x.user == user_of("ada")));
 }
 
 BOOST_AUTO_TEST_CASE(who_is_blocked_is_not_told) {
@@ -193,7 +201,7 @@ BOOST_AUTO_TEST_CASE(where_only_contacts_write_one_writes_to_oneself) {
 }
 
 BOOST_AUTO_TEST_CASE(full_lists_refuse_before_anything_changes) {
-  full.asked_full = true;
+  full.asking_full = true;
   BOOST_TEST((does("ada", "bob", how::request) == ec::too_many_requests));
   full = {};
   does("ada", "bob", how::request);

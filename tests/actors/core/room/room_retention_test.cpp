@@ -21,7 +21,7 @@ struct fixture : room_on_disk {
 
   /// From now on, for the whole deployment.
   void keep(wire::retention x) {
-    rules.keep = x;
+    rules.keep = {x};
     wake();
   }
 

@@ -84,7 +84,8 @@ BOOST_AUTO_TEST_CASE(a_full_list_of_the_service_does_not_matter) {
 BOOST_AUTO_TEST_CASE(a_block_holds_for_services) {
   BOOST_TEST(direct("service", "bob") == ec::none);
   say("bob", wire::change_contact{"service", wire::contact_change::block});
-  BOOST_TEST(direct("service", "bob") == ec::blocked);
+  BOOST_TEST(direct("service", "bob") == ec::none);
+  BOOST_TEST(history("bob").size() == 1u);
 }
 
 BOOST_AUTO_TEST_CASE(only_services_send_to_everybody) {

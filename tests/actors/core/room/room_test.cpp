@@ -270,7 +270,7 @@ BOOST_AUTO_TEST_CASE(who_goes_is_told_of_nothing_that_became_durable_with_it) {
   say("ada", text("ada", "four"));
   commit_together();
   BOOST_TEST(told(bob) == "2 3");
-  BOOST_TEST(told(ada) == "2 3 | 4");
+  BOOST_TEST(told(ada) == "2 3 | shown | 4"); // The entry of the log.
 }
 
 BOOST_AUTO_TEST_CASE(what_is_hidden_is_told_before_that_is_shown) {

@@ -55,7 +55,7 @@ BOOST_AUTO_TEST_CASE(each_change_is_in_the_rows) {
   later.load({members[0], members.back()}, outsiders);
   BOOST_TEST(later.size() == 1u);
   BOOST_TEST(later.find(bob)->left == 9u);
-  BOOST_TEST(later.is_banned(eve));
+  BOOST_TEST((later.list_of(eve, 6) == wire::member_list::banned));
 }
 
 BOOST_AUTO_TEST_CASE(a_higher_role_outranks_a_lower_one_and_nobody_an_equal) {
@@ -72,11 +72,10 @@ BOOST_AUTO_TEST_CASE(a_higher_role_outranks_a_lower_one_and_nobody_an_equal) {
 
 BOOST_AUTO_TEST_CASE(who_asks_to_join_is_not_banned) {
   who.put_outsider(eve, {"eve", false, 5}, rows);
-  BOOST_TEST(who.asks_to_join(eve));
-  BOOST_TEST(!who.is_banned(eve));
+  BOOST_TEST((who.list_of(eve, 6) == wire::member_list::asking));
   auto written = rows.rows.size();
   who.erase_outsider(eve, rows);
-  BOOST_TEST(!who.asks_to_join(eve));
+  BOOST_TEST((who.list_of(eve, 6) == wire::member_list::members));
   BOOST_TEST(rows.rows.size() == written + 1);
   who.erase_outsider(eve, rows); // Nothing to erase, and nothing written.
   BOOST_TEST(rows.rows.size() == written + 1);

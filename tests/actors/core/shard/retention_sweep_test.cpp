@@ -24,7 +24,7 @@ struct fixture {
   memory_store disk;
   moment now{1'700'000'000 * second, std::chrono::hours{5}};
   core::retention_sweep sweep{shard};
-  wire::retention general;
+  core::retention_rules general;
 
   fixture() {
     sweep.lead(now);
@@ -88,7 +88,7 @@ using ids = std::vector<uint64_t>;
 BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(conversations_with_old_messages_are_woken) {
-  general = {60, 0};
+  general = {{60, 0}};
   add(1, made(100), 5);
   add(2, made(30), 5);
   auto cut = made(100);
@@ -102,7 +102,7 @@ BOOST_AUTO_TEST_CASE(conversations_with_old_messages_are_woken) {
 }
 
 BOOST_AUTO_TEST_CASE(nobody_is_woken_for_a_clock_that_leaps) {
-  general = {60, 0};
+  general = {{60, 0}};
   add(1, made(30), 5);
   now.wall += 3600 * second;
   now.leap = 3600 * second;
@@ -112,7 +112,7 @@ BOOST_AUTO_TEST_CASE(nobody_is_woken_for_a_clock_that_leaps) {
 }
 
 BOOST_AUTO_TEST_CASE(conversations_with_too_many_messages_are_woken) {
-  general = {0, 10};
+  general = {{0, 10}};
   add(1, made(1), 11);
   add(2, made(1), 10);
   auto cut = made(1);
@@ -139,7 +139,7 @@ BOOST_AUTO_TEST_CASE(conversations_with_something_to_reclaim_are_woken) {
 }
 
 BOOST_AUTO_TEST_CASE(where_nothing_is_left_nothing_is_over) {
-  general = {60, 0};
+  general = {{60, 0}};
   auto empty = made(100);
   empty.first = 6;
   empty.first_time = core::nothing_left;
@@ -151,7 +151,7 @@ BOOST_AUTO_TEST_CASE(where_nothing_is_left_nothing_is_over) {
 }
 
 BOOST_AUTO_TEST_CASE(the_largest_number_is_no_limit) {
-  general = {0, UINT64_MAX};
+  general = {{0, UINT64_MAX}};
   add(1, made(1), 11);
   BOOST_TEST(woken().empty());
 }
@@ -165,7 +165,7 @@ BOOST_AUTO_TEST_CASE(a_room_has_rules_of_its_own) {
 }
 
 BOOST_AUTO_TEST_CASE(all_pages_are_read_and_then_it_rests) {
-  general = {60, 0};
+  general = {{60, 0}};
   for (uint64_t i = 1; i <= 3 * limits::retention_page; ++i)
     add(i, made(100), 0);
   BOOST_TEST(woken().size() == 3 * limits::retention_page);
@@ -178,7 +178,7 @@ BOOST_AUTO_TEST_CASE(who_does_not_lead_looks_at_nothing) {
 }
 
 BOOST_AUTO_TEST_CASE(an_answer_that_is_late_counts_no_more) {
-  general = {60, 0};
+  general = {{60, 0}};
   add(1, made(100), 5);
   now.steady = sweep.next_deadline();
   actions out;

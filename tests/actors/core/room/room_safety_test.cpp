@@ -1,0 +1,262 @@
+#include "tests/actors/core/room/room_on_disk.hpp"
+
+#include "schema/limits.hpp"
+#include "tests/support/read_row.hpp"
+
+#include <algorithm>
+
+BOOST_AUTO_TEST_SUITE(room_safety_test)
+
+using namespace parley;
+using namespace parley::testing;
+using namespace std::chrono_literals;
+
+namespace {
+
+using wire::room_change;
+
+constexpr std::string_view code = "sixteen bytes ..";
+
+/// An open room of olga, who owns it, and the members mia and max. Sue is a stranger.
+struct fixture : room_on_disk {
+  fixture() {
+    make("olga", {"mia", "max"});
+  }
+
+  /// A change whose answer waits for the lists of members counts as done.
+  wire::error does(const std::string& who, wire::client_body what) {
+    auto number = say(who, std::move(what));
+    if (!answers.contains(number))
+      return {};
+    auto body = answer_to(number);
+    auto error = std::get_if<wire::error>(&body);
+    return error ? *error : wire::error{};
+  }
+
+  ec tries(const std::string& who, wire::client_body what) {
+    return does(who, std::move(what)).code;
+  }
+
+  void pass(std::chrono::microseconds time) {
+    now.wall += time.count();
+    now.steady += time;
+  }
+
+  void set(room_change what, uint32_t seconds) {
+    BOOST_REQUIRE(tries("olga", wire::change_room{.room = id, .what = what, .seconds = seconds})
+                  == ec::none);
+  }
+
+  void close() {
+    BOOST_REQUIRE(tries("olga", wire::change_room{id, room_change::access}) == ec::none);
+  }
+
+  uint64_t make_link(const std::string& who, uint32_t seconds, uint32_t uses) {
+    auto made = ask(who, wire::change_links{id, wire::link_change::make, code, seconds, uses});
+    return std::get<wire::links>(made).all.at(0).id;
+  }
+
+  /// As the relay does, until the order is confirmed.
+  void carry_out_wipes() {
+    for (auto& row : std::exchange(outbox, {}))
+      if (!row.wiped.empty())
+        step(room_event{wipe_order{{row.conversation, row.version, as_confirmer(id)},
+                                   std::make_shared<const record::wipe>(row.wipe)}});
+  }
+
+  bool is_recalled(seq_t seq) {
+    return std::holds_alternative<wire::tombstone>(shown("olga", seq).body);
+  }
+
+  std::vector<wire::event_kind> log() {
+    std::vector<wire::event_kind> kinds;
+    auto page = std::get<wire::room_log_page>(ask("olga", wire::read_room_log{id}));
+    for (auto bytes : page.records) {
+      auto entry = std::get<wire::message>(wire::decode_server(bytes)->body);
+      kinds.push_back(std::get<wire::event>(entry.body).kind);
+    }
+    return kinds;
+  }
+};
+
+} // namespace
+
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
+
+BOOST_AUTO_TEST_CASE(slow_mode_says_how_long_to_wait_and_the_same_counter_succeeds_then) {
+  set(room_change::slow, 30);
+  write("mia", "one");
+  auto second = text("mia", "two");
+  pass(10s);
+  auto refused = does("mia", second);
+  BOOST_TEST(refused.code == ec::too_fast);
+  BOOST_TEST(refused.retry_after_ms == 20'000u);
+  write("olga", "admins");
+  write("olga", "are free");
+  pass(20s);
+  auto seq = seq_of(ask("mia", second));
+  BOOST_TEST(seq_of(ask("mia", second)) == seq); // A repeat is not slowed.
+}
+
+BOOST_AUTO_TEST_CASE(newcomers_wait_unless_an_admin_added_them) {
+  set(room_change::newcomers, 60);
+  does("sue", wire::join{id});
+  does("olga", wire::invite{id, {"ivy"}});
+  wake();
+  write("ivy", "at once");
+  auto early = text("sue", "spam");
+  BOOST_TEST(tries("sue", early) == ec::too_fast);
+  pass(60s);
+  BOOST_TEST(tries("sue", early) == ec::none);
+}
+
+BOOST_AUTO_TEST_CASE(who_is_removed_stays_out_until_invited) {
+  does("olga", wire::kick{id, {"mia"}});
+  wake();
+  BOOST_TEST(tries("mia", wire::join{id}) == ec::forbidden);
+  does("max", wire::invite{id, {"mia"}});
+  write("mia", "back");
+}
+
+BOOST_AUTO_TEST_CASE(one_comes_back_twice_a_day_also_after_a_restart) {
+  for (unsigned i = 0; i < limits::returns_per_day; ++i) {
+    does("mia", wire::leave{id});
+    BOOST_TEST(tries("mia", wire::join{id}) == ec::none);
+  }
+  does("mia", wire::leave{id});
+  wake();
+  auto refused = does("mia", wire::join{id});
+  BOOST_TEST(refused.code == ec::too_fast);
+  pass(std::chrono::milliseconds{refused.retry_after_ms});
+  BOOST_TEST(tries("mia", wire::join{id}) == ec::none);
+}
+
+BOOST_AUTO_TEST_CASE(a_ban_tells_its_reason_and_ends_in_time) {
+  does("olga", wire::expel{id, {"mia"}, now.wall + 60'000'000, "spoilers"});
+  wake();
+  auto refused = does("mia", wire::join{id});
+  BOOST_TEST(refused.code == ec::banned);
+  BOOST_TEST(refused.text.find("spoilers") != std::string_view::npos);
+  pass(60s);
+  BOOST_TEST(tries("mia", wire::join{id}) == ec::none);
+}
+
+BOOST_AUTO_TEST_CASE(a_wipe_recalls_only_what_the_banned_wrote_in_its_time) {
+  auto old = write("mia", "of long ago");
+  pass(11min);
+  auto fresh = write("mia", "spam");
+  auto other = write("max", "innocent");
+  ask("mia", change("mia", {other, wire::revision_kind::react, {}, "rude"}));
+  does("olga", wire::expel{id, {"mia"}, 0, {}, 600});
+  wake();
+  carry_out_wipes();
+  BOOST_TEST(confirmed.size() == 1u);
+  BOOST_TEST(!is_recalled(old));
+  BOOST_TEST(is_recalled(fresh));
+  BOOST_REQUIRE(!is_recalled(other));
+  auto left = shown("olga", other);
+  auto revised = std::get_if<wire::revised>(&left.body);
+  BOOST_TEST((revised == nullptr || revised->reactions.empty()));
+}
+
+BOOST_AUTO_TEST_CASE(a_wipe_that_is_ordered_again_writes_nothing) {
+  write("mia", "spam");
+  does("olga", wire::expel{id, {"mia"}, 0, {}, 600});
+  auto orders = outbox;
+  carry_out_wipes();
+  auto length = history("olga").size();
+  outbox = orders;
+  wake();
+  carry_out_wipes();
+  BOOST_TEST(history("olga").size() == length);
+  BOOST_TEST(confirmed.size() == 2u);
+}
+
+BOOST_AUTO_TEST_CASE(only_admins_read_the_log) {
+  does("olga", wire::expel{id, {"sue"}});
+  does("olga", wire::change_members{id, {"sue"}, wire::member_change::unban});
+  wake();
+  BOOST_TEST((log() == std::vector{wire::event_kind::unbanned, wire::event_kind::banned}));
+  BOOST_TEST(tries("mia", wire::read_room_log{id}) == ec::forbidden);
+  BOOST_TEST(history("mia").size() == 1u);
+}
+
+BOOST_AUTO_TEST_CASE(an_offer_changes_nothing_until_it_is_claimed_in_time) {
+  wire::change_room claim{id, room_change::claim};
+  wire::change_room offer{id, room_change::transfer, "mia"};
+  BOOST_TEST(tries("mia", claim) == ec::forbidden);
+  does("olga", offer);
+  BOOST_TEST(tries("max", claim) == ec::forbidden);
+  pass(limits::offer_for);
+  BOOST_TEST(tries("mia", claim) == ec::forbidden);
+  does("olga", offer);
+  BOOST_TEST(tries("mia", claim) == ec::none);
+  BOOST_TEST(tries("olga", wire::change_room{id, room_change::dissolve}) == ec::forbidden);
+}
+
+BOOST_AUTO_TEST_CASE(who_comes_after_the_owner_left_cannot_take_the_room) {
+  does("olga", wire::leave{id});
+  does("sue", wire::join{id});
+  BOOST_TEST(tries("sue", wire::change_room{id, room_change::claim}) == ec::forbidden);
+  BOOST_TEST(tries("max", wire::change_room{id, room_change::claim}) == ec::none);
+}
+
+BOOST_AUTO_TEST_CASE(a_link_opens_a_closed_room_as_often_as_it_says) {
+  close();
+  make_link("olga", 0, 1);
+  wake();
+  BOOST_TEST(tries("sue", wire::enter{id, "another code ...."}) == ec::unknown_conversation);
+  BOOST_TEST(std::get<wire::invitation>(ask("sue", wire::enter{id, code, true})).members == 3u);
+  BOOST_TEST(tries("sue", wire::enter{id, code}) == ec::none);
+  BOOST_TEST(tries("sue", wire::enter{id, code}) == ec::none); // A repeat.
+  wake();
+  BOOST_TEST(tries("ivy", wire::enter{id, code}) == ec::unknown_conversation);
+}
+
+BOOST_AUTO_TEST_CASE(a_link_ends_by_time_by_revoking_and_with_the_right_of_its_maker) {
+  auto holds = [this] { return tries("sue", wire::enter{id, code, true}) == ec::none; };
+  make_link("mia", 60, 0);
+  BOOST_TEST(holds());
+  pass(60s);
+  BOOST_TEST(!holds());
+  auto link = make_link("mia", 60, 0);
+  BOOST_TEST(holds());
+  ask("olga", wire::change_links{id, wire::link_change::revoke, {}, 0, 0, link});
+  BOOST_TEST(!holds());
+  make_link("mia", 60, 0);
+  does("olga", wire::change_room{
+                 .room = id, .what = room_change::inviters, .inviters = wire::room_role::admin});
+  BOOST_TEST(!holds());
+  BOOST_TEST(tries("mia", wire::invite{id, {"sue"}}) == ec::forbidden);
+}
+
+BOOST_AUTO_TEST_CASE(a_link_lets_in_nobody_who_is_banned) {
+  make_link("olga", 0, 0);
+  does("olga", wire::expel{id, {"sue"}});
+  BOOST_TEST(tries("sue", wire::enter{id, code}) == ec::banned);
+}
+
+BOOST_AUTO_TEST_CASE(evidence_is_not_changed_by_edits_and_recalls) {
+  auto seq = write("mia", "a threat");
+  BOOST_TEST(tries("max", wire::report{id, {seq}, {}, wire::report_reason::threat}) == ec::none);
+  auto evidence = read_row(disk, keys::evidence(id, seq)).value();
+  BOOST_TEST(evidence.find("a threat") != std::string::npos);
+  ask("mia", change("mia", {seq, wire::revision_kind::edit, {{}, "a joke"}}));
+  ask("mia", change("mia", {seq, wire::revision_kind::recall}));
+  wake();
+  BOOST_TEST(is_recalled(seq));
+  BOOST_TEST(read_row(disk, keys::evidence(id, seq)).value() == evidence);
+}
+
+BOOST_AUTO_TEST_CASE(nobody_reports_what_they_cannot_see) {
+  auto seq = write("mia", "before sue");
+  does("sue", wire::join{id});
+  BOOST_TEST(tries("sue", wire::report{id, {seq}}) == ec::unknown_message);
+  auto later = write("mia", "after sue");
+  BOOST_TEST(tries("sue", wire::report{id, {later}}) == ec::none);
+  BOOST_TEST(read_row(disk, keys::evidence(id, later))->find("before sue") == std::string::npos);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,339 @@
+#include "schema/json/json.hpp"
+#include "tests/actors/client_fixture.hpp"
+#include "tests/support/codes.hpp"
+
+#include <boost/test/unit_test.hpp>
+
+#include <fstream>
+#include <functional>
+#include <regex>
+#include <set>
+
+// The table "Who learns what" of docs/people.md. Each row is lived twice: once Bob does it, and
+// once he does not. Who receives anything else in the two lives, be it a push, an answer, an error
+// or the size of a page, has learned it.
+
+using namespace parley;
+using namespace std::chrono_literals;
+
+namespace {
+
+using how = wire::contact_change;
+using transcript = std::multiset<std::string>;
+
+/// The columns of the table.
+const std::vector<std::string> observers{"stranger", "contact", "member",
+                                         "former",   "blocked", "admin"};
+
+/// Bob is in the hall, and not in the club. The member, the blocked one and the admin are in both,
+/// and the former member has left both. The blocked one was a contact, as Ada still is.
+struct town : client_fixture {
+  town() {
+    for (auto& name : observers)
+      come(name);
+    come("ada");
+    come("bob");
+    hall = make_room(1, {"member", "former", "blocked", "bob"});
+    club = make_room(2, {"member", "former", "blocked"});
+    for (auto name : {"contact", "blocked", "ada"}) {
+      does(name, wire::change_contact{"bob", how::request});
+      does("bob", wire::change_contact{name, how::accept});
+    }
+    write("member", hall, "of long ago");
+    does("former", wire::leave{hall});
+    does("former", wire::leave{club});
+    does("bob", wire::change_contact{"blocked", how::block});
+    rest();
+  }
+
+  void come(const std::string& name) {
+    auto token = make_token();
+    import(name, device_id{user_of(name).low}, token);
+    lines[name] = log_in(name, token);
+  }
+
+  conversation_id make_room(uint64_t nonce, std::vector<std::string_view> members) {
+    auto by_request = wire::room_access::by_request;
+    return does<wire::change>("admin", wire::create_room{nonce, "room", members, false, by_request})
+      .room;
+  }
+
+  /// Returns the answer; its views dangle.
+  wire::server_body ask(const std::string& who, wire::client_body what) {
+    say(lines[who], ++asked[who], std::move(what));
+    return listen(who).value();
+  }
+
+  template <class Answer = void>
+  auto does(const std::string& who, wire::client_body what) -> Answer {
+    auto answer = ask(who, std::move(what));
+    if (auto error = std::get_if<wire::error>(&answer))
+      BOOST_FAIL(who << " is refused: " << error->code);
+    if constexpr (!std::is_void_v<Answer>)
+      return std::get<Answer>(answer);
+  }
+
+  seq_t write(const std::string& who, conversation_id to, std::string_view words) {
+    return does<wire::sent>(who, wire::send{to, {}, ++counter, 0, {{}, words}}).seq;
+  }
+
+  /// Notes all that came, without times. Observers acknowledge what they are pushed.
+  std::optional<wire::server_body> listen(const std::string& who) {
+    static const std::regex time{R"(\b1\d{15}\b)"};
+    std::optional<wire::server_body> answer;
+    for (auto& bytes : heard(lines[who])) {
+      auto got = *wire::decode_server(bytes);
+      auto [member, value] = wire::to_json(got.body);
+      received[who].insert(std::string{member} + std::regex_replace(value.dump(), time, "TIME"));
+      if (auto message = std::get_if<wire::message>(&got.body)) {
+        heads[who][message->conversation] = message->seq;
+        if (who != "bob")
+          ack(lines[who], message->conversation, message->seq);
+      }
+      if (got.request != 0)
+        answer = got.body;
+    }
+    return answer;
+  }
+
+  /// Until receipts and presence have gone round.
+  void rest() {
+    for (int second = 0; second < 3; ++second) {
+      for (auto& [name, line] : lines)
+        listen(name);
+      pass(1s);
+    }
+    for (auto& [name, line] : lines)
+      listen(name);
+  }
+
+  /// All that one can do to Bob, but for adding him to a room.
+  void approach() {
+    for (auto& name : observers) {
+      auto calls = std::make_shared<wire::content_extra>();
+      calls->mentions = {"bob"};
+      ask(name, wire::ask_presence{{"bob"}, wire::presence_wish::watch});
+      ask(name, wire::change_contact{"bob", how::request, "hello"});
+      ask(name, wire::send{{}, "bob", 1000, 0, {{}, "are you there?"}});
+      ask(name, wire::send{hall, {}, 1000, 0, {{}, "@bob", calls}});
+    }
+    rest();
+  }
+
+  /// All that one can ask about Bob, his chats and the two rooms.
+  void pry(const std::string& name) {
+    auto bob = user_of("bob");
+    ask(name, wire::ask_profile{"bob"});
+    ask(name, wire::ask_presence{{"bob"}});
+    ask(name, wire::read_online_times{"bob"});
+    ask(name, wire::list_conversations{});
+    ask(name, wire::list_invitations{});
+    ask(name, wire::list_reports{});
+    for (auto which : {wire::contact_list::contacts, wire::contact_list::asking,
+                       wire::contact_list::asked, wire::contact_list::blocked})
+      ask(name, wire::list_contacts{{}, 0, which});
+    for (auto id : {hall, club, direct_conversation(bob, user_of(name)),
+                    direct_conversation(bob, user_of("ada"))}) {
+      ask(name, wire::read_history{id, 1});
+      ask(name, wire::read_room_log{id});
+      ask(name, wire::change_links{id});
+      for (auto which :
+           {wire::member_list::members, wire::member_list::newest, wire::member_list::asking,
+            wire::member_list::invited, wire::member_list::banned})
+        ask(name, wire::list_members{id, {}, 0, which});
+      for (seq_t seq = 1; seq <= 10; ++seq) {
+        ask(name, wire::list_readers{id, seq});
+        ask(name, wire::read_versions{id, seq});
+      }
+    }
+  }
+
+  std::map<std::string, caf::io::connection_handle> lines;
+  std::map<std::string, uint64_t> asked;
+  std::map<std::string, transcript> received;
+  std::map<std::string, std::map<conversation_id, seq_t>> heads;
+  conversation_id hall;
+  conversation_id club;
+  uint64_t counter = 0;
+};
+
+/// What happens in a life; `it` is what differs.
+using story = std::function<void(town&, bool it)>;
+
+std::map<std::string, transcript> live(const story& what, bool it) {
+  town x;
+  what(x, it);
+  x.rest();
+  for (auto& name : observers)
+    x.pry(name);
+  return x.received;
+}
+
+/// Something that Bob does, or not, before everybody approaches him.
+story first(std::function<void(town&)> act) {
+  return [act = std::move(act)](town& x, bool it) {
+    if (it)
+      act(x);
+    x.approach();
+  };
+}
+
+/// The same, after they have.
+story then(std::function<void(town&)> act) {
+  return [act = std::move(act)](town& x, bool it) {
+    x.approach();
+    if (it)
+      act(x);
+  };
+}
+
+void receive_all(town& x) {
+  for (auto [id, seq] : x.heads["bob"])
+    x.ack(x.lines["bob"], id, seq);
+}
+
+void read_all(town& x) {
+  for (auto [id, seq] : std::map{x.heads["bob"]})
+    x.does("bob", wire::read{{id, seq}});
+}
+
+/// Not the contact: a block ends presence, which looks like going offline.
+void to_all_but_contacts(town& x, how what) {
+  for (auto name : {"stranger", "member", "former", "admin"})
+    x.does("bob", wire::change_contact{name, what});
+}
+
+void shut_out(town& x) {
+  x.does("bob", wire::set_privacy{wire::privacy_change::write, wire::audience::nobody});
+  x.does("bob", wire::set_privacy{wire::privacy_change::mention, wire::audience::nobody});
+}
+
+void be_turned_away(town& x) {
+  x.does("bob", wire::join{x.club});
+  x.does("admin", wire::change_members{x.club, {"bob"}, wire::member_change::refuse});
+  x.does("admin", wire::expel{x.club, {"bob"}, 0, "no"});
+  x.does("admin",
+         wire::change_members{x.hall, {"bob"}, wire::member_change::mute, {}, wire::for_ever});
+}
+
+void be_invited(town& x) {
+  x.does("bob", wire::set_privacy{wire::privacy_change::add, wire::audience::nobody});
+  x.does("admin", wire::invite{x.club, {"bob"}});
+}
+
+void report_all(town& x) {
+  x.does("bob", wire::report{x.hall, {2}});
+  x.does("bob", wire::report{x.hall});
+  for (auto& name : observers)
+    x.does("bob", wire::report{.user = name});
+}
+
+void recall_one_of_two_texts(town& x, bool it) {
+  auto seq = x.write("bob", x.hall, it ? "one secret" : "quite another secret");
+  x.does("bob", wire::revise{x.hall, ++x.counter, 0, {seq, wire::revision_kind::recall}});
+  x.rest();
+  x.received.clear();
+}
+
+void log_in_elsewhere(town& x) {
+  auto token = make_token();
+  x.import("service", device_id{1}, token, record::role::service);
+  x.lines["service"] = x.log_in("service", token);
+  x.say(x.lines["service"], 3, wire::import_account{"bob"});
+  auto answer = x.heard(x.lines["service"]).at(0);
+  x.log_in("bob", std::string{std::get<wire::session>(wire::decode_server(answer)->body).token});
+}
+
+const std::map<std::string, story> stories{
+  {"his display name and picture",
+   first([](town& x) { x.does("bob", wire::set_profile{{"Bob B.", "pic"}}); })},
+  {"whether he is online",
+   then([](town& x) { x.does("bob", wire::set_presence{wire::presence_change::away}); })},
+  {"that his phone received a message", then(receive_all)},
+  {"what he read", then(read_all)},
+  {"that he writes to Ada", then([](town& x) {
+     x.write("bob", direct_conversation(user_of("bob"), user_of("ada")), "hi");
+   })},
+  {"that he blocked them, or somebody else", first([](town& x) {
+     to_all_but_contacts(x, how::block);
+     x.does("bob", wire::change_contact{"ada", how::block});
+   })},
+  {"that he refused their request", then([](town& x) { to_all_but_contacts(x, how::reject); })},
+  {"who may write to him and mention him", first(shut_out)},
+  {"that he left the room", then([](town& x) { x.does("bob", wire::leave{x.hall}); })},
+  {"what he writes in the room", then([](town& x) { x.write("bob", x.hall, "hello all"); })},
+  {"that he asked to join, was refused, banned or muted", then(be_turned_away)},
+  {"that he was invited", then(be_invited)},
+  {"that he reported somebody", then(report_all)},
+  {"what he recalled, afterwards", recall_one_of_two_texts},
+  {"his devices and addresses", then(log_in_elsewhere)},
+};
+
+std::string first_difference(const transcript& one, const transcript& other) {
+  std::vector<std::string> odd;
+  std::ranges::set_symmetric_difference(one, other, std::back_inserter(odd));
+  return odd.empty() ? "nothing differs" : odd.front() + "\nand " + odd.back();
+}
+
+std::vector<std::vector<std::string>> rows_of_the_page() {
+  static const std::regex cell{R"(\| ([^|]+) )"};
+  std::ifstream page{DOCS "/people.md"};
+  std::string line;
+  while (std::getline(page, line) && !line.starts_with("| about Bob |"))
+    continue;
+  std::getline(page, line);
+  std::vector<std::vector<std::string>> rows;
+  while (std::getline(page, line) && line.starts_with('|'))
+    rows.emplace_back(std::sregex_token_iterator{line.begin(), line.end(), cell, 1},
+                      std::sregex_token_iterator{});
+  return rows;
+}
+
+} // namespace
+
+BOOST_AUTO_TEST_CASE(everybody_learns_what_the_page_says_and_nothing_else) {
+  auto rows = rows_of_the_page();
+  BOOST_REQUIRE(rows.size() == stories.size());
+  for (auto& row : rows) {
+    BOOST_REQUIRE(row.size() == observers.size() + 1);
+    auto with = live(stories.at(row[0]), true);
+    auto without = live(stories.at(row[0]), false);
+    for (size_t i = 0; i < observers.size(); ++i) {
+      auto& name = observers[i];
+      BOOST_TEST((with[name] != without[name]) == (row[i + 1] != "-"),
+                 row[0] << ", " << name << ": " << first_difference(with[name], without[name]));
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(who_hides_and_sends_no_receipts_is_seen_by_nobody) {
+  auto hidden = [](town& x, bool it) {
+    x.does("bob", wire::set_presence{wire::presence_change::visibility, wire::visibility::nobody});
+    x.does("bob", wire::set_privacy{wire::privacy_change::receipts, {}, false});
+    x.approach();
+    if (!it)
+      return;
+    receive_all(x);
+    read_all(x);
+    x.does("bob", wire::set_presence{wire::presence_change::away});
+  };
+  auto with = live(hidden, true);
+  auto without = live(hidden, false);
+  for (auto& name : observers)
+    BOOST_TEST((with[name] == without[name]),
+               name << ": " << first_difference(with[name], without[name]));
+}
+
+BOOST_AUTO_TEST_CASE(an_inviter_cannot_tell_a_block_from_a_setting) {
+  auto invited = [](town& x, bool it) {
+    if (it)
+      x.does("bob", wire::change_contact{"admin", how::block});
+    else
+      x.does("bob", wire::set_privacy{wire::privacy_change::add, wire::audience::contacts});
+    BOOST_TEST(x.does<wire::change>("admin", wire::invite{x.club, {"bob"}}).pending);
+    x.approach();
+  };
+  auto with = live(invited, true)["admin"];
+  auto without = live(invited, false)["admin"];
+  BOOST_TEST((with == without), first_difference(with, without));
+}
