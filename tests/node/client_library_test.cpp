@@ -31,6 +31,11 @@ struct listener final : client::events {
   std::vector<seq_t> sent;
   size_t losses = 0;
   bool refused = false;
+  std::vector<ec> not_sent;
+
+  void on_send_refused(conversation_id, uint64_t, const wire::error& why) override {
+    not_sent.push_back(why.code);
+  }
 
   void on_refused(const wire::error&) override {
     refused = true;
@@ -278,6 +283,44 @@ BOOST_AUTO_TEST_CASE(a_download_is_what_was_sent_whatever_was_left_of_another_on
     std::ifstream in{dir.path() / "copy"};
     BOOST_TEST((std::string{std::istreambuf_iterator<char>{in}, {}} == table));
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_long_wait_is_handed_over_and_a_short_one_is_waited_out) {
+  register_person(node, "bob");
+  auto ada = import_person(node, "ada");
+  auto room = ada.ask<wire::change>(wire::create_room{1, "room", {"bob"}})->room;
+  auto slow = [&](uint32_t seconds) {
+    ada.ask<wire::change>(
+      wire::change_room{.room = room, .what = wire::room_change::slow, .seconds = seconds});
+  };
+  slow(3600);
+  client::client bob{context, options_of("bob"), heard};
+  bob.start();
+  for (auto text : {"one", "two", "three"})
+    bob.send(room, {{}, text});
+  wait("all are answered", [&] { return bob.unacknowledged() == 0; });
+  BOOST_TEST(bob.has_feature(wire::feature_safety));
+  BOOST_TEST(heard.sent.size() == 1u);
+  BOOST_TEST((heard.not_sent == std::vector{ec::too_fast, ec::too_fast}));
+  slow(1);
+  for (auto text : {"four", "five"})
+    bob.send(room, {{}, text});
+  wait("both are stored", [&] { return heard.sent.size() == 3; });
+}
+
+BOOST_AUTO_TEST_CASE(who_is_out_of_a_room_recalls_without_learning_a_place) {
+  register_person(node, "bob");
+  auto ada = import_person(node, "ada");
+  auto room = ada.ask<wire::change>(wire::create_room{1, "room", {"bob"}})->room;
+  client::client bob{context, options_of("bob"), heard};
+  bob.start();
+  bob.send(room, {{}, "regretted"});
+  wait("it is stored", [&] { return heard.sent.size() == 1; });
+  ada.ask<wire::change>(wire::kick{room, {"bob"}});
+  bob.recall(room, heard.sent[0]);
+  wait("it is recalled", [&] { return heard.sent.size() == 2; });
+  BOOST_TEST(heard.sent[1] == 0u);
+  BOOST_TEST(bob.unacknowledged() == 0u);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

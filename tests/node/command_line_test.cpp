@@ -3,7 +3,9 @@
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <fstream>
+#include <map>
 #include <sstream>
 
 #include <sys/stat.h>
@@ -190,7 +192,10 @@ BOOST_AUTO_TEST_CASE(all_that_a_user_can_see_is_exported_line_by_line) {
   for (int i = 0; i < 6; ++i) // More than a page.
     BOOST_TEST(parley("ada", {"send", "--to", "bob", std::string(15'000, 'x')}).status == 0);
   auto all = lines(parley("bob", {"export"}).out);
-  BOOST_REQUIRE(all.size() == 10u);
+  auto before_profile = [](const std::vector<nlohmann::json>& x) {
+    return std::ranges::find_if(x, [](auto& y) { return y["type"] == "profile"; }) - x.begin();
+  };
+  BOOST_REQUIRE(before_profile(all) == 10);
   BOOST_TEST(all[0]["type"] == "user");
   BOOST_TEST(all[0]["name"] == "bob");
   BOOST_TEST(all[1]["type"] == "contact");
@@ -199,7 +204,67 @@ BOOST_AUTO_TEST_CASE(all_that_a_user_can_see_is_exported_line_by_line) {
   BOOST_TEST(all[2]["title"] == "ada");
   BOOST_TEST(all[3]["text"] == "it is me");
   BOOST_TEST(all[9]["seq"] == 7);
-  BOOST_TEST(lines(parley("bob", {"export", "--until", "2020-01-01"}).out).size() == 3u);
+  BOOST_TEST(before_profile(lines(parley("bob", {"export", "--until", "2020-01-01"}).out)) == 3);
+}
+
+BOOST_AUTO_TEST_CASE(an_export_has_what_else_the_node_keeps_about_a_user) {
+  people();
+  BOOST_TEST(parley("bob", {"profile", "--display-name", "Bob B."}).status == 0);
+  BOOST_TEST(parley("bob", {"privacy", "add", "contacts"}).status == 0);
+  BOOST_TEST(parley("eve", {"register"}).status == 0);
+  BOOST_TEST(parley("eve", {"room", "create", "reading", "bob"}).status == 0);
+  wait_until("he is invited", [&] { return !parley("bob", {"invitations"}).out.empty(); });
+  BOOST_TEST(parley("ada", {"send", "--to", "bob", "buy now"}).status == 0);
+  BOOST_TEST(parley("bob", {"report", "--to", "ada", "--seq", "1", "spam", "again"}).status == 0);
+  BOOST_TEST(parley("bob", {"contact", "block", "ada"}).status == 0);
+  auto all = parley("bob", {"export"});
+  BOOST_TEST(all.status == 0, all.err);
+  std::map<std::string, nlohmann::json> last;
+  for (auto& x : lines(all.out))
+    last[x["type"].get<std::string>()] = x;
+  BOOST_TEST(last["profile"]["display_name"] == "Bob B.");
+  BOOST_TEST(last["visibility"]["visibility"] == "contacts");
+  BOOST_TEST(last["privacy"]["add"] == "contacts");
+  BOOST_TEST(last["device"]["current"] == true);
+  BOOST_TEST(last.contains("online_session"));
+  BOOST_TEST(last["contact"]["blocked"] == true);
+  BOOST_TEST(last["message"]["text"] == "buy now");
+  BOOST_TEST(last["invitation"]["title"] == "reading");
+  BOOST_TEST(last["report"]["reason"] == "spam");
+}
+
+BOOST_AUTO_TEST_CASE(a_link_lets_in_until_it_is_revoked_and_a_wave_spares_admins) {
+  people();
+  for (auto name : {"eve", "joe"})
+    BOOST_REQUIRE(parley(name, {"register"}).status == 0);
+  auto id = parley("ada", {"room", "create", "reading"}).out.substr(0, 32);
+  auto as_ada = [&](std::vector<std::string> words) {
+    words.insert(words.end(), {"--room", id});
+    auto done = parley("ada", words);
+    BOOST_TEST(done.status == 0, done.err);
+    return done.out;
+  };
+  auto link = as_ada({"room", "link", "make", "1h", "5"}).substr(0, 65);
+  for (auto name : {"bob", "eve"})
+    BOOST_TEST(parley(name, {"room", "enter", link}).out == id + "\n");
+  auto links = lines(as_ada({"room", "link", "list", "--json"}));
+  BOOST_REQUIRE(links.size() == 1u);
+  BOOST_TEST(links[0]["uses"] == 3);
+  as_ada({"room", "link", "revoke", links[0]["link"].get<std::string>()});
+  BOOST_TEST(parley("joe", {"room", "enter", link}).status == 1);
+  BOOST_TEST(as_ada({"members", "newest"}).starts_with("eve  member  since "));
+  as_ada({"room", "promote", "bob"});
+  BOOST_TEST(as_ada({"room", "wave", "10m"})
+             == "closed the entrance; banned 1, and recalled what they wrote\n");
+  as_ada({"room", "ban", "joe", "--for", "2h", "--reason", "not today"});
+  BOOST_TEST(lines(as_ada({"members", "banned", "--json"})).size() == 2u);
+  auto log = lines(as_ada({"room", "log", "--json", "--limit", "1"}));
+  BOOST_REQUIRE(log.size() == 1u);
+  BOOST_TEST(log[0]["text"] == "not today");
+  BOOST_TEST(log[0]["until"] > log[0]["time"]);
+  BOOST_TEST(as_ada({"room", "transfer", "bob"}).starts_with("offered to bob"));
+  BOOST_TEST(parley("bob", {"room", "claim", "--room", id}).status == 0);
+  BOOST_TEST(as_ada({"members"}).find("bob  owner") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(who_has_read_a_message_is_printed) {

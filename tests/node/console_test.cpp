@@ -231,7 +231,17 @@ BOOST_AUTO_TEST_CASE(people_become_contacts_and_note_something_on_each_other) {
   bob.types("/block ada");
   bob.sees("blocked ada");
   ada.types("/msg bob hello?");
-  ada.sees("! not sent: one of you has blocked the other");
+  ada.sees("stored as #"); // She is not told.
+  bob.types("/msg ada go away");
+  bob.sees("! not sent: ");
+  bob.types("/list");
+  bob.sees("(blocked)");
+  bob.types("/unblock ada");
+  bob.sees("unblocked ada");
+  ada.types("and now?");
+  bob.sees(" ada: and now?");
+  BOOST_TEST(bob.screen().find("hello?") == std::string::npos);
+  BOOST_TEST(ada.screen().find("blocked") == std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(people_see_who_is_there) {
@@ -270,6 +280,10 @@ BOOST_AUTO_TEST_CASE(who_comes_and_goes_is_said_in_plain_words) {
   ada.sees("  read by 0 of 2, received by ");
   bob.types("/leave reading");
   ada.sees(" bob: * left\n");
+  bob.types("/join " + id);
+  bob.sees("! "); // It is closed.
+  ada.types("/entrance open");
+  ada.sees("changed the entrance of");
   bob.types("/join " + id);
   ada.sees(" bob: * joined\n");
   ada.types("/kick bob");
@@ -330,7 +344,7 @@ BOOST_AUTO_TEST_CASE(files_are_sent_saved_and_sent_on_by_commands) {
   bob.types("/save 1 " + path + ".copy");
   bob.sees(": no such file");
   bob.types("/forward 2 eve");
-  eve.sees(" #1 bob: (from ada) [file plan.txt, 200000 bytes]");
+  eve.sees(" #1 bob: [file plan.txt, 200000 bytes]");
   eve.types("/msg bob nice");
   eve.types("/save 1 " + path + ".again");
   eve.sees("saved " + path + ".again");
@@ -361,15 +375,97 @@ BOOST_AUTO_TEST_CASE(an_owner_runs_a_room_by_commands) {
   ada.types("/quiet off");
   bob.sees(" ada: * everybody may write again\n");
   ada.types("/mute 5 bob");
-  bob.sees(" ada: * muted until ");
+  ada.sees(" ada: * muted until "); // In the log, which only admins see.
+  bob.types("and now?");
+  bob.sees("! not sent: may not write here now");
   ada.types("/unmute bob");
-  bob.sees(" ada: * muted no more: bob\n");
+  ada.sees(" ada: * muted no more: bob\n");
   ada.types("/entrance request");
   bob.sees(" ada: * entrance: by request\n");
   ada.types("/ban bob");
-  bob.sees(" ada: * banned: bob\n");
+  ada.sees(" ada: * banned: bob\n");
+  bob.sees(" ada: * removed: bob\n");
   ada.types("/dissolve");
   ada.sees("dissolved ");
+}
+
+BOOST_AUTO_TEST_CASE(a_room_that_is_offered_changes_hands_when_it_is_claimed) {
+  person ada{node, "ada"};
+  person bob{node, "bob"};
+  ada.types("/room create reading bob\n/transfer bob");
+  ada.sees("offered to bob, who may claim the room for 7 days");
+  bob.sees(" ada: * offered the room until ");
+  bob.types("/room reading\n/claim");
+  bob.sees("you own ");
+  bob.types("/inviters owner");
+  ada.sees(" bob: * who may invite: owner\n");
+  bob.types("/newcomers 10m");
+  ada.sees(" bob: * newcomers wait: 10 minutes\n");
+}
+
+BOOST_AUTO_TEST_CASE(slow_mode_says_how_long_the_wait_is) {
+  person ada{node, "ada"};
+  person bob{node, "bob"};
+  ada.types("/room create reading bob\n/slow 1h");
+  bob.sees(" ada: * slow mode: 1 hour\n");
+  bob.types("/room reading one\ntwo");
+  bob.sees("! not sent: this room is in slow mode; the wait is 1 hour");
+  ada.types("/slow off");
+  bob.sees(" ada: * slow mode: off\n");
+  bob.types("three");
+  ada.sees(" bob: three\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_link_lets_in_and_a_wave_puts_out) {
+  person ada{node, "ada"};
+  person eve{node, "eve"};
+  ada.types("/room create reading\n/link make 1h 5");
+  ada.sees("by ada, 5 uses left");
+  ada.sees("/enter ");
+  eve.types("/enter https://chat.example/#enter/" + ada.rest_of_line() + "\nbuy now");
+  ada.sees(" #3 eve: buy now");
+  ada.types("/report 3 spam again and again");
+  ada.sees("  reported");
+  ada.types("/report user eve spam");
+  ada.sees("  reported");
+  ada.types("/report room boring");
+  ada.sees("! why? One of spam, abuse");
+  ada.types("/newest");
+  ada.sees("  eve  member  since ");
+  ada.types("/wave 10m");
+  ada.sees("* recalled #3");
+  ada.types("/ban bob --for 2h --reason not today");
+  ada.sees(": bob  \"not today\"");
+  ada.types("/banned");
+  ada.sees("  2 in all");
+  ada.types("/log");
+  ada.sees(": eve  \"came with a wave\"");
+  ada.sees(" ada: * made a link until ");
+}
+
+BOOST_AUTO_TEST_CASE(who_may_not_be_added_is_invited) {
+  person ada{node, "ada"};
+  person bob{node, "bob"};
+  bob.types("/privacy add contacts");
+  bob.sees("write everybody, add contacts, mention everybody, receipts on");
+  ada.types("/room create reading bob");
+  ada.sees("created ");
+  auto id = ada.rest_of_line();
+  ada.sees("some may have been invited instead");
+  bob.sees("* invitation: " + id + "  reading  by ada");
+  ada.types("/invited");
+  ada.sees("  bob  invited");
+  bob.types("/invitations");
+  bob.sees(id + "  reading  by ada");
+  bob.types("/join " + id);
+  ada.sees(" bob: * joined\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_new_device_is_announced_with_its_address) {
+  person first{node, "ada"};
+  person second{node, "ada"};
+  first.sees("* a new device logged in as you: ");
+  first.sees("from 127.0.0.1");
 }
 
 BOOST_AUTO_TEST_CASE(help_shows_the_commands_and_an_unknown_one_is_refused) {

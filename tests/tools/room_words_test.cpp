@@ -1,5 +1,7 @@
 #include "tools/parley/room_words.hpp"
 
+#include "tools/parley/wave.hpp"
+
 #include <boost/test/unit_test.hpp>
 
 using namespace parley;
@@ -60,6 +62,31 @@ BOOST_AUTO_TEST_CASE(members_are_changed) {
   BOOST_TEST(!is_understood("mute", bob));
 }
 
+BOOST_AUTO_TEST_CASE(a_ban_may_have_an_end_a_wipe_and_a_reason) {
+  auto with = chat::ban_words("bob --for 2h eve --wipe 10m --reason too --loud").value();
+  auto made = request<wire::expel>("ban", with);
+  BOOST_TEST((made.members == std::vector<std::string_view>{"bob", "eve"}));
+  BOOST_TEST(made.until == 1000 + 7'200'000'000);
+  BOOST_TEST(made.wipe == 600u);
+  BOOST_TEST(made.reason == "too --loud");
+  for (auto line : {"bob --for", "bob --for 2", "bob --for 99999d", "bob --fro 2h"})
+    BOOST_TEST(!chat::ban_words(line));
+}
+
+BOOST_AUTO_TEST_CASE(a_wave_takes_plain_members_of_its_time_in_requests_that_fit) {
+  constexpr time_us now = 1'000'000'000;
+  wire::members_page page{.members{}, .more = true};
+  page.members.push_back({.user{}, .name = "admin", .role = wire::room_role::admin, .since = now});
+  page.members.insert(page.members.end(), 300, {.user{}, .name = "new", .since = now});
+  page.members.push_back({.user{}, .name = "old", .since = now - 61'000'000});
+  chat::wave which{room, 60, now};
+  auto next = which.listing();
+  BOOST_TEST(!which.take(page, next));
+  BOOST_TEST(which.next_ban(now).value().members.size() == 256u);
+  BOOST_TEST(which.next_ban(now).value().members.size() == 44u);
+  BOOST_TEST(!which.next_ban(now));
+}
+
 BOOST_AUTO_TEST_CASE(the_room_is_changed) {
   room_words one{{"news"}};
   BOOST_TEST(request<wire::change_room>("rename", one).text == "news");
@@ -74,6 +101,8 @@ BOOST_AUTO_TEST_CASE(the_room_is_changed) {
   room_words kept{{}, 0, {60, 7}};
   BOOST_TEST((request<wire::change_room>("keep", kept).keep == wire::retention{60, 7}));
   BOOST_TEST(!is_understood("paint", one));
+  BOOST_TEST(request<wire::change_room>("slow", {{"7d"}}).seconds == 7 * chat::day_seconds);
+  BOOST_TEST(!is_understood("slow", {{"8d"}}));
 }
 
 BOOST_AUTO_TEST_CASE(help_on_a_mistyped_word_names_the_one_that_was_meant) {

@@ -1,8 +1,14 @@
 #include "tools/client/client.hpp"
 
+#include "schema/identity.hpp"
+#include "schema/limits.hpp"
 #include "tools/client/engine.hpp"
 
 namespace parley::client {
+
+std::string draw_link_code() {
+  return make_token().substr(0, limits::link_code_bytes);
+}
 
 client::client(asio::io_context& context, options how, events& app)
     : context_(context), engine_(std::make_unique<engine>(context, std::move(how), app)) {
@@ -61,8 +67,19 @@ void client::unwatch(const std::vector<std::string>& names) {
   engine_->unwatch(names);
 }
 
+void client::make_link(conversation_id room, uint32_t seconds, uint32_t uses,
+                       handler<wire::links> done) {
+  auto code = draw_link_code();
+  request<wire::links>(wire::change_links{room, wire::link_change::make, code, seconds, uses},
+                       std::move(done));
+}
+
 bool client::online() const noexcept {
   return engine_->online();
+}
+
+bool client::has_feature(std::string_view name) const {
+  return engine_->has_feature(name);
 }
 
 device_id client::device() const noexcept {

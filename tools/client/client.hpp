@@ -92,6 +92,9 @@ using handler = std::function<void(const wire::error&, const Answer&)>;
 /// Hears one answer, of whatever kind.
 using answer_handler = std::function<void(const wire::server_body&)>;
 
+/// Random bytes for wire::change_links.
+std::string draw_link_code();
+
 class engine;
 
 /// Stays online as far as the network allows. Messages are sent in order,
@@ -278,7 +281,73 @@ public:
     request<wire::done>(wire::confirm_notices{std::move(notices)}, std::move(done));
   }
 
+  /// What the user lets others do and see. These and what follows need a node that names
+  /// wire::feature_safety.
+  void privacy(handler<wire::privacy> done) {
+    request<wire::privacy>(wire::ask_privacy{}, std::move(done));
+  }
+
+  void set_privacy(const wire::set_privacy& what, handler<wire::privacy> done) {
+    request<wire::privacy>(what, std::move(done));
+  }
+
+  /// Bans with an end and a reason, and perhaps recalls what they wrote.
+  void expel(const wire::expel& what, handler<wire::change> done) {
+    request<wire::change>(what, std::move(done));
+  }
+
+  /// Takes a room that was offered to the user, or has no owner.
+  void claim(conversation_id room, handler<wire::change> done) {
+    request<wire::change>(wire::change_room{room, wire::room_change::claim}, std::move(done));
+  }
+
+  /// For admins: what was done to people in a room, newest first.
+  void room_log(const wire::read_room_log& what, handler<wire::room_log_page> done) {
+    request<wire::room_log_page>(what, std::move(done));
+  }
+
+  /// The new link is the one with a code; no later answer has that. 0: as the node sees fit.
+  void make_link(conversation_id room, uint32_t seconds, uint32_t uses, handler<wire::links> done);
+
+  void links(conversation_id room, handler<wire::links> done) {
+    request<wire::links>(wire::change_links{room}, std::move(done));
+  }
+
+  void revoke_link(conversation_id room, uint64_t id, handler<wire::links> done) {
+    request<wire::links>(
+      wire::change_links{.room = room, .what = wire::link_change::revoke, .id = id},
+      std::move(done));
+  }
+
+  /// Joins by the code of a link.
+  void enter(conversation_id room, std::string_view code, handler<wire::change> done) {
+    request<wire::change>(wire::enter{room, code}, std::move(done));
+  }
+
+  /// What a link leads to, without joining.
+  void look_at_link(conversation_id room, std::string_view code, handler<wire::invitation> done) {
+    request<wire::invitation>(wire::enter{room, code, true}, std::move(done));
+  }
+
+  /// wire::join accepts one, wire::leave declines it.
+  void invitations(const wire::list_invitations& what, handler<wire::invitations_page> done) {
+    request<wire::invitations_page>(what, std::move(done));
+  }
+
+  /// Asks moderators to look at messages, a room or a user.
+  void report(const wire::report& what, handler<wire::done> done) {
+    request<wire::done>(what, std::move(done));
+  }
+
+  /// Those that the user made.
+  void reports(handler<wire::reports> done) {
+    request<wire::reports>(wire::list_reports{}, std::move(done));
+  }
+
   bool online() const noexcept;
+
+  /// Whether the last welcome named it; false before the first.
+  bool has_feature(std::string_view name) const;
 
   /// 0 before the first login.
   device_id device() const noexcept;

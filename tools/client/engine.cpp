@@ -125,7 +125,7 @@ void engine::send_answered(conversation& c, uint64_t counter, const wire::server
     auto unknown = wire::make_error(ec::internal, "the answer is of another kind");
     auto error = std::get_if<wire::error>(&body);
     auto& why = error == nullptr ? unknown : *error;
-    if (why.retryable) {
+    if (is_waited_out(why)) {
       auto pause = std::max<std::chrono::milliseconds>(
         std::chrono::milliseconds{why.retry_after_ms}, shortest_retry);
       c.out.postponed(counter, now + pause);
@@ -229,6 +229,10 @@ void engine::write(uint64_t number, const frame& bytes, pending how) {
   pending_bytes_ += how.bytes;
   pending_.emplace(number, std::move(how));
   link_->write(bytes);
+}
+
+bool engine::has_feature(std::string_view name) const {
+  return std::find(features_.begin(), features_.end(), name) != features_.end();
 }
 
 // -- time -----------------------------------------------------------------------

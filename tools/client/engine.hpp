@@ -70,6 +70,7 @@ public:
   }
 
   seq_t held(conversation_id id) const;
+  bool has_feature(std::string_view name) const;
 
 private:
   enum class phase { stopped, pausing, connecting, greeting, online };
@@ -225,6 +226,7 @@ private:
   steady_time phase_since_;
   steady_time wakes_at_ = steady_time::max();
   bool turn_scheduled_ = false;
+  std::vector<std::string> features_; ///< Of the last welcome.
   std::minstd_rand random_;
 
   /// Handlers that outlive the client notice.

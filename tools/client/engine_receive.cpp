@@ -63,6 +63,12 @@ void engine::pushed(const wire::server_frame& x, std::string_view bytes) {
     presence_forgotten();
   } else if (auto receipt = std::get_if<wire::receipt>(&x.body)) {
     app_.on_receipt(*receipt);
+  } else if (auto invitation = std::get_if<wire::invitation>(&x.body)) {
+    app_.on_invitation(*invitation);
+  } else if (auto entry = std::get_if<wire::logged>(&x.body)) {
+    app_.on_logged(entry->what);
+  } else if (auto added = std::get_if<wire::device_added>(&x.body)) {
+    app_.on_device_added(added->what);
   } else if (auto closing = std::get_if<wire::closing>(&x.body)) {
     server_closes(*closing);
   } else if (auto error = std::get_if<wire::error>(&x.body)) {

@@ -123,6 +123,7 @@ void engine::on_connected() {
               text_bytes_ = welcome->max_text_bytes;
             credit_sends_ = welcome->credit_sends;
             credit_bytes_ = welcome->credit_bytes;
+            features_.assign(welcome->features.begin(), welcome->features.end());
             here_.deployment = welcome->deployment;
             learn(welcome->nodes);
             if (follow(welcome->home))

@@ -11,9 +11,19 @@ namespace parley::client {
 struct sent_message {
   conversation_id conversation;
   uint64_t counter = 0;
-  seq_t seq = 0; ///< 0: in a live room, and not stored.
+  seq_t seq = 0; ///< 0: in a live room; or a recall at a place that the user does not see.
   time_us time = 0;
 };
+
+/// The longest pause that the client waits out when the node says `too_fast`.
+inline constexpr auto longest_wait = std::chrono::seconds{60};
+
+/// Whether a repeat is worth waiting for. Slow mode and daily limits may name hours: the
+/// application gets such an error, with its `retry_after_ms`.
+inline bool is_waited_out(const wire::error& x) noexcept {
+  return x.retryable
+         && (x.code != ec::too_fast || std::chrono::milliseconds{x.retry_after_ms} <= longest_wait);
+}
 
 /// What a client tells its application, in the thread of its io_context.
 ///
@@ -43,8 +53,8 @@ public:
   /// An own message is stored, and stands at this place; or is told in a live room.
   virtual void on_sent(const sent_message&) {}
 
-  /// An own message was refused for good and is dropped. Later ones go out. By default it is
-  /// reported on standard error.
+  /// An own message was refused for good, or for longer than `longest_wait`, and is dropped.
+  /// Later ones go out. By default it is reported on standard error.
   virtual void on_send_refused(conversation_id, uint64_t /*counter*/, const wire::error& why) {
     std::cerr << "parley: not sent: " << why.text << '\n';
   }
@@ -74,6 +84,15 @@ public:
 
   /// After each login, and when the server lost it: who is online is named anew.
   virtual void on_presence_forgotten() {}
+
+  /// The user was invited to a room; or, with `until` 0, that is over.
+  virtual void on_invitation(const wire::invitation&) {}
+
+  /// A new entry in the log of a room. Its seq counts entries, not messages.
+  virtual void on_logged(const wire::message&) {}
+
+  /// Another device of the user logged in for the first time.
+  virtual void on_device_added(const wire::device&) {}
 
   /// How far another member has received and read.
   virtual void on_receipt(const wire::receipt&) {}

@@ -29,7 +29,7 @@ wire::error local_error(std::string_view text) {
 void transfer::heard(const wire::error& error) {
   if (error.code == ec::none || ended_)
     return;
-  if (!error.retryable)
+  if (!is_waited_out(error))
     return finish(error);
   wait(std::max<std::chrono::milliseconds>(std::chrono::milliseconds{error.retry_after_ms},
                                            shortest_retry));

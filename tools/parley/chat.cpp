@@ -26,6 +26,9 @@ namespace {
 /// Who leaves waits so long for answers to what was sent.
 constexpr auto last_words_within = std::chrono::seconds{3};
 
+/// A send that waits longer is worth a line.
+constexpr uint32_t noticeable_ms = 1000;
+
 class console final : private client::events, private commands::host {
 public:
   explicit console(const options& how)
@@ -200,7 +203,7 @@ private:
   }
 
   void on_send_refused(conversation_id, uint64_t, const wire::error& why) override {
-    screen_.say("! not sent: " + printable(why.text));
+    screen_.say("! not sent: " + to_text(why));
     settled();
   }
 
@@ -219,6 +222,19 @@ private:
     screen_.say("  * " + to_text(x));
   }
 
+  void on_invitation(const wire::invitation& x) override {
+    if (x.until != 0)
+      screen_.say("  * invitation: " + to_text(x) + "; /join ID accepts, /leave ID declines");
+  }
+
+  void on_logged(const wire::message& x) override {
+    screen_.note("  log of " + screen_.names().name_of(x.conversation) + ": " + to_log_line(x));
+  }
+
+  void on_device_added(const wire::device& x) override {
+    screen_.say("  * a new device logged in as you: " + to_text(x) + "; /revoke logs it out");
+  }
+
   void on_receipt(const wire::receipt& x) override {
     screen_.show(x);
   }
@@ -230,6 +246,8 @@ private:
   void on_error(const wire::error& why) override {
     if (!why.retryable)
       screen_.say("  the node says: " + printable(why.text));
+    else if (why.code == ec::too_fast && why.retry_after_ms > noticeable_ms)
+      screen_.note("  will be sent: " + to_text(why));
   }
 
   asio::io_context context_{1};

@@ -37,7 +37,7 @@ void commands::create_live_room(const command& x) {
 void commands::make_room(const command& x, bool live) {
   if (x.words.size() < 2)
     return go_nowhere("/room " + x.words[0] + " TITLE NAMES...; a title with blanks in quotes");
-  wire::create_room what{random_number(), x.words[1], {}, true};
+  wire::create_room what{random_number(), x.words[1], {}};
   what.members.assign(x.words.begin() + 2, x.words.end());
   what.live = live;
   enter(what, "created");
@@ -147,8 +147,10 @@ void commands::quit(const command&) {
 // -- what they share ------------------------------------------------------------------
 
 void commands::change(const wire::client_body& what, const std::string& verb) {
-  ask<wire::change>(what, [this, verb](const wire::change& x) {
+  ask<wire::change>(what, [this, verb, adds = adds_people(what)](const wire::change& x) {
     view_.say(x.asked ? "  asked to be let in" : "  " + verb + " " + to_text(x.room));
+    if (adds && x.pending)
+      view_.note("  " + std::string{perhaps_invited});
   });
 }
 
@@ -158,8 +160,10 @@ void commands::enter(const wire::client_body& what, const std::string& verb) {
   begin_turn();
   ask<wire::change>(
     what,
-    [this, verb](const wire::change& x) {
+    [this, verb, adds = adds_people(what)](const wire::change& x) {
       view_.say(x.asked ? "  asked to be let in" : "  " + verb + " " + to_text(x.room));
+      if (adds && x.pending)
+        view_.note("  " + std::string{perhaps_invited});
       if (x.asked)
         go_nowhere();
       else

@@ -4,9 +4,10 @@
 #include "tools/parley/completion.hpp"
 #include "tools/parley/history_reader.hpp"
 #include "tools/parley/login.hpp"
+#include "tools/parley/render.hpp"
 #include "tools/parley/room_words.hpp"
 #include "tools/parley/screen.hpp"
-#include "tools/text/printable.hpp"
+#include "tools/parley/wave.hpp"
 
 #include <deque>
 #include <functional>
@@ -124,6 +125,29 @@ private:
   void transfer(const command& x);
   void dissolve(const command&);
   void keep(const command& x);
+  void claim(const command&);
+  void inviters(const command& x);
+  void slow(const command& x);
+  void newcomers(const command& x);
+
+  // Against trouble (safety_commands.cpp).
+  void member_list(const command& x);
+  void room_log(const command& x);
+  void stop_wave(const command& x);
+  void ban_wave(const std::shared_ptr<wave>& which);
+  void link(const command& x);
+  void enter_by_link(const command& x);
+  void invitations(const command&);
+  void privacy(const command& x);
+  void report_messages(const command& x);
+  void report_room(const command& x);
+  void report_user(const command& x);
+
+  /// Word number `reason_at` is the reason; the text follows it.
+  void report(const command& x, size_t reason_at, wire::report what);
+
+  /// Says so if there is no conversation on the screen.
+  bool is_in_room();
 
   // Contacts (contact_commands.cpp).
   void contact(const command& x);
@@ -237,7 +261,7 @@ void commands::ask(const wire::client_body& what, std::function<void(const Answe
     if (error.code == ec::none)
       use(x);
     else
-      view_.say("! " + text::printable(error.text));
+      view_.say("! " + to_text(error));
     if (error.code != ec::none && failed)
       failed();
     program_.settled();

@@ -1,5 +1,6 @@
 #include "tools/parley/completion.hpp"
 
+#include "schema/wire.hpp"
 #include "tools/parley/command.hpp"
 #include "tools/text/utf8.hpp"
 
@@ -103,6 +104,8 @@ std::optional<words> complete(std::string_view line, size_t start, const vocabul
   else if (row->words.find("ROOM") != std::string_view::npos)
     more =
       rooms_like(known, line.substr(line.find_first_not_of(separators, verb.size() + 1)), word);
+  else if (shape == "REASON")
+    more = that_begin({wire::report_reason_names.begin(), wire::report_reason_names.end()}, word);
   else if (shape == "TOPIC")
     more = that_begin(known.topics, word);
   else if (shape.find('|') != std::string::npos)

@@ -218,12 +218,9 @@ void commands::forward(const command& x) {
                                : nullptr;
       if (content == nullptr)
         return view_.say("! there is nothing to send on");
-      wire::content_extra extra{.forwarded = message->sender_name};
-      if (content->extra) {
+      wire::content_extra extra; // Names no author: the node could not check that.
+      if (content->extra)
         extra.thing = content->extra->thing;
-        if (!content->extra->forwarded.empty())
-          extra.forwarded = content->extra->forwarded;
-      }
       send_on(*to, *message, with({content->kind, content->body}, std::move(extra)));
     });
 }

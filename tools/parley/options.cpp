@@ -7,6 +7,7 @@
 
 #include "tools/client/connect_options.hpp"
 #include "tools/parley/render.hpp"
+#include "tools/parley/safety_words.hpp"
 #include "tools/parley/time_text.hpp"
 #include "tools/text/suggestion.hpp"
 
@@ -49,6 +50,16 @@ void add_times(CLI::App& to, options& result) {
   to.add_option_function<std::string>(
     "--until", [&result](const std::string& x) { result.until = read_time(x).last; },
     "Not after this day or minute");
+}
+
+void add_duration(CLI::App& to, const char* name, uint32_t& seconds, const char* help) {
+  auto read = [&seconds](const std::string& x) {
+    auto found = parse_duration(x);
+    if (!found)
+      throw CLI::ValidationError(x + ": a time is as 90s, 10m, 2h or 7d");
+    seconds = *found;
+  };
+  to.add_option_function<std::string>(name, read, help);
 }
 
 // CLI11 takes a word in brackets for a list, and drops them: such words get a sign before
@@ -175,10 +186,44 @@ options parse_options(int argc, char** argv) {
   room->add_option("--messages", result.with.keep.messages,
                    "Of keep: the last ones that stay; by default all");
   room->add_flag("--live", result.with.live, "Of create: what is written there is not stored");
+  add_duration(*room, "--for", result.with.ban_for,
+               "Of ban: how long, as 2h or 7d; by default for ever");
+  add_duration(*room, "--wipe", result.with.wipe, "Of ban: recalls what they wrote in that time");
+  room->add_option("--reason", result.with.reason, "Of ban: for admins, and for who is banned");
+  room->add_option("--limit", result.limit, "Of log: entries")
+    ->check(CLI::PositiveNumber)
+    ->capture_default_str();
+  room->add_flag("--json", result.json, "Of log and link: one JSON object per line");
   auto members = add("members", "Prints who is in a room", action::members, "cli");
   members->add_option("--room", result.room, "The room: its id, or the start of id or title")
     ->required();
   members->add_flag("--json", result.json, "One JSON object per line");
+  std::string member_list = "members";
+  members->add_option("which", member_list, "Or who came last first, asks, is invited, is banned")
+    ->check(CLI::IsMember({"members", "newest", "asking", "invited", "banned"}));
+  add("invitations",
+      "Prints the rooms to which you are invited; room join accepts, room leave declines",
+      action::invitations, "cli")
+    ->add_flag("--json", result.json, "One JSON object per line");
+  auto privacy =
+    add("privacy", "Prints, or changes, what others may do to you", action::privacy, "cli");
+  privacy->add_option("words", result.with.words,
+                      "write|add|mention everybody|contacts|nobody, or receipts on|off");
+  privacy->add_flag("--json", result.json, "As JSON");
+  auto report =
+    add("report", "Asks moderators to look at messages, a room or a user", action::report, "cli");
+  std::string reason;
+  report->add_option("reason", reason, "Why")
+    ->required()
+    ->check(CLI::IsMember(std::vector<std::string>{wire::report_reason_names.begin(),
+                                                   wire::report_reason_names.end()}));
+  report->add_option("text", result.text, "What the moderators should know");
+  add_target(*report, result);
+  report
+    ->add_option("--seq", result.seqs, "Numbers of messages, as 17,18; by default the conversation")
+    ->delimiter(',')
+    ->allow_extra_args(false);
+  report->add_option("--about", result.about, "The name of a user to report");
   auto broadcast = add("broadcast", "Sends a text to everybody who has an account, as a service",
                        action::broadcast, "cli");
   broadcast->add_option("text", result.text, "The text; - reads standard input")->required();
@@ -316,7 +361,8 @@ options parse_options(int argc, char** argv) {
     std::fprintf(stderr, "parley: %s\n", why.c_str());
     std::exit(bad_options);
   };
-  result.limit_given = history->count("--limit") + search->count("--limit") != 0;
+  result.limit_given =
+    history->count("--limit") + search->count("--limit") + room->count("--limit") != 0;
   if (result.device.empty())
     result.device = "chat";
   if (auto read = connect.read(result.nodes, result.tls, result.websocket); !read.ok())
@@ -339,15 +385,20 @@ options parse_options(int argc, char** argv) {
   }
   if (result.what == action::revoke && result.revoked.empty() == !result.others)
     fail("revoke DEVICES... or revoke --others");
+  wire::read_word(member_list, result.members);
+  wire::read_word(reason, result.reason);
+  if (result.what == action::privacy && !privacy_request(result.with.words))
+    fail(std::string{privacy_usage});
   result.with.keep.seconds = days * day_seconds;
   if (auto what = parse_conversation_change(setting, minutes))
     result.settings = *what;
-  auto needs_target = result.what == action::send || result.what == action::send_file
-                      || result.what == action::save || result.what == action::history
-                      || result.what == action::change_conversation
-                      || result.what == action::change_message
-                      || result.what == action::hide_message || result.what == action::readers
-                      || (result.what == action::change_room && result.word != "create");
+  auto needs_target =
+    result.what == action::send || result.what == action::send_file || result.what == action::save
+    || result.what == action::history || result.what == action::change_conversation
+    || result.what == action::change_message || result.what == action::hide_message
+    || result.what == action::readers
+    || (result.what == action::report && (result.about.empty() || !result.seqs.empty()))
+    || (result.what == action::change_room && result.word != "create" && result.word != "enter");
   auto no_target = needs_target && result.to.empty() && result.room.empty();
   if (no_target && result.what == action::change_room && !is_room_change(result.word))
     fail(room_help(result.word));

@@ -42,7 +42,10 @@ enum class action {
   members,
   broadcast,
   notices,
-  import_account
+  import_account,
+  invitations,
+  privacy,
+  report
 };
 
 struct options {
@@ -65,7 +68,7 @@ struct options {
   std::vector<std::string> mentions; ///< Who is to notice it.
   wire::revision_kind revision = wire::revision_kind::recall;
   std::string word;           ///< What to do to a room ...
-  room_words with;            ///< ... and how.
+  room_words with;            ///< ... and how. Also the words of `privacy`.
   uint64_t counter = 0;       ///< Of a broadcast; 0: a new one.
   bool follow = false;        ///< Waits for more.
   std::filesystem::path path; ///< Of a file to send, or to write.
@@ -79,6 +82,10 @@ struct options {
   bool others = false;                                         ///< ... or all but this one.
   std::optional<std::string> display_name;                     ///< To be set, and ...
   std::optional<std::string> avatar;                           ///< ... this.
+  wire::member_list members = wire::member_list::members;
+  wire::report_reason reason = wire::report_reason::other; ///< Of a report ...
+  std::vector<seq_t> seqs;                                 ///< ... of these messages ...
+  std::string about;                                       ///< ... or this user.
   bool json = false;
   uint64_t count = 0;  ///< Messages to wait for; 0: any number.
   double seconds = 0;  ///< To listen; 0: for ever.

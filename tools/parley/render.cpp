@@ -1,18 +1,13 @@
 #include "tools/parley/render.hpp"
 
 #include "schema/id_text.hpp"
+#include "tools/parley/time_text.hpp"
 
 #include <chrono>
 #include <cstdio>
 #include <ctime>
 
 namespace parley::chat {
-
-namespace {
-
-constexpr time_us second = 1'000'000;
-
-} // namespace
 
 time_us now() {
   auto time = std::chrono::system_clock::now().time_since_epoch();
@@ -28,7 +23,7 @@ std::optional<conversation_id> parse_id(std::string_view text) {
 }
 
 std::string to_time(time_us time) {
-  auto then = static_cast<std::time_t>(time / second);
+  auto then = static_cast<std::time_t>(time / one_second);
   auto now = std::time(nullptr);
   std::tm then_parts{};
   std::tm now_parts{};

@@ -70,6 +70,27 @@ std::string to_text(const wire::online_day& x);
 /// "ada  owner"
 std::string to_text(const wire::member& x);
 
+/// As that list has it: "eve  banned  until 13:00:34  \"spam\"", "bob  member  since 13:00:34"
+std::string to_text(const wire::member& x, wire::member_list in);
+
+/// "90 seconds", "2 days"
+std::string to_duration(uint64_t seconds);
+
+/// An entry of the log of a room: "13:00:34 ada: * banned: eve"
+std::string to_log_line(const wire::message& x);
+
+/// "ID  general  by ada, 3 members, until 2026-11-30 14:05"
+std::string to_text(const wire::invitation& x);
+
+/// "5d0c8c1c3a4b9e77  by ada, 100 uses left, until 2026-11-30 14:05"
+std::string to_text(const wire::link& x);
+
+/// "write everybody, add contacts, mention nobody, receipts on"
+std::string to_text(const wire::privacy& x);
+
+/// The text of an error, and how long to wait if that is more than a moment.
+std::string to_text(const wire::error& x);
+
 /// "30 days, 1,000 messages", "for ever"
 std::string to_text(const wire::retention& x);
 

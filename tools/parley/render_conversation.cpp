@@ -42,7 +42,7 @@ static std::string state_of(const wire::conversation& x) {
   if (x.unread > 0)
     result += ")";
   if (x.last_seq != 0)
-    result += "  (left)";
+    result += x.kind == wire::conversation_kind::direct ? "  (blocked)" : "  (left)";
   if (x.pinned)
     result += "  (pinned)";
   if (x.muted_until > now())

@@ -26,6 +26,8 @@ std::string to_text(const wire::device& x) {
   auto result = to_text(x.id) + "  " + std::string{name_of(x.kind)};
   if (!x.label.empty())
     result += "  " + printable(x.label);
+  if (!x.address.empty())
+    result += "  from " + printable(x.address);
   result += x.online ? "  online" : "  last used " + to_time(x.last_used);
   if (x.current)
     result += ", this one";

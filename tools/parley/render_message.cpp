@@ -12,7 +12,13 @@ namespace {
 
 /// Who joins and who leaves does it; the others have it done to them.
 bool is_about_sender(std::string_view sender, const wire::event& x) {
-  return x.members.size() == 1 && x.members[0] == sender;
+  auto needs_name =
+    x.kind == wire::event_kind::link_revoked || x.kind == wire::event_kind::recalled;
+  return !needs_name && x.members.size() == 1 && x.members[0] == sender;
+}
+
+std::string until_of(const wire::event& x) {
+  return x.until == 0 ? "" : " until " + to_time(x.until);
 }
 
 /// What an event has besides names.
@@ -29,6 +35,18 @@ std::string detail_of(const wire::event& x) {
       return ": " + std::string{phrase_of(x.access)};
     case wire::event_kind::keep_changed:
       return ": " + to_text(x.keep);
+    case wire::event_kind::banned:
+      return until_of(x)
+             + (x.seconds == 0 ? "" : ", and recalled the last " + to_duration(x.seconds));
+    case wire::event_kind::offered:
+      return x.members.empty() ? " no more" : until_of(x);
+    case wire::event_kind::link_made:
+      return until_of(x);
+    case wire::event_kind::inviters_changed:
+      return ": " + std::string{name_of(x.role)} + (x.role == wire::room_role::owner ? "" : "s");
+    case wire::event_kind::slow_changed:
+    case wire::event_kind::newcomers_changed:
+      return ": " + (x.seconds == 0 ? "off" : to_duration(x.seconds));
     default:
       return {};
   }
@@ -99,6 +117,8 @@ struct line_of {
       result.append(between).append(member);
       between = ", ";
     }
+    if (x.kind == wire::event_kind::banned && !x.text.empty())
+      result += "  \"" + printable(x.text) + "\"";
     return result;
   }
 
@@ -107,7 +127,8 @@ struct line_of {
       case wire::revision_kind::edit:
         return "* " + number(x.target) + " now says: " + to_line(x.content);
       case wire::revision_kind::recall:
-        return "* recalled " + number(x.target);
+        return "* recalled " + number(x.target)
+               + (x.message == 0 ? "" : ", a reaction to " + number(x.message));
       case wire::revision_kind::react:
         return "* " + printable(x.reaction) + " to " + number(x.target) + " ("
                + std::to_string(x.count) + ")";

@@ -8,12 +8,17 @@
 
 namespace parley::chat {
 
+bool commands::is_in_room() {
+  if (!view_.here())
+    view_.say("! enter a room first: /room ROOM");
+  return view_.here().has_value();
+}
+
 void commands::change_here(std::string_view word, const room_words& with, const std::string& done,
                            const std::string& usage) {
-  auto& room = view_.here();
-  if (!room)
-    return view_.say("! enter a room first: /room ROOM");
-  auto what = room_request(word, with, room->id, now());
+  if (!is_in_room())
+    return;
+  auto what = room_request(word, with, view_.here()->id, now());
   if (!what)
     return view_.say("! " + usage);
   change(*what, done);
@@ -24,7 +29,8 @@ void commands::change_members(const command& x, const std::string& done) {
 }
 
 void commands::ban(const command& x) {
-  change_members(x, "banned");
+  change_here("ban", ban_words(x.line).value_or(room_words{}), "banned",
+              "/ban NAMES... [--for TIME] [--wipe TIME] [--reason TEXT]; a TIME is as 10m, 2h, 7d");
 }
 
 void commands::unban(const command& x) {
@@ -86,7 +92,33 @@ void commands::announce(const command& x) {
 }
 
 void commands::transfer(const command& x) {
-  change_here("transfer", {{x.line}}, "transferred", "/transfer NAME");
+  if (!is_in_room())
+    return;
+  if (x.words.size() != 1)
+    return view_.say("! /transfer NAME");
+  ask<wire::change>(wire::change_room{view_.here()->id, wire::room_change::transfer, x.words[0]},
+                    [this, to = x.words[0]](const wire::change&) {
+                      auto offers = node_->has_feature(wire::feature_safety);
+                      view_.say("  " + (offers ? offer_text(to, how_.user) : "transferred"));
+                    });
+}
+
+void commands::claim(const command&) {
+  change_here("claim", {}, "you own", "/claim");
+}
+
+void commands::inviters(const command& x) {
+  change_here("inviters", {x.words}, "changed who may invite to",
+              "/inviters member, admin or owner");
+}
+
+void commands::slow(const command& x) {
+  change_here("slow", {x.words}, "changed slow mode of", "/slow TIME, from 1s to 7d; or /slow off");
+}
+
+void commands::newcomers(const command& x) {
+  change_here("newcomers", {x.words}, "changed how long newcomers wait in",
+              "/newcomers TIME, from 1s to 7d; or /newcomers off");
 }
 
 void commands::dissolve(const command&) {

@@ -1,6 +1,10 @@
 #include "tools/parley/room_words.hpp"
 
 #include "schema/identity.hpp"
+#include "schema/json/words.hpp"
+#include "schema/limits.hpp"
+#include "tools/parley/command.hpp"
+#include "tools/parley/time_text.hpp"
 #include "tools/text/printable.hpp"
 #include "tools/text/suggestion.hpp"
 
@@ -12,7 +16,7 @@ namespace parley::chat {
 
 namespace {
 
-constexpr time_us minute = 60'000'000;
+constexpr time_us minute = 60 * one_second;
 
 std::optional<wire::member_change> member_change_of(std::string_view word) {
   using wire::member_change;
@@ -49,6 +53,10 @@ std::optional<wire::client_body> change_of_room(std::string_view word, const roo
     what.what = wire::room_change::dissolve;
     return what;
   }
+  if (word == "claim" && words.empty()) {
+    what.what = wire::room_change::claim;
+    return what;
+  }
   if (word == "keep" && words.empty()) {
     what.what = wire::room_change::keep;
     what.keep = with.keep;
@@ -71,6 +79,16 @@ std::optional<wire::client_body> change_of_room(std::string_view word, const roo
   if (auto access = access_of(words.front()); word == "entrance" && access) {
     what.what = wire::room_change::access;
     what.access = *access;
+    return what;
+  }
+  if (word == "inviters" && wire::read_word(words.front(), what.inviters)) {
+    what.what = wire::room_change::inviters;
+    return what;
+  }
+  auto wait = parse_duration(words.front());
+  if (wait && *wait <= limits::room_wait_seconds_max && (word == "slow" || word == "newcomers")) {
+    what.what = word == "slow" ? wire::room_change::slow : wire::room_change::newcomers;
+    what.seconds = *wait;
     return what;
   }
   if (word == "quiet" && (words.front() == "on" || words.front() == "off")) {
@@ -107,6 +125,37 @@ std::string room_help(std::string_view word) {
   return result + (near.empty() ? ": one of " : " One of ") + std::string{room_changes};
 }
 
+std::optional<room_words> ban_words(std::string_view line) {
+  room_words result;
+  while (!line.empty()) {
+    auto word = take_word(line);
+    if (word == "--reason") {
+      result.reason = std::exchange(line, {});
+    } else if (word == "--for" || word == "--wipe") {
+      auto seconds = parse_duration(take_word(line));
+      if (!seconds)
+        return std::nullopt;
+      (word == "--for" ? result.ban_for : result.wipe) = *seconds;
+    } else if (word.starts_with("--")) {
+      return std::nullopt;
+    } else {
+      result.words.emplace_back(word);
+    }
+  }
+  return result;
+}
+
+std::string offer_text(std::string_view to, std::string_view user) {
+  if (normalize_name(to) == user)
+    return "the room is offered to nobody";
+  return "offered to " + text::printable(to) + ", who may claim the room for 7 days";
+}
+
+bool adds_people(const wire::client_body& what) {
+  auto create = std::get_if<wire::create_room>(&what);
+  return create != nullptr ? !create->members.empty() : std::holds_alternative<wire::invite>(what);
+}
+
 std::optional<wire::client_body> room_request(std::string_view word, const room_words& with,
                                               conversation_id room, time_us now) {
   std::vector<std::string_view> names{with.words.begin(), with.words.end()};
@@ -127,6 +176,11 @@ std::optional<wire::client_body> room_request(std::string_view word, const room_
     return wire::invite{room, std::move(names)};
   if (word == "kick")
     return wire::kick{room, std::move(names)};
+  // A plain ban is a change of members, which nodes without wire::feature_safety know as well.
+  if (word == "ban" && (with.ban_for != 0 || with.wipe != 0 || !with.reason.empty()))
+    return wire::expel{room, std::move(names),
+                       with.ban_for == 0 ? 0 : now + with.ban_for * one_second, with.reason,
+                       with.wipe};
   auto change = member_change_of(word);
   if (!change || (word == "mute" && with.minutes == 0))
     return std::nullopt;

@@ -136,7 +136,7 @@ void screen::show(const wire::dropped& x) {
 
 void screen::show(const client::sent_message& x) {
   if (x.seq == 0)
-    return; // It is shown like everybody's.
+    return; // In a live room it is shown like everybody's.
   saw(x.conversation, x.seq);
   names_.read(x.conversation, x.seq); // Who answers has read.
   note("  stored as #" + std::to_string(x.seq));

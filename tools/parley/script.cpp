@@ -73,6 +73,9 @@ const script::row script::table[] = {
   {action::broadcast, &script::broadcast},
   {action::notices, &script::notices},
   {action::import_account, &script::import_account},
+  {action::invitations, &script::invitations},
+  {action::privacy, &script::privacy},
+  {action::report, &script::report},
 };
 
 std::string to_line(nlohmann::json x) {
@@ -161,7 +164,7 @@ void script::on_offline(std::string_view why, std::chrono::milliseconds) {
 }
 
 void script::on_error(const wire::error& why) {
-  postponed_ = printable(why.text);
+  postponed_ = to_text(why);
 }
 
 void script::on_refused(const wire::error& why) {

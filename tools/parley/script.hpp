@@ -27,6 +27,7 @@ namespace parley::chat {
 ///   script_history.cpp     what was written: listening, history, search, export
 ///   script_rooms.cpp       conversations and rooms
 ///   script_people.cpp      contacts, presence, profiles
+///   script_safety.cpp      logs, waves, links, invitations, privacy, reports
 ///   script_account.cpp     devices, passwords, and what services do
 ///
 /// A command that takes long gives up the turn of its device (device_turn.hpp) when it is
@@ -67,12 +68,22 @@ private:
   status export_all();
   status export_contacts(wire::contact_list which);
   status export_messages(conversation_id of);
+  status export_account();
+  status export_safety();
   status readers();
 
   status list();
   status change_conversation();
   status change_room();
   status members();
+
+  status room_log(conversation_id room);
+  status stop_wave(conversation_id room);
+  status link(conversation_id room);
+  status enter_by_link();
+  status invitations();
+  status privacy();
+  status report();
 
   status contacts();
   status change_contact();
@@ -187,8 +198,8 @@ status script::ask(const wire::client_body& what, Use use) {
     login_->request<Answer>(
       what, [answered, retry, &result, use](const wire::error& error, const Answer& x) {
         *answered = true;
-        *retry = error.retryable;
-        result = {error.code, printable(error.text)};
+        *retry = client::is_waited_out(error);
+        result = {error.code, to_text(error)};
         if (result.ok())
           use(x);
       });

@@ -132,8 +132,17 @@ status script::readers() {
 
 // -- all of it ------------------------------------------------------------------------
 
-/// Everything that this user can see, a line each: who it is, their contacts, their
-/// conversations and behind each its messages.
+namespace {
+
+void export_line(std::string_view type, nlohmann::json line) {
+  line["type"] = type;
+  std::cout << to_line(std::move(line)) << "\n";
+}
+
+} // namespace
+
+/// Everything that this user can see, a line each: who it is, their contacts and blocks, their
+/// conversations and behind each its messages, then what else the node keeps about them.
 status script::export_all() {
   std::cout << to_line({{"type", "user"}, {"name", how_.user}}) << "\n";
   using contacts = wire::contact_list;
@@ -160,7 +169,51 @@ status script::export_all() {
         return done;
     }
   } while (!page.empty());
-  return {};
+  auto done = login_->has_feature(wire::feature_devices) ? export_account() : status{};
+  return done.ok() && login_->has_feature(wire::feature_safety) ? export_safety() : done;
+}
+
+status script::export_account() {
+  auto done = ask<wire::user_profile>(
+    wire::ask_profile{}, [](const wire::user_profile& x) { export_line("profile", to_json(x)); });
+  if (done.ok())
+    done = ask<wire::presences>(wire::ask_presence{}, [](const wire::presences& x) {
+      export_line("visibility", {{"visibility", name_of(x.visibility)}});
+    });
+  if (done.ok())
+    done = ask<wire::devices>(wire::list_devices{}, [](const wire::devices& found) {
+      for (auto& x : found.all)
+        export_line("device", to_json(x));
+    });
+  if (done.ok())
+    done = ask<wire::online_times>(wire::read_online_times{{}, how_.since, how_.until},
+                                   [](const wire::online_times& found) {
+                                     for (auto& x : found.days)
+                                       export_line("online_day", to_json(x));
+                                     for (auto& x : found.sessions)
+                                       export_line("online_session", to_json(x));
+                                   });
+  return done;
+}
+
+status script::export_safety() {
+  auto done = ask<wire::privacy>(
+    wire::ask_privacy{}, [](const wire::privacy& x) { export_line("privacy", to_json(x)); });
+  if (done.ok())
+    done =
+      ask_pages<wire::invitations_page>(wire::list_invitations{}, [](const auto& page, auto& next) {
+        for (auto& x : page.invitations) {
+          export_line("invitation", to_json(x));
+          next.after = x.room;
+        }
+        return page.more && !page.invitations.empty();
+      });
+  if (done.ok())
+    done = ask<wire::reports>(wire::list_reports{}, [](const wire::reports& found) {
+      for (auto& x : found.all)
+        export_line("report", to_json(x));
+    });
+  return done;
 }
 
 status script::export_contacts(wire::contact_list which) {
@@ -170,9 +223,7 @@ status script::export_contacts(wire::contact_list which) {
         next.after = x.user;
         if (next.which == wire::contact_list::blocked && x.state != wire::contact_state::none)
           continue; // Stands in another list as well.
-        auto line = to_json(x);
-        line["type"] = "contact";
-        std::cout << to_line(line) << "\n";
+        export_line("contact", to_json(x));
       }
       return page.more && !page.contacts.empty();
     });

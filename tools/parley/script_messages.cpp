@@ -60,7 +60,7 @@ void script::on_sent(const client::sent_message& x) {
 }
 
 void script::on_send_refused(conversation_id, uint64_t, const wire::error& why) {
-  failure_ = {why.code, printable(why.text)};
+  failure_ = {why.code, to_text(why)};
   settled_ = true;
 }
 

@@ -1,13 +1,13 @@
 #include "tools/parley/time_text.hpp"
 
+#include "tools/parley/command.hpp"
+
 #include <array>
 #include <ctime>
 
 namespace parley::chat {
 
 namespace {
-
-constexpr time_us second = 1'000'000;
 
 struct form {
   const char* letters;
@@ -20,7 +20,7 @@ constexpr std::array forms{form{"%Y-%m-%d %H:%M:%S", &std::tm::tm_sec},
 
 time_us begin_of(std::tm parts) {
   parts.tm_isdst = -1;
-  return static_cast<time_us>(std::mktime(&parts)) * second;
+  return static_cast<time_us>(std::mktime(&parts)) * one_second;
 }
 
 /// `mktime` takes February 31 for March 3.
@@ -45,6 +45,17 @@ std::optional<time_span> parse_time(const std::string& text) {
     auto next = parts;
     ++(next.*x.unit);
     return time_span{begin_of(parts), begin_of(next) - 1};
+  }
+  return std::nullopt;
+}
+
+std::optional<uint32_t> parse_duration(std::string_view text) {
+  if (text == "off" || text == "0")
+    return 0;
+  for (auto [letter, unit] : {std::pair{'s', 1u}, {'m', 60u}, {'h', 3600u}, {'d', 86400u}}) {
+    auto count = text.ends_with(letter) ? number_in(text.substr(0, text.size() - 1)) : std::nullopt;
+    if (count && *count <= UINT32_MAX / unit)
+      return static_cast<uint32_t>(*count * unit);
   }
   return std::nullopt;
 }

@@ -4,8 +4,11 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace parley::chat {
+
+inline constexpr time_us one_second = 1'000'000;
 
 /// From the first to the last microsecond of what was named, in microseconds since 1970.
 struct time_span {
@@ -17,5 +20,8 @@ struct time_span {
 /// "2026-11-30", "2026-11-30 14:05", "2026-11-30 14:05:30". Nothing for a day that the
 /// calendar has not got.
 std::optional<time_span> parse_time(const std::string& text);
+
+/// Seconds of "90s", "10m", "2h", "7d"; 0 for "off" and "0".
+std::optional<uint32_t> parse_duration(std::string_view text);
 
 } // namespace parley::chat
