@@ -29,6 +29,7 @@ const std::vector<std::string> observers{"stranger", "contact", "member",
 /// and the former member has left both. The blocked one was a contact, as Ada still is.
 struct town : client_fixture {
   town() {
+    dir->agreed_format = record::format_version;
     for (auto& name : observers)
       come(name);
     come("ada");

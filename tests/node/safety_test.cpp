@@ -60,6 +60,8 @@ BOOST_AUTO_TEST_CASE(what_is_written_during_a_block_never_comes) {
   ada.text_stored("bob", "during");
   restart();
   bob.ask<wire::change>(wire::change_contact{"ada", how::unblock});
+  auto list = bob.ask<wire::conversations_page>(wire::list_conversations{});
+  BOOST_TEST(list->conversations.at(0).last.find("before") != std::string_view::npos);
   ada.text_stored("bob", "after");
   for (std::string text; (text = text_of(*bob.message())) != "after";)
     BOOST_TEST(text == "before"); // Its acknowledgement may have died with the node.

@@ -419,7 +419,7 @@ BOOST_AUTO_TEST_CASE(golden_bytes_of_a_send) {
 
 BOOST_AUTO_TEST_CASE(golden_bytes_of_stored_revisions) {
   auto has_grown_from = [](size_t sample, std::string_view digits) {
-    frame old{from_hex(digits)};
+    frame old{bytes_in(digits)};
     BOOST_TEST(hex(wire::encode(*wire::decode_server(old)).bytes())
                == hex(wire::encode(server_samples().at(sample)).bytes()));
   };

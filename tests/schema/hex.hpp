@@ -25,7 +25,7 @@ inline std::string hex(const key& x, size_t group = 8) {
   return hex(x.bytes(), group);
 }
 
-inline std::string from_hex(std::string_view digits) {
+inline std::string bytes_in(std::string_view digits) {
   std::string result;
   for (size_t i = 0; i < digits.size(); i += digits[i] == ' ' ? 1 : 2)
     if (digits[i] != ' ')

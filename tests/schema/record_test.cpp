@@ -66,7 +66,7 @@ T there_and_back(const T& x) {
 /// The record has got fields since it was written as these bytes. They are read as it is.
 template <class T>
 void has_grown_from(const T& x, std::string_view digits) {
-  auto old = record::decode<T>(frame{from_hex(digits)}.bytes());
+  auto old = record::decode<T>(frame{bytes_in(digits)}.bytes());
   BOOST_REQUIRE(old);
   BOOST_TEST(bytes_of(*old) == bytes_of(x));
 }

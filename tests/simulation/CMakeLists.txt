@@ -4,7 +4,7 @@
 #   PARLEY_SEEDS=100000 build/tests/simulation_test
 
 parley_test(NAME simulation_test
-  SOURCES simulation_test.cpp troubled_test.cpp life.cpp simulated_node.cpp device.cpp shown.cpp
+  SOURCES simulation_test.cpp troubled_test.cpp node_life.cpp simulated_node.cpp device.cpp shown.cpp
   LIBS parley_actors parley_client parley_checker parley_allocator
   TIMEOUT 600 HOT)
 

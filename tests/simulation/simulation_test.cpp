@@ -1,4 +1,4 @@
-#include "tests/simulation/life.hpp"
+#include "tests/simulation/node_life.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -9,7 +9,8 @@ using namespace parley::simulation;
 namespace {
 
 void live_with(faults what, uint64_t lives) {
-  live_many(lives, [what](uint64_t seed, bool trace) { return life{seed, what}.live(150, trace); });
+  live_many(lives,
+            [what](uint64_t seed, bool trace) { return node_life{seed, what}.live(150, trace); });
 }
 
 } // namespace

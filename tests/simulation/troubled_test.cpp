@@ -1,5 +1,5 @@
 #include "schema/identity.hpp"
-#include "tests/simulation/life.hpp"
+#include "tests/simulation/node_life.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -45,9 +45,10 @@ struct written {
   std::optional<bool> blocked{};
 };
 
-class troubled_life : public life {
+class troubled_life : public node_life {
 public:
-  troubled_life(uint64_t seed, faults what, tally& counted) : life(seed, what), counted_(counted) {
+  troubled_life(uint64_t seed, faults what, tally& counted)
+      : node_life(seed, what), counted_(counted) {
     for (auto& one : devices)
       one->watch({[this, user = one->user()](std::string_view x) { received_[user] += x; },
                   [this](std::string_view text, const wire::sent& x) { stored(text, x); }});
@@ -57,7 +58,7 @@ private:
   void act() override {
     watch_evidence();
     if (!node.chance(300))
-      return life::act();
+      return node_life::act();
     auto& one = *devices[dice(devices.size())];
     auto other = name_of_user(dice(users));
     auto what = dice(100);
@@ -159,7 +160,7 @@ private:
   }
 
   std::string next_text(device& from, const std::string& to) override {
-    auto text = life::next_text(from, to);
+    auto text = node_life::next_text(from, to);
     texts_[text] = {from.user(), to, gates_[{to, from.user()}]};
     return text;
   }
@@ -175,7 +176,7 @@ private:
   void make_peace() override {
     for (auto& [users, x] : gates_)
       ++x.changes;
-    life::make_peace();
+    node_life::make_peace();
     for (auto& one : devices)
       one->ask(wire::set_privacy{wire::privacy_change::receipts, {}, true});
   }
@@ -222,7 +223,7 @@ private:
     ++counted_.lives;
     counted_.wiped += wiped_.size();
     counted_.cases += evidence_.size();
-    return life::broken_promises() + why_;
+    return node_life::broken_promises() + why_;
   }
 
   static constexpr std::string_view code = "sixteen bytes ..";

@@ -37,6 +37,13 @@ struct list_entry {
     return visible_end(box, head);
   }
 
+  /// The last record that the user may see, or 0: after a block a stay may have none yet.
+  seq_t last_visible() const noexcept {
+    if (box.joined <= visible_head())
+      return visible_head();
+    return box.earlier.empty() ? 0 : box.earlier.back().last;
+  }
+
   uint64_t unread() const noexcept {
     auto any = box.left == 0 && head_ordinal > box.read_ordinal;
     return any ? head_ordinal - box.read_ordinal : 0;
@@ -49,7 +56,7 @@ struct list_entry {
 
   /// When something happened in it last.
   time_us active() const noexcept {
-    return box.left == 0 ? head_time : box.since;
+    return box.left == 0 && box.joined <= head ? head_time : box.since;
   }
 
   /// Until something is written in it.

@@ -295,7 +295,7 @@ conversation_requests::select(const wire::list_conversations& what) const {
 void conversation_requests::show_page(const waiting_request& x, const selection& what) {
   std::vector<query> queries;
   for (auto id : what.ids) {
-    auto head = state_.list.at(id).visible_head();
+    auto head = state_.list.at(id).last_visible();
     queries.push_back({.range = keys::messages(id, 0, head), .last = true});
     queries.push_back({keys::hidden(id, state_.id, head, head)});
     queries.push_back({keys::with_prefix(keys::conversation(id))});

@@ -237,8 +237,10 @@ struct body_check {
 
   complaint operator()(const wire::change_room& x) const {
     if (x.access > wire::room_access::by_request || x.keep.seconds > limits::retention_seconds_max
-        || x.inviters > wire::room_role::owner || x.seconds > limits::room_wait_seconds_max)
+        || x.inviters > wire::room_role::owner)
       return ec::malformed;
+    if (x.seconds > limits::room_wait_seconds_max)
+      return over(limits::room_wait_seconds_max, "seconds of waiting");
     if (x.what == wire::room_change::transfer)
       return normalize_name(x.text) ? ec::none : ec::bad_name;
     auto is_title = x.what == wire::room_change::title;

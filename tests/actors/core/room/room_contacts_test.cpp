@@ -122,8 +122,8 @@ BOOST_AUTO_TEST_CASE(a_block_refuses_who_blocks_and_keeps_from_them_what_the_oth
   BOOST_TEST((refusal("ada", change("ada", {1, wire::revision_kind::recall})) == ec::none));
   does("bob", "ada", how::unblock);
   BOOST_TEST(history("bob").size() == length);
-  BOOST_TEST((writes("ada", "bob") == ec::none));
-  BOOST_TEST(history("bob").size() == length + 1);
+  auto after = write("ada", "after");
+  BOOST_TEST(history("bob", length + 1).at(0).seq == after);
 }
 
 BOOST_AUTO_TEST_CASE(what_was_refused_for_good_stays_refused) {

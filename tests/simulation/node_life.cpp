@@ -1,4 +1,4 @@
-#include "tests/simulation/life.hpp"
+#include "tests/simulation/node_life.hpp"
 
 #include "actors/core/timeline/visibility.hpp"
 #include "tests/simulation/contacts_agree.hpp"
@@ -53,24 +53,24 @@ void check_memberships(const memory_store& disk, std::string& why) {
 
 } // namespace
 
-life::life(uint64_t seed, faults what) : node(seed, what) {
+node_life::node_life(uint64_t seed, faults what) : node(seed, what) {
   for (uint64_t i = 0; i < users; ++i)
     add_device(name_of_user(i), i + 1);
   for (uint64_t i = 1; i < devices_of_first; ++i)
     add_device(name_of_user(0), users + i);
 }
 
-std::string life::name_of_user(uint64_t i) {
+std::string node_life::name_of_user(uint64_t i) {
   return "user" + std::to_string(i % users);
 }
 
-void life::add_device(const std::string& user, uint64_t id) {
+void node_life::add_device(const std::string& user, uint64_t id) {
   auto token = "token" + std::to_string(id);
   node.make_account(user, device_id{id}, token);
   devices.push_back(std::make_unique<device>(node, judge, user, device_id{id}, token));
 }
 
-void life::act() {
+void node_life::act() {
   auto& one = *devices[node.dice()() % devices.size()];
   auto other = name_of_user(node.dice()());
   auto what = node.dice()() % 100;
@@ -100,12 +100,12 @@ void life::act() {
     one.read(room);
 }
 
-void life::look_after() {
+void node_life::look_after() {
   for (auto& x : devices)
     x->look_after();
 }
 
-void life::settle(int seconds) {
+void node_life::settle(int seconds) {
   auto until = node.now() + std::chrono::seconds{seconds};
   for (unsigned steps = 0; steps < 400'000 && node.now() < until; ++steps) {
     look_after();
@@ -117,7 +117,7 @@ void life::settle(int seconds) {
   }
 }
 
-void life::run(unsigned actions) {
+void node_life::run(unsigned actions) {
   for (unsigned i = 0; i < actions; ++i) {
     act();
     for (auto steps = node.dice()() % 40; steps > 0; --steps)
@@ -127,7 +127,7 @@ void life::run(unsigned actions) {
   }
 }
 
-void life::finish() {
+void node_life::finish() {
   node.no_more_faults();
   for (int round = 0; round < 3; ++round) {
     for (auto& x : devices)
@@ -150,21 +150,21 @@ void life::finish() {
   settle(5);
 }
 
-void life::meet(device& one, const std::string& other, uint64_t n) {
+void node_life::meet(device& one, const std::string& other, uint64_t n) {
   one.meet(other, n);
 }
 
-std::string life::next_text(device&, const std::string&) {
+std::string node_life::next_text(device&, const std::string&) {
   return "text " + std::to_string(++texts);
 }
 
-void life::make_peace() {
+void node_life::make_peace() {
   for (auto& x : devices)
     for (uint64_t i = 0; i < users; ++i)
       x->forgive(name_of_user(i));
 }
 
-std::string life::broken_promises() {
+std::string node_life::broken_promises() {
   auto verdict = judge.finish();
   std::string why;
   if (!verdict.ok())
@@ -186,7 +186,7 @@ std::string life::broken_promises() {
   return why;
 }
 
-std::string life::live(unsigned actions, bool trace) {
+std::string node_life::live(unsigned actions, bool trace) {
   run(actions);
   finish();
   if (trace) {

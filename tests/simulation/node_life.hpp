@@ -10,12 +10,12 @@ namespace parley::simulation {
 
 /// A short life of a node, from a seed: users write, come and go, rooms change, things break. At
 /// the end everything stops breaking, everyone comes back, and the clients' histories are judged.
-class life {
+class node_life {
 public:
   static constexpr unsigned users = 5;
 
-  life(uint64_t seed, faults what);
-  virtual ~life() = default;
+  node_life(uint64_t seed, faults what);
+  virtual ~node_life() = default;
 
   /// Empty if every promise was kept.
   std::string live(unsigned actions, bool trace);
