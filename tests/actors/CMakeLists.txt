@@ -72,7 +72,8 @@ parley_test(NAME actors_test
           session_limits_test.cpp shard_test.cpp
   LIBS parley_actors LABELS actors)
 
-parley_test(NAME who_learns_test SOURCES who_learns_test.cpp LIBS parley_actors parley_json LABELS actors)
+parley_test(NAME who_learns_test SOURCES who_learns_test.cpp closed_account_test.cpp
+  LIBS parley_actors parley_json LABELS actors)
 target_compile_definitions(who_learns_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 
 # What runs actors, with real threads and jobs in place of actors.

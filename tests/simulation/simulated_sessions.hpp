@@ -29,7 +29,7 @@ template <class Node>
 class simulated_sessions {
 public:
   explicit simulated_sessions(Node& node) : node_(node) {
-    // nop
+    commons_.agreed_format = record::format_version;
   }
 
   void open(session_id id, server::receiver receive) {

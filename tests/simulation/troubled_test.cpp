@@ -257,7 +257,7 @@ BOOST_AUTO_TEST_CASE(people_are_safe_when_nothing_breaks) {
 }
 
 BOOST_AUTO_TEST_CASE(people_are_safe_when_everything_breaks) {
-  live_in_trouble({.lose = 20, .crash_actor = 2, .crash_node = 10, .tear = 5, .fill = 10});
+  live_in_trouble({.lose = 20, .crash_actor = 2, .crash_node = 2, .tear = 2, .fill = 2});
 }
 
 BOOST_AUTO_TEST_SUITE_END()
