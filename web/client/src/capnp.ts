@@ -7,5 +7,5 @@ import type { OpenSocket, Socket } from "./wire/connection.js";
 export const capnp: OpenSocket = url => {
   const socket = new WebSocket(url, subprotocol);
   socket.binaryType = "arraybuffer";
-  return new CapnpSocket(socket as Socket<Uint8Array>);
+  return new CapnpSocket(socket as Socket<Uint8Array>, count => crypto.getRandomValues(new Uint8Array(count)));
 };

@@ -1,7 +1,9 @@
 // The entry point parley-chat/capnp for Node, which may have no WebSocket of its own.
 
+import { randomBytes } from "node:crypto";
+
 import { CapnpSocket, subprotocol } from "./capnp/socket.js";
 import type { OpenSocket } from "./wire/connection.js";
 import { openSocket } from "./wire/node_socket.js";
 
-export const capnp: OpenSocket = url => new CapnpSocket(openSocket(url, subprotocol));
+export const capnp: OpenSocket = url => new CapnpSocket(openSocket(url, subprotocol), randomBytes);

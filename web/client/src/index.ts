@@ -12,7 +12,7 @@ export type { OpenSocket, Socket } from "./wire/connection.js";
 export { ParleyError, type ErrorCode } from "./wire/errors.js";
 export { directId, userId } from "./wire/ids.js";
 export type {
-  Access, Contact, Content, ConversationInfo, Device, EventKind, Fields, FileRef, Frame, Gone, Happened, HistoryPage,
-  ListPage, Member, Message, Picture, Place, Presence, Profile, Readers, Receipt, Retention, Revision, Role, Said,
-  Stored, Unknown, Visibility,
+  Access, Audience, Ban, Contact, Content, ConversationInfo, Device, EventKind, Fields, FileRef, Frame, Gone, Happened,
+  HistoryPage, Invitation, ListPage, Member, MembersPage, Message, Picture, Place, Presence, Privacy, Profile, Readers,
+  Reason, Receipt, Report, Retention, Revision, Role, RoomLink, Said, Stored, Unknown, Visibility,
 } from "./wire/types.js";

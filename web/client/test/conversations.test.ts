@@ -186,7 +186,7 @@ suite("conversations", () => node.remove(), () => {
     const room = await bob.chat.createRoom("files");
     const view = room.view();
     await bob.chat.with(ada.name).forward(last(views[1]), room);
-    assert.equal(last(view).forwarded, ada.name);
+    assert.equal(last(view).forwarded, undefined);
     assert.deepEqual(last(view).file, { ...last(view).file, ...picture });
     assert.ok(bytes.equals(await download(bob.chat, last(view))));
   });

@@ -17,8 +17,8 @@ import { inPage } from "../util/page.js";
 import { toError, type ParleyError, type Problem } from "../wire/errors.js";
 import { directId, normalize, userId } from "../wire/ids.js";
 import type {
-  Access, Contact, ConversationInfo, Device, Fields, FileRef, Frame, ListPage, Message, Presence, Profile, Receipt,
-  Said,
+  Access, Contact, ConversationInfo, Device, Fields, FileRef, Frame, Happened, Invitation, ListPage, Message, Presence,
+  Privacy, Profile, Reason, Receipt, Report, Said, Unknown,
 } from "../wire/types.js";
 import { Conversation } from "./conversation.js";
 import { Outbox } from "./outbox.js";
@@ -35,6 +35,12 @@ interface Events {
   presence: Presence;
   receipt: Receipt;
   typing: { conversation: string; user_id: string };
+  /** The user was invited to a room, or with `until` 0 that is over. */
+  invitation: Invitation;
+  /** For admins: a new entry in the log of a room. It is not repeated after a reconnect. */
+  logged: Happened | Unknown;
+  /** Another device of the user has logged in for the first time. */
+  device_added: Device;
   /** The node refused a message or a revision for good. A message stays in the views until `drop`. */
   refused: Entry;
   /** The store is missing, full or broken. The chat goes on in memory. */
@@ -51,6 +57,10 @@ export interface ListOptions {
 }
 
 const logoutTimeout = 5000;
+
+/** Pushes that are events of the same name. */
+const pushEvents =
+  ["conversation", "contact", "presence", "receipt", "typing", "invitation", "logged", "device_added"];
 
 export const storeName = (url: string, user: string): string => `parley ${httpUrl(url)} ${normalize(user)}`;
 
@@ -147,6 +157,11 @@ export class Chat extends Emitter<Events> {
     return this.conversation((await this.request<{ room: string }>("create_room", fields)).room);
   }
 
+  /** To rooms. `join` of the conversation accepts one, and `leaveRoom` declines it. */
+  invitations(): Promise<Invitation[]> {
+    return this.pages("invitations", "invitations", {});
+  }
+
   /** Removes a refused message from the outbox. */
   drop(key: string): void {
     this.outbox.drop(key);
@@ -187,6 +202,25 @@ export class Chat extends Emitter<Events> {
   async setProfile(changes: { display_name?: string; avatar?: string }): Promise<void> {
     const { display_name, avatar } = await this.profile();
     await this.request("set_profile", { display_name, avatar, ...changes });
+  }
+
+  privacy(): Promise<Privacy> {
+    return this.request("privacy");
+  }
+
+  /** Changes one setting, and returns all. */
+  setPrivacy(what: { [K in keyof Privacy]: Pick<Privacy, K> }[keyof Privacy]): Promise<Privacy> {
+    return this.request("set_privacy", what);
+  }
+
+  /** Asks moderators to look at a user. Conversations report messages and rooms. */
+  async report(user: string, reason: Reason, text?: string): Promise<void> {
+    await this.request("report", { user, reason, text });
+  }
+
+  /** Those that the user made, oldest first. */
+  reports(): Promise<Report[]> {
+    return this.pages("reports", "reports", {});
   }
 
   devices(): Promise<Device[]> {
@@ -302,7 +336,7 @@ export class Chat extends Emitter<Events> {
     } else if (member === "typing") {
       void this.conversation(value.conversation).typed(value.user_id);
     } else if (member === "hidden") {
-      this.conversation(value.conversation).views().forEach(view => view.hide(value.seqs));
+      this.conversation(value.conversation).views().forEach(view => view.erase(value.seqs, "hidden"));
     } else if (member === "presence") {
       this.#presences.set(value.name, value);
     } else if (member === "presence_forgotten") {
@@ -311,7 +345,7 @@ export class Chat extends Emitter<Events> {
       if (this.#watched.size)
         this.watch([...this.#watched]).catch(ignore);
     }
-    if (["conversation", "contact", "presence", "receipt", "typing"].includes(member))
+    if (pushEvents.includes(member))
       this.emit(member as keyof Events, value as never);
     this.emit("push", push);
   }

@@ -7,7 +7,8 @@ import { Emitter } from "../util/emitter.js";
 import { normalize, userId } from "../wire/ids.js";
 import { bodyOf, clientId, referencesOf } from "../wire/messages.js";
 import type {
-  Access, Content, ConversationInfo, HistoryPage, Member, Message, Readers, Receipt, Retention, Role, Said, Stored,
+  Access, Ban, Content, ConversationInfo, Happened, HistoryPage, Invitation, Member, Message, Readers, Reason, Receipt,
+  Retention, Role, RoomLink, Said, Stored, Unknown,
 } from "../wire/types.js";
 import type { Chat } from "./chat.js";
 import { View } from "./view.js";
@@ -90,7 +91,7 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.send({ ...referencesOf(options), file: await this.#chat.upload(file, options) });
   }
 
-  /** Sends a message of this conversation to another one, with the name of its author. */
+  /** Sends a message of this conversation to another one. Only the user's own messages name their author. */
   async forward(message: Said, to: Conversation): Promise<Stored> {
     if (message.file)
       await this.#request("keep_file", { seq: message.edited ?? message.seq });
@@ -104,7 +105,7 @@ export class Conversation extends Emitter<ConversationEvents> {
       { target: seq, change: "edit", ...referencesOf(original ?? {}), ...toContent(what) });
   }
 
-  /** Deletes a message for everybody. */
+  /** Deletes a message for everybody, also after leaving or blocking. The `seq` of the result is 0 then. */
   recall(seq: number): Promise<Stored> {
     return this.#enqueue("revise", { target: seq, change: "recall" });
   }
@@ -115,6 +116,18 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   unreact(seq: number, reaction: string): Promise<Stored> {
     return this.#enqueue("revise", { target: seq, change: "unreact", reaction });
+  }
+
+  /** For admins: removes the latest reaction of this kind from a message. Does nothing if there is none. */
+  async recallReaction(seq: number, reaction: string): Promise<void> {
+    const record = (await this.load(seq) as Said | undefined)?.reaction_records?.[reaction];
+    if (typeof record === "number")
+      await this.recall(record);
+  }
+
+  /** Asks moderators to look at messages, or without `seqs` at the room. In a live room, `user` wrote `text`. */
+  async report(reason: Reason, what: { seqs?: number[]; text?: string; user?: string } = {}): Promise<void> {
+    await this.#request("report", { reason, ...what });
   }
 
   /** Deletes messages for this user only. */
@@ -158,12 +171,14 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   // -- rooms -------------------------------------------------------------------------------------
 
-  members(which: "members" | "asking" | "banned" = "members"): Promise<Member[]> {
+  members(which: "members" | "newest" | "asking" | "invited" | "banned" = "members"): Promise<Member[]> {
     return this.#chat.pages("members", "members", { room: this.id, which });
   }
 
+  /** `owner` offers the room to a member, who takes it with `claim`. `slow` and `newcomers` are seconds. */
   changeRoom(what: { title: string } | { announcement: string } | { access: Access } | { quiet: boolean }
-    | { owner: string } | { keep: Retention } | { dissolve: true }): Promise<void> {
+    | { owner: string } | { claim: true } | { keep: Retention } | { inviters: Role } | { slow: number }
+    | { newcomers: number } | { dissolve: true }): Promise<void> {
     return this.#manage("change_room", undefined, what);
   }
 
@@ -180,10 +195,46 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.#manage("kick", members);
   }
 
+  /** Bans people, also those who are not in the room. */
+  expel(members: string[], ban?: Ban): Promise<void> {
+    return this.#manage("expel", members, ban);
+  }
+
+  /** For admins: what was done to people here, newest first. `next` is the `before` of the next page. */
+  log(before = 0): Promise<{ messages: (Happened | Unknown)[]; next?: number }> {
+    return this.#chat.request("room_log", { room: this.id, before });
+  }
+
+  /** Admins get all links of the room, other members their own. */
+  links(): Promise<RoomLink[]> {
+    return this.#links({});
+  }
+
+  /** By default it holds for 7 days and 100 people. */
+  async makeLink(limits?: { seconds?: number; uses?: number }): Promise<Required<RoomLink>> {
+    return (await this.#links({ change: "make", ...limits })).find(x => x.code) as Required<RoomLink>;
+  }
+
+  async revokeLink(link: string): Promise<void> {
+    await this.#links({ change: "revoke", link });
+  }
+
+  /** What the code of a link leads to. It uses nothing up. */
+  look(code: string): Promise<Invitation> {
+    return this.#chat.request("enter", { room: this.id, code, look: true });
+  }
+
+  /** Joins by the code of a link. */
+  enter(code: string): Promise<void> {
+    return this.#manage("enter", undefined, { code });
+  }
+
+  /** Also accepts an invitation. */
   join(): Promise<void> {
     return this.#manage("join");
   }
 
+  /** Also declines an invitation. */
   leaveRoom(): Promise<void> {
     return this.#manage("leave");
   }
@@ -218,6 +269,8 @@ export class Conversation extends Emitter<ConversationEvents> {
       this.views().forEach(view => view.add(message));
       if (message.type !== "event") // Writing counts as reading.
         this.receipt({ user_id, delivered: seq, read: seq });
+    } else if (message.type === "revision") { // A recall that lies outside the user's stay.
+      this.views().forEach(view => view.erase([message.target], "recalled"));
     } else {
       if (this.live.set(clientId(message.client_id), message).size > maxLiveMessages)
         this.live.delete(this.live.keys().next().value!);
@@ -257,7 +310,18 @@ export class Conversation extends Emitter<ConversationEvents> {
     });
   }
 
+  /** @internal One message as it is now. */
+  async load(seq: number): Promise<Message | undefined> {
+    return (await this.#request<HistoryPage>("history", { from: seq, to: seq })).messages[0];
+  }
+
+  #links(fields: object): Promise<RoomLink[]> {
+    return this.#chat.pages("links", "links", { room: this.id, ...fields });
+  }
+
   #enqueue(member: Entry["member"], fields: Entry["fields"]): Promise<Stored> {
+    if (normalize(fields.forwarded ?? "") !== this.#chat.user) // The node drops it, so the views must not show it.
+      fields = { ...fields, forwarded: undefined };
     return this.#chat.outbox.add({ conversation: this.id, peer: this.peer, member, fields });
   }
 

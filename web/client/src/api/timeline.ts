@@ -2,7 +2,7 @@
 
 import type { ErrorCode, Problem } from "../wire/errors.js";
 import { revised } from "../wire/messages.js";
-import type { Message, Revision } from "../wire/types.js";
+import type { Message, Revision, Said } from "../wire/types.js";
 
 export type Shown = Exclude<Message, Revision> & {
   /** Unique in its view. */
@@ -18,8 +18,14 @@ export type Shown = Exclude<Message, Revision> & {
 /** The messages from seq `from` on, oldest first, with their revisions applied. */
 export function currentMessages(records: Map<number, Message>, from: number, user?: string): Message[] {
   const messages = new Map<number, Message & Pick<Shown, "reacted">>();
-  for (const x of [...records.values()].filter(x => x.seq >= from).sort((a, b) => a.seq - b.seq))
-    if (x.type === "revision") {
+  const all = [...records.values()].filter(x => x.seq >= from).sort((a, b) => a.seq - b.seq);
+  const recalledReactions = new Set(all.map(x => x.type === "revision" && x.message && x.target));
+  for (const x of all.filter(x => !recalledReactions.has(x.seq)))
+    if (x.type === "revision" && x.message) { // The counts so far are wrong. The view loads the message again.
+      const [target, loaded] = [messages.get(x.message), records.get(x.message) as Said];
+      if (target?.type === "message")
+        messages.set(x.message, { ...target, reactions: loaded.reactions });
+    } else if (x.type === "revision") {
       const target = messages.get(x.target);
       const reacted = target?.reacted?.filter(y => x.sender !== user || y !== x.reaction) ?? [];
       if (x.sender === user && x.change === "react")

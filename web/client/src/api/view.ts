@@ -6,7 +6,7 @@ import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { rethrowRetryable } from "../wire/errors.js";
 import { clientId, tombstone } from "../wire/messages.js";
-import type { HistoryPage, Message } from "../wire/types.js";
+import type { Gone, HistoryPage, Message } from "../wire/types.js";
 import type { Chat } from "./chat.js";
 import type { Conversation } from "./conversation.js";
 import { currentMessages, type Shown } from "./timeline.js";
@@ -90,14 +90,16 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   add(message: Message): void {
     if (!this.#records.has(message.seq))
       this.#records.set(message.seq, message);
+    if (message.type === "revision" && this.#records.has(message.message!))
+      this.#reload(message.message!).catch(ignore);
     this.changed();
   }
 
   /** @internal */
-  hide(seqs: number[]): void {
+  erase(seqs: number[], why: Gone["why"]): void {
     for (const [seq, message] of this.#records)
       if (seqs.includes(seq))
-        this.#records.set(seq, tombstone(message, "hidden"));
+        this.#records.set(seq, tombstone(message, why));
     this.changed();
   }
 
@@ -115,6 +117,16 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
 
   #inTurn<T>(load: (online: boolean) => Promise<T>): Promise<T> {
     return this.#loading = this.#loading.catch(ignore).then(() => this.#chat.settled()).then<T>(load);
+  }
+
+  /** Without a connection, the next `refresh` does it. */
+  #reload(seq: number): Promise<void> {
+    return this.#inTurn(async online => {
+      const message = online && await this.#conversation.load(seq);
+      if (message)
+        this.#records.set(seq, message);
+      this.changed();
+    });
   }
 
   /** Shows one more page of the records before a seq. Returns whether there are more. */

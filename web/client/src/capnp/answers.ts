@@ -14,7 +14,14 @@ const same = (x: object) => x;
 const withUserId = <T extends { user: schema.Id }>({ user, ...rest }: T) => ({ ...rest, user_id: user });
 const endOfMute = (time: bigint) => time === forever ? "forever" : time;
 const nextUser = (more: boolean, rows: { user: schema.Id }[]) => more ? rows.at(-1)?.user : undefined;
-const nextId = (id: schema.Id) => id.high || id.low ? id : undefined;
+const optionalId = (id: schema.Id) => id.high || id.low ? id : undefined;
+
+const device = ({ id, ...rest }: schema.ServerFrame_Device) => ({ ...rest, device: hex64(id) });
+
+const memberRow = (x: schema.ServerFrame_Member) => ({
+  ...withUserId(x), owner: undefined, muted_until: endOfMute(x.muted_until),
+  since: optional(x.since), until: optional(x.until), reason: optional(x.reason),
+});
 
 const error = ({ code, text, retryable, retry_after_ms }: schema.Error) =>
   ({ code, text, retryable, ...retryable && { retry_after_ms } });
@@ -39,7 +46,8 @@ const answers: { [M in keyof Members]: (x: Members[M], links?: Links) => object 
   session: x =>
     ({ ...withUserId(x), device: hex64(x.device), token: optional(x.token), ticket_key: optional(x.ticket_key) }),
   proof: bytes => ({ bytes }),
-  devices: x => ({ devices: x.devices.map(({ id, ...rest }) => ({ ...rest, device: hex64(id) })) }),
+  devices: x => ({ devices: x.devices.map(device) }),
+  device_added: device,
 
   message,
   live: message,
@@ -66,10 +74,15 @@ const answers: { [M in keyof Members]: (x: Members[M], links?: Links) => object 
   file_piece: x => ({ ...x, file: undefined }),
 
   change: x => ({ ...x, repeated: undefined }),
-  members: ({ more, ...x }) => ({
-    ...x, next: nextUser(more, x.members),
-    members: x.members.map(y => ({ ...withUserId(y), owner: undefined, muted_until: endOfMute(y.muted_until) })),
-  }),
+  members: ({ more, ...x }) => ({ ...x, members: x.members.map(memberRow), next: nextUser(more, x.members) }),
+  invitation: same,
+  invitations: ({ more, invitations }) => ({ invitations, next: more ? invitations.at(-1)?.room : undefined }),
+  links: x => ({ ...x, links: x.links.map(({ id, ...y }) => ({ ...y, link: hex64(id), code: optional(y.code) })) }),
+  room_log: x => ({ ...withMessages(x), next: optional(x.next) }),
+  logged: message,
+
+  privacy: same,
+  reports: x => ({ reports: x.reports.map(y => ({ ...y, conversation: optionalId(y.conversation) })) }),
 
   contact: withUserId,
   contacts: ({ more, ...x }) => ({ ...x, contacts: x.contacts.map(withUserId), next: nextUser(more, x.contacts) }),
@@ -83,8 +96,8 @@ const answers: { [M in keyof Members]: (x: Members[M], links?: Links) => object 
   }),
 
   notices: x => ({ notices: x.notices.map(({ name, ...rest }) => ({ ...withUserId(rest), user: name })) }),
-  accounts: x => ({ accounts: x.accounts.map(y => ({ ...y, user: undefined })), next: nextId(x.next) }),
-  rooms: x => ({ ...x, next: nextId(x.next) }),
+  accounts: x => ({ accounts: x.accounts.map(y => ({ ...y, user: undefined })), next: optionalId(x.next) }),
+  rooms: x => ({ ...x, next: optionalId(x.next) }),
 };
 
 /** Ids and bytes become hexadecimal digits. Integers that need all 64 bits are texts already. */

@@ -12,6 +12,8 @@ export interface Context {
   /** For a request without a counter or nonce of its own. */
   counter: bigint;
   directId(peer: string): string;
+  /** Good for secrets. */
+  randomBytes(count: number): Uint8Array;
 }
 
 /** A field that is left out reads as zero or empty, except for ids and words without a default. */
@@ -102,7 +104,8 @@ export class FieldReader {
     return idFromHex(this.matching(name, /^[\da-f]{32}$/i, "32 hexadecimal digits"));
   }
 
-  device(name: string): bigint {
+  /** The id of a device or of a link. */
+  shortId(name: string): bigint {
     return BigInt(`0x${this.matching(name, /^[\da-f]{16}$/i, "16 hexadecimal digits")}`);
   }
 

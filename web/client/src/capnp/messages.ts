@@ -30,20 +30,21 @@ function content({ text, custom, file, location, composed }: Content, link: Link
   return text !== undefined ? { text } : location ? { location } : custom ?? unknown;
 }
 
-function event({ kind, members, text, until, role, access, keep }: Event): object {
+function event({ kind, members, text, until, role, access, keep, seconds }: Event): object {
   return {
-    type: "event", event_kind: kind, members, text: optional(text), until: optional(until),
-    ...kind === "appointed" && { role },
+    type: "event", event_kind: kind, members, text: optional(text), until: optional(until), seconds: optional(seconds),
+    ...(kind === "appointed" || kind === "inviters_changed") && { role },
     ...kind === "access_changed" && { access_kind: access },
     ...kind === "keep_changed" && { keep },
   };
 }
 
-function revision({ target, count, ...what }: Revision, link: Link): object {
+function revision({ target, count, message, ...what }: Revision, link: Link): object {
   const [change] = Object.keys(what);
   const reaction = what.react ?? what.unreact;
   return !change ? unknown : {
-    type: "revision", target, change, ...what.edit && content(what.edit, link), ...reaction && { reaction, count },
+    type: "revision", target, change, message: optional(message),
+    ...what.edit && content(what.edit, link), ...reaction && { reaction, count },
   };
 }
 
@@ -59,9 +60,11 @@ function body(x: Message, link: Link): object {
   if (!x.revised)
     return unknown;
   const { edited, reactions } = x.revised;
+  const records = reactions.filter(y => y.record).map(y => [y.what, Number(y.record)] as const);
   return {
     ...content(x.revised.content, link), edited: optional(edited),
     reactions: optional(reactions) && Object.fromEntries(reactions.map(({ what, count }) => [what, count])),
+    reaction_records: optional(records) && Object.fromEntries(records),
   };
 }
 

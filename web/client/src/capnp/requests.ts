@@ -7,11 +7,14 @@ import * as schema from "./schema.js";
 
 type Request = Init<schema.ClientFrame>;
 
+const linkCodeBytes = 16;
+
 const nothing = () => null;
 const user = (x: FieldReader) => x.user();
 const room = (x: FieldReader) => x.conversation("room");
 const cursor = (x: FieldReader) => ({ conversation: x.conversation(), seq: x.need("seq").uint64("seq") });
 const page = (x: FieldReader) => ({ after: x.has("page") ? x.id("page") : undefined, limit: x.uint32("limit") });
+const seqs = (x: FieldReader) => x.list("seqs", item => item.uint64("seqs"));
 const period = (x: FieldReader) => ({ since: x.time("since"), until: x.time("until") });
 const roomMembers = (x: FieldReader) => ({ room: room(x), members: x.need("members").users("members") });
 const counters = (x: FieldReader) =>
@@ -71,6 +74,14 @@ function changeContact(x: FieldReader): Request["change_contact"] {
   return { name: x.user(), [x.word("change", { names })]: x.text("text") }; // A Void member ignores its value.
 }
 
+function links(x: FieldReader): Request["links"] {
+  const change = x.word("change", { names: ["list", "make", "revoke"] }, "list");
+  if (change !== "make")
+    return { room: room(x), ...change === "list" ? { list: null } : { revoke: x.shortId("link") } };
+  const make = x.has("code") ? x.bytes("code") : x.context.randomBytes(linkCodeBytes);
+  return { room: room(x), make, seconds: x.uint32("seconds"), uses: x.uint32("uses") };
+}
+
 /** The type checker demands an entry for each new member of the schema. Tickets are for HTTP. */
 const requests: { [M in Exclude<keyof Request, "request_id" | "none" | "ticket_login">]:
   (x: FieldReader) => Request[M] } = {
@@ -89,7 +100,7 @@ const requests: { [M in Exclude<keyof Request, "request_id" | "none" | "ticket_l
   close_account: user,
   devices: nothing,
   revoke: x => x.oneOf<Request["revoke"]>({
-    devices: name => ({ devices: x.list(name, item => item.device(name)) }),
+    devices: name => ({ devices: x.list(name, item => item.shortId(name)) }),
     others: name => ({ others: x.flag(name) }),
   }),
 
@@ -101,7 +112,7 @@ const requests: { [M in Exclude<keyof Request, "request_id" | "none" | "ticket_l
   ack: x => ({ cursors: x.objects("cursors", cursor) }),
   read: cursor,
   typing: x => x.conversation(),
-  hide: x => ({ conversation: x.conversation(), seqs: x.need("seqs").list("seqs", item => item.uint64("seqs")) }),
+  hide: x => ({ conversation: x.conversation(), seqs: seqs(x.need("seqs")) }),
 
   conversations,
   change_conversation: x => ({
@@ -144,6 +155,10 @@ const requests: { [M in Exclude<keyof Request, "request_id" | "none" | "ticket_l
       owner: name => ({ transfer: x.user(name) }),
       dissolve: name => x.flag(name) ? { dissolve: null } : fail("'dissolve' is true"),
       keep: name => x.object(name, y => ({ keep: { seconds: y.uint64("seconds"), messages: y.uint64("messages") } })),
+      claim: name => x.flag(name) ? { claim: null } : fail("'claim' is true"),
+      inviters: name => ({ inviters: x.word(name, schema.Role) }),
+      slow: name => ({ slow: x.uint32(name) }),
+      newcomers: name => ({ newcomers: x.uint32(name) }),
     }),
   }),
   invite: roomMembers,
@@ -160,6 +175,24 @@ const requests: { [M in Exclude<keyof Request, "request_id" | "none" | "ticket_l
       muted_until: name => ({ mute: x.time(name) }),
     }),
   }),
+  expel: x => ({ ...roomMembers(x), until: x.time("until"), reason: x.text("reason"), wipe: x.uint32("wipe") }),
+  room_log: x => ({ room: room(x), before: x.uint64("before"), limit: x.uint32("limit") }),
+  links,
+  enter: x => ({ room: room(x), code: x.bytes("code"), look: x.flag("look") }),
+  invitations: page,
+
+  privacy: nothing,
+  set_privacy: x => x.oneOf<Request["set_privacy"]>({
+    write: name => ({ write: x.word(name, schema.Audience) }),
+    add: name => ({ add: x.word(name, schema.Audience) }),
+    mention: name => ({ mention: x.word(name, schema.Audience) }),
+    receipts: name => ({ receipts: x.flag(name) }),
+  }),
+  report: x => ({
+    conversation: x.has("conversation") ? x.conversation() : undefined, seqs: seqs(x), user: x.user("user"),
+    reason: x.word("reason", schema.Reason), text: x.text("text"),
+  }),
+  reports: nothing,
 
   change_contact: changeContact,
   contacts: x => ({ ...page(x), which: x.word("which", schema.ClientFrame_ContactsRequest_Which, "contacts") }),

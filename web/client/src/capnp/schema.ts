@@ -8,6 +8,12 @@ export const Access = { names: [
   "closed", "open", "by_request",
 ] } as const;
 
+export type Audience =
+  typeof Audience.names[number] | "unknown";
+export const Audience = { names: [
+  "everybody", "contacts", "nobody",
+] } as const;
+
 export interface ClientFrame {
   request_id: bigint; none?: null; hello?: ClientFrame_Hello; register?: ClientFrame_Register;
   login?: ClientFrame_Login; logout?: null; change_password?: ClientFrame_ChangePassword;
@@ -24,7 +30,9 @@ export interface ClientFrame {
   search?: ClientFrame_SearchRequest; broadcast?: ClientFrame_Broadcast; notices?: ClientFrame_NoticesRequest;
   confirm_notices?: ClientFrame_ConfirmNotices; prove?: ClientFrame_Prove; quiet_login?: ClientFrame_Login;
   ticket_login?: ClientFrame_Ticket; act_for?: string; accounts?: ClientFrame_Page; rooms?: ClientFrame_Page;
-  close_account?: string; get_avatar?: ClientFrame_GetAvatar;
+  close_account?: string; get_avatar?: ClientFrame_GetAvatar; set_privacy?: ClientFrame_SetPrivacy; privacy?: null;
+  expel?: ClientFrame_Expel; enter?: ClientFrame_Enter; links?: ClientFrame_LinksRequest;
+  room_log?: ClientFrame_RoomLogRequest; invitations?: ClientFrame_Page; report?: ClientFrame_Report; reports?: null;
 }
 export const ClientFrame: Struct<ClientFrame> =
   struct(2, 1, 4, () => [
@@ -50,6 +58,10 @@ export const ClientFrame: Struct<ClientFrame> =
     ["prove", ClientFrame_Prove, 0, 44], ["quiet_login", ClientFrame_Login, 0, 45],
     ["ticket_login", ClientFrame_Ticket, 0, 46], ["act_for", "Text", 0, 47], ["accounts", ClientFrame_Page, 0, 48],
     ["rooms", ClientFrame_Page, 0, 49], ["close_account", "Text", 0, 50], ["get_avatar", ClientFrame_GetAvatar, 0, 51],
+    ["set_privacy", ClientFrame_SetPrivacy, 0, 52], ["privacy", "Void", 0, 53], ["expel", ClientFrame_Expel, 0, 54],
+    ["enter", ClientFrame_Enter, 0, 55], ["links", ClientFrame_LinksRequest, 0, 56],
+    ["room_log", ClientFrame_RoomLogRequest, 0, 57], ["invitations", ClientFrame_Page, 0, 58],
+    ["report", ClientFrame_Report, 0, 59], ["reports", "Void", 0, 60],
   ]);
 
 export interface ClientFrame_Ack {
@@ -106,12 +118,13 @@ export const ClientFrame_ChangePassword: Struct<ClientFrame_ChangePassword> =
 
 export interface ClientFrame_ChangeRoom {
   room: Id; title?: string; announcement?: string; access?: Access; quiet?: boolean; transfer?: string; dissolve?: null;
-  keep?: Retention;
+  keep?: Retention; claim?: null; inviters?: Role; slow?: number; newcomers?: number;
 }
 export const ClientFrame_ChangeRoom: Struct<ClientFrame_ChangeRoom> =
   struct(1, 2, 0, () => [
     ["room", Id, 0], ["title", "Text", 1, 0], ["announcement", "Text", 1, 1], ["access", Access, 1, 2],
     ["quiet", "Bool", 16, 3], ["transfer", "Text", 1, 4], ["dissolve", "Void", 0, 5], ["keep", Retention, 1, 6],
+    ["claim", "Void", 0, 7], ["inviters", Role, 1, 8], ["slow", "Uint32", 1, 9], ["newcomers", "Uint32", 1, 10],
   ]);
 
 export interface ClientFrame_ConfirmNotices {
@@ -168,6 +181,23 @@ export const ClientFrame_CreateRoom: Struct<ClientFrame_CreateRoom> =
     ["access", Access, 5], ["live", "Bool", 65],
   ]);
 
+export interface ClientFrame_Enter {
+  room: Id; code: Uint8Array; look: boolean;
+}
+export const ClientFrame_Enter: Struct<ClientFrame_Enter> =
+  struct(1, 2, 0, () => [
+    ["room", Id, 0], ["code", "Data", 1], ["look", "Bool", 0],
+  ]);
+
+export interface ClientFrame_Expel {
+  room: Id; members: string[]; until: bigint; reason: string; wipe: number;
+}
+export const ClientFrame_Expel: Struct<ClientFrame_Expel> =
+  struct(2, 3, 0, () => [
+    ["room", Id, 0], ["members", { list: "Text" }, 1], ["until", "BigInt64", 0], ["reason", "Text", 2],
+    ["wipe", "Uint32", 2],
+  ]);
+
 export interface ClientFrame_GetAvatar {
   name: string; hash: Uint8Array; offset: bigint;
 }
@@ -217,6 +247,15 @@ export const ClientFrame_ImportAccount: Struct<ClientFrame_ImportAccount> =
     ["name", "Text", 0],
   ]);
 
+export interface ClientFrame_LinksRequest {
+  room: Id; list?: null; make?: Uint8Array; revoke?: bigint; seconds: number; uses: number;
+}
+export const ClientFrame_LinksRequest: Struct<ClientFrame_LinksRequest> =
+  struct(3, 2, 0, () => [
+    ["room", Id, 0], ["list", "Void", 0, 0], ["make", "Data", 1, 1], ["revoke", "BigUint64", 1, 2],
+    ["seconds", "Uint32", 1], ["uses", "Uint32", 4],
+  ]);
+
 export interface ClientFrame_Login {
   name: string; password?: string; token?: Uint8Array; resume: Cursor[]; kind: DeviceKind; label: string; jwt?: string;
   device: string; temporary: boolean;
@@ -247,7 +286,7 @@ export const ClientFrame_MembersRequest: Struct<ClientFrame_MembersRequest> =
 export type ClientFrame_MembersRequest_Which =
   typeof ClientFrame_MembersRequest_Which.names[number] | "unknown";
 export const ClientFrame_MembersRequest_Which = { names: [
-  "members", "asking", "banned",
+  "members", "asking", "banned", "newest", "invited",
 ] } as const;
 
 export interface ClientFrame_NoticesRequest {
@@ -321,6 +360,15 @@ export const ClientFrame_Register: Struct<ClientFrame_Register> =
     ["name", "Text", 0], ["password", "Text", 1],
   ]);
 
+export interface ClientFrame_Report {
+  conversation: Id; seqs: bigint[]; user: string; reason: Reason; text: string;
+}
+export const ClientFrame_Report: Struct<ClientFrame_Report> =
+  struct(1, 4, 0, () => [
+    ["conversation", Id, 0], ["seqs", { list: "BigUint64" }, 1], ["user", "Text", 2], ["reason", Reason, 0],
+    ["text", "Text", 3],
+  ]);
+
 export interface ClientFrame_Revise {
   conversation: Id; counter: bigint; previous: bigint; what: Revision;
 }
@@ -335,6 +383,14 @@ export interface ClientFrame_Revoke {
 export const ClientFrame_Revoke: Struct<ClientFrame_Revoke> =
   struct(1, 1, 0, () => [
     ["devices", { list: "BigUint64" }, 0], ["others", "Bool", 0],
+  ]);
+
+export interface ClientFrame_RoomLogRequest {
+  room: Id; before: bigint; limit: number;
+}
+export const ClientFrame_RoomLogRequest: Struct<ClientFrame_RoomLogRequest> =
+  struct(2, 1, 0, () => [
+    ["room", Id, 0], ["before", "BigUint64", 0], ["limit", "Uint32", 2],
   ]);
 
 export interface ClientFrame_SearchRequest {
@@ -368,6 +424,14 @@ export interface ClientFrame_SetPresence {
 export const ClientFrame_SetPresence: Struct<ClientFrame_SetPresence> =
   struct(1, 0, 0, () => [
     ["active", "Void", 0, 0], ["away", "Void", 0, 1], ["visibility", Visibility, 1, 2],
+  ]);
+
+export interface ClientFrame_SetPrivacy {
+  write?: Audience; add?: Audience; mention?: Audience; receipts?: boolean;
+}
+export const ClientFrame_SetPrivacy: Struct<ClientFrame_SetPrivacy> =
+  struct(1, 0, 1, () => [
+    ["write", Audience, 0, 0], ["add", Audience, 0, 1], ["mention", Audience, 0, 2], ["receipts", "Bool", 0, 3],
   ]);
 
 export interface ClientFrame_Ticket {
@@ -459,18 +523,20 @@ export const ErrorCode = { names: [
 
 export interface Event {
   kind: Event_Kind; members: string[]; text: string; until: bigint; role: Role; access: Access; keep: Retention;
+  seconds: number;
 }
 export const Event: Struct<Event> =
-  struct(2, 3, 0, () => [
+  struct(3, 3, 0, () => [
     ["kind", Event_Kind, 0], ["members", { list: "Text" }, 0], ["text", "Text", 1], ["until", "BigInt64", 1],
-    ["role", Role, 1], ["access", Access, 2], ["keep", Retention, 2],
+    ["role", Role, 1], ["access", Access, 2], ["keep", Retention, 2], ["seconds", "Uint32", 4],
   ]);
 
 export type Event_Kind =
   typeof Event_Kind.names[number] | "unknown";
 export const Event_Kind = { names: [
   "created", "added", "joined", "left", "removed", "banned", "unbanned", "asked", "refused", "appointed", "muted",
-  "quieted", "unquieted", "renamed", "announced", "access_changed", "dissolved", "keep_changed",
+  "quieted", "unquieted", "renamed", "announced", "access_changed", "dissolved", "keep_changed", "offered",
+  "inviters_changed", "slow_changed", "newcomers_changed", "invited", "recalled", "link_made", "link_revoked",
 ] } as const;
 
 export interface Id {
@@ -502,12 +568,18 @@ export const Profile: Struct<Profile> =
   ]);
 
 export interface Reaction {
-  what: string; count: number;
+  what: string; count: number; record: bigint;
 }
 export const Reaction: Struct<Reaction> =
-  struct(1, 1, 0, () => [
-    ["what", "Text", 0], ["count", "Uint32", 0],
+  struct(2, 1, 0, () => [
+    ["what", "Text", 0], ["count", "Uint32", 0], ["record", "BigUint64", 1],
   ]);
+
+export type Reason =
+  typeof Reason.names[number] | "unknown";
+export const Reason = { names: [
+  "spam", "abuse", "threat", "sexual", "minor", "illegal", "other",
+] } as const;
 
 export interface Retention {
   seconds: bigint; messages: bigint;
@@ -526,12 +598,12 @@ export const Revised: Struct<Revised> =
   ]);
 
 export interface Revision {
-  target: bigint; edit?: Content; recall?: null; react?: string; unreact?: string; count: number;
+  target: bigint; edit?: Content; recall?: null; react?: string; unreact?: string; count: number; message: bigint;
 }
 export const Revision: Struct<Revision> =
-  struct(2, 1, 4, () => [
+  struct(3, 1, 4, () => [
     ["target", "BigUint64", 0], ["edit", Content, 0, 0], ["recall", "Void", 0, 1], ["react", "Text", 0, 2],
-    ["unreact", "Text", 0, 3], ["count", "Uint32", 3],
+    ["unreact", "Text", 0, 3], ["count", "Uint32", 3], ["message", "BigUint64", 2],
   ]);
 
 export type Role =
@@ -551,7 +623,9 @@ export interface ServerFrame {
   presence_forgotten?: null; readers?: ServerFrame_ReadersPage; live?: Message; dropped?: ServerFrame_Dropped;
   devices?: ServerFrame_Devices; profile?: ServerFrame_UserProfile; online_times?: ServerFrame_OnlineTimes;
   found?: ServerFrame_Found; notices?: ServerFrame_NoticesPage; proof?: Uint8Array; accounts?: ServerFrame_AccountsPage;
-  rooms?: ServerFrame_RoomsPage;
+  rooms?: ServerFrame_RoomsPage; privacy?: ServerFrame_Privacy; invitation?: ServerFrame_Invitation;
+  invitations?: ServerFrame_InvitationsPage; links?: ServerFrame_Links; room_log?: ServerFrame_RoomLogPage;
+  logged?: Message; device_added?: ServerFrame_Device; reports?: ServerFrame_Reports;
 }
 export const ServerFrame: Struct<ServerFrame> =
   struct(2, 1, 4, () => [
@@ -572,6 +646,10 @@ export const ServerFrame: Struct<ServerFrame> =
     ["online_times", ServerFrame_OnlineTimes, 0, 31], ["found", ServerFrame_Found, 0, 32],
     ["notices", ServerFrame_NoticesPage, 0, 33], ["proof", "Data", 0, 34],
     ["accounts", ServerFrame_AccountsPage, 0, 35], ["rooms", ServerFrame_RoomsPage, 0, 36],
+    ["privacy", ServerFrame_Privacy, 0, 37], ["invitation", ServerFrame_Invitation, 0, 38],
+    ["invitations", ServerFrame_InvitationsPage, 0, 39], ["links", ServerFrame_Links, 0, 40],
+    ["room_log", ServerFrame_RoomLogPage, 0, 41], ["logged", Message, 0, 42],
+    ["device_added", ServerFrame_Device, 0, 43], ["reports", ServerFrame_Reports, 0, 44],
   ]);
 
 export interface ServerFrame_AccountsPage {
@@ -654,12 +732,13 @@ export const ServerFrame_ConversationsPage: Struct<ServerFrame_ConversationsPage
 
 export interface ServerFrame_Device {
   id: bigint; kind: DeviceKind; label: string; created: bigint; last_used: bigint; expires: bigint; online: boolean;
-  current: boolean;
+  current: boolean; address: string;
 }
 export const ServerFrame_Device: Struct<ServerFrame_Device> =
-  struct(5, 1, 0, () => [
+  struct(5, 2, 0, () => [
     ["id", "BigUint64", 0], ["kind", DeviceKind, 4], ["label", "Text", 0], ["created", "BigInt64", 2],
     ["last_used", "BigInt64", 3], ["expires", "BigInt64", 4], ["online", "Bool", 80], ["current", "Bool", 81],
+    ["address", "Text", 1],
   ]);
 
 export interface ServerFrame_Devices {
@@ -719,23 +798,59 @@ export const ServerFrame_HistoryPage: Struct<ServerFrame_HistoryPage> =
     ["first", "BigUint64", 2],
   ]);
 
+export interface ServerFrame_Invitation {
+  room: Id; title: string; by: string; until: bigint; members: number;
+}
+export const ServerFrame_Invitation: Struct<ServerFrame_Invitation> =
+  struct(2, 3, 0, () => [
+    ["room", Id, 0], ["title", "Text", 1], ["by", "Text", 2], ["until", "BigInt64", 0], ["members", "Uint32", 2],
+  ]);
+
+export interface ServerFrame_InvitationsPage {
+  invitations: ServerFrame_Invitation[]; more: boolean;
+}
+export const ServerFrame_InvitationsPage: Struct<ServerFrame_InvitationsPage> =
+  struct(1, 1, 0, () => [
+    ["invitations", { list: ServerFrame_Invitation }, 0], ["more", "Bool", 0],
+  ]);
+
+export interface ServerFrame_Links {
+  room: Id; links: ServerFrame_Links_Link[];
+}
+export const ServerFrame_Links: Struct<ServerFrame_Links> =
+  struct(0, 2, 0, () => [
+    ["room", Id, 0], ["links", { list: ServerFrame_Links_Link }, 1],
+  ]);
+
+export interface ServerFrame_Links_Link {
+  id: bigint; by: string; created: bigint; until: bigint; uses: number; code: Uint8Array;
+}
+export const ServerFrame_Links_Link: Struct<ServerFrame_Links_Link> =
+  struct(4, 2, 0, () => [
+    ["id", "BigUint64", 0], ["by", "Text", 0], ["created", "BigInt64", 1], ["until", "BigInt64", 2],
+    ["uses", "Uint32", 6], ["code", "Data", 1],
+  ]);
+
 export interface ServerFrame_Member {
   user: Id; name: string; owner: boolean; delivered: bigint; read: bigint; role: Role; muted_until: bigint;
+  since: bigint; until: bigint; reason: string;
 }
 export const ServerFrame_Member: Struct<ServerFrame_Member> =
-  struct(4, 2, 0, () => [
+  struct(6, 3, 0, () => [
     ["user", Id, 0], ["name", "Text", 1], ["owner", "Bool", 0], ["delivered", "BigUint64", 1], ["read", "BigUint64", 2],
-    ["role", Role, 1], ["muted_until", "BigInt64", 3],
+    ["role", Role, 1], ["muted_until", "BigInt64", 3], ["since", "BigInt64", 4], ["until", "BigInt64", 5],
+    ["reason", "Text", 2],
   ]);
 
 export interface ServerFrame_MembersPage {
   members: ServerFrame_Member[]; total: number; more: boolean; access: Access; quiet: boolean; announcement: string;
-  keep: Retention;
+  keep: Retention; creator: string; offered_to: string; inviters: Role; slow: number; newcomers: number;
 }
 export const ServerFrame_MembersPage: Struct<ServerFrame_MembersPage> =
-  struct(1, 3, 0, () => [
+  struct(3, 5, 0, () => [
     ["members", { list: ServerFrame_Member }, 0], ["total", "Uint32", 0], ["more", "Bool", 32], ["access", Access, 3],
-    ["quiet", "Bool", 33], ["announcement", "Text", 1], ["keep", Retention, 2],
+    ["quiet", "Bool", 33], ["announcement", "Text", 1], ["keep", Retention, 2], ["creator", "Text", 3],
+    ["offered_to", "Text", 4], ["inviters", Role, 4], ["slow", "Uint32", 3], ["newcomers", "Uint32", 4],
   ]);
 
 export interface ServerFrame_NoticesPage {
@@ -803,6 +918,14 @@ export const ServerFrame_Presences: Struct<ServerFrame_Presences> =
     ["presences", { list: ServerFrame_Presence }, 0], ["visibility", Visibility, 0],
   ]);
 
+export interface ServerFrame_Privacy {
+  write: Audience; add: Audience; mention: Audience; receipts: boolean;
+}
+export const ServerFrame_Privacy: Struct<ServerFrame_Privacy> =
+  struct(1, 0, 0, () => [
+    ["write", Audience, 0], ["add", Audience, 1], ["mention", Audience, 2], ["receipts", "Bool", 48],
+  ]);
+
 export interface ServerFrame_ReadersPage {
   conversation: Id; seq: bigint; members: number; delivered: number; read: number;
   readers: ServerFrame_ReadersPage_Person[]; more: boolean;
@@ -827,6 +950,31 @@ export interface ServerFrame_Receipt {
 export const ServerFrame_Receipt: Struct<ServerFrame_Receipt> =
   struct(2, 2, 0, () => [
     ["conversation", Id, 0], ["user", Id, 1], ["delivered", "BigUint64", 0], ["read", "BigUint64", 1],
+  ]);
+
+export interface ServerFrame_Reports {
+  reports: ServerFrame_Reports_Made[];
+}
+export const ServerFrame_Reports: Struct<ServerFrame_Reports> =
+  struct(0, 1, 0, () => [
+    ["reports", { list: ServerFrame_Reports_Made }, 0],
+  ]);
+
+export interface ServerFrame_Reports_Made {
+  time: bigint; conversation: Id; seq: bigint; user: string; reason: Reason;
+}
+export const ServerFrame_Reports_Made: Struct<ServerFrame_Reports_Made> =
+  struct(3, 2, 0, () => [
+    ["time", "BigInt64", 0], ["conversation", Id, 0], ["seq", "BigUint64", 1], ["user", "Text", 1],
+    ["reason", Reason, 8],
+  ]);
+
+export interface ServerFrame_RoomLogPage {
+  room: Id; records: Uint8Array[]; next: bigint;
+}
+export const ServerFrame_RoomLogPage: Struct<ServerFrame_RoomLogPage> =
+  struct(1, 2, 0, () => [
+    ["room", Id, 0], ["records", { list: "Data" }, 1], ["next", "BigUint64", 0],
   ]);
 
 export interface ServerFrame_RoomsPage {

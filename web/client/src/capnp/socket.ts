@@ -22,13 +22,14 @@ export class CapnpSocket implements Socket {
   #wire: Socket<Uint8Array>;
   #scheme: string;
   #splitter = new Splitter();
-  #context: Context = { counter: 0n, directId: peer => directId(this.#user, peer) };
+  #context: Context;
   #user = "";
   #token: Uint8Array | undefined;
   #links: Links | undefined;
 
   /** Over TCP a node names other nodes as HOST:PORT. `scheme` makes URLs of them. */
-  constructor(wire: Socket<Uint8Array>, scheme = "") {
+  constructor(wire: Socket<Uint8Array>, randomBytes: Context["randomBytes"], scheme = "") {
+    this.#context = { counter: 0n, directId: peer => directId(this.#user, peer), randomBytes };
     this.#wire = wire;
     this.#scheme = scheme;
     wire.onopen = event => this.onopen?.(event);

@@ -3,7 +3,7 @@
 
 import { ignore } from "../util/basics.js";
 import { revised, tombstone } from "../wire/messages.js";
-import type { ConversationInfo, Message } from "../wire/types.js";
+import type { ConversationInfo, Gone, Message } from "../wire/types.js";
 import type { Session } from "./session.js";
 
 export class ConversationList {
@@ -66,17 +66,19 @@ export class ConversationList {
         row.unread = row.mentions = 0;
       } else if (message.type === "message" && seq > row.read) {
         ++row.unread;
-        if (message.mentions?.includes(this.#user))
+        if (message.mentions?.includes(this.#user)) {
           ++row.mentions;
+          this.#stale.add(id); // The user's privacy settings and blocks decide whether it counts.
+        }
       }
     }
     this.#set(row);
   }
 
-  hide(id: string, seqs: number[]): void {
+  erase(id: string, seqs: number[], why: Gone["why"]): void {
     const row = this.#rows.get(id);
     if (row?.last && seqs.includes(row.last.seq))
-      this.#set({ ...row, last: tombstone(row.last, "hidden") });
+      this.#set({ ...row, last: tombstone(row.last, why) });
   }
 
   /** Other devices may have read, pinned or muted while this one was away. */

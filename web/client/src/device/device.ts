@@ -9,7 +9,7 @@ import { clearing, type Store } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { ignore, randomId } from "../util/basics.js";
 import { userId } from "../wire/ids.js";
-import type { Fields, Frame, HistoryPage, Message } from "../wire/types.js";
+import type { Fields, Frame, Gone, HistoryPage, Message } from "../wire/types.js";
 import type { Emit, Options, State } from "./contract.js";
 import { ConversationList } from "./conversation_list.js";
 import { Receiver } from "./receiver.js";
@@ -47,7 +47,7 @@ export class Device {
       reset: () => this.#reset(),
     });
     this.sender = new Sender(session, store, writer, { sender: user, sender_id: userId(user) }, emit,
-      message => this.#receiver.add(message));
+      message => this.#onStored(message));
     this.#receiver = new Receiver(session, writer, cursors, (message, previous) => this.#deliver(message, previous));
     this.#cache = new MessageCache(store, writer, size);
     this.#list = new ConversationList(session, user, rows, row => {
@@ -119,13 +119,25 @@ export class Device {
     } else if (member === "change" && value.seq) {
       this.#receiver.reaches(value.room, value.seq);
     } else if (member === "hidden") {
-      this.#cache.erase(value.conversation, value.seqs, "hidden");
-      this.#list.hide(value.conversation, value.seqs);
+      this.#erase(value.conversation, value.seqs, "hidden");
     } else if (member === "presence_forgotten" && this.#away) {
       this.setAway(true);
     }
     if (isPush)
       this.#emit("push", frame);
+  }
+
+  /** Messages of live rooms have no seq. Nor has a recall that lies outside the user's stay. */
+  #onStored(message: Message): void {
+    if (message.seq)
+      this.#receiver.add(message);
+    else if (message.type === "revision")
+      this.#erase(message.conversation, [message.target], "recalled");
+  }
+
+  #erase(conversation: string, seqs: number[], why: Gone["why"]): void {
+    this.#cache.erase(conversation, seqs, why);
+    this.#list.erase(conversation, seqs, why);
   }
 
   #deliver(message: Message, previous?: number): void {

@@ -13,6 +13,8 @@ import type { Session } from "./session.js";
 
 const maxInFlight = 64;
 const keptResults = 256;
+/** Milliseconds. Slow mode and daily limits may ask for hours, and an entry that waits holds up all behind it. */
+const longestWait = 60_000;
 
 export type Author = Pick<Message, "sender" | "sender_id">;
 
@@ -85,10 +87,10 @@ export class Sender {
         entry.device = entry.counter = undefined;
     } catch (thrown) {
       const error = thrown as ParleyError;
-      if (error.retryable) {
+      if (error.retryable && !(error.code === "too_fast" && error.retryAfterMs > longestWait)) {
         entry.delayed = error.code;
         this.#save(entry);
-        queue.notBefore = steadyTime() + error.retryAfterMs;
+        queue.notBefore = Math.max(queue.notBefore, steadyTime() + error.retryAfterMs);
         if (error.retryAfterMs < 1000) // The device's tick ends longer pauses.
           setTimeout(() => this.pump(), error.retryAfterMs + 5);
       } else {
@@ -115,8 +117,8 @@ export class Sender {
       throw interrupted();
     const address = member === "send" ? { to: peer ? `@${peer}` : conversation } : { conversation };
     const { seq, time } = await online!.request<Stored>(member, { ...fields, ...address, counter, previous });
-    // Only the node has the link to a file and the count of a reaction.
-    const page = fields.file || fields.reaction
+    // Only the node has the link to a file, the count of a reaction, and the message of a recalled reaction.
+    const page = seq && (fields.file || fields.reaction || fields.change === "recall")
       ? await online!.request<HistoryPage>("history", { conversation, from: seq, to: seq }).catch(rethrowRetryable)
       : undefined;
     return page?.messages[0] ?? {
@@ -138,8 +140,7 @@ export class Sender {
       const { slot = 0 } = this.#session.identity;
       this.#session.update({ slot: (slot + 1) % keptResults });
       void this.#writer.write(["results", `${slot}`, [key, { conversation, seq, time }]]);
-      if (seq) // Messages of live rooms have none.
-        this.#onStored(message);
+      this.#onStored(message);
     }
     if (message || entry.member === "revise") { // A refused message stays for its author.
       void this.#writer.write(["outbox", key]);

@@ -41,7 +41,7 @@ export class MessageCache {
   erase(conversation: string, seqs: number[], why: Gone["why"]): void {
     this.#writer.after(async () => {
       for (const x of await this.#store.read("messages", conversation))
-        if (seqs.includes(x.type === "revision" ? x.target : x.seq))
+        if (seqs.includes(x.seq) || (x.type === "revision" && seqs.includes(x.target)))
           void this.#writer.write(
             ["messages", conversation + x.seq, x.type === "revision" ? undefined : tombstone(x, why)]);
     });

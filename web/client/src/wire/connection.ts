@@ -23,7 +23,7 @@ export type OnFrame = (frame: Frame, isPush: boolean) => void;
 const maxBatch = 40_000;
 
 /** These requests take 64 KiB of credit for their answers. */
-const paged = /^(history|conversations|members|search|versions|readers|contacts)/;
+const paged = /^(history|conversations|members|search|versions|readers|contacts|room_log|invitations|links|reports)/;
 
 /** A text may be cut within an emoji. A node cannot parse that, and would answer no request of the batch. */
 const wellFormed = (_: string, x: unknown) => typeof x === "string" ? x.replace(/\p{Cs}/gu, "\ufffd") : x;

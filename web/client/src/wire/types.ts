@@ -35,6 +35,7 @@ export interface Content {
   body?: string;
   reply_to?: number;
   mentions?: string[];
+  /** The author of a forwarded message. Any name but the sender's is dropped. */
   forwarded?: string;
 }
 
@@ -58,16 +59,19 @@ export interface Said extends Numbered, Content {
   /** The number of the last edit. */
   edited?: number;
   reactions?: Record<string, number>;
+  /** In history: the seq of the latest reaction of each kind. */
+  reaction_records?: Record<string, number>;
 }
 
 export const eventKinds = [
   "created", "added", "joined", "left", "removed", "banned", "unbanned", "asked", "refused", "appointed", "muted",
-  "quieted", "unquieted", "renamed", "announced", "access_changed", "dissolved", "keep_changed",
+  "quieted", "unquieted", "renamed", "announced", "access_changed", "dissolved", "keep_changed", "offered",
+  "inviters_changed", "slow_changed", "newcomers_changed", "invited", "recalled", "link_made", "link_revoked",
 ] as const;
 
 export type EventKind = typeof eventKinds[number];
 
-/** A change of a room. */
+/** A change of a room, in its timeline or in its log. */
 export interface Happened extends Numbered {
   type: "event";
   event_kind: EventKind;
@@ -78,6 +82,8 @@ export interface Happened extends Numbered {
   role?: Role;
   access_kind?: Access;
   keep?: Retention;
+  /** Of slow mode and of the wait of newcomers. Of a ban: how far back messages were recalled. */
+  seconds?: number;
 }
 
 /** A change of the message `target`. */
@@ -88,6 +94,8 @@ export interface Revision extends Numbered, Content {
   reaction?: string;
   /** How many react in this way now. */
   count?: number;
+  /** Of the recall of a reaction: the seq of the message that has lost it. */
+  message?: number;
 }
 
 /** What is left of a message. */
@@ -108,6 +116,8 @@ export type Message = Said | Happened | Revision | Gone | Unknown;
 export type Role = "member" | "admin" | "owner";
 export type Access = "closed" | "open" | "by_request";
 export type Visibility = "contacts" | "everyone" | "nobody";
+export type Audience = "everybody" | "contacts" | "nobody";
+export type Reason = "spam" | "abuse" | "threat" | "sexual" | "minor" | "illegal" | "other";
 
 export interface ConversationInfo {
   conversation: string;
@@ -160,7 +170,85 @@ export interface Member {
   role: Role;
   delivered: number;
   read: number;
+  /** Only admins and the member get it. */
   muted_until: number | "forever";
+  /** For admins: when the user came, asked, or was banned or invited. */
+  since?: number;
+  /** The end of a ban or an invitation. A ban for ever has none. */
+  until?: number;
+  /** Of a ban. */
+  reason?: string;
+}
+
+/** The answer to `members`: some members of a room, and its rules. */
+export interface MembersPage {
+  members: Member[];
+  total: number;
+  access: Access;
+  quiet: boolean;
+  announcement: string;
+  keep: Retention;
+  creator: string;
+  /** The member who may claim the room; empty: there is no offer. */
+  offered_to: string;
+  /** The lowest role that may invite. */
+  inviters: Role;
+  /** Seconds between two messages of a member. */
+  slow: number;
+  /** Seconds after joining in which a member may not write. */
+  newcomers: number;
+  next?: string;
+}
+
+export interface Ban {
+  /** By default for ever. */
+  until?: number;
+  /** For admins and the banned user. */
+  reason?: string;
+  /** What they wrote in the last so many seconds is recalled. */
+  wipe?: number;
+}
+
+export interface Invitation {
+  room: string;
+  title: string;
+  by: string;
+  /** 0: the invitation is over. */
+  until: number;
+  members: number;
+}
+
+/** Lets people into a room, also into a closed one. */
+export interface RoomLink {
+  /** The id, for `revokeLink`. */
+  link: string;
+  by: string;
+  created: number;
+  until: number;
+  /** That are left. */
+  uses: number;
+  /** The secret. Only `makeLink` returns it. */
+  code?: string;
+}
+
+export interface Privacy {
+  /** Who may begin a direct chat. */
+  write: Audience;
+  /** Who may add the user to rooms; others invite. */
+  add: Audience;
+  mention: Audience;
+  /** Whether others see what the user read, and the user what they read. */
+  receipts: boolean;
+}
+
+/** A report that the user made. */
+export interface Report {
+  time: number;
+  conversation?: string;
+  /** 0: not of a message. */
+  seq: number;
+  user: string;
+  reason: Reason;
 }
 
 export interface Device {
@@ -172,6 +260,8 @@ export interface Device {
   expires: number;
   online: boolean;
   current: boolean;
+  /** Of its last login; empty: not known. */
+  address: string;
 }
 
 export interface Profile {
@@ -229,6 +319,9 @@ interface Frames {
   contact: Contact;
   presence: Presence;
   presence_forgotten: object;
+  invitation: Invitation;
+  logged: Happened | Unknown;
+  device_added: Device;
 }
 
 /** A push or an answer. */

@@ -122,12 +122,40 @@ async function rooms(ada: Caller, bob: Caller): Promise<void> {
   await ada.ask("invite", { room, members: ["eve"] });
   await ada.ask("kick", { room, members: ["eve"] });
   await ada.ask("change_room", ...each({ room }, { title: "few" }, { announcement: "hi" }, { access: "open" },
-    { quiet: true }, { keep: { seconds: 86_400, messages: 99 } }, { owner: "bob" }));
+    { quiet: true }, { keep: { seconds: 86_400, messages: 99 } }, { inviters: "admin" }, { slow: 5 }, { newcomers: 60 },
+    { owner: "bob" }));
+  await ada.ask("members", { room, which: "newest" });
+  await bob.ask("change_room", { room, claim: true });
   const { seq } = await ada.ask("leave", { room });
   await ada.ask("history", { conversation: room });
   await bob.askUntil("read", { conversation: room, seq }, RegExp(`"read":${seq as number}`));
   await bob.pages("conversations");
   await bob.ask("change_room", { room, dissolve: true });
+}
+
+async function safety(ada: Caller, bob: Caller): Promise<void> {
+  const code = "5a".repeat(16);
+  await bob.ask("set_privacy", { write: "contacts" }, { add: "nobody" }, { mention: "contacts" }, { receipts: false });
+  await bob.ask("privacy", {});
+  const { room } = await ada.ask("create_room", { nonce: 2, title: "safe" });
+  await ada.ask("invite", { room, members: ["bob"] });
+  await bob.pushed("invitation");
+  await bob.pages("invitations");
+  await ada.ask("members", { room, which: "invited" });
+  const { links } = await ada.ask("links", { room }, { room, change: "make", code, seconds: 600, uses: 2 });
+  await bob.ask("enter", { room, code, look: true }, { room, code });
+  await ada.ask("links", { room, change: "revoke", link: (links as Fields[])[0]!.link });
+  const { seq: target } = await ada.ask("send", { to: room, text: "rules" });
+  const { seq } = await bob.ask("revise", { conversation: room, target, change: "react", reaction: "x" });
+  await ada.ask("revise", { conversation: room, target: seq, change: "recall" });
+  await ada.ask("history", { conversation: room });
+  await bob.ask("report", { conversation: room, seqs: [target], reason: "abuse", text: "look" },
+    { conversation: room, reason: "spam" }, { user: "@ada", reason: "other" });
+  await bob.ask("reports", {});
+  await ada.ask("expel", { room, members: ["bob", "eve"], until: "2200-01-01", reason: "rude", wipe: 1 });
+  await ada.pushed("logged");
+  await ada.ask("members", { room, which: "banned" });
+  await ada.ask("room_log", { room, limit: 1 }, { room, before: 3 }, { room });
 }
 
 async function services(service: Caller): Promise<void> {
@@ -149,6 +177,9 @@ async function mistakes(ada: Caller): Promise<void> {
   await ada.refused("send", { to: "bob", text: "x" }, ...each({ to: "@bob" }, {}, { text: 1 }, { text: "" },
     { text: "x", kind: "y" }, { text: "x", colour: "red" }, { kind: "y", body: "xyz" }, { text: "x", reply_to: -1 }));
   await ada.refused("contacts", { limit: 2 ** 32 }, { limit: 1.5 }, { which: "foes" }, { page: "2" });
+  await ada.refused("set_privacy", {}, { write: "friends" }, { write: "nobody", add: "nobody" });
+  await ada.refused("report", { user: "bob" }, { user: "bob", reason: "mood" }, { seqs: [1], reason: "spam" });
+  await ada.refused("links", ...each({ room: "1".repeat(32) }, { change: "burn" }, { change: "revoke" }));
   await ada.refused("read", { conversation: "@bob" }, { conversation: "@", seq: 1 });
 }
 
@@ -168,11 +199,13 @@ export async function everyRequest(node: Node, open: OpenSocket): Promise<Transc
   }
   await eve.ask("change_password", { old: password, new: "battery staple" });
   await service.ask("login", { name: "service", token: readFileSync(`${node.dataDir}/service.token`, "utf8").trim() });
-  for (const part of [people, messages, rooms, contacts, mistakes])
+  for (const part of [people, messages, rooms, contacts, safety, mistakes])
     await part(ada, bob);
   await services(service);
   await ada.ask("ping", {});
   await ada.ask("online_times", { name: "ada" });
+  await (await greeted()).ask("login", { name: "ada", password, device: "phone", label: "B" });
+  await ada.pushed("device_added");
   await ada.ask("devices", {});
   await ada.refused("revoke", { devices: ["0123456789abcdef"] }, { others: true });
   await ada.ask("logout", {});
