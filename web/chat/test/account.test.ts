@@ -53,6 +53,7 @@ suite("the account", fixture.stop, () => {
     await kim.sees(".sidebar", "Kim Lee");
     await kim.pickFiles("choosePicture", [await paintPicture(kim.page)]);
     await becomes(() => kim.page.locator(".sidebar img").evaluate((img: HTMLImageElement) => img.naturalWidth), 256);
+    await kim.tab("privacy");
     await kim.field("visibility").selectOption("nobody");
     await becomes(async () => (await other.request("ask_presence", { names: [] })).visibility, "nobody");
     await kim.tab("devices");

@@ -29,7 +29,7 @@ suite("messages", fixture.stop, () => {
     await ada.clipboard(/^hello$/);
     await ada.act("hello", "forward");
     await ada.row("Elsewhere").click();
-    await becomes(() => room.last?.type === "message" && room.last.forwarded, bob.user);
+    await becomes(() => room.last?.type === "message" && [room.last.text, room.last.forwarded], ["hello", undefined]);
     await ada.act("a+b", "readers");
     await ada.sees("dialog .person", bob.user);
     await ada.press("Escape");
@@ -40,13 +40,15 @@ suite("messages", fixture.stop, () => {
     await ada.click("hide");
     await ada.seesNo(".message", "hello");
 
-    await bob.changeContact(ada.name, "block");
+    await room.changeRoom({ slow: 3600 });
+    await ada.openChat("Elsewhere");
+    await ada.write("in time");
     await ada.write("refused");
-    await ada.sees(".message [role=alert]", "blocked");
-    await bob.changeContact(ada.name, "unblock");
+    await ada.sees(".message [role=alert]", "Try again in 60 minutes");
+    await room.changeRoom({ slow: 0 });
     await ada.click("edit");
     await ada.write("accepted");
-    await becomes(() => toAda.last?.text, "accepted");
+    await becomes(() => room.last?.text, "accepted");
     await ada.seesNo(".waiting");
   });
 

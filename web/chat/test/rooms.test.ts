@@ -28,12 +28,18 @@ suite("rooms", fixture.stop, () => {
     await ada.sees(".person", "@eve · muted");
     await act("eve", "unmuteMember");
     await act("eve", "ban");
+    await ada.click("ban");
     await act("bob", "makeAdmin");
     await ada.field("searchMembers").fill("bo");
     await becomes(() => ada.top.locator(".person small").allTextContents(), ["@bob · admin"]);
     await act("bob", "kick");
     await ada.tab("banned");
     await ada.click("unban");
+    await ada.tab("log");
+    await becomes(async () => (await ada.top.locator("li").allInnerTexts()).map(x => x.split(/\n| · /)[1]).reverse(), [
+      "eve asked to join", "ada added eve", "ada muted eve", "ada unmuted eve", "ada banned eve",
+      "ada made bob admin", "ada removed bob", "ada unbanned eve",
+    ]);
     await ada.tab("manage");
     await ada.field("title").fill("Chess");
     await ada.field("announcement").fill("On Fridays");
@@ -49,8 +55,8 @@ suite("rooms", fixture.stop, () => {
     await ada.click("dissolve");
     await ada.sees(".read-only", "dissolved");
     assert.deepEqual(await ada.page.locator(".event").allTextContents(), [
-      "ada created the room", "eve asked to join", "ada added eve", "ada added bob", "ada muted eve", "ada unmuted eve",
-      "ada banned eve", "ada made bob admin", "ada removed bob", "ada unbanned eve", "ada renamed the room to “Chess”",
+      "ada created the room", "ada added eve", "ada added bob", "ada removed eve", "ada made bob admin",
+      "ada removed bob", "ada renamed the room to “Chess”",
       "ada announced: On Fridays", "ada allowed only admins to write", "ada changed who can join: By invitation",
       "ada changed how long messages are kept: 30 days", "ada dissolved the room",
     ]);

@@ -37,6 +37,7 @@ export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen:
   await visitor.press("Escape");
   await visitor.click("settings");
   await screen("profile");
+  await tab("privacy", "[type=checkbox]");
   await tab("general");
   await tab("devices", ".person");
   await tab("account");
@@ -52,6 +53,8 @@ export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen:
   await overlay("emoji");
   await visitor.act(words("lake"), "readers");
   await overlay("readers", ".person");
+  await visitor.act(words("hut"), "reportMessage");
+  await overlay("report");
   await visitor.click("edited");
   await overlay("versions", ".version");
   await page.click(".picture");
@@ -65,8 +68,17 @@ export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen:
   await room.changeMembers([bob.user], { change: "ban" });
   await visitor.click("roomDetails");
   await screen("members");
+  await visitor.tab("links");
+  await visitor.click("makeLink");
+  await screen("links", "dialog .notice");
   await tab("banned", ".person");
+  await visitor.field("banByName").fill(bob.user);
+  await visitor.click("ban");
+  await overlay("ban", "[name=wipe]");
+  await tab("log", ".version");
   await tab("manage");
+  await visitor.click("endWave");
+  await overlay("wave", "form [role=status]");
   await visitor.press("Escape");
 
   await visitor.go(`#join/${"1".repeat(32)}`);
@@ -76,8 +88,17 @@ export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen:
   await visitor.go(`#chat/${release.id}`);
   await visitor.sees(".gone");
   await screen("removed", ".read-only");
-  await bob.changeContact(ada.user, "block");
-  await visitor.go(`#chat/@${bob.user}`);
+  await ada.setPrivacy({ add: "nobody" });
+  const slow = await bob.createRoom(words("Town hall"), [ada.user]);
+  await slow.changeRoom({ slow: 3600 });
+  await fixture.client(ada.user);
+  await visitor.go("");
+  await visitor.sees(".new-login");
+  await screen("notices", ".scroller > .link");
+  await page.click(".scroller > .link");
+  await screen("invitations", ".person");
+  await visitor.click("accept");
+  await visitor.write(words("Good morning"));
   await visitor.write(words("Are you there?"));
   await visitor.sees(".state-refused");
   await fixture.node.kill();

@@ -1,13 +1,13 @@
 import { Fragment, h } from "preact";
 
-import type { Profile, Visibility } from "../client.js";
+import type { Profile } from "../client.js";
 import { Avatar } from "../people/avatar.js";
 import { account } from "../state/account.js";
 import { server } from "../state/server.js";
 import { useSession } from "../state/session.js";
 import { dateAndTime } from "../texts/format.js";
 import { t } from "../texts/index.js";
-import { Button, Select, Tabs } from "../ui/controls.js";
+import { Button, Tabs } from "../ui/controls.js";
 import { confirmAction, Dialog } from "../ui/dialog.js";
 import { chooseFiles } from "../ui/file_chooser.js";
 import { ErrorLine, Field, Form } from "../ui/form.js";
@@ -16,12 +16,15 @@ import { IconButton } from "../ui/icon.js";
 import { attempt, toast } from "../ui/overlays.js";
 import { cropAvatar } from "../ui/pictures.js";
 import { Preferences } from "./preferences.js";
+import { PrivacySettings } from "./privacy.js";
 
 export function Settings() {
   return (
     <Dialog title={t("settings")}>
-      <Tabs panels={{ profile: <OwnProfile />, general: <Preferences />, devices: <Devices />, account: <Account /> }}
-      />
+      <Tabs panels={{
+        profile: <OwnProfile />, privacy: <PrivacySettings />, general: <Preferences />, devices: <Devices />,
+        account: <Account />,
+      }} />
     </Dialog>
   );
 }
@@ -29,7 +32,6 @@ export function Settings() {
 function OwnProfile() {
   const { chat, people } = useSession();
   const profile = people.profile(chat.user);
-  const visibility = useLoad(async () => (await chat.request("ask_presence", { names: [] })).visibility as Visibility);
   const save = async (change: Partial<Profile>) => {
     await chat.setProfile(change);
     await people.reloadProfile(chat.user);
@@ -50,26 +52,23 @@ function OwnProfile() {
     <Form inline button={t("save")} submit={value => save({ display_name: value("displayName").trim() })}>
       <Field name="displayName" label={t("displayName")} defaultValue={profile?.display_name} />
     </Form>
-    <Select label={t("visibility")} value={visibility.value}
-      options={[["contacts", t("contacts")], ["everyone", t("everyone")], ["nobody", t("nobody")]]}
-      change={value =>
-        attempt(chat.request("set_presence", { visibility: value }).then(visibility.reload), t("saved"))} />
     <hr />
     <Button icon="leave" label={t("logOut")} action={() => attempt(account.signOut())} />
   </>;
 }
 
-function Devices() {
+export function Devices() {
   const { chat } = useSession();
   const { value: devices = [], error, reload } = useLoad(() => chat.devices());
   const revoke = (which: { devices: string[] } | { others: true }) => chat.request("revoke", which).then(reload);
   return <>
     <ErrorLine error={error} />
     <ul>
-      {devices.map(({ device, label, current, online, last_used }) => <li key={device} class="person">
+      {devices.map(({ device, label, current, online, last_used, address }) => <li key={device} class="person">
         <div class="lines">
           <strong>{label || t("unnamedDevice")}</strong>
           <small>{current ? t("thisDevice") : online ? t("online") : t("lastSeen", dateAndTime(last_used))}</small>
+          {address && <small><bdi>{address}</bdi></small>}
         </div>
         <Button label={t("logOut")}
           action={() => attempt(current ? account.signOut() : revoke({ devices: [device] }))} />

@@ -4,6 +4,7 @@ import { useEffect } from "preact/hooks";
 import type { Presence } from "../client.js";
 import { openChatMenu } from "../list/chat_menu.js";
 import { ChatAvatar } from "../people/avatar.js";
+import { deletedName } from "../people/names.js";
 import { RoomDetails } from "../room/details.js";
 import type { Room } from "../state/room.js";
 import { navigate } from "../state/route.js";
@@ -20,10 +21,11 @@ export function Header({ room, searching, toggleSearch }:
   const session = useSession();
   const { conversation, details } = room;
   const { peer, info } = conversation;
-  useEffect(() => peer ? session.people.watch(peer) : undefined, [peer]);
+  const name = peer !== deletedName && peer;
+  useEffect(() => name ? session.people.watch(name) : undefined, [name]);
   const isLive = info?.kind === "live";
   const isMember = !peer && !info?.last_seq;
-  const facts = peer ? [`@${peer}`, describePresence(session.people.presence.get(peer))]
+  const facts = peer ? [name && `@${name}`, describePresence(session.people.presence.get(peer))]
     : [isMember && details && t("memberCount", details.total), isLive && t("liveRoom")];
   const openDetails = () => openOverlay(() => <RoomDetails room={room} />);
   return <>
@@ -36,7 +38,8 @@ export function Header({ room, searching, toggleSearch }:
       </div>
       {server.features.includes("search") && info && !isLive
         && <IconButton icon="search" label={t("search")} aria-expanded={searching} onClick={toggleSearch} />}
-      {isMember && <IconButton icon="info" label={t("roomDetails")} badge={room.asking.length} onClick={openDetails} />}
+      {isMember && <IconButton icon="info" label={t("roomDetails")} badge={room.asking.length + Number(room.isOffered)}
+        onClick={openDetails} />}
       <IconButton icon="more" label={t("chatOptions")}
         onClick={event => openChatMenu(pointOf(event), session, conversation)} />
     </header>

@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 
 import type { Conversation, Shown } from "../client.js";
 import { Composer, focusComposer, type Task } from "../composer/composer.js";
+import { deletedName } from "../people/names.js";
 import { inBackground, throttle } from "../state/background.js";
 import { isMuted } from "../state/chat_list.js";
 import { Room } from "../state/room.js";
@@ -12,6 +13,8 @@ import { Header } from "./header.js";
 import { Search } from "./search.js";
 import { Timeline } from "./timeline.js";
 import { Typing } from "./typing.js";
+
+const mutedPollMs = 15_000;
 
 export function ConversationPane({ conversation }: { conversation: Conversation }) {
   const session = useSession();
@@ -30,7 +33,7 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
     if (message)
       setTask({ kind: "edit", message });
   };
-  const readOnly = people.contacts.get(conversation.peer ?? "")?.blocked ? "youBlocked" : whyReadOnly(room, messages);
+  const readOnly = people.isBlocked(conversation.peer ?? "") ? "youBlocked" : whyReadOnly(room, messages);
   return (
     <section class="pane" aria-label={session.titleOf(conversation)}>
       <div class="conversation">
@@ -45,7 +48,10 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
   );
 }
 
-/** Each change of a room is an event in its timeline, and reloads the members and rules. */
+/**
+ * Each event in the timeline or in the log reloads the members and rules. Only admins get the log: a member learns
+ * of a mute from a refusal, and of its early end by asking again.
+ */
 function useRoom(conversation: Conversation, messages: Shown[]): Room {
   const { chat, online } = useSession();
   const room = useMemo(() => new Room(chat, conversation), []);
@@ -55,10 +61,22 @@ function useRoom(conversation: Conversation, messages: Shown[]): Room {
     if (online && !conversation.peer)
       loadSoon();
   }, [online, lastEvent]);
+  useEffect(() => chat.on("logged", entry => entry.conversation === conversation.id && loadSoon()), []);
+  useEffect(() => chat.on("refused", entry => entry.refused?.code === "muted" && loadSoon()), []);
+  const muted = isMuted(room.me);
+  useEffect(() => {
+    if (!muted)
+      return;
+    loadSoon();
+    const timer = setInterval(loadSoon, mutedPollMs);
+    return () => clearInterval(timer);
+  }, [muted, muted && conversation.info?.head]);
   return room;
 }
 
 function whyReadOnly(room: Room, messages: Shown[]): TextKey | undefined {
+  if (room.conversation.peer) // A direct chat whose stay has ended opens again with the user's next message.
+    return room.conversation.peer === deletedName ? "peerDeleted" : undefined;
   if (messages.some(item => item.type === "event" && item.event_kind === "dissolved"))
     return "error_dissolved";
   if (room.conversation.info?.last_seq)

@@ -1,5 +1,6 @@
 import type { Conversation } from "../client.js";
 import { contactItems } from "../people/contacts.js";
+import { reportItem } from "../people/report.js";
 import { isMuted } from "../state/chat_list.js";
 import type { Session } from "../state/session.js";
 import { t } from "../texts/index.js";
@@ -16,5 +17,6 @@ export function openChatMenu(at: Point, session: Session, conversation: Conversa
       : ["mute", t("mute"), () => openMuteMenu(at, until => change({ muted_until: until }))],
     [info.hidden ? "eye" : "hide", t(info.hidden ? "unhideChat" : "hideChat"), () => change({ hidden: !info.hidden })],
   ];
-  openMenu(at, [...items, ...peer ? contactItems(session, peer) : []]);
+  openMenu(at, [...items, ...peer ? contactItems(session, peer)
+    : [reportItem("reportRoom", (reason, text) => conversation.report(reason, { text }))]]);
 }

@@ -46,9 +46,12 @@ export function ChatRow({ conversation, isOpen, isTabStop }:
 }
 
 function LastLine({ conversation: { last, peer } }: { conversation: Conversation }) {
-  const { chat, people: { nameOf } } = useSession();
+  const { chat, people } = useSession();
+  const { nameOf } = people;
   if (!last)
     return null;
+  if (!peer && last.type === "message" && people.isBlocked(last.sender))
+    return <>{t("folded")}</>;
   const text = summary(last, nameOf).slice(0, previewLength).replaceAll("`", "");
   const author = last.sender === chat.user ? t("you") : nameOf(last.sender);
   return <>{last.type === "event" || last.sender === peer || !text ? text : t("authorAndText", author, text)}</>;

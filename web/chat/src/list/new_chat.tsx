@@ -5,7 +5,7 @@ import { writeTo } from "../people/contacts.js";
 import { cleanName, nameErrors, splitNames } from "../people/names.js";
 import { joinRoom } from "../room/join.js";
 import { accessOptions } from "../room/rules.js";
-import { openChat } from "../state/route.js";
+import { enterPattern, openChat } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { Checkbox, Select, Tabs } from "../ui/controls.js";
@@ -51,10 +51,11 @@ function NewRoom() {
 function JoinByLink() {
   const { chat } = useSession();
   const submit = async (value: FormValue) => {
-    const id = /[\da-f]{32}$/.exec(value("link").trim())?.[0];
+    const link = value("link").trim();
+    const [, id, code] = enterPattern.exec(link) ?? /([\da-f]{32})$/.exec(link) ?? [];
     if (!id)
       throw new ParleyError("unknown_conversation", "no room in the link");
-    if (await joinRoom(chat, id) === "asked")
+    if (await joinRoom(chat, id, code) === "asked")
       toast(t("joinAsked"));
     else
       openChat(chat.conversation(id));

@@ -15,6 +15,7 @@ import { openOverlay } from "../ui/overlays.js";
 import { useFilteredChats } from "./chat_picker.js";
 import { ChatRow } from "./chat_row.js";
 import { NewChat } from "./new_chat.js";
+import { Notices } from "./notices.js";
 
 const openNewChat = () => openOverlay(() => <NewChat />);
 
@@ -38,6 +39,7 @@ export function Sidebar({ open }: { open: Conversation | undefined }) {
       </div>
       <SearchBox label={t("filterChats")} value={filter} change={setFilter} />
       <div class="scroller">
+        <Notices />
         <LongList items={rows} loadMore={list.hasMore && (() => inBackground(list.loadMore()))}
           row={row => <ChatRow key={row.id} conversation={row} isOpen={row === open} isTabStop={row === rows[0]} />} />
         {list.loaded && rows.length === 0 && <Empty text={t(filter ? "nothingFound" : "noChats")}>

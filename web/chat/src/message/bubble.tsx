@@ -58,16 +58,20 @@ export function Bubble(props: MessageProps & { quoted: Shown | undefined }) {
 }
 
 function Quote({ conversation, message, quoted, tabIndex }: MessageProps & { quoted: Shown | undefined }) {
-  const { chat, people: { nameOf } } = useSession();
+  const { chat, people } = useSession();
+  const { nameOf } = people;
   const seq = message.reply_to!;
   const { value: page } = useLoad(async () => quoted ? undefined
     : chat.request<{ messages: Message[] }>("history", { conversation: conversation.id, from: seq, to: seq }),
   [!quoted]);
   const original = quoted ?? page?.messages[0];
+  const folded = original && !conversation.peer && people.isBlocked(original.sender);
   return (
     <a class="quote lines" href={`${chatPath(conversation)}/${seq}`} tabIndex={tabIndex}>
       <strong>{original ? nameOf(original.sender) : "…"}</strong>
-      <small dir="auto">{original && summary(original, nameOf).slice(0, 80) || t("earlierMessage")}</small>
+      <small dir="auto">
+        {folded ? t("folded") : original && summary(original, nameOf).slice(0, 80) || t("earlierMessage")}
+      </small>
     </a>
   );
 }
@@ -76,6 +80,8 @@ function Quote({ conversation, message, quoted, tabIndex }: MessageProps & { quo
 export function Refusal({ message, begin }: { message: Shown & Said; begin?: (task: Task) => void }) {
   const { chat } = useSession();
   const { key, refused, delayed } = message.waiting!;
+  if (!refused && delayed === "too_fast")
+    return <small role="status">{t("waitsForTurn")}</small>;
   if (!refused)
     return delayed === "storage_full" ? <p class="error" role="alert">{t("error_storage_full")}</p> : null;
   return (

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 
 import { emojiByName, findEmoji } from "../composer/emoji.js";
 import { errorCode, t } from "../texts/index.js";
-import { SearchBox } from "../ui/controls.js";
+import { Button, SearchBox } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
 import { navigateResults } from "../ui/keyboard.js";
 import { attempt, useClose } from "../ui/overlays.js";
@@ -26,6 +26,19 @@ export function Reactions(props: MessageProps) {
         <button key={reaction} tabIndex={props.tabIndex} aria-pressed={reacted.includes(reaction)}
           onClick={() => toggleReaction(props, reaction)}>{emojiByName.get(reaction) ?? reaction} {count}</button>)}
     </div>
+  );
+}
+
+/** For admins. A click removes the latest reaction of its kind. */
+export function ReactionRemover({ conversation, message: { seq, reactions = {} } }: MessageProps) {
+  const close = useClose();
+  return (
+    <Dialog title={t("removeReaction")}>
+      <div class="buttons">
+        {Object.keys(reactions).map(reaction => <Button key={reaction} label={emojiByName.get(reaction) ?? reaction}
+          action={() => attempt(conversation.recallReaction(seq, reaction).then(close))} />)}
+      </div>
+    </Dialog>
   );
 }
 

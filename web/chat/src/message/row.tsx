@@ -1,4 +1,5 @@
 import { Component, h } from "preact";
+import { useState } from "preact/hooks";
 
 import type { Shown } from "../client.js";
 import type { Task } from "../composer/composer.js";
@@ -42,7 +43,9 @@ export class MessageRow extends Component<Props> {
 }
 
 function Row({ room, message, quoted, grouped, marked, focused, isTabStop, setFocused, begin }: Props) {
-  const { chat, people: { nameOf } } = useSession();
+  const { chat, people } = useSession();
+  const { nameOf } = people;
+  const [unfolded, setUnfolded] = useState(false);
   const { conversation } = room;
   const { sender } = message;
   const text = summary(message, nameOf);
@@ -55,6 +58,18 @@ function Row({ room, message, quoted, grouped, marked, focused, isTabStop, setFo
   };
   if (message.type === "event")
     return <li {...stop} class="event">{text}</li>;
+
+  if (message.type === "message" && !conversation.peer && people.isBlocked(sender) && !unfolded) {
+    const unfold = (event: Event) => {
+      (event.currentTarget as Element).closest("li")!.focus(); // The button goes, and the row stays.
+      setUnfolded(true);
+    };
+    return (
+      <li {...stop} class="event folded">
+        {t("folded")}<button class="link" tabIndex={focused ? 0 : -1} onClick={unfold}>{t("unfold")}</button>
+      </li>
+    );
+  }
 
   const own = sender === chat.user;
   const said = message.type === "message" && message;

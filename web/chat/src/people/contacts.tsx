@@ -11,7 +11,8 @@ import { IconButton } from "../ui/icon.js";
 import { openMenu, pointOf, type MenuItem } from "../ui/menu.js";
 import { attempt, closeOverlays, openOverlay, toast, useClose } from "../ui/overlays.js";
 import { PersonRow } from "./avatar.js";
-import { cleanName, nameErrors } from "./names.js";
+import { cleanName, deletedName, nameErrors } from "./names.js";
+import { reportItem } from "./report.js";
 
 export function Contacts() {
   const { people } = useSession();
@@ -54,12 +55,13 @@ export function writeTo(chat: Chat, name: string): void {
 export function contactItems({ chat, people }: Session, name: string): MenuItem[] {
   const { state = "none", blocked = false } = people.contacts.get(name) ?? {};
   const change = (what: Parameters<Chat["changeContact"]>[1]) => () => attempt(chat.changeContact(name, what));
-  return name === chat.user ? [] : [
+  return name === chat.user || name === deletedName ? [] : [
     state === "none" && !blocked && ["plus", t("addContact"), () => openOverlay(() => <AddContact name={name} />)],
     state === "asking" && ["close", t("withdraw"), change("withdraw")],
     state === "contact" && ["edit", t("remark"), () => openOverlay(() => <Remark name={name} />)],
     state === "contact" && ["trash", t("removeContact"), change("remove")],
     blocked ? ["check", t("unblock"), change("unblock")] : ["ban", t("block"), change("block")],
+    reportItem("reportPerson", (reason, text) => chat.report(name, reason, text)),
   ];
 }
 

@@ -7,7 +7,9 @@ import { t } from "../texts/index.js";
 import { copy } from "../ui/clipboard.js";
 import { Button, Tabs } from "../ui/controls.js";
 import { confirmAction, Dialog } from "../ui/dialog.js";
-import { closeOverlays } from "../ui/overlays.js";
+import { attempt, closeOverlays } from "../ui/overlays.js";
+import { Links } from "./links.js";
+import { Log } from "./log.js";
 import { Bans, Members, Requests } from "./members.js";
 import { Rules } from "./rules.js";
 
@@ -16,7 +18,9 @@ export function RoomDetails({ room }: { room: Room }) {
     <Dialog title={room.conversation.title}>
       <Tabs panels={{
         members: <Overview room={room} />,
+        links: room.mayInvite && <Links room={room} />,
         banned: room.isAdmin && <Bans room={room} />,
+        log: room.isAdmin && <Log room={room} />,
         manage: room.isAdmin && <Rules room={room} />,
       }} />
     </Dialog>
@@ -26,10 +30,12 @@ export function RoomDetails({ room }: { room: Room }) {
 function Overview({ room }: { room: Room }) {
   const { conversation, details } = room;
   const leave = () => confirmAction({
-    title: t("leaveRoom"), text: t("leaveWarning"), action: () => conversation.leaveRoom().then(closeOverlays),
+    title: t("leaveRoom"), text: t(room.isOwner ? "ownerLeaveWarning" : "leaveWarning"),
+    action: () => conversation.leaveRoom().then(closeOverlays),
   });
   return <>
     {details?.announcement && <p class="notice"><RichText text={details.announcement} /></p>}
+    {details && <Ownership room={room} />}
     <div class="buttons">
       {details && details.access !== "closed"
         && <Button icon="link" label={t("copyLink")} action={() => copy(absoluteLink(`#join/${conversation.id}`))} />}
@@ -38,4 +44,18 @@ function Overview({ room }: { room: Room }) {
     {room.asking.length > 0 && <Requests room={room} />}
     {details && <Members room={room} />}
   </>;
+}
+
+/** A room changes hands only when the next owner takes it. */
+function Ownership({ room }: { room: Room }) {
+  const { conversation, details, me } = room;
+  if (room.isOffered || room.isVacant)
+    return <>
+      <p class="notice">{t(room.isOffered ? "offeredToYou" : "noOwner")}</p>
+      <Button icon="shield" label={t("claim")} action={() => attempt(conversation.changeRoom({ claim: true }))} />
+    </>;
+  return room.isOwner && details!.offered_to ? <>
+    <p class="notice">{t("offeredTo", details!.offered_to)}</p>
+    <Button label={t("withdrawOffer")} action={() => attempt(conversation.changeRoom({ owner: me!.name }))} />
+  </> : null;
 }

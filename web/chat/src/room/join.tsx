@@ -4,30 +4,46 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import type { Chat } from "../client.js";
 import { chatPath, navigate } from "../state/route.js";
 import { useSession } from "../state/session.js";
-import { t } from "../texts/index.js";
+import { errorCode, errorText, t } from "../texts/index.js";
 import { Empty } from "../ui/controls.js";
 import { Form } from "../ui/form.js";
+import { useLoad } from "../ui/hooks.js";
 
 type Outcome = "asked" | "joined";
 
-export async function joinRoom(chat: Chat, room: string): Promise<Outcome> {
-  return (await chat.request("join", { room })).asked ? "asked" : "joined";
+export async function joinRoom(chat: Chat, room: string, code?: string): Promise<Outcome> {
+  return (await chat.request(code ? "enter" : "join", { room, code })).asked ? "asked" : "joined";
+}
+
+/** The node puts the reason of a ban in front of its own words. */
+function reasonOfBan(error: Error): string | undefined {
+  return errorCode(error) === "banned" ? /^(.*): /s.exec(error.message)?.[1] : undefined;
 }
 
 /** The screen behind a link to a room. It asks first, because joining shows the user's name to the members. */
-export function Join({ id }: { id: string }) {
-  const { chat } = useSession();
+export function Join({ id, code }: { id: string; code?: string }) {
+  const { chat, online } = useSession();
   const [outcome, setOutcome] = useState<Outcome>();
+  const [reason, setReason] = useState<string>();
   const room = chat.conversation(id);
+  const { value: preview, error } = useLoad(async () => code ? room.look(code) : undefined, [online]);
   const isMember = outcome === "joined" || room.info?.last_seq === 0;
   useLayoutEffect(() => {
     if (isMember)
       navigate(chatPath(room), "replaceState");
   }, [isMember]);
+  const join = () => joinRoom(chat, id, code).then(setOutcome, (refusal: Error) => {
+    setReason(reasonOfBan(refusal));
+    throw refusal;
+  });
+  const lead = preview ? t("enterLead", preview.title, t("memberCount", preview.members))
+    : errorCode(error) === "unknown_conversation" ? t("linkEnded")
+      : error ? errorText(error) : t(outcome === "asked" ? "joinAsked" : "joinLead");
   return (
     <div role="status">
-      <Empty text={t(outcome === "asked" ? "joinAsked" : "joinLead")}>
-        {!outcome && <Form button={t("joinRoom")} submit={() => joinRoom(chat, id).then(setOutcome)} />}
+      <Empty text={lead}>
+        {!outcome && (!code || preview) && <Form button={t("joinRoom")} submit={join} />}
+        {reason && <p dir="auto">{t("because", reason)}</p>}
       </Empty>
     </div>
   );

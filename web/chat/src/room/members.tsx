@@ -1,13 +1,14 @@
 import { Fragment, h } from "preact";
 import { useState } from "preact/hooks";
 
-import type { Chat, Conversation, Member } from "../client.js";
+import type { Conversation, Member } from "../client.js";
 import { PersonRow } from "../people/avatar.js";
-import { writeTo } from "../people/contacts.js";
+import { contactItems, writeTo } from "../people/contacts.js";
 import { splitNames } from "../people/names.js";
 import { isMuted } from "../state/chat_list.js";
 import { rankOf, type Room } from "../state/room.js";
-import { useSession } from "../state/session.js";
+import { useSession, type Session } from "../state/session.js";
+import { dateAndTime } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Button, LongList, matches, SearchBox } from "../ui/controls.js";
 import { confirmAction } from "../ui/dialog.js";
@@ -15,13 +16,15 @@ import { Field, Form } from "../ui/form.js";
 import { IconButton } from "../ui/icon.js";
 import { openMenu, openMuteMenu, pointOf, type Point } from "../ui/menu.js";
 import { attempt } from "../ui/overlays.js";
+import { openBan } from "./bans.js";
 
 function change(room: Room, name: string, what: Parameters<Conversation["changeMembers"]>[1]): void {
   attempt(room.conversation.changeMembers([name], what));
 }
 
 export function Members({ room }: { room: Room }) {
-  const { chat, people } = useSession();
+  const session = useSession();
+  const { chat, people } = session;
   const [filter, setFilter] = useState("");
   const { total } = room.details!;
   const members = room.members.filter(({ name }) => matches(filter, name, people.cachedName(name)))
@@ -29,24 +32,30 @@ export function Members({ room }: { room: Room }) {
   const noteOf = (member: Member) =>
     [rankOf(member) > 0 && t(`role_${member.role}`), isMuted(member) && t("mutedMember")].filter(Boolean).join(" · ");
   return <>
-    <NamesForm label={t("inviteByName")} button={t("invite")} submit={names => room.conversation.invite(names)} />
+    {room.mayInvite && <NamesForm label={t("inviteByName")} button={t("invite")}
+      submit={names => room.conversation.invite(names).then(() => room.load())} />}
+    {room.invited.length > 0 && <div>
+      <h3>{t("invited")}</h3>
+      <LongList items={room.invited} row={({ name }) => <PersonRow key={name} user={name} />} />
+    </div>}
     <h3>{t("memberCount", total)}</h3>
     <SearchBox label={t("searchMembers")} value={filter} change={setFilter} />
     <LongList items={members} loadMore={room.members.length < total && (() => attempt(room.loadAllMembers()))}
       row={member =>
         <PersonRow key={member.name} user={member.name} note={noteOf(member)}>
           {member.name !== chat.user && <IconButton icon="more" label={t("actionsFor", member.name)}
-            onClick={event => openMemberMenu(pointOf(event), chat, room, member)} />}
+            onClick={event => openMemberMenu(pointOf(event), session, room, member)} />}
         </PersonRow>} />
   </>;
 }
 
-function openMemberMenu(at: Point, chat: Chat, room: Room, member: Member): void {
+function openMemberMenu(at: Point, session: Session, room: Room, member: Member): void {
   const { name } = member;
   const outranks = rankOf(room.me) > rankOf(member);
   const isAdmin = member.role === "admin";
   openMenu(at, [
-    ["chat", t("sendMessage"), () => writeTo(chat, name)],
+    ["chat", t("sendMessage"), () => writeTo(session.chat, name)],
+    ...contactItems(session, name),
     room.isOwner && ["shield", t(isAdmin ? "dismissAdmin" : "makeAdmin"),
       () => change(room, name, { role: isAdmin ? "member" : "admin" })],
     room.isOwner && ["forward", t("makeOwner"), () => confirmAction({
@@ -55,7 +64,7 @@ function openMemberMenu(at: Point, chat: Chat, room: Room, member: Member): void
     outranks && (isMuted(member) ? ["bell", t("unmuteMember"), () => change(room, name, { muted_until: 0 })]
       : ["mute", t("muteMember"), () => openMuteMenu(at, until => change(room, name, { muted_until: until }))]),
     outranks && ["leave", t("kick"), () => attempt(room.conversation.kick([name]))],
-    outranks && ["ban", t("ban"), () => change(room, name, { change: "ban" })],
+    outranks && ["ban", t("ban"), () => openBan(room, [name])],
   ]);
 }
 
@@ -75,10 +84,10 @@ export function Requests({ room }: { room: Room }) {
 export function Bans({ room }: { room: Room }) {
   return <>
     <small>{t("bannedHint")}</small>
-    <NamesForm label={t("banByName")} button={t("ban")}
-      submit={names => room.conversation.changeMembers(names, { change: "ban" })} />
-    <LongList items={room.banned} row={({ name }) =>
-      <PersonRow key={name} user={name}>
+    <NamesForm label={t("banByName")} button={t("ban")} submit={names => Promise.resolve(openBan(room, names))} />
+    <LongList items={room.banned} row={({ name, until, reason }) =>
+      <PersonRow key={name} user={name}
+        note={[until && t("until", dateAndTime(until)), reason].filter(Boolean).join(" · ")}>
         <Button label={t("unban")} action={() => change(room, name, { change: "unban" })} />
       </PersonRow>} />
   </>;

@@ -1,27 +1,31 @@
 import { Fragment, h } from "preact";
 
-import type { Access, Retention } from "../client.js";
+import type { Access, Retention, Role } from "../client.js";
 import type { Room } from "../state/room.js";
-import { duration } from "../texts/format.js";
+import { secondsOptions } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Button, Checkbox, Select } from "../ui/controls.js";
 import { confirmAction } from "../ui/dialog.js";
 import { Field, Form, type FormValue } from "../ui/form.js";
-import { attempt, closeOverlays, toast } from "../ui/overlays.js";
+import { attempt, closeOverlays, openOverlay, toast } from "../ui/overlays.js";
+import { Wave } from "./bans.js";
+
+const roles: Role[] = ["member", "admin", "owner"];
 
 export function accessOptions(): [Access, string][] {
   return (["closed", "by_request", "open"] as const).map(access => [access, t(`access_${access}`)]);
 }
 
 /** The usual limits, and the current one, which another client may have set. */
-function limitOptions(usual: number[], current: number, label: (limit: number) => string): [number, string][] {
-  return [...new Set([0, ...usual, current])].map(limit => [limit, limit ? label(limit) : t("noLimit")]);
+function limitOptions(current: number): [number, string][] {
+  return [...new Set([0, 100, 1000, 10_000, current])]
+    .map(limit => [limit, limit ? t("lastMessages", limit) : t("noLimit")]);
 }
 
 /** What admins and the owner can change. */
 export function Rules({ room }: { room: Room }) {
   const { conversation } = room;
-  const { announcement, quiet } = room.details!;
+  const { announcement, quiet, access, inviters, slow, newcomers } = room.details!;
   const save = async (value: FormValue) => {
     const [title, text] = [value("title").trim(), value("announcement").trim()];
     if (title !== conversation.title)
@@ -37,6 +41,17 @@ export function Rules({ room }: { room: Room }) {
     </Form>
     <hr />
     <Checkbox label={t("quiet")} checked={quiet} change={on => attempt(room.change({ quiet: on }))} />
+    <Select label={t("slow")} value={slow} options={secondsOptions("off", [5, 30, 60, 300, 3600], slow)}
+      change={value => attempt(room.change({ slow: value }))} />
+    <Select label={t("newcomers")} value={newcomers} options={secondsOptions("off", [60, 600, 3600, 86_400], newcomers)}
+      change={value => attempt(room.change({ newcomers: value }))} />
+    <Select label={t("inviters")} value={inviters} options={roles.map(role => [role, t(`inviters_${role}`)])}
+      change={value => attempt(room.change({ inviters: value }))} />
+    <div class="buttons">
+      {access !== "closed"
+        && <Button label={t("closeEntrance")} action={() => attempt(room.change({ access: "closed" }))} />}
+      <Button icon="ban" kind="warning" label={t("endWave")} action={() => openOverlay(() => <Wave room={room} />)} />
+    </div>
     {room.isOwner && <OwnerRules room={room} />}
   </>;
 }
@@ -60,9 +75,9 @@ function OwnerRules({ room }: { room: Room }) {
       change={value => attempt(room.change({ access: value }))} />
     {conversation.info?.kind !== "live" && <>
       <Select label={t("keepFor")} value={keep.seconds} change={limit("seconds")}
-        options={limitOptions([1, 7, 30, 365].map(days => days * 86_400), keep.seconds, duration)} />
+        options={secondsOptions("noLimit", [1, 7, 30, 365].map(days => days * 86_400), keep.seconds)} />
       <Select label={t("keepAtMost")} value={keep.messages} change={limit("messages")}
-        options={limitOptions([100, 1000, 10_000], keep.messages, count => t("lastMessages", count))} />
+        options={limitOptions(keep.messages)} />
     </>}
     <hr />
     <Button icon="trash" kind="warning" label={t("dissolve")} action={dissolve} />

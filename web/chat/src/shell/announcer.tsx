@@ -22,7 +22,7 @@ export function Announcer({ open }: { open: Conversation | undefined }) {
     const { info, peer, title } = conversation;
     const inSight = conversation === open && !document.hidden;
     const wanted = !isMuted(info) && seq > (info?.read ?? 0); // Live messages have no seq.
-    if (sender === chat.user || !(inSight || wanted))
+    if (sender === chat.user || session.people.isBlocked(sender) || !(inSight || wanted))
       return;
     const author = peer || inSight || !title ? nameOf(sender) : t("authorInRoom", nameOf(sender), title);
     const text = summary(message, nameOf);

@@ -21,7 +21,7 @@ const reopenMs = 11 * 3_600_000;
 /** The page of a user who is signed in: the list, and beside it what the address selects. */
 export function Shell() {
   const { chat, uploads } = useSession();
-  const { screen, target } = route();
+  const { screen, target, code } = route();
   const open = screen !== "chat" ? undefined : target.startsWith("@") ? chat.with(target) : chat.conversation(target);
   useShortcuts(open);
   useWindowEvent("popstate", closeOverlays);
@@ -32,7 +32,9 @@ export function Shell() {
       <ConnectionBar />
       <Sidebar open={open} />
       {open ? <OpenChat key={open.id} conversation={open} />
-        : <Placeholder>{screen ? <Join key={target} id={target} /> : <Empty text={t("chooseChat")} />}</Placeholder>}
+        : <Placeholder>
+          {screen ? <Join key={location.hash} id={target} code={code} /> : <Empty text={t("chooseChat")} />}
+        </Placeholder>}
       <Announcer open={open} />
       <Overlays />
     </main>

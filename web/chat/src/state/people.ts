@@ -1,4 +1,6 @@
 import type { Chat, Contact, Presence, Profile } from "../client.js";
+import { deletedName } from "../people/names.js";
+import { t } from "../texts/index.js";
 import { inBackground } from "./background.js";
 import { redraw } from "./redraw.js";
 
@@ -36,12 +38,14 @@ export class People {
 
   /** The same without loading the profile, to filter long lists. */
   cachedName(name: string): string {
+    if (name === deletedName)
+      return t("deletedAccount");
     return this.contacts.get(name)?.remark || this.#profiles.get(name)?.display_name || name;
   }
 
   /** Returns what is cached, and loads what is missing or old. */
   profile(name: string): Profile | undefined {
-    if (name && Date.now() - (this.#requestedAt.get(name) ?? 0) > profileLifeMs) {
+    if (name && name !== deletedName && Date.now() - (this.#requestedAt.get(name) ?? 0) > profileLifeMs) {
       this.#requestedAt.set(name, Date.now());
       if (this.#wanted.push(name) === 1)
         setTimeout(() => void this.#loadWanted());
@@ -63,6 +67,10 @@ export class People {
       if (this.contacts.get(name)?.state !== "contact")
         this.presence.delete(name);
     };
+  }
+
+  isBlocked(name: string): boolean {
+    return this.contacts.get(name)?.blocked ?? false;
   }
 
   /** Blocked users are in their own group only. */

@@ -1,15 +1,10 @@
-import type { Access, Chat, Conversation, Member, Retention, Role } from "../client.js";
+import type { Chat, Conversation, Member, MembersPage, Role } from "../client.js";
+import { isMuted } from "./chat_list.js";
 import { redraw } from "./redraw.js";
 
-interface MembersPage {
-  members: Member[];
-  total: number;
-  access: Access;
-  quiet: boolean;
-  announcement: string;
-  keep: Retention;
-  next?: string;
-}
+type Rules = Pick<MembersPage, "quiet" | "access" | "keep" | "inviters" | "slow" | "newcomers">;
+
+const namesPerRequest = 256;
 
 const ranks: Role[] = ["member", "admin", "owner"];
 
@@ -24,17 +19,36 @@ export class Room {
   members: Member[] = [];
   asking: Member[] = [];
   banned: Member[] = [];
+  invited: Member[] = [];
+  /** Rises with each load. */
+  version = 0;
   #wantsAll = false;
   #loads = 0;
 
   constructor(private readonly chat: Chat, readonly conversation: Conversation) {}
 
   get isAdmin(): boolean {
-    return rankOf(this.me) > 0;
+    return rankOf(this.me) > 0 && !this.conversation.info?.last_seq;
   }
 
   get isOwner(): boolean {
     return this.me?.role === "owner";
+  }
+
+  get mayInvite(): boolean {
+    const { details, me } = this;
+    return !!details && rankOf(me) >= ranks.indexOf(details.inviters) && !isMuted(me)
+      && (!details.quiet || this.isAdmin);
+  }
+
+  get isOffered(): boolean {
+    return this.details?.offered_to === this.chat.user;
+  }
+
+  /** The room has no owner, and nobody outranks the user. A large room needs all its members loaded for that. */
+  get isVacant(): boolean {
+    return this.members.length === this.details?.total && !this.isOwner
+      && this.members.every(member => rankOf(member) <= rankOf(this.me));
   }
 
   async load(): Promise<void> {
@@ -44,14 +58,15 @@ export class Room {
     const me = members.find(member => member.name === this.chat.user) ?? await this.#loadOwnRow();
     const asking = rankOf(me) > 0 ? await this.conversation.members("asking") : [];
     const banned = rankOf(me) > 0 ? await this.conversation.members("banned") : [];
+    const invited = await this.conversation.members("invited");
     if (load !== this.#loads)
       return;
-    Object.assign(this, { details, members, me, asking, banned });
+    Object.assign(this, { details, members, me, asking, banned, invited, version: load });
     redraw();
   }
 
   /** Shows the new rule at once, and the old one again if the node refuses. */
-  async change(rule: { quiet: boolean } | { access: Access } | { keep: Retention }): Promise<void> {
+  async change(rule: { [Name in keyof Rules]: Pick<Rules, Name> }[keyof Rules]): Promise<void> {
     const before = this.details!;
     this.details = { ...before, ...rule };
     try {
@@ -60,6 +75,30 @@ export class Room {
       this.details = before;
       throw error;
     }
+  }
+
+  /** The names of the plain members who came in the last so many seconds. */
+  async cameWithin(seconds: number): Promise<string[]> {
+    const start = (Date.now() - seconds * 1000) * 1000;
+    const names: string[] = [];
+    let page: string | undefined;
+    do {
+      const { members, next } = await this.#page({ which: "newest", limit: namesPerRequest, page });
+      const recent = members.filter(({ since = 0 }) => since >= start);
+      names.push(...recent.filter(member => rankOf(member) === 0).map(member => member.name));
+      page = recent.length === members.length ? next : undefined;
+    } while (page);
+    return names;
+  }
+
+  /** Closes the entrance, bans those who came lately, and recalls what they wrote. Returns their number. */
+  async endWave(seconds: number): Promise<number> {
+    if (this.details!.access !== "closed")
+      await this.change({ access: "closed" });
+    const names = await this.cameWithin(seconds);
+    for (let at = 0; at < names.length; at += namesPerRequest) // The extra minute covers the time that this takes.
+      await this.conversation.expel(names.slice(at, at + namesPerRequest), { wipe: seconds + 60 });
+    return names.length;
   }
 
   /** A large room loads its first page only, until somebody searches the members. */
@@ -76,7 +115,7 @@ export class Room {
     return (await this.#page({ page, limit: 1 })).members.find(member => member.name === this.chat.user);
   }
 
-  #page(fields: { limit: number; page?: string }): Promise<MembersPage> {
+  #page(fields: { limit: number; page?: string; which?: "newest" }): Promise<MembersPage> {
     return this.chat.request<MembersPage>("members", { room: this.conversation.id, ...fields });
   }
 }

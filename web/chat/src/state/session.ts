@@ -1,10 +1,12 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 
-import type { Chat, Conversation } from "../client.js";
+import type { Chat, Conversation, Device } from "../client.js";
+import { deletedName } from "../people/names.js";
 import { errorText, t } from "../texts/index.js";
 import { toast } from "../ui/overlays.js";
 import { ChatList } from "./chat_list.js";
+import { Invitations } from "./invitations.js";
 import { People } from "./people.js";
 import { redraw } from "./redraw.js";
 import { storage } from "./storage.js";
@@ -15,11 +17,19 @@ export class Session {
   readonly list: ChatList;
   readonly people: People;
   readonly uploads: Uploads;
+  readonly invitations: Invitations;
+  /** Logins that the user has not looked at yet, by device id. */
+  readonly newDevices = new Map<string, Device>();
 
   constructor(readonly chat: Chat) {
     this.list = new ChatList(chat);
     this.people = new People(chat);
     this.uploads = new Uploads(chat);
+    this.invitations = new Invitations(chat);
+    chat.on("device_added", device => {
+      this.newDevices.set(device.device, device);
+      redraw();
+    });
     chat.on("state", state => {
       if (state.code === "kicked") // The offline bar is gone before one can read it.
         toast(errorText(state));
@@ -41,7 +51,12 @@ export class Session {
   }
 
   titleOf({ peer, title }: Conversation): string {
-    return peer ? this.people.nameOf(peer) : title;
+    return peer ? this.people.nameOf(peer) : title === deletedName ? t("deletedRoom") : title;
+  }
+
+  dismissNewDevices(): void {
+    this.newDevices.clear();
+    redraw();
   }
 
   draft({ id }: Conversation): string {

@@ -1,6 +1,6 @@
 // Times, sizes and lists in the user's language. Times are microseconds since 1970.
 
-import { locale, t } from "./index.js";
+import { locale, t, type TextKey } from "./index.js";
 
 const dateFormats = new Map<string, Intl.DateTimeFormat>(); // They are slow to create.
 
@@ -51,6 +51,11 @@ export function fileSize(bytes: number): string {
 
 export function duration(seconds: number): string {
   return inUnits(seconds, { day: 86_400, hour: 3600, minute: 60, second: 1 }, "long");
+}
+
+/** For a list of choices: what 0 means, the usual times, and the current one, which another client may have set. */
+export function secondsOptions(zero: TextKey, usual: number[], current = 0): [number, string][] {
+  return [...new Set([0, ...usual, current])].map(seconds => [seconds, seconds ? duration(seconds) : t(zero)]);
 }
 
 export function listOf(items: string[]): string {

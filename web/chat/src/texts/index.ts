@@ -45,6 +45,11 @@ export function errorCode(error: unknown): string {
 export function errorText(error: unknown): string {
   const code = errorCode(error);
   const key = `error_${code}`;
+  const { retryAfterMs, retry_after_ms } = (error ?? {}) as { retryAfterMs?: number; retry_after_ms?: number };
+  const minutes = Math.ceil((retryAfterMs ?? retry_after_ms ?? 0) / 60_000);
+  if (code === "too_fast" && minutes > 1)
+    return t("tryAgainLater", new Intl.RelativeTimeFormat(locale())
+      .format(minutes > 90 ? Math.ceil(minutes / 60) : minutes, minutes > 90 ? "hour" : "minute"));
   return hasText(key) ? t(key) : t("errorOther") + (code && ` (${code})`);
 }
 

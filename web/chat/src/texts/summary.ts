@@ -1,7 +1,7 @@
 // A message as one line of text.
 
 import type { Happened, Message } from "../client.js";
-import { duration, listOf } from "./format.js";
+import { dateAndTime, duration, listOf } from "./format.js";
 import { hasText, t } from "./index.js";
 
 type NameOf = (user: string) => string;
@@ -21,17 +21,33 @@ export function summary(message: Message, nameOf: NameOf): string {
   return text ?? file?.name ?? (location ? location.label || t("location") : t("unknownMessage"));
 }
 
+/** An entry of a room's log, with its end and the reason of a ban. */
+export function logLine(entry: Message, nameOf: NameOf): string {
+  const { until, text, event_kind } = entry as Partial<Happened>;
+  const ends = typeof until === "number" && until > 0 && until < Number.MAX_SAFE_INTEGER;
+  return [summary(entry, nameOf), ends && t("until", dateAndTime(until)), event_kind === "banned" && text]
+    .filter(Boolean).join(" · ");
+}
+
+function keyOf({ event_kind: kind, until, text, members, role, sender }: Happened): string {
+  const undoes = (kind === "muted" && !until) || (kind === "announced" && !text) || (kind === "offered" && !members[0]);
+  return role === "owner" && members[0] === sender ? "event_claimed" : `event_${undoes ? "un" : ""}${kind}`;
+}
+
 function describeEvent(event: Happened, nameOf: NameOf): string {
-  const { event_kind: kind, sender, members } = event;
-  const key = kind === "muted" && !event.until ? "event_unmuted"
-    : kind === "announced" && !event.text ? "event_unannounced" : `event_${kind}`;
+  const { sender, members } = event;
+  const key = keyOf(event);
   const names = members.slice(0, namesShown).map(nameOf);
   if (members.length > namesShown)
     names.push(t("others", members.length - namesShown));
   return t(hasText(key) ? key : "event_other", nameOf(sender) || t("operator"), listOf(names), detailOf(event));
 }
 
-function detailOf({ role, access_kind, keep, text = "" }: Happened): string {
+function detailOf({ event_kind: kind, role, access_kind, keep, seconds, text = "" }: Happened): string {
+  if (kind === "slow_changed" || kind === "newcomers_changed")
+    return seconds ? duration(seconds) : t("off");
+  if (kind === "inviters_changed")
+    return t(`inviters_${role!}`);
   if (keep) {
     const limits = [keep.seconds ? duration(keep.seconds) : [], keep.messages ? t("lastMessages", keep.messages) : []];
     return listOf(limits.flat()) || t("noLimit");

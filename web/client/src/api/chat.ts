@@ -143,7 +143,7 @@ export class Chat extends Emitter<Events> {
   /** The direct chat with a user. It need not exist before the first message. */
   with(name: string): Conversation {
     const found = this.conversation(getOrAdd(this.#directIds, name, () => directId(this.user, name)));
-    found.peer = normalize(name);
+    found.peer ??= normalize(name);
     return found;
   }
 

@@ -29,7 +29,7 @@ const toContent = (what: string | Content): Content => typeof what === "string" 
 export class Conversation extends Emitter<ConversationEvents> {
   /** Its row of the list, once that is known. */
   info: ConversationInfo | undefined;
-  /** The other user of a direct chat. */
+  /** The other user of a direct chat; `(deleted)` when that account is gone. */
   peer: string | undefined;
   /** How far the other members are, by user id. */
   readonly receipts = new Map<string, Receipt>();
@@ -256,7 +256,7 @@ export class Conversation extends Emitter<ConversationEvents> {
   learn(info: ConversationInfo): void {
     this.info = info;
     if (info.kind === "direct")
-      this.peer ??= info.title;
+      this.peer = info.title;
     this.emit("change", this);
     this.#chat.emit("change", this);
   }

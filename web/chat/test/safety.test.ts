@@ -1,0 +1,131 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { suite } from "../../test/suite.js";
+import { becomes } from "../../test/wait.js";
+import { Fixture } from "./fixture.js";
+
+const fixture = await Fixture.start();
+
+suite("safety", fixture.stop, () => {
+  test("a user is invited instead of added, reports and blocks a member, and recalls after leaving", async () => {
+    const { ada, bob } = await fixture.pair();
+    const phone = await fixture.client(ada.name);
+    await ada.sees(".new-login", "127.0.0.1");
+    await ada.click("checkDevices");
+    await ada.sees("dialog .person", "127.0.0.1");
+    await ada.press("Escape");
+    await ada.click("settings");
+    await ada.tab("privacy");
+    await ada.field("whoAdds").selectOption("nobody");
+    await becomes(async () => (await phone.privacy()).add, "nobody");
+    await ada.press("Escape");
+
+    const [room] = await Promise.all([bob.createRoom("Choir", [ada.name]), bob.createRoom("Casino", [ada.name])]);
+    await ada.page.getByRole("button", { name: "2 invitations" }).click();
+    await ada.top.locator(".person", { hasText: "Casino" }).getByLabel(ada.text("refuse")).click();
+    await ada.seesNo(".person", "Casino");
+    await ada.click("accept");
+    await ada.sees("header", "2 members");
+    await ada.write("regret");
+    await becomes(() => room.last?.text, "regret");
+    const { seq } = await room.send("insult");
+    await ada.act("insult", "reportMessage");
+    await ada.field("reason").selectOption("abuse");
+    await ada.click("sendReport");
+    await becomes(async () => (await phone.reports()).map(x => [x.reason, x.seq]), [["abuse", seq]]);
+
+    await room.changeMembers([ada.name], { muted_until: "forever" });
+    await ada.write("may I?");
+    await ada.sees(".read-only", "muted");
+    await room.changeMembers([ada.name], { muted_until: 0 });
+    await room.send("again");
+    await ada.box.waitFor();
+
+    await phone.changeContact(bob.user, "block");
+    await ada.seesNo(".conversation", "insult");
+    await ada.page.locator(".folded button").first().click();
+    await ada.sees(".message", "insult");
+    await room.kick([ada.name]);
+    await ada.sees(".read-only", "no longer");
+    await ada.act("regret", "recall");
+    await ada.click("recall");
+    await ada.sees(".gone");
+  });
+
+  test("a link shows the room and lets in, a ban names its reason, and a revoked link is of no use", async () => {
+    const { ada, bob } = await fixture.pair();
+    const room = await bob.createRoom("Club");
+    const { code, link } = await room.makeLink();
+    await room.expel([ada.name], { reason: "not yet" });
+    await ada.go(`#enter/${room.id}/${code}`);
+    await ada.sees(".pane", "“Club”, with 1 member");
+    await ada.click("joinRoom");
+    await ada.sees(".pane", "Reason: not yet");
+    await room.changeMembers([ada.name], { change: "unban" });
+    await ada.click("joinRoom");
+    await ada.sees("header", "2 members");
+    await room.changeRoom({ owner: ada.name });
+    await ada.click("roomDetails");
+    await ada.click("claim");
+    await ada.sees(".event", `${ada.name} took over the room`);
+    await ada.tab("links");
+    await ada.click("revokeLink");
+    await becomes(async () => (await room.links()).some(x => x.link === link), false);
+    await ada.go(`#enter/${"1".repeat(32)}/${code}`);
+    await ada.sees(".pane", ada.text("linkEnded"));
+  });
+
+  test("an admin makes a link, removes a reaction, bans for a day, and ends a wave", async () => {
+    const [{ ada, bob }, eve, mal] = await Promise.all([fixture.pair(), fixture.client("eve"), fixture.client("mal")]);
+    const room = await bob.createRoom("Market", [ada.name], { access: "open" });
+    await room.changeMembers([ada.name], { role: "admin" });
+    await ada.openChat("Market");
+    await ada.click("roomDetails");
+    await ada.tab("links");
+    await ada.click("makeLink");
+    await ada.click("copyLink");
+    const code = (await ada.clipboard(RegExp(`/#enter/${room.id}/`))).split("/").at(-1)!;
+    await ada.press("Escape");
+    for (const chat of [eve, mal]) {
+      await chat.conversation(room.id).enter(code);
+      await chat.conversation(room.id).send(`buy from ${chat.user}`);
+    }
+    const { seq } = await room.send("welcome");
+    await eve.conversation(room.id).react(seq, "💩");
+    await ada.sees(".reactions", "💩");
+    await ada.act("welcome", "removeReaction");
+    await ada.top.getByRole("button", { name: "💩", exact: true }).click();
+    await ada.seesNo(".reactions", "💩");
+
+    await ada.click("roomDetails");
+    await ada.click("actionsFor", "eve");
+    await ada.choose("ban");
+    await ada.field("banFor").selectOption("1 day");
+    await ada.field("wipe").selectOption("1 hour");
+    await ada.field("reason").fill("adverts");
+    await ada.click("ban");
+    await ada.seesNo(".message", "buy from eve");
+    await ada.tab("banned");
+    await ada.sees(".person", /until .* · adverts/);
+    await ada.tab("manage");
+    await ada.field("slow").selectOption("30 seconds");
+    await ada.sees(".event", "changed slow mode: 30 seconds");
+    await ada.click("endWave");
+    await ada.sees("dialog", "1 member would be banned");
+    await ada.click("endWave");
+    await ada.seesNo(".message", "buy from mal");
+    const { access, total } = await bob.request("members", { room: room.id });
+    assert.deepEqual([access, total], ["closed", 2]);
+  });
+
+  test("the chat with a deleted account has no name and takes no messages, also after a reload", async () => {
+    const { ada, bob } = await fixture.pair();
+    await bob.request("close_account", { name: "" }).catch(() => undefined); // It may end the connection first.
+    await ada.sees(".read-only", ada.text("peerDeleted"));
+    await ada.go("");
+    await ada.page.reload();
+    await ada.openChat(ada.text("deletedAccount"));
+    await ada.sees(".gone");
+  });
+});
