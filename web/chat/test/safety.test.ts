@@ -76,7 +76,7 @@ suite("safety", fixture.stop, () => {
     await ada.sees(".pane", ada.text("linkEnded"));
   });
 
-  test("an admin makes a link, removes a reaction, bans for a day, and ends a wave", async () => {
+  test("an admin makes a link, removes a reaction, bans for a day, ends a wave, and takes over", async () => {
     const [{ ada, bob }, eve, mal] = await Promise.all([fixture.pair(), fixture.client("eve"), fixture.client("mal")]);
     const room = await bob.createRoom("Market", [ada.name], { access: "open" });
     await room.changeMembers([ada.name], { role: "admin" });
@@ -117,6 +117,12 @@ suite("safety", fixture.stop, () => {
     await ada.seesNo(".message", "buy from mal");
     const { access, total } = await bob.request("members", { room: room.id });
     assert.deepEqual([access, total], ["closed", 2]);
+
+    await room.leaveRoom();
+    await ada.tab("members");
+    await ada.sees(".notice", ada.text("noOwner"));
+    await ada.click("claim");
+    await ada.sees(".person", `@${ada.name} · owner`);
   });
 
   test("the chat with a deleted account has no name and takes no messages, also after a reload", async () => {

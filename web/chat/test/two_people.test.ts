@@ -88,12 +88,13 @@ suite("two people", fixture.stop, () => {
 
   test("contacts are accepted, declined, named and blocked, and show their presence", async () => {
     const { ada, bob } = await fixture.pair();
-    const eve = await fixture.client("eve");
+    const [eve, kim] = await Promise.all([fixture.client("eve"), fixture.client("kim")]);
     await eve.changeContact(ada.name, "request", "buy this");
     await ada.click("contacts");
     await ada.sees(".person", "buy this");
     await ada.click("refuse");
     await ada.seesNo(".person");
+    assert.deepEqual((await eve.contacts("asking")).map(x => x.name), [ada.name]); // She is not told.
     await bob.changeContact(ada.name, "request");
     await ada.click("accept");
     await ada.sees("header", "online");
@@ -106,9 +107,9 @@ suite("two people", fixture.stop, () => {
     await ada.choose("block");
     await ada.sees(".read-only", "blocked");
     await ada.click("addContact");
-    await ada.field("userName").fill("eve");
-    await ada.field("greeting").fill("on second thought");
+    await ada.field("userName").fill("kim");
+    await ada.field("greeting").fill("we have met");
     await ada.click("sendRequest");
-    await becomes(async () => (await eve.contacts("asked"))[0]?.greeting, "on second thought");
+    await becomes(async () => (await kim.contacts("asked"))[0]?.greeting, "we have met");
   });
 });

@@ -39,6 +39,17 @@ suite("safety", () => node.remove(), () => {
       [["before", "after"], ["tombstone", "before", "after"], 0]);
   });
 
+  it("a stranger's message to a user who takes only contacts' is a request, and arrives once accepted", async () => {
+    const [ada, bob] = await pair(node);
+    const view = ada.chat.with(bob.name).view();
+    await ada.chat.setPrivacy({ write: "contacts" });
+    await bob.chat.with(ada.name).send("may I?");
+    await becomes(async () => (await ada.chat.contacts("asked")).map(x => x.greeting), ["may I?"]);
+    assert.deepEqual([ada.received, await ada.chat.list()], [[], []]);
+    await ada.chat.changeContact(bob.name, "accept");
+    await becomes(() => [ada.received, texts(view)], [["may I?"], ["may I?"]]);
+  });
+
   it("a recall after leaving empties the views and the store", async () => {
     const { bob, room, theirs } = await roomOfTwo();
     const views = [room.view(), theirs.view()];

@@ -31,7 +31,8 @@ function Ban({ room, names }: { room: Room; names: string[] }) {
   return (
     <Dialog title={t("banWhom", listOf(names))}>
       <Form button={t("ban")} danger submit={submit}>
-        <Select name="seconds" label={t("banFor")} options={secondsOptions("forEver", [hour, day, 7 * day, 30 * day])} />
+        <Select name="seconds" label={t("banFor")}
+          options={secondsOptions("forEver", [hour, day, 7 * day, 30 * day])} />
         <Select name="wipe" label={t("wipe")} options={secondsOptions("nothing", [hour, day, 7 * day, 365 * day])} />
         <Field name="reason" label={t("reason")} hint={t("banReasonHint")} />
       </Form>

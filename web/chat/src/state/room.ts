@@ -58,7 +58,7 @@ export class Room {
     const me = members.find(member => member.name === this.chat.user) ?? await this.#loadOwnRow();
     const asking = rankOf(me) > 0 ? await this.conversation.members("asking") : [];
     const banned = rankOf(me) > 0 ? await this.conversation.members("banned") : [];
-    const invited = await this.conversation.members("invited");
+    const invited = await this.conversation.members("invited").catch(() => []); // A dissolved room refuses this.
     if (load !== this.#loads)
       return;
     Object.assign(this, { details, members, me, asking, banned, invited, version: load });
