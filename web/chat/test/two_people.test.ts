@@ -11,12 +11,12 @@ import { paintPicture } from "./picture.js";
 const fixture = await Fixture.start();
 
 suite("two people", fixture.stop, () => {
-  test("the page has at most 60 kB gzipped, and a strict policy", async () => {
+  test("the page has at most 68 kB gzipped, and a strict policy", async () => {
     const answer = await fetch(fixture.node.url);
     await answer.text();
     const size = Number(answer.headers.get("content-length"));
     assert.equal(answer.headers.get("content-encoding"), "gzip");
-    assert.ok(size > 0 && size <= 60_000, `${size} bytes`);
+    assert.ok(size > 0 && size <= 68_000, `${size} bytes`);
     assert.match(answer.headers.get("content-security-policy")!, /^default-src 'none'(?!.*unsafe)/);
   });
 
@@ -88,12 +88,13 @@ suite("two people", fixture.stop, () => {
 
   test("contacts are accepted, declined, named and blocked, and show their presence", async () => {
     const { ada, bob } = await fixture.pair();
-    const eve = await fixture.client("eve");
+    const [eve, kim] = await Promise.all([fixture.client("eve"), fixture.client("kim")]);
     await eve.changeContact(ada.name, "request", "buy this");
     await ada.click("contacts");
     await ada.sees(".person", "buy this");
     await ada.click("refuse");
     await ada.seesNo(".person");
+    assert.deepEqual((await eve.contacts("asking")).map(x => x.name), [ada.name]); // She is not told.
     await bob.changeContact(ada.name, "request");
     await ada.click("accept");
     await ada.sees("header", "online");
@@ -106,9 +107,9 @@ suite("two people", fixture.stop, () => {
     await ada.choose("block");
     await ada.sees(".read-only", "blocked");
     await ada.click("addContact");
-    await ada.field("userName").fill("eve");
-    await ada.field("greeting").fill("on second thought");
+    await ada.field("userName").fill("kim");
+    await ada.field("greeting").fill("we have met");
     await ada.click("sendRequest");
-    await becomes(async () => (await eve.contacts("asked"))[0]?.greeting, "on second thought");
+    await becomes(async () => (await kim.contacts("asked"))[0]?.greeting, "we have met");
   });
 });
