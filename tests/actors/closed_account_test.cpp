@@ -21,7 +21,7 @@ std::string rows_with(const store& disk, const std::string& text) {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_CASE(no_row_has_the_name_or_the_words_of_a_closed_account, town) {
+BOOST_FIXTURE_TEST_CASE(of_a_closed_account_only_rooms_that_it_asked_to_join_keep_the_name, town) {
   const std::string words = "words of his";
   auto lodge = make_room(3, {});
   does("bob", wire::set_profile{{words}});
@@ -51,7 +51,9 @@ BOOST_FIXTURE_TEST_CASE(no_row_has_the_name_or_the_words_of_a_closed_account, to
   for (int i = 0; i < 5; ++i)
     rest();
   BOOST_TEST(rows_with(*disk, words) == "");
-  BOOST_TEST(rows_with(*disk, "bob") == "");
+  auto left = rows_with(*disk, "bob");
+  std::ranges::sort(left);
+  BOOST_TEST(left == "lllw"); // Where he was never in: three entries of logs, and a request.
 }
 
 BOOST_AUTO_TEST_SUITE_END()

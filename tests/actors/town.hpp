@@ -18,7 +18,7 @@ using transcript = std::multiset<std::string>;
 
 /// Who stands how to Bob.
 inline const std::vector<std::string> observers{"stranger", "contact", "member",
-                                         "former",   "blocked", "admin"};
+                                                "former",   "blocked", "admin"};
 
 /// Bob is in the hall, and not in the club. The member, the blocked one and the admin are in both,
 /// and the former member has left both. The blocked one was a contact, as Ada still is.

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <memory>
 #include <optional>
+#include <set>
 #include <utility>
 
 namespace parley::core {
@@ -135,6 +136,20 @@ void account_closing::ask(conversation_id room, const wire::client_body& what) c
   state_.out->rooms.push_back({room, requests{std::move(who), {{0, std::move(body), bytes}}}});
 }
 
+/// Whose lists may have the user's name.
+std::vector<user_id> account_closing::acquaintances() const {
+  std::set<user_id> all;
+  contacts_.any([&all](const record::contact& x) {
+    all.insert(x.user);
+    return false;
+  });
+  for (auto& [id, known] : state_.list)
+    if (known.box.kind == wire::conversation_kind::direct && known.box.title != deleted_name)
+      all.insert(user_of(known.box.title));
+  all.erase(state_.id);
+  return {all.begin(), all.end()};
+}
+
 /// Of the user only the name's hash is left, so that nobody else takes it. The rooms recall what
 /// the user wrote, and forget the name.
 void account_closing::finish(const closing_due& x) {
@@ -146,8 +161,11 @@ void account_closing::finish(const closing_due& x) {
              effect change;
              record::wipe what{
                std::string{service_name}, {}, {state_.id}, 0, wire::for_ever, {}, account.name};
-             auto in = account.name.empty() ? std::vector<conversation_id>{} : state_.list.ids();
-             auto tell = order_wipes(state_, what, in, change);
+             auto again = account.name.empty();
+             auto tell = order_wipes(
+               state_, what, again ? std::vector<conversation_id>{} : state_.list.ids(), change);
+             auto part =
+               order_farewells(state_, again ? std::vector<user_id>{} : acquaintances(), change);
              for (auto& rows : found.results)
                for (auto& row : rows)
                  change.erase(row.key);
@@ -161,8 +179,9 @@ void account_closing::finish(const closing_due& x) {
              account.reached.clear();
              account.created = account.last_seen = 0;
              change.put(keys::account(state_.id), record::encode(account));
-             io_.commit(std::move(change), [this, x, tell] {
+             io_.commit(std::move(change), [this, x, tell, part] {
                tell();
+               part();
                state_.out->tell_relay(shard_of(x.conversation),
                                       outbox_confirmed{x.conversation, x.version, state_.id});
              });

@@ -27,6 +27,7 @@ private:
   void close(const std::function<void(effect)>& write);
   void leave_some();
   void ask(conversation_id room, const wire::client_body& what) const;
+  std::vector<user_id> acquaintances() const;
   void finish(const closing_due& x);
 
   inbox_state& state_;

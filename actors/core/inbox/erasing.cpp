@@ -49,6 +49,19 @@ std::function<void()> order_wipes(inbox_state& state, const record::wipe& what,
   return put_rows(state, std::move(rows), change);
 }
 
+std::function<void()> order_farewells(inbox_state& state, const std::vector<user_id>& to,
+                                      effect& change) {
+  record::contact gone{state.id, std::string{deleted_name}, UINT64_MAX, wire::contact_state::none,
+                       state.now.wall};
+  std::vector<record::outbox> rows;
+  for (size_t from = 0; from < to.size(); from += limits::page_rows) {
+    auto& row = rows.emplace_back(next_row(state));
+    for (auto user : part_of(to, from))
+      row.contacts.push_back({user, gone});
+  }
+  return put_rows(state, std::move(rows), change);
+}
+
 erasing::erasing(inbox_state& state, inbox_io& io) : state_(state), io_(io) {
   // nop
 }

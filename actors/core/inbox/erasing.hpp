@@ -12,6 +12,10 @@ namespace parley::core {
 std::function<void()> order_wipes(inbox_state& state, const record::wipe& what,
                                   const std::vector<conversation_id>& in, effect& change);
 
+/// Likewise, rows that take the user out of the lists of all who know them, for good.
+std::function<void()> order_farewells(inbox_state& state, const std::vector<user_id>& to,
+                                      effect& change);
+
 /// An operator erases all of a user, or a file. Each step is an outbox row, so a new leader goes
 /// on with it:
 ///

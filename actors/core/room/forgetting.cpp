@@ -32,6 +32,17 @@ bool replace_name(wire::message& x, const std::string& name) {
   return found;
 }
 
+/// They name who invited.
+void take_back_invitations(room_state& room, room_log& log, user_id host) {
+  std::vector<user_id> guests;
+  for (auto& [user, x] : room.members.outsiders())
+    if (x.invited_by == host)
+      guests.push_back(user);
+  for (auto user : guests)
+    room.members.erase_outsider(user, log.rows());
+  end_invitations(room, log, std::move(guests));
+}
+
 } // namespace
 
 bool names(const wire::message& record, const std::string& name) {
@@ -59,6 +70,7 @@ void forget_member(room_state& room, room_log& log, const std::string& name) {
   auto user = user_of(name);
   auto& conversation = *room.conversation;
   room.members.erase_outsider(user, log.rows());
+  take_back_invitations(room, log, user);
   if (auto found = room.members.find(user)) {
     auto member = *found;
     member.name = deleted_name;

@@ -97,6 +97,9 @@ void retention_line::expect_next() {
     return;
   if (room_.conversation && is_too_long(*room_.conversation, room_.committed_ordinal, keep))
     look_at_ = std::min(look_at_, room_.now.steady + soon);
+  if (room_.conversation && room_.conversation->dissolved && room_.rules.keep.dissolved != 0
+      && room_.first() <= room_.head)
+    look_at_ = std::min(look_at_, room_.now.steady + often);
   auto ages = keep.seconds != 0 && oldest_of(*room_.conversation) != nothing_left;
   if (ages && look_at_ == never) {
     std::chrono::microseconds due{oldest_of(*room_.conversation) + life_of(keep)
