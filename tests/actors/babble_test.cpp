@@ -157,8 +157,12 @@ struct babbler : client_fixture {
     return {names[who], {}, one_of(tokens[by]), {{conversation(), number()}}};
   }
 
+  std::string_view link_code() {
+    return chance(80) ? "sixteen bytes .." : one_of(texts);
+  }
+
   wire::client_body body() {
-    switch (below(46)) {
+    switch (below(52)) {
       case 0:
         return wire::hello{chance(95) ? wire::protocol_version : 7, "babbler", name()};
       case 1:
@@ -199,7 +203,7 @@ struct babbler : client_fixture {
         return wire::leave{conversation()};
       case 18:
         return wire::list_members{conversation(), user_of(name()), static_cast<uint32_t>(number()),
-                                  any(wire::member_list::banned)};
+                                  any(wire::member_list::invited)};
       case 19:
         return wire::pong{};
       case 20:
@@ -212,11 +216,12 @@ struct babbler : client_fixture {
       case 24:
         return wire::typing{conversation(), {}};
       case 25: {
-        wire::change_room result{conversation(), any(wire::room_change::keep), one_of(texts)};
+        wire::change_room result{conversation(), any(wire::room_change::newcomers), one_of(texts)};
         if (result.what == wire::room_change::transfer)
           result.text = name();
         result.keep = {number(), number()};
         result.quiet = chance(50);
+        result.seconds = static_cast<uint32_t>(number());
         return result;
       }
       case 26:
@@ -274,6 +279,27 @@ struct babbler : client_fixture {
         return chance(5) ? wire::client_body{wire::close_account{name()}} : wire::ping{};
       case 44:
         return wire::get_avatar{name(), name(), number()};
+      case 45:
+        return wire::set_privacy{any(wire::privacy_change::receipts), any(wire::audience::nobody),
+                                 chance(50)};
+      case 46:
+        if (chance(30))
+          return wire::list_invitations{conversation(), static_cast<uint32_t>(number())};
+        return chance(50) ? wire::client_body{wire::ask_privacy{}} : wire::list_reports{};
+      case 47:
+        return wire::expel{conversation(), some_names(), static_cast<time_us>(number()),
+                           one_of(texts), static_cast<uint32_t>(number())};
+      case 48:
+        return chance(50)
+                 ? wire::client_body{wire::enter{conversation(), link_code(), chance(20)}}
+                 : wire::change_links{
+                     conversation(), any(wire::link_change::revoke), link_code(), 0, 0, number()};
+      case 49:
+        return wire::read_room_log{conversation(), number(), static_cast<uint32_t>(number())};
+      case 50:
+        return wire::report{chance(80) ? conversation() : conversation_id{},
+                            std::vector<seq_t>(below(3), number()), name(),
+                            any(wire::report_reason::other), one_of(texts)};
       default:
         return wire::broadcast{number(), number(), content()};
     }

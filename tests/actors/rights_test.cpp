@@ -23,6 +23,8 @@ constexpr std::array<std::string_view, 6> names{"", "eve", "mia", "ada", "olga",
 
 constexpr uint64_t number = 77;
 
+constexpr std::string_view link_code = "sixteen bytes ..";
+
 struct place {
   conversation_id room;
   seq_t message = 0; ///< Of kit.
@@ -48,6 +50,7 @@ struct node_with_room : client_fixture {
     at.room = std::get<wire::change>(made).room;
     answer(olga, wire::change_members{
                    at.room, {"ada"}, wire::member_change::role, wire::room_role::admin});
+    answer(olga, wire::change_links{at.room, wire::link_change::make, link_code});
     auto kit = log_in("kit", tokens["kit"]);
     at.message =
       std::get<wire::sent>(answer(kit, wire::send{at.room, {}, 1, 0, {{}, "words"}})).seq;
@@ -101,9 +104,11 @@ using wire::room_change;
 const std::string hash(limits::file_hash_bytes, 'h');
 
 probe with_room(room_change x, permission what) {
-  return {[x](const place& at) {
+  return {[x, what](const place& at) {
+            auto access =
+              what == permission::close ? wire::room_access::closed : wire::room_access::open;
             auto text = x == room_change::transfer ? "kit" : "words";
-            return wire::change_room{at.room, x, text, wire::room_access::closed, true};
+            return wire::change_room{at.room, x, text, access, true};
           },
           what};
 }
@@ -167,6 +172,10 @@ const std::vector<probe> probes{
   with_room(room_change::title, permission::rename),
   with_room(room_change::announcement, permission::announce),
   with_room(room_change::access, permission::access),
+  with_room(room_change::access, permission::close),
+  with_room(room_change::slow, permission::pace),
+  with_room(room_change::newcomers, permission::pace),
+  with_room(room_change::inviters, permission::pace),
   with_room(room_change::quiet, permission::quiet),
   with_room(room_change::transfer, permission::transfer),
   with_room(room_change::dissolve, permission::dissolve),
@@ -203,6 +212,17 @@ const std::vector<probe> probes{
   plain(wire::list_rooms{}),
   plain(wire::close_account{}),
   plain(wire::get_avatar{"kit", hash}),
+  plain(wire::set_privacy{}),
+  plain(wire::ask_privacy{}),
+  plain(wire::list_invitations{}),
+  plain(wire::list_reports{}),
+  plain(wire::report{.user = "kit"}),
+  {[](auto at) { return wire::enter{at.room, link_code}; }},
+  {[](auto at) { return wire::expel{at.room, {"kit"}}; }, permission::ban},
+  {[](auto at) { return wire::change_links{at.room}; }},
+  {[](auto at) { return wire::change_links{at.room, wire::link_change::make, link_code}; },
+   permission::invite},
+  {[](auto at) { return wire::read_room_log{at.room}; }, permission::see_asking},
 };
 
 bool may(standing who, const wire::client_body& what, const std::optional<permission>& in_room) {

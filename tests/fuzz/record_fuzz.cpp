@@ -35,6 +35,12 @@ constexpr void (*kinds[])(std::string_view) = {
   take_for<record::counter>,
   take_for<record::node_identity>,
   [](std::string_view bytes) { (void)record::decode_client_ids(bytes); },
+  take_for<record::links>,
+  take_for<record::invitation>,
+  take_for<record::mention>,
+  take_for<record::report_case>,
+  take_for<record::evidence>,
+  take_for<record::reports_made>,
 };
 
 } // namespace

@@ -151,21 +151,22 @@ BOOST_AUTO_TEST_CASE(who_removes_a_contact_is_none_to_them_either) {
   BOOST_TEST(names(bob).empty());
 }
 
-BOOST_AUTO_TEST_CASE(who_is_blocked_cannot_write_and_is_told_why) {
+BOOST_AUTO_TEST_CASE(only_who_blocks_is_told_of_the_block) {
   ada.text_stored("bob", "hi");
   auto bob2 = import_person(node, "bob");
   change(bob, "ada", how::block);
   BOOST_TEST(bob2.push<wire::contact>()->blocked);
   restart();
-  wire::send what{{}, "bob", 2, 0, {{}, "hello?"}};
-  BOOST_TEST(ada.refusal(what) == ec::blocked);
-  BOOST_TEST(refusal(ada, "bob", how::request) == ec::blocked);
+  wire::send what{{}, "ada", 2, 0, {{}, "hello?"}};
+  BOOST_TEST(bob.refusal(what) == ec::blocked);
+  BOOST_TEST(refusal(bob, "ada", how::request) == ec::blocked);
+  BOOST_TEST(ada.text_stored("bob", "hello?").seq == 2u);
   BOOST_TEST((names(bob, list::blocked) == words{"ada"}));
   BOOST_TEST(!ada.has_push<wire::contact>());
   change(bob, "ada", how::unblock);
-  BOOST_TEST(ada.refusal(what) == ec::blocked); // A copy that came late, say.
+  BOOST_TEST(bob.refusal(what) == ec::blocked); // A copy that came late, say.
   what.counter = 3;
-  BOOST_TEST(ada.ask<wire::sent>(what)->seq == 2u);
+  BOOST_TEST(bob.ask<wire::sent>(what)->seq == 3u);
 }
 
 BOOST_AUTO_TEST_CASE(a_remark_is_for_the_own_devices) {
@@ -248,7 +249,9 @@ BOOST_AUTO_TEST_CASE(a_request_outlives_the_nodes_that_took_it) {
   nodes[3].kill();
   wait_until_served(nodes[1]);
   ada.reconnect(nodes[1]);
-  BOOST_TEST(ada.refusal(wire::send{{}, "bob", 1, 0, {{}, "hello?"}}) == ec::blocked);
+  bob.reconnect(nodes[1]);
+  ada.text_stored("bob", "hello?");
+  BOOST_TEST(bob.history(bob.with("ada")).size() == 1u);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

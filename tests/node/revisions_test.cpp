@@ -137,7 +137,7 @@ BOOST_AUTO_TEST_CASE(files_places_answers_and_what_is_sent_on_come_as_they_were_
   auto& extra = *std::get<wire::content>(second->body).extra;
   BOOST_TEST(std::get<wire::location>(extra.thing).longitude == -11.5);
   BOOST_TEST(extra.reply_to == 1u);
-  BOOST_TEST(extra.forwarded == "eve");
+  BOOST_TEST(extra.forwarded == ""); // Nobody has checked that eve wrote it.
 }
 
 BOOST_AUTO_TEST_CASE(what_is_hidden_is_hidden_on_all_devices_of_one_user) {

@@ -110,8 +110,9 @@ BOOST_AUTO_TEST_CASE(a_room_says_who_has_read_a_message) {
 
 BOOST_AUTO_TEST_CASE(who_asks_is_let_in_and_then_told_of_the_room) {
   BOOST_TEST(eve.ask<wire::change>(wire::join{room})->asked);
-  auto asked = event(bob, wire::event_kind::asked);
-  BOOST_TEST(asked->sender_name == "eve");
+  auto asking =
+    ada.ask<wire::members_page>(wire::list_members{room, {}, 0, wire::member_list::asking});
+  BOOST_TEST(asking->members.at(0).name == "eve");
   ada.ask<wire::change>(wire::change_members{room, {"eve"}, member_change::approve});
   BOOST_TEST((eve.push<wire::conversation>()->id == room));
 }

@@ -1,4 +1,5 @@
 #include "schema/limits.hpp"
+#include "tests/support/cluster_process.hpp"
 #include "tests/support/device.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -153,9 +154,7 @@ BOOST_AUTO_TEST_CASE(a_closed_account_leaves_neither_words_nor_name_in_a_room) {
   auto has_name = [](const held<wire::message>& x) {
     return x.bytes.bytes().find("bob") != std::string_view::npos;
   };
-  auto until = steady::now() + patience;
-  while (std::ranges::any_of(ada.history(room), has_name))
-    BOOST_REQUIRE((steady::now() < until));
+  wait_until("the name is gone", [&] { return std::ranges::none_of(ada.history(room), has_name); });
   BOOST_TEST(texts_in(ada, room) == words{"her own words"});
 }
 
@@ -200,3 +199,34 @@ BOOST_AUTO_TEST_CASE(one_admin_ends_a_wave_of_200_new_accounts_within_a_minute) 
 }
 
 BOOST_AUTO_TEST_SUITE_END()
+
+/// So many users that their inboxes and chats are led by all nodes.
+BOOST_AUTO_TEST_CASE(blocks_invitations_and_wipes_hold_across_nodes_and_when_one_dies) {
+  cluster_process nodes;
+  auto eve = import_person(nodes[1], "eve");
+  auto room = eve.ask<wire::change>(wire::create_room{1, "room", {}})->room;
+  std::deque<device> all;
+  wire::expel ban{room, {}, 0, "enough", 600};
+  for (unsigned i = 0; i < 8; ++i) {
+    auto& one = all.emplace_back(import_person(nodes[2], "user" + std::to_string(i)));
+    one.ask<wire::privacy>(wire::set_privacy{wire::privacy_change::add, wire::audience::contacts});
+    BOOST_TEST(eve.ask<wire::change>(wire::invite{room, {one.name()}})->pending);
+    BOOST_TEST(one.push<wire::invitation>()->by == "eve");
+    one.ask<wire::change>(wire::join{room});
+    one.ask<wire::sent>(wire::send{room, {}, 1, 0, {{}, "rude"}});
+    eve.text_stored(one.name(), "before");
+    one.ask<wire::done>(wire::report{one.with("eve"), {1}});
+    one.ask<wire::change>(wire::change_contact{"eve", how::block});
+    ban.members.push_back(one.name());
+  }
+  eve.ask<wire::change>(ban);
+  nodes[3].kill();
+  wait_until_served(nodes[1]);
+  wait_until("all is wiped", [&] { return texts_in(eve, room).empty(); });
+  for (auto& one : all) {
+    eve.text_stored(one.name(), "during");
+    one.ask<wire::change>(wire::change_contact{"eve", how::unblock});
+    BOOST_TEST(texts_in(one, one.with("eve")) == words{"before"});
+    BOOST_TEST(one.ask<wire::reports>(wire::list_reports{})->all.size() == 1u);
+  }
+}

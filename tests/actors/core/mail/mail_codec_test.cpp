@@ -77,6 +77,13 @@ std::vector<node_mail> one_of_each() {
     room_mail{room, dispatch{{room, 6, bob}, {someone, {a_send(4, "four")}}}},
     inbox_mail{
       bob, absence_note{room, 6, wire::conversation_kind::room, {"ada", 5, 4, 3, {{bob, true}}}}},
+    room_mail{room,
+              receipt{ada, {}, {}, true, std::make_shared<const std::vector<user_id>>(1, bob)}},
+    inbox_mail{ada, check_user{room, ada, {bob}, {0, room, 5, "bob"}}},
+    inbox_mail{bob, invitation_news{6, {room, "title", "ada", 5, 4}}},
+    room_mail{room, wipe_order{{room, 6, bob},
+                               std::make_shared<const record::wipe>(
+                                 record::wipe{"ada", {5}, {bob}, 4, 3})}},
   };
 }
 
