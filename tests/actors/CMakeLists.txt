@@ -45,6 +45,7 @@ parley_test(NAME core_test
           core/net/frame_decoder_test.cpp core/session/address_limits_test.cpp
           core/session/login_attempts_test.cpp core/session/request_check_test.cpp
           core/session/request_credit_test.cpp core/session/request_route_test.cpp
+          core/session/reserved_names_test.cpp
           core/session/session_test.cpp core/session/turnstile_test.cpp
           core/shard/outbox_relay_broadcast_test.cpp core/shard/retention_sweep_test.cpp
           core/shard/shard_test.cpp core/shard/subscriptions_test.cpp core/shard/watchers_test.cpp
@@ -72,7 +73,7 @@ parley_test(NAME actors_test
           session_limits_test.cpp shard_test.cpp
   LIBS parley_actors LABELS actors)
 
-parley_test(NAME who_learns_test SOURCES who_learns_test.cpp closed_account_test.cpp
+parley_test(NAME who_learns_test SOURCES who_learns_test.cpp closed_account_test.cpp privacy_test.cpp
   LIBS parley_actors parley_json LABELS actors)
 target_compile_definitions(who_learns_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 

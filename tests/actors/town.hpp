@@ -73,7 +73,8 @@ struct town : client_fixture {
     return does<wire::sent>(who, wire::send{to, {}, ++counter, 0, {{}, words}}).seq;
   }
 
-  /// Notes all that came, without times. Observers acknowledge what they are pushed.
+  /// Notes all that came, without times. Pushes are acknowledged, but not by Bob once he was
+  /// approached.
   std::optional<wire::server_body> listen(const std::string& who) {
     static const std::regex time{R"(\b1\d{15}\b)"};
     std::optional<wire::server_body> answer;
@@ -82,8 +83,9 @@ struct town : client_fixture {
       auto [member, value] = wire::to_json(got.body);
       received[who].insert(std::string{member} + std::regex_replace(value.dump(), time, "TIME"));
       if (auto message = std::get_if<wire::message>(&got.body)) {
-        heads[who][message->conversation] = message->seq;
-        if (who != "bob")
+        auto& head = heads[who][message->conversation];
+        head = std::max(head, message->seq);
+        if (who != "bob" || !approached)
           ack(lines[who], message->conversation, message->seq);
       }
       if (got.request != 0)
@@ -105,6 +107,7 @@ struct town : client_fixture {
 
   /// All that one can do to Bob, but for adding him to a room.
   void approach() {
+    approached = true;
     for (auto& name : observers) {
       auto calls = std::make_shared<wire::content_extra>();
       calls->mentions = {"bob"};
@@ -151,6 +154,7 @@ struct town : client_fixture {
   conversation_id hall;
   conversation_id club;
   uint64_t counter = 0;
+  bool approached = false;
 };
 
 } // namespace parley::testing

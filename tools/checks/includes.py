@@ -76,6 +76,7 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"actors/core/session/jwt\.cpp", {"jwt", "nlohmann", "openssl"}),
     (r"actors/core/session/address_limits\.cpp", {"posix"}),  # What an address is.
     (r"actors/core/room/search_terms\.cpp", {"icu"}),  # What a word is, in any script.
+    (r"actors/core/session/reserved_names\.cpp", {"icu"}),  # And what is invisible.
     (r"schema/effect_codec\.cpp", {"lz4"}),  # Packed entries.
     (r"schema/(base64|identity)\.cpp", {"sodium"}),  # All hashing is there.
     (r"persistence/rocks_\w+\.cpp", {"rocksdb"}),

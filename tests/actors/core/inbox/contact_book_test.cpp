@@ -39,6 +39,21 @@ struct fixture {
 
 BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
+BOOST_AUTO_TEST_CASE(a_request_too_many_replaces_that_of_a_young_account_else_the_oldest) {
+  time_us now = start;
+  auto asks = [&](const std::string& name, bool young = false) {
+    auto x = as_of(name, 2, state::asked, ++now);
+    x.young = young;
+    book.learn(x);
+    return book.make_place_for(x.user, now);
+  };
+  for (size_t i = 0; i < limits::contact_requests; ++i)
+    BOOST_REQUIRE(asks("user" + std::to_string(i), i == 7).empty());
+  BOOST_TEST((asks("bob") == std::vector{user_of("user7")}));
+  BOOST_TEST((asks("eve") == std::vector{user_of("user0")}));
+  BOOST_TEST(book.count(list::asked) == limits::contact_requests);
+}
+
 BOOST_AUTO_TEST_CASE(what_is_older_than_what_is_known_is_no_news) {
   BOOST_TEST(book.learn(as_of("bob", 3, state::contact)));
   BOOST_TEST(!book.learn(as_of("bob", 3, state::none)));

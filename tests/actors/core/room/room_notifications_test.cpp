@@ -60,6 +60,18 @@ struct fixture : room_on_disk {
 
 BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
+BOOST_AUTO_TEST_CASE(mentions_within_seconds_notify_once) {
+  write("ada", "one");
+  noted();
+  mention("ada", "bob");
+  BOOST_TEST((noted() == users({"bob"})));
+  mention("ada", "bob");
+  BOOST_TEST(noted().empty());
+  now.steady += limits::mention_again_after;
+  mention("ada", "bob");
+  BOOST_TEST((noted() == users({"bob"})));
+}
+
 BOOST_AUTO_TEST_CASE(who_is_away_is_noted_once_until_they_come) {
   write("ada", "one");
   BOOST_TEST((noted() == users({"bob", "eve"})));

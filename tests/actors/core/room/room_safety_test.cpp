@@ -174,6 +174,27 @@ BOOST_AUTO_TEST_CASE(a_wipe_that_is_ordered_again_writes_nothing) {
   BOOST_TEST(!confirmed.empty());
 }
 
+BOOST_AUTO_TEST_CASE(an_admin_takes_a_reaction_away_by_its_record) {
+  auto seq = write("max", "words");
+  ask("mia", change("mia", {seq, wire::revision_kind::react, {}, "rude"}));
+  wake();
+  auto record = std::get<wire::revised>(shown("olga", seq).body).reactions.at(0).record;
+  BOOST_TEST(tries("max", change("max", {record, wire::revision_kind::recall})) == ec::forbidden);
+  auto recall = seq_of(ask("olga", change("olga", {record, wire::revision_kind::recall})));
+  BOOST_TEST(std::get<wire::revision>(shown("max", recall).body).message == seq);
+  BOOST_TEST(is_recalled(record));
+  auto left = shown("max", seq);
+  auto revised = std::get_if<wire::revised>(&left.body);
+  BOOST_TEST((revised == nullptr || revised->reactions.empty()));
+}
+
+BOOST_AUTO_TEST_CASE(authors_recall_after_they_were_put_out_and_see_no_record_of_it) {
+  auto seq = write("mia", "my address");
+  does("olga", wire::expel{id, {"mia"}});
+  BOOST_TEST(seq_of(ask("mia", change("mia", {seq, wire::revision_kind::recall}))) == 0u);
+  BOOST_TEST(is_recalled(seq));
+}
+
 BOOST_AUTO_TEST_CASE(only_admins_read_the_log) {
   does("olga", wire::expel{id, {"sue"}});
   does("olga", wire::change_members{id, {"sue"}, wire::member_change::unban});
