@@ -125,6 +125,42 @@ suite("safety", fixture.stop, () => {
     await ada.sees(".person", `@${ada.name} · owner`);
   });
 
+  test("a user reports a person and a room", async () => {
+    const { ada, bob } = await fixture.pair();
+    const [phone, room] = await Promise.all([fixture.client(ada.name), bob.createRoom("Lottery", [ada.name])]);
+    const report = async (subject: "reportPerson" | "reportRoom", reason: string) => {
+      await ada.click("chatOptions");
+      await ada.choose(subject);
+      await ada.field("reason").selectOption(reason);
+      await ada.field("reportText").fill("please look");
+      await ada.click("sendReport");
+      await ada.seesNo("dialog");
+    };
+    await report("reportPerson", "threat");
+    await ada.openChat("Lottery");
+    await report("reportRoom", "spam");
+    const [ofPerson, ofRoom] = await phone.reports();
+    assert.deepEqual([ofPerson?.reason, ofPerson?.user, ofPerson?.seq], ["threat", bob.user, 0]);
+    assert.deepEqual([ofRoom?.reason, ofRoom?.conversation, ofRoom?.seq], ["spam", room.id, 0]);
+  });
+
+  test("an owner makes newcomers wait, limits who invites, and closes the entrance", async () => {
+    const { ada, bob } = await fixture.pair();
+    const phone = await fixture.client(ada.name);
+    const room = await phone.createRoom("Garden", [bob.user], { access: "open" });
+    await ada.openChat("Garden");
+    await ada.click("roomDetails");
+    await ada.tab("manage");
+    await ada.field("newcomers").selectOption("10 minutes");
+    await ada.sees(".event", "how long newcomers wait: 10 minutes");
+    await ada.field("inviters").selectOption(ada.text("inviters_owner"));
+    await ada.sees(".event", "who can invite: The owner");
+    await ada.click("closeEntrance");
+    await ada.button("closeEntrance").waitFor({ state: "hidden" });
+    const { newcomers, inviters, access } = await bob.request("members", { room: room.id });
+    assert.deepEqual([newcomers, inviters, access], [600, "owner", "closed"]);
+  });
+
   test("the chat with a deleted account has no name and takes no messages, also after a reload", async () => {
     const { ada, bob } = await fixture.pair();
     await bob.request("close_account", { name: "" }).catch(() => undefined); // It may end the connection first.
