@@ -38,10 +38,10 @@ async function startTlsProxy(): Promise<string> {
 }
 
 suite("the package", () => node.remove().then(() => rmSync(cwd, { recursive: true })), () => {
-  it("is at most 16,000 bytes, minified and compressed", t => {
+  it("is at most 15,000 bytes, minified and compressed", t => {
     const { length } = execFileSync("gzip", ["-9"], { input: bundle("client/src/index.ts", "--minify") });
     t.diagnostic(`${length} bytes`);
-    assert.ok(length <= 16_000);
+    assert.ok(length <= 15_000);
   });
 
   it("has the licence", () => {

@@ -28,19 +28,18 @@ test("ids are those that nodes compute", () => {
 
 test("a hash does not depend on the pieces", () => {
   const bytes = Uint8Array.from({ length: 1000 }, (_, i) => i);
-  for (const piece of [1, 55, 64, 1000]) {
+  for (const piece of [64, 192, 960]) {
     const hash = new Sha256();
-    for (let at = 0; at < bytes.length; at += piece)
-      hash.add(bytes.subarray(at, at + piece));
-    assert.equal(hash.finish(), createHash("sha256").update(bytes).digest("hex"));
+    for (let at = 0; at < 960; at += piece)
+      hash.add(bytes.buffer.slice(at, at + piece));
+    assert.equal(hash.end(bytes.subarray(960)), createHash("sha256").update(bytes).digest("hex"));
   }
 });
 
 test("a hash is padded rightly at any length", () => {
   for (let length = 0; length < 130; ++length) {
-    const hash = new Sha256();
-    hash.add(new Uint8Array(length));
-    assert.equal(hash.finish(), createHash("sha256").update(new Uint8Array(length)).digest("hex"));
+    const bytes = new Uint8Array(length);
+    assert.equal(new Sha256().end(bytes), createHash("sha256").update(bytes).digest("hex"));
   }
 });
 
@@ -52,9 +51,9 @@ test("messages are handed over in order, each once", () => {
 test("a hole is read after a second, and what history lacks is skipped", () => {
   const incoming = new Incoming(1);
   incoming.add(said(4), 0);
-  assert.deepEqual([incoming.isOverdue(999), incoming.isOverdue(1000)], [false, true]);
+  assert.deepEqual([incoming.due(999), incoming.due(1000)], [false, true]);
   assert.deepEqual(seqs(incoming.fill([said(2)], 3)), [2, 4]);
-  assert.equal(incoming.isOverdue(9999), false);
+  assert.equal(incoming.due(9999), false);
 });
 
 test("previous names the unanswered entry before, and nothing overtakes", () => {

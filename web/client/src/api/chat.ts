@@ -3,6 +3,7 @@
 import type { Options, State } from "../device/contract.js";
 import { httpUrl } from "../device/session.js";
 import { upload, type NamedBlob, type UploadOptions } from "../files/upload.js";
+import { logoutTimeout } from "../limits.js";
 import { FallbackStore } from "../store/fallback.js";
 import { indexedDb } from "../store/indexed_db.js";
 import { memory } from "../store/memory.js";
@@ -56,8 +57,6 @@ export interface ListOptions {
   page?: string;
 }
 
-const logoutTimeout = 5000;
-
 /** Pushes that are events of the same name. */
 const pushEvents =
   ["conversation", "contact", "presence", "receipt", "typing", "invitation", "logged", "device_added"];
@@ -65,13 +64,13 @@ const pushEvents =
 export const storeName = (url: string, user: string): string => `parley ${httpUrl(url)} ${normalize(user)}`;
 
 export class Chat extends Emitter<Events> {
-  readonly user: string;
-  readonly userId: string;
-  readonly url: string;
+  declare readonly user: string;
+  declare readonly userId: string;
+  declare readonly url: string;
   /** @internal */
-  readonly store: FallbackStore;
+  declare readonly store: FallbackStore;
   /** @internal */
-  readonly outbox: Outbox;
+  declare readonly outbox: Outbox;
   #tabs: Tabs;
   #feed: Feed;
   #closing = new AbortController();
@@ -99,7 +98,7 @@ export class Chat extends Emitter<Events> {
     tabs.on("state", state => this.#onState(state));
     tabs.on("done", ([, message]) => message && this.#onMessage(message, false));
     tabs.on("entry", entry => entry.refused && this.emit("refused", entry));
-    tabs.on("info", info => this.conversation(info.conversation).learn(info));
+    tabs.on("info", info => this.conversation(info.conversation).update(info));
     tabs.on("push", push => this.#onPush(push));
     tabs.on("logout", () => void this.#endAsLoggedOut());
     void this.#loadList();
@@ -127,17 +126,17 @@ export class Chat extends Emitter<Events> {
 
   /** A page of the user's conversations. Without a connection, the first page comes from the store. */
   async list(options: ListOptions = {}): Promise<Conversation[] & { next?: string }> {
-    const { limit, which = "shown", page } = options;
-    const answer = (await this.settled() || page || this.state.name === "refused")
+    const { which = "shown" } = options;
+    const answer = (await this.settled() || options.page || this.state.name === "refused")
       && await this.request<ListPage>("conversations", options).catch((error: ParleyError) => {
-        if (page || !error.retryable)
+        if (options.page || !error.retryable)
           throw error;
       });
     const { conversations, next }: ListPage = answer || {
       conversations: (await this.#loadList()).filter(x => which !== (x.hidden ? "shown" : "hidden"))
-        .sort((a, b) => +b.pinned - +a.pinned || b.active - a.active).slice(0, limit),
+        .sort((a, b) => +b.pinned - +a.pinned || b.active - a.active).slice(0, options.limit),
     };
-    return Object.assign(conversations.map(x => this.conversation(x.conversation)), next ? { next } : {});
+    return Object.assign(conversations.map(x => this.conversation(x.conversation)), next && { next });
   }
 
   /** The direct chat with a user. It need not exist before the first message. */
@@ -275,9 +274,9 @@ export class Chat extends Emitter<Events> {
     const identity = await this.store.read("identity");
     this.#feed.clear();
     await this.store.clear();
-    const init = { method: "DELETE", keepalive: true, signal: AbortSignal.timeout(logoutTimeout) };
     if (identity[0]?.token)
-      await this.#fetch("sessions/current", init, identity).catch(ignore);
+      await this.#fetch("sessions/current",
+        { method: "DELETE", keepalive: true, signal: AbortSignal.timeout(logoutTimeout) }, identity).catch(ignore);
   }
 
   /** @internal */
@@ -307,7 +306,7 @@ export class Chat extends Emitter<Events> {
       const conversation = this.conversation(row.conversation);
       const { info } = conversation;
       if (!info || (before.has(info) && row.head + row.read > info.head + info.read))
-        conversation.learn(row);
+        conversation.update(row);
     }
     return rows;
   }
@@ -317,7 +316,7 @@ export class Chat extends Emitter<Events> {
       void this.outbox.load();
       void this.#feed.load();
       void this.#loadList();
-      this.#conversations.forEach(x => x.views().forEach(view => void view.refresh()));
+      this.#conversations.forEach(x => x.views().forEach(view => void view.load()));
     }
     if (state.code !== "closed")
       this.emit("state", state);

@@ -1,10 +1,8 @@
 import type { Options } from "../device/contract.js";
+import { closeDelay } from "../limits.js";
 import { delay } from "../util/basics.js";
 import { inPage } from "../util/page.js";
 import { Chat, storeName } from "./chat.js";
-
-/** React's StrictMode closes and connects again at once. */
-const closeDelay = 1000;
 
 const shared = new Map<string, SharedChat>();
 

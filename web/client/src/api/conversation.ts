@@ -1,6 +1,7 @@
 // One direct chat or room: its row of the list, its views, and what a user can do in it.
 
 import type { NamedBlob, UploadOptions } from "../files/upload.js";
+import { maxLiveMessages, maxMembersWithReceipts } from "../limits.js";
 import type { Entry } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
@@ -20,17 +21,13 @@ interface ConversationEvents {
   change: Conversation;
 }
 
-const maxLiveMessages = 1000;
-/** Larger rooms have neither receipts nor typing. */
-const maxMembersWithReceipts = 32;
-
 const toContent = (what: string | Content): Content => typeof what === "string" ? { text: what } : what;
 
 export class Conversation extends Emitter<ConversationEvents> {
   /** Its row of the list, once that is known. */
-  info: ConversationInfo | undefined;
+  declare info: ConversationInfo | undefined;
   /** The other user of a direct chat; `(deleted)` when that account is gone. */
-  peer: string | undefined;
+  declare peer: string | undefined;
   /** How far the other members are, by user id. */
   readonly receipts = new Map<string, Receipt>();
   /** @internal By user id. */
@@ -39,9 +36,9 @@ export class Conversation extends Emitter<ConversationEvents> {
   readonly live = new Map<string, Message>();
   /** @internal Keeps views with subscribers alive. Others last as long as the program refers to them. */
   readonly subscriptions = new Map<unknown, View>();
-  readonly id: string;
-  #views: WeakRef<View>[] = [];
+  declare readonly id: string;
   #chat: Chat;
+  #views: WeakRef<View>[] = [];
 
   /** @internal */
   constructor(chat: Chat, id: string) {
@@ -243,8 +240,7 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   /** @internal */
   views(): View[] {
-    this.#views = this.#views.filter(x => x.deref());
-    return this.#views.map(x => x.deref()!);
+    return (this.#views = this.#views.filter(x => x.deref())).map(x => x.deref()!);
   }
 
   /** @internal */
@@ -253,7 +249,7 @@ export class Conversation extends Emitter<ConversationEvents> {
   }
 
   /** @internal */
-  learn(info: ConversationInfo): void {
+  update(info: ConversationInfo): void {
     this.info = info;
     if (info.kind === "direct")
       this.peer = info.title;
@@ -282,10 +278,10 @@ export class Conversation extends Emitter<ConversationEvents> {
   receipt({ user_id, delivered, read }: Omit<Receipt, "conversation">): void {
     if (user_id === this.#chat.userId)
       return;
-    const known = this.receipts.get(user_id);
     const receipt = {
       conversation: this.id, user_id,
-      delivered: Math.max(known?.delivered ?? 0, delivered), read: Math.max(known?.read ?? 0, read),
+      delivered: Math.max(this.receipts.get(user_id)?.delivered ?? 0, delivered),
+      read: Math.max(this.receipts.get(user_id)?.read ?? 0, read),
     };
     this.receipts.set(user_id, receipt);
     this.changed();

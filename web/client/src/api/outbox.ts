@@ -4,6 +4,7 @@ import type { Entry, Store } from "../store/store.js";
 import type { Tabs } from "../tabs/tabs.js";
 import { ignore, randomId } from "../util/basics.js";
 import { toError, type Problem } from "../wire/errors.js";
+import { storedOf } from "../wire/messages.js";
 import type { Stored } from "../wire/types.js";
 
 /** Of the newest entry. It outlives a chat, because the next one may write within the same millisecond. */
@@ -95,7 +96,7 @@ export class Outbox {
     if (entry)
       this.#onChange(entry);
     if (stored)
-      resolve?.({ conversation: stored.conversation, seq: stored.seq, time: stored.time });
+      resolve?.(storedOf(stored));
     else
       reject?.(toError({ code: "closed", text: "another tab got the answer" }));
   }

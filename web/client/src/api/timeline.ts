@@ -22,9 +22,9 @@ export function currentMessages(records: Map<number, Message>, from: number, use
   const recalledReactions = new Set(all.map(x => x.type === "revision" && x.message && x.target));
   for (const x of all.filter(x => !recalledReactions.has(x.seq)))
     if (x.type === "revision" && x.message) { // The counts so far are wrong. The view loads the message again.
-      const [target, loaded] = [messages.get(x.message), records.get(x.message) as Said];
+      const target = messages.get(x.message);
       if (target?.type === "message")
-        messages.set(x.message, { ...target, reactions: loaded.reactions });
+        messages.set(x.message, { ...target, reactions: (records.get(x.message) as Said).reactions });
     } else if (x.type === "revision") {
       const target = messages.get(x.target);
       const reacted = target?.reacted?.filter(y => x.sender !== user || y !== x.reaction) ?? [];

@@ -13,7 +13,7 @@ import { currentMessages, type Shown } from "./timeline.js";
 
 export class View extends Emitter<{ change: readonly Shown[] }> {
   /** Resolves when the first page is in, or without a connection what was cached. */
-  readonly loaded: Promise<void>;
+  declare readonly loaded: Promise<void>;
   #chat: Chat;
   #conversation: Conversation;
   #pageSize: number;
@@ -38,7 +38,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
       cached.forEach(message => this.add(message));
       this.#showCached(Infinity);
     });
-    this.loaded = this.refresh();
+    this.loaded = this.load();
   }
 
   /** Oldest first. It is the same array until something changes. */
@@ -46,12 +46,11 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
 
   /** Calls `listener` at once and after each change. Returns a function that ends this. */
   readonly subscribe = (listener: (messages: readonly Shown[]) => void): (() => void) => {
-    const { subscriptions } = this.#conversation;
     const stop = this.on("change", listener);
-    subscriptions.set(stop, this);
+    this.#conversation.subscriptions.set(stop, this);
     listener(this.get());
     return () => {
-      subscriptions.delete(stop);
+      this.#conversation.subscriptions.delete(stop);
       stop();
     };
   };
@@ -77,7 +76,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   }
 
   /** @internal Runs again at each login, so a failure needs no other remedy. */
-  refresh(): Promise<void> {
+  load(): Promise<void> {
     return this.#inTurn(async online => {
       if (!online)
         return;
@@ -119,7 +118,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     return this.#loading = this.#loading.catch(ignore).then(() => this.#chat.settled()).then<T>(load);
   }
 
-  /** Without a connection, the next `refresh` does it. */
+  /** Without a connection, the next `load` does it. */
   #reload(seq: number): Promise<void> {
     return this.#inTurn(async online => {
       const message = online && await this.#conversation.load(seq);
@@ -170,15 +169,13 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   }
 
   #render(): Shown[] {
-    const { user, userId, outbox } = this.#chat;
-    const { id, live, receipts } = this.#conversation;
-    const author = { sender: user, sender_id: userId };
-    const others = [...receipts.values()];
-    const stored = [...currentMessages(this.#records, this.#from, user), ...live.values()]
+    const author = { sender: this.#chat.user, sender_id: this.#chat.userId };
+    const others = [...this.#conversation.receipts.values()];
+    const stored = [...currentMessages(this.#records, this.#from, this.#chat.user), ...this.#conversation.live.values()]
       .sort((a, b) => a.time - b.time);
     const rows = stored.map(message => {
       const { seq } = message;
-      const receipt = message.sender !== user || !seq ? undefined
+      const receipt = message.sender !== this.#chat.user || !seq ? undefined
         : others.some(x => x.read >= seq) ? "read" : others.some(x => x.delivered >= seq) ? "delivered" : "sent";
       let row = this.#rows.get(message);
       if (!row || row.receipt !== receipt)
@@ -186,9 +183,9 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
       return row;
     });
     const arrived = new Set(stored.map(x => x.client_id && clientId(x.client_id)));
-    for (const entry of inSendingOrder([...outbox.entries.values()])) {
+    for (const entry of inSendingOrder([...this.#chat.outbox.entries.values()])) {
       const { key, refused, delayed } = entry;
-      if (entry.conversation === id && entry.member === "send" && !arrived.has(clientId(entry)))
+      if (entry.conversation === this.#conversation.id && entry.member === "send" && !arrived.has(clientId(entry)))
         rows.push({ ...messageOf(entry, author), key, waiting: { key, refused, delayed } } as Shown);
     }
     return rows;

@@ -16,9 +16,8 @@ const keyBlock = (key: Uint8Array, length: number) => concat([key, new Uint8Arra
 function hmac(key: Uint8Array, text: string): string {
   const pass = (pad: number, bytes: Uint8Array) => {
     const hash = new Sha256();
-    hash.add(keyBlock(key, 64).map(byte => byte ^ pad));
-    hash.add(bytes);
-    return hash.finish();
+    hash.add(keyBlock(key, 64).map(byte => byte ^ pad).buffer);
+    return hash.end(bytes);
   };
   return pass(0x5c, fromHex(pass(0x36, utf8(text))));
 }

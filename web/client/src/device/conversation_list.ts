@@ -23,7 +23,7 @@ export class ConversationList {
   }
 
   /** Takes a row from the node. Messages may have overtaken it. */
-  learn(row: ConversationInfo, isPush?: boolean): void {
+  update(row: ConversationInfo, isPush?: boolean): void {
     const id = row.conversation;
     const known = this.#rows.get(id) ?? row;
     const { head, read, unread, mentions, active, last = this.#early.get(id) } = known;
@@ -41,7 +41,7 @@ export class ConversationList {
 
   /** Takes the next message of its conversation. */
   add(message: Message): void {
-    const { conversation: id, seq, type } = message;
+    const { conversation: id, seq } = message;
     if (!this.#rows.has(id)) {
       if (!this.#stale.has(id))
         this.#request(id);
@@ -50,7 +50,7 @@ export class ConversationList {
     }
     const row = { ...this.#rows.get(id)! };
     const own = message.sender === this.#user;
-    const written = type === "message" || type === "revision";
+    const written = message.type === "message" || message.type === "revision";
     if (message.type === "revision")
       row.last &&= revised(row.last, message);
     else if (seq > (row.last?.seq ?? 0))
@@ -60,7 +60,7 @@ export class ConversationList {
     if (seq > row.head) {
       row.head = seq;
       row.active = message.time;
-      row.hidden &&= type !== "message";
+      row.hidden &&= message.type !== "message";
       if (own && written) {
         row.read = seq;
         row.unread = row.mentions = 0;
@@ -96,7 +96,7 @@ export class ConversationList {
     this.#stale.clear();
   }
 
-  /** The read cursor never moves back, so this only asks. The answer comes to `learn`. */
+  /** The read cursor never moves back, so this only asks. The answer comes to `update`. */
   #request(conversation: string): void {
     this.#session.request("read", { conversation, seq: 0 })
       .catch((error: { retryable: boolean }) => error.retryable || this.#stale.delete(conversation));

@@ -4,8 +4,9 @@
 //               |          |
 //               +----> Receiver -> ConversationList, MessageCache, events
 
+import { ticksPerOutboxScan } from "../limits.js";
 import { MessageCache } from "../store/message_cache.js";
-import { clearing, type Store } from "../store/store.js";
+import { clearing, type Rows, type Store } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { ignore, randomId } from "../util/basics.js";
 import { userId } from "../wire/ids.js";
@@ -16,15 +17,12 @@ import { Receiver } from "./receiver.js";
 import { Sender } from "./sender.js";
 import { Session } from "./session.js";
 
-/** A tab may close after it has saved an entry and before it has told the leader. */
-const ticksPerOutboxScan = 5;
-
-export const loadDevice = (store: Store) =>
-  Promise.all([store.read("identity"), store.read("cursors"), store.read("list"), store.read("size")]);
+/** What a device starts from. */
+type Saved = [Rows["identity"][], Rows["cursors"][], Rows["list"][], Rows["size"][]];
 
 export class Device {
-  readonly session: Session;
-  readonly sender: Sender;
+  declare readonly session: Session;
+  declare readonly sender: Sender;
   #receiver: Receiver;
   #list: ConversationList;
   #cache: MessageCache;
@@ -35,7 +33,7 @@ export class Device {
   #away = false;
 
   constructor(url: string, options: Options, store: Store, writer: Writer,
-    [[identity], cursors, rows, [size]]: Awaited<ReturnType<typeof loadDevice>>, emit: Emit) {
+    [[identity], cursors, rows, [size]]: Saved, emit: Emit) {
     const { user } = options;
     this.#writer = writer;
     this.#emit = emit;
@@ -111,13 +109,13 @@ export class Device {
     if (member === "live")
       return this.#deliver(value);
     if (member === "conversations") {
-      value.conversations.forEach(row => this.#list.learn(row));
+      value.conversations.forEach(row => this.#list.update(row));
     } else if (member === "conversation") {
-      this.#list.learn(value, isPush);
+      this.#list.update(value, isPush);
       if (value.next)
-        this.#receiver.reaches(value.conversation, value.next - 1);
+        this.#receiver.reach(value.conversation, value.next - 1);
     } else if (member === "change" && value.seq) {
-      this.#receiver.reaches(value.room, value.seq);
+      this.#receiver.reach(value.room, value.seq);
     } else if (member === "hidden") {
       this.#erase(value.conversation, value.seqs, "hidden");
     } else if (member === "presence_forgotten" && this.#away) {

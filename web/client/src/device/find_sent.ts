@@ -1,13 +1,9 @@
+import { clockSkew, lateArrival } from "../limits.js";
 import type { Entry } from "../store/store.js";
 import { ParleyError, rethrowRetryable } from "../wire/errors.js";
 import { clientId } from "../wire/messages.js";
 import type { HistoryPage, Message } from "../wire/types.js";
 import type { Session } from "./session.js";
-
-/** Milliseconds for which a request of a closed connection may still be carried out. */
-const lateArrival = 15_000;
-/** Microseconds by which the clocks of two nodes may differ. */
-const clockSkew = 60e6;
 
 /** Looks in history for an entry that left under another device id. Fails as retryable while it is too early. */
 export async function findSent(session: Session, entry: Entry): Promise<Message | undefined> {

@@ -1,15 +1,13 @@
 // Puts the messages of one conversation in order, and finds the holes (docs/client.md, "Receiving").
 
+import { holeTimeout } from "../limits.js";
 import type { Message } from "../wire/types.js";
-
-/** The answer to a send may come this much later than the push of the next message. */
-const holeTimeout = 1000;
 
 export class Incoming {
   /** The last seq that was pushed on this connection. No higher one may be acknowledged. */
   pushed = 0;
   /** The seq that the next message to hand over follows. */
-  previous: number;
+  declare previous: number;
   /** When the hole behind `held` is to be read from history. */
   readAt = 0;
   #waiting = new Map<number, Message>();
@@ -32,7 +30,7 @@ export class Incoming {
   }
 
   /** The conversation reaches `head`, and what is missing up to there will not be pushed. */
-  reaches(head: number): void {
+  reach(head: number): void {
     this.head = Math.max(this.head, head);
     if (head > this.held)
       this.readAt = 0;
@@ -51,7 +49,8 @@ export class Incoming {
     return ready;
   }
 
-  isOverdue(now: number): boolean {
+  /** Whether the hole is to be read from history now. */
+  due(now: number): boolean {
     return this.head > this.held && now >= this.readAt;
   }
 }

@@ -22,6 +22,5 @@ export class Outgoing {
 }
 
 /** Entries that have left keep the order of their counters. They stand before all others. */
-export function inSendingOrder(entries: Entry[]): Entry[] {
-  return entries.sort((a, b) => (a.since ?? Infinity) - (b.since ?? Infinity) || (a.key < b.key ? -1 : 1));
-}
+export const inSendingOrder = (entries: Entry[]): Entry[] =>
+  entries.sort((a, b) => (a.since ?? Infinity) - (b.since ?? Infinity) || (a.key < b.key ? -1 : 1));

@@ -3,6 +3,7 @@
 // Only history decides that a seq is skipped. The `next` of an announcement cannot: it also jumps over what
 // was written while the device was logged out.
 
+import { maxResumed } from "../limits.js";
 import type { Rows } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { getOrAdd, ignore, steadyTime } from "../util/basics.js";
@@ -10,9 +11,6 @@ import { rethrowRetryable } from "../wire/errors.js";
 import type { HistoryPage, ListPage, Message } from "../wire/types.js";
 import { Incoming } from "./incoming.js";
 import type { Session } from "./session.js";
-
-/** As many cursors as fit into a login. */
-const maxResumed = 192;
 
 type Deliver = (message: Message, previous: number) => void;
 
@@ -45,8 +43,8 @@ export class Receiver {
     this.#handOver(id, incoming.add(message, steadyTime()));
   }
 
-  reaches(id: string, head: number): void {
-    this.#of(id).reaches(head);
+  reach(id: string, head: number): void {
+    this.#of(id).reach(head);
     this.#handOver(id, []);
   }
 
@@ -100,17 +98,15 @@ export class Receiver {
   /** Uses no timer, because hidden pages run theirs once a minute. */
   #acknowledge(): void {
     const { online } = this.#session;
-    const cursors = [...this.#unacknowledged].map(conversation => {
-      const { held, pushed } = this.#of(conversation);
-      return { conversation, seq: Math.min(held, pushed) };
-    }).filter(x => x.seq);
+    const cursors = [...this.#unacknowledged].map(conversation =>
+      ({ conversation, seq: Math.min(this.#of(conversation).held, this.#of(conversation).pushed) })).filter(x => x.seq);
     this.#unacknowledged.clear();
     if (cursors[0])
       this.#writer.after(() => online?.acknowledge(cursors));
   }
 
   #checkHole(id: string): void {
-    if (this.#of(id).isOverdue(steadyTime()) && !this.#reading.has(id)) {
+    if (this.#of(id).due(steadyTime()) && !this.#reading.has(id)) {
       this.#reading.add(id);
       void this.#readHole(id).catch(ignore).then(() => this.#reading.delete(id));
     }
@@ -121,7 +117,7 @@ export class Receiver {
     let held: number;
     do
       this.#handOver(id, incoming.fill(...await this.read(id, held = incoming.held, incoming.head)));
-    while (incoming.held > held && incoming.isOverdue(steadyTime()));
+    while (incoming.held > held && incoming.due(steadyTime()));
   }
 
   /** Turns what was written while the device was logged out into holes. They are stored with the cursors. */
@@ -129,9 +125,9 @@ export class Receiver {
     let page: string | undefined;
     do {
       const answer = await this.#session.request<ListPage>("conversations", { which: "all", limit: 256, page });
-      for (const { conversation, head, active } of answer.conversations)
-        if (active >= this.#session.identity.since!)
-          this.reaches(conversation, head);
+      for (const row of answer.conversations)
+        if (row.active >= this.#session.identity.since!)
+          this.reach(row.conversation, row.head);
       page = answer.next;
     } while (page);
     this.#session.update({ behind: false });

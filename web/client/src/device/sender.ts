@@ -1,27 +1,23 @@
 // Sends the outbox until each entry is stored or refused for good. Any tab adds entries to the store; only the
 // leader gives them counters and removes them.
 
+import { keptResults, longestWait, maxInFlight } from "../limits.js";
 import type { Entry, Store } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { getOrAdd, steadyTime } from "../util/basics.js";
 import { interrupted, rethrowRetryable, toProblem, type ParleyError } from "../wire/errors.js";
+import { storedOf } from "../wire/messages.js";
 import type { HistoryPage, Message, Stored } from "../wire/types.js";
 import type { Emit } from "./contract.js";
 import { findSent } from "./find_sent.js";
 import { inSendingOrder, Outgoing } from "./outgoing.js";
 import type { Session } from "./session.js";
 
-const maxInFlight = 64;
-const keptResults = 256;
-/** Milliseconds. Slow mode and daily limits may ask for hours, and an entry that waits holds up all behind it. */
-const longestWait = 60_000;
-
 export type Author = Pick<Message, "sender" | "sender_id">;
 
 /** The message that an entry of `send` becomes. Only the node has its ordinal. */
-export function messageOf({ fields, conversation, time }: Entry, author: Author): Message {
-  return { ...fields, ...author, type: "message", conversation, time, seq: 0, ordinal: 0 };
-}
+export const messageOf = ({ fields, conversation, time }: Entry, author: Author): Message =>
+  ({ ...fields, ...author, type: "message", conversation, time, seq: 0, ordinal: 0 });
 
 export class Sender {
   #session: Session;
@@ -136,10 +132,9 @@ export class Sender {
     const { key } = entry;
     queue.entries.delete(entry);
     if (message) {
-      const { conversation, seq, time } = message;
       const { slot = 0 } = this.#session.identity;
       this.#session.update({ slot: (slot + 1) % keptResults });
-      void this.#writer.write(["results", `${slot}`, [key, { conversation, seq, time }]]);
+      void this.#writer.write(["results", `${slot}`, [key, storedOf(message)]]);
       this.#onStored(message);
     }
     if (message || entry.member === "revise") { // A refused message stays for its author.

@@ -1,5 +1,6 @@
 // Keeps a device logged in: connects, detects dead connections, and reconnects (docs/client.md, "Coming back").
 
+import { clockLeap, maxSilence, pingTimeout, pingTimeoutOnWake } from "../limits.js";
 import type { Identity } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { backoff, ignore, steadyTime, type Timer } from "../util/basics.js";
@@ -7,12 +8,6 @@ import { Connection, type OnFrame, type Socket } from "../wire/connection.js";
 import { interrupted, ParleyError, toProblem, type Problem } from "../wire/errors.js";
 import type { Frame } from "../wire/types.js";
 import { connecting, type Credentials, type Options, type State } from "./contract.js";
-
-const maxSilence = 30_000;
-const pingTimeout = 15_000;
-const pingTimeoutOnWake = 3000;
-/** The wall clock gains this much on the steady one only if the machine slept or the clock was set. */
-const clockLeap = 2000;
 
 interface Owner {
   state(state: State): void;
@@ -24,7 +19,7 @@ interface Owner {
 
 export class Session {
   /** The connection, while it is logged in. */
-  online: Connection | undefined;
+  declare online: Connection | undefined;
   #connection: Connection | undefined;
   #url: string;
   #options: Options;
@@ -96,10 +91,10 @@ export class Session {
   }
 
   async #open(): Promise<void> {
-    const { user, login, label, kind = "web", temporary, anew,
+    const { user, label, kind = "web", temporary,
       socket = (url, protocol) => new WebSocket(url, protocol) as Socket } = this.#options;
     const { token, word } = this.identity;
-    if ((anew || !token) && !(this.#credentials ??= await login?.()))
+    if ((this.#options.anew || !token) && !(this.#credentials ??= await this.#options.login?.()))
       throw new ParleyError("login_first", "log in first");
     if (this.#closed)
       return;
@@ -163,7 +158,7 @@ export class Session {
     else if (["revoked", "wrong_credentials", "token_expired"].includes(code) && !this.#credentials) {
       this.update({ token: "" });
       problem.retryable = this.#skipBackoff = code !== "revoked" && !!this.#options.login;
-    } else if (this.online && code !== "displaced" && code !== "locked")
+    } else if (this.online && !["displaced", "locked"].includes(code))
       problem.retryable = true;
     // A JSON Web Token may expire while the node is away.
     if (this.#credentials && "jwt" in this.#credentials)
@@ -173,16 +168,16 @@ export class Session {
     this.#retryOrRefuse(problem);
   }
 
-  #retryOrRefuse({ code, text, retryable, retry_after_ms = 0 }: Problem): void {
+  #retryOrRefuse(problem: Problem): void {
     if (this.#closed)
       return;
-    if (!retryable)
-      return this.#owner.state({ name: "refused", text, code });
+    if (!problem.retryable)
+      return this.#owner.state({ name: "refused", code: problem.code, text: problem.text });
     if (this.#skipBackoff)
       return this.connect();
-    const ms = retry_after_ms + backoff(this.#failures++);
+    const ms = (problem.retry_after_ms ?? 0) + backoff(this.#failures++);
     this.#retry = setTimeout(() => this.connect(), ms);
-    this.#owner.state({ name: "offline", text, code, retryIn: Math.ceil(ms / 1000) });
+    this.#owner.state({ name: "offline", code: problem.code, text: problem.text, retryIn: Math.ceil(ms / 1000) });
   }
 
   #ping(timeout: number): void {

@@ -1,13 +1,10 @@
 // Uploads a file over HTTP, in parts. After a broken connection it resumes from what the node holds.
 
+import { maxUnauthorized, partBytes } from "../limits.js";
 import { backoff, delay } from "../util/basics.js";
 import { ParleyError, type Problem } from "../wire/errors.js";
 import type { FileRef, Picture } from "../wire/types.js";
 import { Sha256 } from "./sha256.js";
-
-const partBytes = 1 << 20;
-/** The device may be about to renew a refused token. */
-const maxUnauthorized = 8;
 
 export interface UploadOptions extends Picture {
   /** The share of the file that the node holds, from 0 to 1. */
@@ -21,32 +18,35 @@ export type NamedBlob = Blob & { name?: string };
 type Fetch = (path: string, init: RequestInit) => Promise<Response>;
 
 export async function upload(file: NamedBlob, fetch: Fetch, options: UploadOptions = {}): Promise<FileRef> {
-  const { onProgress, signal, width, height, preview } = options;
   const { name = "file", type, size } = file;
   const hash = new Sha256();
-  for (let at = 0; at < size && !signal?.aborted; at += partBytes)
-    hash.add(new Uint8Array(await file.slice(at, at + partBytes).arrayBuffer()));
-  const sha256 = hash.finish();
+  let at = 0;
+  for (; at + partBytes < size; at += partBytes) {
+    options.signal?.throwIfAborted();
+    hash.add(await file.slice(at, at + partBytes).arrayBuffer());
+  }
+  const sha256 = hash.end(new Uint8Array(await file.slice(at, at + partBytes).arrayBuffer()));
   // An empty part only asks how much the node holds.
   for (let from = 0, length = 0, failures = 0, unauthorized = 0; ;) {
     const body = await file.slice(from, from + length).arrayBuffer();
     try {
-      const response = await fetch(`files/${sha256}?size=${size}&from=${from}`, { method: "PUT", body, signal });
+      const response = await fetch(`files/${sha256}?size=${size}&from=${from}`,
+        { method: "PUT", body, signal: options.signal });
       if (response.status === 413) // A proxy answers without JSON.
         throw new ParleyError("too_large", "too large");
       const answer = await response.json() as Problem & { title: string; held: number; stored: boolean };
       if (!response.ok)
         throw new ParleyError(answer.code, answer.title,
           response.status === 401 ? ++unauthorized < maxUnauthorized : answer.retryable);
-      onProgress?.(answer.stored ? 1 : answer.held / size);
+      options.onProgress?.(answer.stored ? 1 : answer.held / size);
       if (answer.stored)
-        return { name, type, size, sha256, width, height, preview };
+        return { name, type, size, sha256, width: options.width, height: options.height, preview: options.preview };
       if (length)
         failures = 0;
       from = answer.held;
       length = partBytes;
     } catch (error) {
-      signal?.throwIfAborted();
+      options.signal?.throwIfAborted();
       if (error instanceof ParleyError && !error.retryable)
         throw error;
       length = 0;

@@ -5,8 +5,6 @@ import { Emitter } from "../util/emitter.js";
 import { memory } from "./memory.js";
 import { clearing, userTables, type Change, type Entry, type Rows, type Store, type Table } from "./store.js";
 
-const keyOf = (row: unknown) => (row as Entry).key ?? (row as Rows["cursors"])[0] ?? "me";
-
 export class FallbackStore extends Emitter<{ saved: Change[]; failed: undefined }> implements Store {
   failed = false;
   /** Has the changes of all tabs, so that any of them can lead without the real store. */
@@ -21,7 +19,8 @@ export class FallbackStore extends Emitter<{ saved: Change[]; failed: undefined 
   async read<T extends Table>(table: T, prefix?: string): Promise<Rows[T][]> {
     const rows = await this.#attempt(store => store.read(table, prefix));
     if (rows && ["identity", "cursors", "outbox"].includes(table))
-      void this.copy.save([[table], ...rows.map(row => [table, keyOf(row), row])] as Change[]);
+      void this.copy.save([[table],
+        ...rows.map(row => [table, (row as Entry).key ?? (row as Rows["cursors"])[0] ?? "me", row])] as Change[]);
     return rows ?? this.copy.read(table, prefix);
   }
 

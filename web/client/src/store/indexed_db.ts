@@ -35,16 +35,14 @@ export function indexedDb(name: string): Store {
       }
       transaction.commit();
       const { type } = await new Promise<Event>(resolve => transaction.oncomplete = transaction.onabort = resolve);
-      if (type === "abort" && !(await this.read("terms")).includes(Number(fence)))
+      if (type === "abort" && !(await this.read("terms")).includes(+fence!))
         throw transaction.error!;
       return type !== "abort";
     },
   };
 }
 
-function resultOf<T>(request: IDBRequest<T>): Promise<T> {
-  return new Promise((resolve, reject) => {
-    request.onsuccess = () => resolve(request.result);
-    request.onerror = () => reject(request.error!);
-  });
-}
+const resultOf = <T>(request: IDBRequest<T>) => new Promise<T>((resolve, reject) => {
+  request.onsuccess = () => resolve(request.result);
+  request.onerror = () => reject(request.error!);
+});

@@ -1,14 +1,10 @@
 // The last messages of each conversation, for views that open without a connection.
 
+import { bytesAfterPruning, maxCachedBytes, maxCachedMessages } from "../limits.js";
 import { tombstone } from "../wire/messages.js";
 import type { Gone, Message } from "../wire/types.js";
 import type { Store } from "./store.js";
 import type { Writer } from "./writer.js";
-
-const maxMessages = 200;
-const maxBytes = 50e6;
-/** Pruning reads all rows, so it makes room for a while. */
-const bytesAfterPruning = 40e6;
 
 /** Browsers store a character in up to two bytes. */
 const sizeOf = (message: Message) => 2 * JSON.stringify(message).length;
@@ -27,11 +23,11 @@ export class MessageCache {
 
   add(message: Message): void {
     const { conversation, seq } = message;
-    void this.#writer.write(["messages", conversation + seq, message], ["messages", conversation + (seq - maxMessages)],
-      ["size", "me", this.#bytes += sizeOf(message)]);
+    void this.#writer.write(["messages", conversation + seq, message],
+      ["messages", conversation + (seq - maxCachedMessages)], ["size", "me", this.#bytes += sizeOf(message)]);
     if (message.type === "revision" && message.change === "recall")
       this.erase(conversation, [message.target], "recalled");
-    if (this.#bytes > maxBytes && !this.#pruning) {
+    if (this.#bytes > maxCachedBytes && !this.#pruning) {
       this.#pruning = true;
       this.#writer.after(() => this.#prune());
     }

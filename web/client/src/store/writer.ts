@@ -1,10 +1,8 @@
 // The leading tab's writes: batched, in order, and fenced. Once another tab has begun a later term, no write of
 // this one succeeds. Nothing leaves before it is written, so two tabs never use the same counter.
 
+import { keptTerms } from "../limits.js";
 import type { Change, Store } from "./store.js";
-
-/** A suspended tab stays fenced for this many changes of the leader. */
-const keptTerms = 1000;
 
 export class Writer {
   #store: Store;

@@ -1,13 +1,12 @@
 // Chooses the tab that leads. Every tab queues for one Web Lock. A visible tab asks the leader, and steals the
 // lock if the leader is hidden or does not answer: a suspended tab keeps its lock.
 
+import { answerTimeout } from "../limits.js";
 import type { Timer } from "../util/basics.js";
 import { isHidden } from "../util/page.js";
 
 /** `ask` comes from a visible tab and `hello` from a hidden one. The leader answers `stay` or `yield`. */
 export type Vote = "ask" | "hello" | "stay" | "yield";
-
-const answerTimeout = 1000;
 
 export class Election {
   #name: string;
@@ -31,9 +30,11 @@ export class Election {
       this.#onChange(this.#leads = true);
       this.check();
     })).catch((error: Error) => {
-      if (!signal.aborted && error.name === "AbortError") // Stolen.
+      if (signal.aborted)
+        return;
+      if (error.name === "AbortError") // Stolen.
         this.join();
-      else if (!signal.aborted) // A page that may store nothing gets no locks, and has no token to share.
+      else // A page that may store nothing gets no locks, and has no token to share.
         this.#onChange(this.#leads = true);
     });
     if (!steal)

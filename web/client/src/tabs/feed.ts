@@ -11,14 +11,14 @@ import type { Tabs } from "./tabs.js";
 type Deliver = (message: Message, own: boolean) => void;
 
 export class Feed {
-  /** The last seq that this tab has, by conversation. */
-  #held: Record<string, number> = {};
-  /** The seq up to which a replay is running. */
-  #wanted = new Map<string, number>();
   #name: string | undefined;
   #store: Store;
   #tabs: Tabs;
   #deliver: Deliver;
+  /** The last seq that this tab has, by conversation. */
+  #held: Record<string, number> = {};
+  /** The seq up to which a replay is running. */
+  #wanted = new Map<string, number>();
 
   /**
    * With a name, the positions outlive the page. A cursor is saved after its message was handed over, and the page
@@ -29,8 +29,8 @@ export class Feed {
     this.#store = store;
     this.#tabs = tabs;
     this.#deliver = deliver;
-    this.#persist(name => this.#held = JSON.parse(localStorage.getItem(name) ?? "{}") as Record<string, number>);
-    onPage("pagehide", () => this.#persist(name => localStorage.setItem(name, JSON.stringify(this.#held))), closed);
+    this.#persist(name => this.#held = JSON.parse(localStorage[name] as string ?? "{}") as Record<string, number>);
+    onPage("pagehide", () => this.#persist(name => localStorage[name] = JSON.stringify(this.#held)), closed);
     const loaded = store.read("cursors").then(cursors => cursors.forEach(([id, held]) => this.#advance(id, held)));
     tabs.on("message", event => void loaded.then(() => this.#add(event)));
     tabs.on("reset", () => this.clear());
@@ -44,7 +44,7 @@ export class Feed {
 
   clear(): void {
     this.#held = {};
-    this.#persist(name => localStorage.removeItem(name));
+    this.#persist(name => delete localStorage[name]);
   }
 
   #lacks(id: string, seq: number): boolean {

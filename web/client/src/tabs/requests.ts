@@ -1,10 +1,9 @@
 // A tab's requests, from the call to the answer. They wait for a leader that is online, and go out once.
 
+import { requestTimeout } from "../limits.js";
 import { randomId } from "../util/basics.js";
-import { interrupted, ParleyError, toError, toProblem, type Problem } from "../wire/errors.js";
+import { interrupted, toError, toProblem, type Problem } from "../wire/errors.js";
 import type { Fields } from "../wire/types.js";
-
-const timeout = 30_000;
 
 export type Call = [id: string, member: string, fields: Fields];
 export type Answer = [id: string, value: unknown, problem?: Problem];
@@ -31,8 +30,8 @@ export class Requests {
           return problem ? reject(toError(problem)) : resolve(value as T);
         },
       };
-      const timer = setTimeout(() => pending.settle(undefined,
-        toProblem(pending.leader ? interrupted() : new ParleyError("offline", "no connection", true))), timeout);
+      const timer = setTimeout(() => pending.settle(undefined, pending.leader ? toProblem(interrupted())
+        : { code: "offline", text: "no connection", retryable: true }), requestTimeout);
       this.#pending.set(id, pending);
     });
   }

@@ -2,7 +2,7 @@
 // one token would replace each other for ever. A program that shares nothing always leads.
 
 import { connecting, type DeviceEvents, type Emit, type Options, type State } from "../device/contract.js";
-import { Device, loadDevice } from "../device/device.js";
+import { Device } from "../device/device.js";
 import type { FallbackStore } from "../store/fallback.js";
 import type { Change } from "../store/store.js";
 import { Writer } from "../store/writer.js";
@@ -116,7 +116,8 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
     const writer: Writer = this.#writer = new Writer(this.#store, () => leads() && (this.#election
       ? this.#election.join() : emit("state", { name: "refused", code: "replaced", text: "replaced" })));
     this.#unsure = true;
-    const saved = await writer.claim() && await loadDevice(this.#store);
+    const saved = await writer.claim() && await Promise.all(
+      [this.#store.read("identity"), this.#store.read("cursors"), this.#store.read("list"), this.#store.read("size")]);
     if (!saved || !leads())
       return;
     const [[identity]] = saved;

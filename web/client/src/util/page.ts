@@ -2,7 +2,7 @@
 
 export const inPage = (): boolean => typeof document === "object";
 
-export const isHidden = (): boolean => inPage() && document.visibilityState === "hidden";
+export const isHidden = (): boolean => inPage() && document.hidden;
 
 /** Listens to an event of the window or the document, until `signal` aborts. */
 export function onPage(event: string, listener: () => void, signal?: AbortSignal): void {

@@ -1,5 +1,6 @@
 // One WebSocket to a node: matches answers to requests, batches what leaves, and stays within the node's credit.
 
+import { maxBatch } from "../limits.js";
 import { steadyTime } from "../util/basics.js";
 import { interrupted, toError, type ParleyError } from "./errors.js";
 import { markUnknown } from "./messages.js";
@@ -18,9 +19,6 @@ export type OpenSocket = (url: string, protocol: string) => Socket;
 
 /** Gets answers as well as pushes, in the order of the wire. */
 export type OnFrame = (frame: Frame, isPush: boolean) => void;
-
-/** Characters of one WebSocket message; a node takes 192 KiB. */
-const maxBatch = 40_000;
 
 /** These requests take 64 KiB of credit for their answers. */
 const paged = /^(history|conversations|members|search|versions|readers|contacts|room_log|invitations|links|reports)/;

@@ -1,7 +1,13 @@
 // Ids of users and direct chats. They follow from the names, by BLAKE2b (RFC 7693).
 
+/** The first 64. BLAKE2b and SHA-256 take their constants from them. */
+export const primes: number[] = [];
+for (let n = 2; primes.length < 64; ++n)
+  if (primes.every(prime => n % prime))
+    primes.push(n);
+
 /** The square roots of eight primes with 64 bits of fraction, by Newton's method. Only the fractions are used. */
-const iv = [2, 3, 5, 7, 11, 13, 17, 19].map(prime => {
+const iv = primes.slice(0, 8).map(prime => {
   let root = 1n;
   for (let step = 0; step < 128; ++step)
     root = root + (BigInt(prime) << 128n) / root >> 1n;
@@ -35,24 +41,18 @@ export function blake2b(bytes: number[], size: number, keySize = 0): Uint8Array 
   return new Uint8Array(state.buffer, 0, size);
 }
 
-function hash(text: string, rest: number[] = []): string {
-  return toHex(blake2b([...new TextEncoder().encode(text), ...rest], 16), 2);
-}
+const hash = (text: string, rest: number[] = []): string =>
+  toHex(blake2b([...new TextEncoder().encode(text), ...rest], 16), 2);
 
-export function toHex(numbers: Iterable<number>, digits: number): string {
-  return [...numbers].map(x => x.toString(16).padStart(digits, "0")).join("");
-}
+export const toHex = (numbers: Iterable<number>, digits: number): string =>
+  [...numbers].map(x => x.toString(16).padStart(digits, "0")).join("");
 
 /** A name as nodes store it. An @ in front means nothing. */
-export function normalize(name: string): string {
-  return name.replace(/^@/, "").replace(/[A-Z]/g, letter => letter.toLowerCase());
-}
+export const normalize = (name: string): string =>
+  name.replace(/^@/, "").replace(/[A-Z]/g, letter => letter.toLowerCase());
 
-export function userId(name: string): string {
-  return hash("user:" + normalize(name));
-}
+export const userId = (name: string): string => hash("user:" + normalize(name));
 
 /** Of the chat between these two, who may be the same. */
-export function directId(one: string, other: string): string {
-  return hash("direct:", [one, other].map(userId).sort().join("").match(/../g)!.map(byte => parseInt(byte, 16)));
-}
+export const directId = (one: string, other: string): string =>
+  hash("direct:", [one, other].map(userId).sort().join("").match(/../g)!.map(byte => parseInt(byte, 16)));

@@ -1,6 +1,6 @@
 // Pure functions on messages.
 
-import { eventKinds, type Content, type Gone, type Message, type Revision } from "./types.js";
+import { eventKinds, type Content, type Gone, type Message, type Revision, type Stored } from "./types.js";
 
 /** Gives the type "unknown" to a message of a later release. */
 export function markUnknown(x: Message | undefined): void {
@@ -10,12 +10,13 @@ export function markUnknown(x: Message | undefined): void {
     x.type = "unknown";
 }
 
-function pick<T, K extends keyof T>(x: T, keys: K[]): Pick<T, K> {
-  return Object.fromEntries(keys.filter(key => x[key] !== undefined).map(key => [key, x[key]])) as Pick<T, K>;
-}
+const pick = <T, K extends keyof T>(x: T, keys: K[]): Pick<T, K> =>
+  Object.fromEntries(keys.filter(key => x[key] !== undefined).map(key => [key, x[key]])) as Pick<T, K>;
 
 const headerOf = (x: Message) =>
   pick(x, ["conversation", "seq", "ordinal", "time", "sender", "sender_id", "client_id"]);
+
+export const storedOf = (x: Stored): Stored => pick(x, ["conversation", "seq", "time"]);
 
 export const bodyOf = (x: Content): Content => pick(x, ["text", "file", "location", "kind", "body"]);
 

@@ -28,7 +28,7 @@ function open(address: string, protocol: string): library.Socket {
 }
 
 // All pages of a headless browser are visible.
-Object.defineProperty(document, "visibilityState", { get: () => sessionStorage.getItem("visibility") ?? "visible" });
+Object.defineProperty(document, "hidden", { get: () => sessionStorage.getItem("visibility") === "hidden" });
 globalThis.setVisible = visible => {
   sessionStorage.visibility = visible ? "visible" : "hidden";
   document.dispatchEvent(new Event("visibilitychange"));

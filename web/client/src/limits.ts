@@ -1,0 +1,53 @@
+// The numbers of the library. Times are milliseconds. This file imports nothing, so esbuild inlines them.
+
+// -- the connection -------------------------------------------------------------------------------
+
+export const maxSilence = 30_000;
+export const pingTimeout = 15_000;
+export const pingTimeoutOnWake = 3000;
+/** The wall clock gains this much on the steady one only if the machine slept or the clock was set. */
+export const clockLeap = 2000;
+/** Characters of one WebSocket message; a node takes 192 KiB. */
+export const maxBatch = 40_000;
+export const logoutTimeout = 5000;
+/** React's StrictMode closes and connects again at once. */
+export const closeDelay = 1000;
+
+// -- sending --------------------------------------------------------------------------------------
+
+export const maxInFlight = 64;
+export const keptResults = 256;
+/** Slow mode and daily limits may ask for hours, and an entry that waits holds up all behind it. */
+export const longestWait = 60_000;
+/** A tab may close after it has saved an entry and before it has told the leader. */
+export const ticksPerOutboxScan = 5;
+/** A request of a closed connection may still be carried out this much later. */
+export const lateArrival = 15_000;
+/** Microseconds by which the clocks of two nodes may differ. */
+export const clockSkew = 60e6;
+/** Of an upload. A multiple of 64, for SHA-256. */
+export const partBytes = 1 << 20;
+/** The device may be about to renew a refused token. */
+export const maxUnauthorized = 8;
+
+// -- receiving ------------------------------------------------------------------------------------
+
+/** As many cursors as fit into a login. */
+export const maxResumed = 192;
+/** The answer to a send may come this much later than the push of the next message. */
+export const holeTimeout = 1000;
+export const maxLiveMessages = 1000;
+/** Larger rooms have neither receipts nor typing. */
+export const maxMembersWithReceipts = 32;
+
+// -- tabs and the store ---------------------------------------------------------------------------
+
+/** A visible tab waits this long for the leader, and then takes the lead. */
+export const answerTimeout = 1000;
+export const requestTimeout = 30_000;
+/** A suspended tab stays fenced for this many changes of the leader. */
+export const keptTerms = 1000;
+export const maxCachedMessages = 200;
+export const maxCachedBytes = 50e6;
+/** Pruning the cache reads all rows, so it makes room for a while. */
+export const bytesAfterPruning = 40e6;
