@@ -13,7 +13,9 @@
 #   tests/fuzz/corpus.py pack OLD tests/fuzz/corpus/client.pack
 
 set(CORE ${CMAKE_SOURCE_DIR}/actors/core)
-set(client_SOURCES ${CORE}/session/request_check.cpp ${CORE}/session/request_route.cpp)
+set(client_SOURCES ${CORE}/session/request_check.cpp ${CORE}/session/request_route.cpp
+  ${CORE}/session/reserved_names.cpp)
+set(client_LIBS PkgConfig::ICU)
 set(frame_decoder_SOURCES ${CORE}/net/frame_decoder.cpp)
 set(record_SOURCES)
 set(peer_SOURCES ${CORE}/mail/mail.cpp ${CORE}/mail/mail_codec.cpp)
