@@ -133,11 +133,11 @@ BOOST_AUTO_TEST_CASE(a_request_survives_a_crash_and_a_repeat_is_answered_alike) 
   BOOST_TEST(ada.history(ada.with("bob")).size() == 1u);
 }
 
-BOOST_AUTO_TEST_CASE(what_is_withdrawn_or_rejected_is_gone_on_both_sides) {
+BOOST_AUTO_TEST_CASE(what_is_withdrawn_is_gone_for_both_and_what_is_rejected_for_who_rejects) {
   for (auto who : {&ada, &bob}) {
     change(ada, "bob", how::request, "hi");
     change(*who, who == &ada ? "bob" : "ada", who == &ada ? how::withdraw : how::reject);
-    BOOST_TEST(names(ada, list::asking).empty());
+    BOOST_TEST(names(ada, list::asking).empty() == (who == &ada));
     BOOST_TEST(names(bob, list::asked).empty());
     BOOST_TEST(refusal(bob, "ada", how::accept) == ec::no_request);
   }

@@ -122,10 +122,10 @@ class AvatarsTest(TwoPeople):
     def test_another_picture_has_another_address(self) -> None:
         self.assertNotEqual(self.set_avatar(PICTURE), self.set_avatar(PICTURE + b"."))
 
-    def test_a_blocked_user_does_not_get_it(self) -> None:
+    def test_a_blocked_user_gets_it_as_any_second_account_would(self) -> None:
         url = self.set_avatar(PICTURE)
         self.node.ask("POST", "/v1/contacts/@bob/block", token=self.ada)
-        self.assertEqual(self.node.ask("GET", url).json["code"], "unknown_file")
+        self.assertEqual(self.node.ask("GET", url).bytes, PICTURE)
 
     def test_a_hash_does_not_open_the_file_of_another_user(self) -> None:
         avatar = "file:" + self.upload(PICTURE)["sha256"]
