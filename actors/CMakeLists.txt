@@ -160,6 +160,8 @@ add_library(parley_actors STATIC
   admin/admin_listener.cpp
   admin/admin_query.cpp
   admin/admin_query_actors.cpp
+  admin/admin_query_cases.cpp
+  admin/admin_query_erasure.cpp
   admin/admin_session.cpp
   chat/outbox_relay.cpp
   chat/hasher.cpp
@@ -179,6 +181,7 @@ add_library(parley_actors STATIC
   storage/history.cpp
   storage/journal.cpp
   storage/file_replicator.cpp
+  storage/purger.cpp
   threads/loop_runner.cpp
   threads/run_queue.cpp
   threads/scheduler.cpp

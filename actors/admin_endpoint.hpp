@@ -2,6 +2,8 @@
 
 #include "actors/backup_board.hpp"
 #include "actors/directory.hpp"
+#include "schema/admin_rights.hpp"
+#include "schema/identity.hpp"
 
 #include <atomic>
 #include <chrono>
@@ -36,17 +38,29 @@ struct admin_endpoint {
   std::function<status()> renew_keys;
 
   /// The bytes that whoever comes in must know one of.
-  struct keys_pair {
-    std::string full;   ///< For everything.
-    std::string viewer; ///< For looking.
+  struct key_set {
+    std::string full;      ///< For everything.
+    std::string viewer;    ///< For looking.
+    std::string moderator; ///< For reading and deciding cases.
+
+    /// Nothing if it is none of them.
+    std::optional<admin::key_kind> kind_of(std::string_view key) const {
+      if (same_secret(key, full))
+        return admin::key_kind::full;
+      if (same_secret(key, viewer))
+        return admin::key_kind::viewer;
+      if (same_secret(key, moderator))
+        return admin::key_kind::moderator;
+      return std::nullopt;
+    }
   };
 
-  keys_pair keys() const {
+  key_set keys() const {
     std::lock_guard guard{mutex_};
     return keys_;
   }
 
-  void set_keys(keys_pair x) {
+  void set_keys(key_set x) {
     std::lock_guard guard{mutex_};
     keys_ = std::move(x);
   }
@@ -60,7 +74,7 @@ struct admin_endpoint {
 
 private:
   mutable std::mutex mutex_;
-  keys_pair keys_;
+  key_set keys_;
 };
 
 /// How many messages each actor had handled when a session at the endpoint last saw them all:
@@ -74,7 +88,7 @@ struct actors_count {
 struct admin_question {
   frame bytes;      ///< An AdminRequest.
   std::string peer; ///< Where it comes from, for the audit log.
-  bool may_change = false;
+  admin::key_kind key = admin::key_kind::viewer;
   std::shared_ptr<actors_count> counted; ///< Lent until it is answered.
 };
 

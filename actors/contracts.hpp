@@ -77,6 +77,8 @@ using file_replicator_actor = caf::typed_actor<
   caf::reacts_to<file_job>,
   // From file replicators of other nodes.
   caf::reacts_to<peer_message>,
+  // Deletes a file that was erased; the purger gets `outcome`.
+  caf::reacts_to<command>,
   // Looks after files (to itself).
   caf::reacts_to<tick>,
   // Checks the next part of a complete upload (to itself).
@@ -89,6 +91,15 @@ using archiver_actor = caf::typed_actor<
   // Merges all sorted files, so that what was let go is gone from disk.
   caf::reacts_to<merge_files>,
   // Copies the next part (to itself).
+  caf::reacts_to<tick>>;
+
+/// PURGER: takes what was erased off the disk of this node. Detached: it rewrites the store.
+using purger_actor = caf::typed_actor<
+  // An admin query of this node or another wants a purge, and gets `outcome` when it is over.
+  caf::reacts_to<peer_message>,
+  // How far the leaders have applied their logs; what became of a file.
+  caf::reacts_to<rows>, caf::reacts_to<outcome>,
+  // Looks again (to itself).
   caf::reacts_to<tick>>;
 
 /// ROOM: one conversation with activity (core/room/room.hpp decides).

@@ -70,6 +70,7 @@ struct directory : core::session_commons {
   struct group_view {
     std::atomic<bool> held{false}; ///< The rows are here, if not quite the latest.
     std::atomic<uint64_t> leader{0};
+    std::atomic<uint64_t> purged_before{0}; ///< The purger wants earlier entries out of the log.
   };
   std::array<group_view, group_count> groups;
   std::shared_ptr<core::copy_turns> copy_turns = std::make_shared<core::copy_turns>();
@@ -122,6 +123,9 @@ struct directory : core::session_commons {
   /// be before an upload is answered: 0 on a node of its own.
   file_replicator_actor file_replicator;
   std::array<std::atomic<uint32_t>, shard_count> file_copies{};
+
+  /// Who takes what was erased off this node's disk.
+  purger_actor purger;
 
   /// How many devices of a kind, and for how long.
   login_rules logins;

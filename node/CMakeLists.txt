@@ -17,6 +17,7 @@ add_library(parley_node STATIC
   node_operators.cpp
   node_store.cpp
   operator_calls.cpp
+  operator_routes.cpp
   options.cpp
   options_environment.cpp
   options_file.cpp

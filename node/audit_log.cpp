@@ -1,12 +1,13 @@
 #include "node/audit_log.hpp"
 
 #include "actors/audit.hpp"
+#include "node/log_file.hpp"
 #include "node/log_queue.hpp"
 #include "schema/limits.hpp"
 
-#include <spdlog/sinks/rotating_file_sink.h>
-
+#include <array>
 #include <cstdlib>
+#include <ctime>
 #include <memory>
 
 namespace parley {
@@ -15,14 +16,16 @@ namespace {
 
 /// Of this process. Who opens one again has another data directory.
 std::unique_ptr<log_queue> opened;
+std::shared_ptr<log_file> lines_on_disk;
 
 } // namespace
 
 status open_audit_log(const std::filesystem::path& file) {
   try {
-    auto sink = std::make_shared<spdlog::sinks::rotating_file_sink_st>(
-      file.string(), limits::audit_file_bytes, limits::audit_files);
+    auto sink =
+      std::make_shared<log_file>(file.string(), limits::audit_file_bytes, limits::audit_files);
     spdlog::drop(audit_log);
+    lines_on_disk = sink;
     if (!opened)
       std::at_quick_exit([] { opened->finish(); });
     opened = std::make_unique<log_queue>(audit_log, std::vector<spdlog::sink_ptr>{std::move(sink)},
@@ -34,6 +37,18 @@ status open_audit_log(const std::filesystem::path& file) {
   } catch (const spdlog::spdlog_ex& failed) {
     return {ec::storage_failed, failed.what()};
   }
+}
+
+void expire_audit_log(std::chrono::system_clock::time_point oldest) {
+  if (!lines_on_disk)
+    return;
+  auto seconds = std::chrono::system_clock::to_time_t(oldest);
+  std::tm parts{};
+  ::localtime_r(&seconds, &parts);
+  std::array<char, 32> day{};
+  std::strftime(day.data(), day.size(), "time=%Y-%m-%d", &parts);
+  if (auto dropped = lines_on_disk->drop_before(day.data()); !dropped.ok())
+    log::warn("event=audit-not-expired text={}", dropped.text);
 }
 
 } // namespace parley

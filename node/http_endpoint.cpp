@@ -38,7 +38,7 @@ operator_calls::call read_call(const httplib::Request& x) {
   constexpr std::string_view scheme = "Bearer ";
   auto key = x.get_header_value("Authorization");
   key = key.starts_with(scheme) ? key.substr(scheme.size()) : "";
-  return {x.matches[1], x.matches[2], std::move(key), x.body, x.remote_addr};
+  return {x.method == "POST", x.matches[1], x.params, std::move(key), x.body, x.remote_addr};
 }
 
 /// A thread for each connection, so that nobody waits for one who says nothing, but for a limit.
@@ -115,10 +115,11 @@ status http_endpoint::open(const address& at, const sources& from) {
   http.Get("/readyz", [ask = from.not_ready](const httplib::Request&, httplib::Response& to) {
     answer(to, ask());
   });
-  http.Post(R"(/v1/users/@([^/]+)/([a-z-]+))",
-            [give = from.order](const httplib::Request& x, httplib::Response& to) {
-              answer(to, give(read_call(x)));
-            });
+  auto order = [give = from.order](const httplib::Request& x, httplib::Response& to) {
+    answer(to, give(read_call(x)));
+  };
+  http.Get("/v1/((?:reports|erasures)(?:/[^/]+)?)", order);
+  http.Post("/v1/(erasures|(?:users/@|reports/|erasures/)[^/]+/[a-z-]+)", order);
   auto port = at.port == 0                          ? http.bind_to_any_port(at.host)
               : http.bind_to_port(at.host, at.port) ? at.port
                                                     : -1;

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "schema/error.hpp"
+
 #include <spdlog/sinks/base_sink.h>
 #include <spdlog/sinks/rotating_file_sink.h>
 
@@ -19,6 +21,9 @@ public:
 
   /// Opens it again by its name, or throws and goes on with what it has. Any thread.
   void reopen();
+
+  /// Removes the lines at the beginning of each file that sort before `first`. Any thread.
+  status drop_before(const std::string& first);
 
 protected:
   void sink_it_(const spdlog::details::log_msg& x) override;

@@ -9,6 +9,8 @@
 #include "actors/log.hpp"
 #include "actors/storage/file_replicator.hpp"
 #include "actors/storage/history.hpp"
+#include "actors/storage/purger.hpp"
+#include "node/audit_log.hpp"
 #include "node/first_start.hpp"
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
@@ -99,6 +101,7 @@ status node::start(const node_options& options, std::unique_ptr<node>& out) {
 
 status node::open(node_options options) {
   data_dir_ = options.data_dir;
+  audit_for_ = std::chrono::days{options.audit_days};
   if (options.clustered())
     if (auto read = read_cluster_key(options.cluster_key, secrets_); !read.ok())
       return read;
@@ -236,6 +239,8 @@ void node::spawn_all(const node_options& options) {
       std::make_unique<cluster>(*network_, options, secrets_, cluster_start_, epoch_, dir_, disk_);
   dir_->file_replicator =
     engine_->system().spawn<caf::detached>(file_replicator, files_, disk_, dir_);
+  dir_->purger =
+    engine_->system().spawn<caf::detached>(purger, dir_, disk_, options.data_dir.string());
   if (alone)
     for (auto& x : dir_->shards)
       caf::anon_send(x, leads{dir_->self, epoch_});
@@ -264,6 +269,14 @@ void node::look_after() {
   if (journal_watch_.look(dir_->journal)
       >= std::chrono::seconds{limits::journal_hangs_after}.count())
     end_process("event=journal-hangs text=\"nothing was written for a minute\"");
+  using namespace std::chrono;
+  auto steady = duration_cast<microseconds>(steady_clock::now().time_since_epoch());
+  if (steady < expire_audit_at_)
+    return;
+  expire_audit_at_ = steady + limits::audit_expire_every;
+  auto wall = duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
+  auto trusted = system_clock::time_point{microseconds{wall - dir_->clock.leap(wall, steady)}};
+  expire_audit_log(trusted - audit_for_);
 }
 
 void node::drain() {
@@ -283,6 +296,8 @@ void node::stop() {
     end(archiver_);
     self->wait_for(archiver_);
   }
+  end(dir_->purger);
+  self->wait_for(dir_->purger);
   // The journal writes what it has before it sees the exit.
   end(dir_->journal);
   self->wait_for(dir_->journal);

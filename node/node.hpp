@@ -12,6 +12,7 @@
 #include "persistence/store.hpp"
 
 #include <atomic>
+#include <chrono>
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -68,7 +69,8 @@ public:
   /// an error the one that is in use stays.
   status renew_certificate();
 
-  /// Once a second: ends the process if nothing is written any more and nobody knows why.
+  /// Once a second: ends the process if nothing is written any more and nobody knows why. Now
+  /// and then it removes old lines of the audit log.
   void look_after();
 
   /// Stops accepting and sends every client away: to other nodes of the cluster,
@@ -124,7 +126,9 @@ private:
   std::unique_ptr<http_endpoint> http_;
   archiver_actor archiver_;
   journal_watch journal_watch_;
-  uint64_t epoch_ = 0; ///< How often this store was started.
+  std::chrono::days audit_for_{};
+  std::chrono::microseconds expire_audit_at_{}; ///< By the steady clock.
+  uint64_t epoch_ = 0;                          ///< How often this store was started.
   uint16_t admin_port_ = 0;
 };
 

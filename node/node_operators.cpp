@@ -26,14 +26,18 @@ status node::open_admin_endpoint(const node_options& options) {
   if (!options.admin)
     return {};
   auto endpoint = std::make_shared<admin_endpoint>();
-  admin_endpoint::keys_pair keys;
-  for (auto [file, key] : {std::pair{"admin.key", &keys.full}, {"viewer.key", &keys.viewer}})
+  admin_endpoint::key_set keys;
+  for (auto [file, key] : {std::pair{"admin.key", &keys.full},
+                           {"viewer.key", &keys.viewer},
+                           {"moderator.key", &keys.moderator}})
     if (auto read = read_or_make_secret(options.data_dir / file, *key); !read.ok())
       return read;
   endpoint->set_keys(std::move(keys));
   endpoint->renew_keys = [endpoint = endpoint.get(), dir = options.data_dir] {
-    admin_endpoint::keys_pair fresh{make_token(), make_token()};
+    admin_endpoint::key_set fresh{make_token(), make_token(), make_token()};
     auto written = write_secret(dir / "viewer.key", fresh.viewer);
+    if (written.ok())
+      written = write_secret(dir / "moderator.key", fresh.moderator);
     if (written.ok())
       written = write_secret(dir / "admin.key", fresh.full);
     if (written.ok())

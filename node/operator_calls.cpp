@@ -4,10 +4,12 @@
 #include "actors/core/web/http_status.hpp"
 #include "actors/spawn.hpp"
 #include "schema/identity.hpp"
+#include "schema/json/facts.hpp"
 #include "schema/json/fields.hpp"
 
 #include <caf/scoped_actor.hpp>
 
+#include <chrono>
 #include <optional>
 #include <utility>
 #include <variant>
@@ -16,28 +18,24 @@ namespace parley {
 
 namespace {
 
-/// Nothing if there is no such order. Throws bad_json.
-std::optional<decltype(command::what)> read_order(const operator_calls::call& x) {
-  auto body = x.body.empty() ? nlohmann::json::object() : wire::parse_json(x.body);
-  if (!body.is_object())
-    throw wire::bad_json{"the body is no object in JSON"};
-  wire::json_context context{{}};
-  wire::fields in{body, context};
-  std::optional<decltype(command::what)> result;
-  if (x.order == "lock")
-    result = lock_account{in.get<time_us>("until", lock_account::for_good)};
-  else if (x.order == "unlock")
-    result = lock_account{};
-  else if (x.order == "kick")
-    result = disconnect_devices{in.get<device_id>("device")};
-  else if (x.order == "reset-password")
-    result = reset_password{std::string{in.need<std::string_view>("password")}};
-  in.end();
-  return result;
+core::http_answer problem(ec code, std::string_view text) {
+  auto status = code == ec::conflict ? 409 : core::http_status_of(code);
+  return core::http_answer::problem(status, name_of(code), text);
 }
 
-core::http_answer problem(ec code, std::string_view text) {
-  return core::http_answer::problem(core::http_status_of(code), name_of(code), text);
+core::http_answer in_json(unsigned status, const facts& x) {
+  return {status,
+          {{"Content-Type", "application/json"}, {"Cache-Control", "no-store"}},
+          facts_json(x).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)};
+}
+
+core::http_answer answer_to(const admin::request_body& asked, const facts& found) {
+  auto given = std::get_if<admin::give_command>(&asked);
+  if (given != nullptr && !travels(given->what))
+    return {204};
+  if (given == nullptr || !is_any<erase_messages, erase_file, erase_user>(given->what))
+    return in_json(200, found);
+  return in_json(202, {{"erasure", name_of_erasure(*given)}});
 }
 
 } // namespace
@@ -48,32 +46,41 @@ operator_calls::operator_calls(caf::actor_system& system, admin_endpoint_ptr end
 }
 
 core::http_answer operator_calls::answer(const call& x) const {
-  if (!same_secret(x.key, to_hex(endpoint_->keys().full))) {
+  using namespace std::chrono;
+  auto key = endpoint_->keys().kind_of(from_hex(x.key).value_or(""));
+  if (!key || key == admin::key_kind::viewer) {
     audit("event=admin-refused from={} reason=wrong-key", x.peer);
-    return core::http_answer::problem(401, name_of(ec::wrong_credentials),
-                                      "this needs the key in DATA-DIR/admin.key");
+    return core::http_answer::problem(
+      401, name_of(ec::wrong_credentials),
+      "this needs the key in DATA-DIR/admin.key, or for cases that in moderator.key");
   }
-  auto user = normalize_name(x.user);
-  if (!user)
-    return problem(ec::bad_name, text_of(ec::bad_name));
-  std::optional<decltype(command::what)> order;
+  std::optional<admin::request_body> asked;
   try {
-    order = read_order(x);
+    asked = read_operator_call(
+      x, duration_cast<microseconds>(system_clock::now().time_since_epoch()).count());
   } catch (const wire::bad_json& wrong) {
     return problem(ec::malformed, wrong.what());
   }
-  if (!order)
+  if (!asked)
     return core::http_answer::problem(404, name_of(ec::unsupported), "there is nothing here");
+  auto bytes = ask(*asked, x, *key);
+  auto reply = admin::decode_reply(bytes);
+  if (auto found = reply ? std::get_if<facts>(&reply->body) : nullptr)
+    return answer_to(*asked, *found);
+  auto error = reply ? std::get_if<admin::error>(&reply->body) : nullptr;
+  return error != nullptr ? problem(error->code, error->text)
+                          : problem(ec::internal, text_of(ec::internal));
+}
+
+frame operator_calls::ask(const admin::request_body& what, const call& x,
+                          admin::key_kind key) const {
   caf::scoped_actor self{system_};
-  auto question = admin::encode(admin::request{1, admin::give_command{*user, *std::move(order)}});
-  spawn_admin_query(system_, {question, x.peer, true, std::make_shared<actors_count>()},
-                    caf::actor_cast<asking_actor>(self), endpoint_);
-  auto result = core::http_answer{204};
-  self->receive([&result](const frame& bytes) {
-    auto reply = admin::decode_reply(bytes);
-    if (auto error = reply ? std::get_if<admin::error>(&reply->body) : nullptr)
-      result = problem(error->code, error->text);
-  });
+  spawn_admin_query(
+    system_,
+    {admin::encode(admin::request{1, what}), x.peer, key, std::make_shared<actors_count>()},
+    caf::actor_cast<asking_actor>(self), endpoint_);
+  frame result;
+  self->receive([&result](const frame& bytes) { result = bytes; });
   return result;
 }
 

@@ -2,23 +2,16 @@
 
 #include "actors/admin_endpoint.hpp"
 #include "actors/core/web/http_answer.hpp"
+#include "node/operator_routes.hpp"
 
 #include <caf/actor_system.hpp>
 
-#include <string>
-
 namespace parley {
 
-/// What operators do with accounts over HTTP: as parleyctl does it, and with the same key.
+/// What operators and moderators do over HTTP: as parleyctl does it, and with the same keys.
 class operator_calls {
 public:
-  struct call {
-    std::string user;
-    std::string order; ///< lock, unlock, kick or reset-password.
-    std::string key;   ///< What DATA-DIR/admin.key has.
-    std::string body;  ///< In JSON; may be missing.
-    std::string peer;  ///< Where it comes from, for the audit log.
-  };
+  using call = operator_call;
 
   operator_calls(caf::actor_system& system, admin_endpoint_ptr endpoint);
 
@@ -26,6 +19,8 @@ public:
   core::http_answer answer(const call& x) const;
 
 private:
+  frame ask(const admin::request_body& what, const call& x, admin::key_kind key) const;
+
   caf::actor_system& system_;
   admin_endpoint_ptr endpoint_;
 };

@@ -94,7 +94,8 @@ struct node_options {
   stranger_rules strangers{};              ///< New people a day.
   std::vector<std::string> reserved_names; ///< Besides those that are built in.
   bool keep_addresses = true;              ///< From which devices logged in.
-  uint64_t keep_dissolved = 0;             ///< Seconds; 0: for ever.
+  unsigned audit_days = limits::audit_days;
+  uint64_t keep_dissolved = 0; ///< Seconds; 0: for ever.
   uint64_t keep_reports = std::chrono::seconds{limits::decided_case_for}.count(); ///< Seconds.
 
   size_t connections = limits::connections;                         ///< Of clients, at a time ...

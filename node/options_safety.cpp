@@ -41,6 +41,9 @@ void add_safety_options(CLI::App& app, node_options& out) {
              "nodes of a cluster");
   add_period(app, "--keep-reports", out.keep_reports,
              "Time for which a case and its evidence are kept after the decision; by default 30d");
+  app.add_option("--audit-days", out.audit_days, "Days for which lines stay in the audit log")
+    ->check(CLI::Range(uint64_t{1}, limits::retention_seconds_max / 86400))
+    ->capture_default_str();
   app
     .add_option("--keep-addresses", out.keep_addresses,
                 "Whether users are shown from which address each of their devices logged in: yes "

@@ -4,14 +4,14 @@
 # OpenSSL in file_completion.cpp and disk_cipher.cpp.
 
 add_library(parley_persistence STATIC
-  backup_reader.cpp backup_record.cpp backup_writer.cpp
+  backup_places.cpp backup_reader.cpp backup_record.cpp backup_writer.cpp
   data_directory.cpp data_key.cpp disk_cipher.cpp disk_space.cpp file_completion.cpp file_copy.cpp file_store.cpp
   memory_store.cpp message_rows.cpp open_file.cpp query.cpp reclaiming.cpp
   raft/configuration.cpp raft/entry_log.cpp raft/feed.cpp raft/group.cpp raft/group_leading.cpp
   raft/group_letters.cpp raft/library.cpp raft/library_types.cpp raft/outlet.cpp raft/read_rounds.cpp
   raft/rows.cpp
   rocks_checksum.cpp rocks_encryption.cpp rocks_live_files.cpp rocks_log.cpp
-  rocks_metrics.cpp rocks_opening.cpp rocks_reclaiming.cpp rocks_records.cpp rocks_store.cpp rocks_tuning.cpp rocks_wal_cache.cpp secrets.cpp stand_alone.cpp store.cpp
+  rocks_metrics.cpp rocks_opening.cpp rocks_purge.cpp rocks_reclaiming.cpp rocks_records.cpp rocks_store.cpp rocks_tuning.cpp rocks_wal_cache.cpp secrets.cpp stand_alone.cpp store.cpp
   store_check.cpp)
 target_link_libraries(parley_persistence
   PUBLIC parley_schema PRIVATE RocksDB::rocksdb Raft::raft PkgConfig::ISAL OpenSSL::Crypto)

@@ -92,7 +92,7 @@ private:
 /// Files that a node needs besides its rows and those of its users. All but `sealed_key` are
 /// plain in a data directory, for the programs that read them, and encrypted in a backup where
 /// rows are.
-inline constexpr std::array<std::string_view, 6> small_files{
-  "admin.key", sealed_key, "service.token", "tls.cert", "tls.key", "viewer.key"};
+inline constexpr std::array<std::string_view, 7> small_files{
+  "admin.key", "moderator.key", sealed_key, "service.token", "tls.cert", "tls.key", "viewer.key"};
 
 } // namespace parley

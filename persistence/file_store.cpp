@@ -284,6 +284,29 @@ std::shared_ptr<const void> file_store::keep_all() const {
   return kept_;
 }
 
+status file_store::erase(std::string_view hash) {
+  if (kept_.use_count() > 1)
+    return {ec::retry, "a backup is being made"};
+  std::vector<fs::path> names{damaged_path(hash)};
+  auto prefix = name_of(hash) + "-";
+  for_each_in(root_ / "uploads", [&](const fs::path& user) {
+    for_each_in(user, [&](const fs::path& path) {
+      if (path.filename().string().starts_with(prefix))
+        names.push_back(path);
+    });
+  });
+  names.push_back(content_path(hash)); // Last: after a crash the sweep finds it by this one.
+  for (auto& name : names) {
+    std::error_code error;
+    auto done = fs::remove(name, error) ? sync_directory(name.parent_path()) : status{};
+    if (error)
+      return {ec::storage_failed, "cannot remove " + name.string() + ": " + error.message()};
+    if (!done.ok())
+      return done;
+  }
+  return {};
+}
+
 void file_store::remove(std::string_view hash) {
   if (kept_.use_count() > 1)
     return; // Whoever wants it gone will say so again.

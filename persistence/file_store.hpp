@@ -108,6 +108,10 @@ public:
 
   void remove(std::string_view hash);
 
+  /// Removes the content, every upload of it and what was put aside, durably. `retry`: somebody
+  /// copies all contents.
+  status erase(std::string_view hash);
+
   /// While the result lives nothing is removed: somebody copies all contents. From any
   /// thread.
   std::shared_ptr<const void> keep_all() const;

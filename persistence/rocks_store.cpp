@@ -7,6 +7,7 @@
 #include "persistence/rocks_log.hpp"
 #include "persistence/rocks_metrics.hpp"
 #include "persistence/rocks_opening.hpp"
+#include "persistence/rocks_purge.hpp"
 #include "persistence/rocks_reclaiming.hpp"
 #include "persistence/rocks_records.hpp"
 #include "persistence/rocks_rows.hpp"
@@ -257,6 +258,10 @@ public:
     return {};
   }
 
+  std::unique_ptr<store_purge> begin_purge() const {
+    return begin_rocks_purge(*db_, handles_);
+  }
+
   status list_files(std::unique_ptr<live_files>& out) const {
     auto done = db_->Flush({}, handles_); // So that little is in logs.
     if (done.ok())
@@ -459,6 +464,11 @@ rocks_metrics metrics_of(const store& rows) {
 status compact(const store& rows) {
   auto known = dynamic_cast<const rocks_store*>(&rows);
   return known ? known->compact() : status{};
+}
+
+std::unique_ptr<store_purge> begin_purge(const store& rows) {
+  auto known = dynamic_cast<const rocks_store*>(&rows);
+  return known ? known->begin_purge() : nullptr;
 }
 
 status list_files(const store& rows, std::unique_ptr<live_files>& out) {

@@ -52,6 +52,16 @@ struct AdminRequest {
     # Merges all files of the store; answered with `facts` when it begins.
     log @16 :Text;
     # How much is logged from now on: debug, info, warn, error or off. Empty: only asks. Answered with `facts`.
+    erasure @17 :Erasure;
+    # Whether all that was ordered to be erased is hidden. If it is, every node that is up purges its disk, once for each
+    # `purge`; ask again until they have. Answered with `facts`.
+  }
+
+  struct Erasure {
+    purge @0 :UInt64;
+    # Chosen at random after the order; 0: only ask.
+    file @1 :Data;
+    # SHA-256 of a file that was erased, if one was.
   }
 
   enum Renew {
@@ -114,6 +124,8 @@ struct Command {
     suspend @26 :Int64;
     # Like lock, but shortens none.
   }
+  reason @27 :Text;
+  # For the audit log.
 
   struct ListCases {
     decided @0 :Bool;

@@ -59,6 +59,14 @@ using addressee = std::variant<std::string, user_id, conversation_id, session_id
 struct give_command {
   addressee to;
   decltype(command::what) what;
+  std::string reason{}; ///< For the audit log.
+};
+
+/// Whether all that was ordered to be erased is hidden. If it is, every node that is up purges its
+/// disk, once for each `purge`; ask again until they have.
+struct ask_erasure {
+  uint64_t purge = 0; ///< Chosen at random after the order; 0: only ask.
+  std::string file{}; ///< SHA-256 of a file that was erased, if one was.
 };
 
 enum class worker_order : uint16_t { rate, waiting, memory, handled, age, idle, open };
@@ -108,9 +116,10 @@ struct make_backup {
   uint32_t keep = 0; ///< So many of the newest; 0: all.
 };
 
-using request_body = std::variant<unknown, hello, ask_status, start_drain, ask_cluster,
-                                  change_cluster, give_command, list_workers, ask_figures, follow,
-                                  stop_following, ask_way, renew, make_backup, compact, change_log>;
+using request_body =
+  std::variant<unknown, hello, ask_status, start_drain, ask_cluster, change_cluster, give_command,
+               list_workers, ask_figures, follow, stop_following, ask_way, renew, make_backup,
+               compact, change_log, ask_erasure>;
 
 struct request {
   uint64_t number = 0;

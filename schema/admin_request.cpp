@@ -155,7 +155,8 @@ request_body read_body(schema::AdminRequest::Reader x) {
       auto to = read_addressee(x.getCommand().getTo());
       auto what = read_what(x.getCommand().getWhat());
       if (to && what)
-        return give_command{*std::move(to), *std::move(what)};
+        return give_command{*std::move(to), *std::move(what),
+                            std::string{view(x.getCommand().getReason())}};
       break;
     }
     case which::WORKERS:
@@ -174,6 +175,8 @@ request_body read_body(schema::AdminRequest::Reader x) {
       return compact{};
     case which::LOG:
       return change_log{std::string{view(x.getLog())}};
+    case which::ERASURE:
+      return ask_erasure{x.getErasure().getPurge(), std::string{view(x.getErasure().getFile())}};
     case which::BACKUP: {
       auto y = x.getBackup();
       return make_backup{view(y.getDirectory()), y.getRate(), y.getKeep()};
@@ -374,6 +377,14 @@ struct request_writer {
     auto y = out.initCommand();
     std::visit(addressee_writer{y.getTo()}, x.to);
     std::visit(command_writer{y.getWhat()}, x.what);
+    if (!x.reason.empty())
+      set_text(y.initReason(count_of(x.reason)), x.reason);
+  }
+
+  void operator()(const ask_erasure& x) {
+    auto y = out.initErasure();
+    y.setPurge(x.purge);
+    y.setFile(as_data(x.file));
   }
 
   void operator()(const list_workers& x) {

@@ -1,6 +1,8 @@
 #include "schema/admin_words.hpp"
 
+#include "schema/case_id.hpp"
 #include "schema/id_text.hpp"
+#include "schema/identity.hpp"
 
 #include <array>
 #include <variant>
@@ -17,6 +19,12 @@ std::string_view word_of(const cluster_change& x) {
 
 /// Nothing for one that only looks.
 std::string_view word_of(const decltype(command::what)& x) {
+  if (auto decided = std::get_if<decide_case>(&x)) {
+    constexpr std::array<std::string_view, 4> decisions{"decide-case", "dismiss-case", "erase-case",
+                                                        "lock-case"};
+    auto at = static_cast<size_t>(decided->decision);
+    return decisions[at < decisions.size() ? at : 0];
+  }
   constexpr std::array<std::string_view, std::variant_size_v<decltype(command::what)>> words{
     "",           "",        "doze",       "lock",          "reset-password", "kick",
     "dissolve",   "add-key", "remove-key", "close-account", "erase-messages", "erase-user",
@@ -24,6 +32,7 @@ std::string_view word_of(const decltype(command::what)& x) {
     "suspend"};
   return words[x.index()];
 }
+
 /// What a question changes, in a word for the audit log; nothing if it only looks.
 struct order_of {
   std::string_view operator()(const start_drain&) const {
@@ -52,6 +61,10 @@ struct order_of {
 
   std::string_view operator()(const compact&) const {
     return "compact";
+  }
+
+  std::string_view operator()(const ask_erasure& x) const {
+    return x.purge == 0 ? "" : "purge";
   }
 
   std::string_view operator()(const change_log& x) const {
@@ -106,6 +119,55 @@ struct addressee_words {
 
 std::string_view word_of(const request_body& x) {
   return std::visit(order_of{}, x);
+}
+
+std::string_view look_of(const request_body& x) {
+  if (std::holds_alternative<ask_way>(x))
+    return "trace";
+  auto given = std::get_if<give_command>(&x);
+  if (given == nullptr || !std::holds_alternative<inspect_state>(given->what))
+    return {};
+  auto is_of_people = []<class T>(const T&) {
+    return std::is_same_v<T, std::string> || std::is_same_v<T, user_id>
+           || std::is_same_v<T, conversation_id> || std::is_same_v<T, session_id>;
+  };
+  return std::visit(is_of_people, given->to) ? "inspect" : "";
+}
+
+std::string ids_of(const request_body& x) {
+  if (auto way = std::get_if<ask_way>(&x))
+    return way->which.seq != 0
+             ? std::to_string(way->which.seq)
+             : in_hex(way->which.device) + "/" + std::to_string(way->which.counter);
+  if (auto erasure = std::get_if<ask_erasure>(&x); erasure != nullptr && !erasure->file.empty())
+    return to_hex(erasure->file);
+  auto given = std::get_if<give_command>(&x);
+  if (given == nullptr)
+    return "-";
+  if (auto file = std::get_if<erase_file>(&given->what))
+    return to_hex(file->hash);
+  if (auto user = std::get_if<erase_user>(&given->what))
+    return user->since == 0 ? "all" : "since " + std::to_string(user->since);
+  if (auto kept = std::get_if<keep_case>(&given->what))
+    return kept->until == 0 ? "deleted" : "until " + std::to_string(kept->until);
+  std::string result;
+  if (auto messages = std::get_if<erase_messages>(&given->what))
+    for (auto seq : messages->seqs)
+      result += (result.empty() ? "" : ",") + std::to_string(seq);
+  return result.empty() ? "-" : result;
+}
+
+std::string case_of(const request_body& x) {
+  auto given = std::get_if<give_command>(&x);
+  auto in = given != nullptr ? std::get_if<conversation_id>(&given->to) : nullptr;
+  if (in == nullptr || !is_any<show_case, decide_case, keep_case>(given->what))
+    return "-";
+  auto seq_of = [](const auto& what) -> seq_t {
+    if constexpr (requires { what.seq; })
+      return what.seq;
+    return 0;
+  };
+  return to_text(case_id{*in, std::visit(seq_of, given->what)});
 }
 
 std::string in_words(const addressee& x) {

@@ -869,6 +869,25 @@ inline constexpr size_t audit_lines = 8192;
 inline constexpr size_t audit_file_bytes = 10 << 20;
 inline constexpr size_t audit_files = 10;
 
+/// Days for which lines stay in the audit log by default, and how often older ones are removed.
+inline constexpr unsigned audit_days = 365;
+inline constexpr auto audit_expire_every = 1h;
+
+/// Of one order of an operator: messages to erase, and bytes of its reason and of what people are
+/// told. Together they fit admin_frame_bytes.
+inline constexpr size_t erased_at_once = 256;
+inline constexpr size_t order_reason_bytes = 256;
+inline constexpr size_t decision_text_bytes = 1024;
+
+/// Cases in one answer to a moderator, unless fewer are asked for.
+inline constexpr uint32_t cases_listed = 200;
+
+/// How often an erasure that is waited for is looked at: a tick of Raft.
+inline constexpr auto erasure_poll = 100ms;
+
+/// Purges that wait on a node, and finished ones whose results it keeps: one for each operator.
+inline constexpr size_t purges = 16;
+
 /// The log: lines of one event in a second, beyond which they are only counted. Who asks
 /// for `debug` wants to follow whole requests.
 inline constexpr uint32_t log_lines_of_event = 100;

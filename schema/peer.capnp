@@ -61,6 +61,8 @@ struct PeerFrame {
       # that can read format 10.
       changed @10;
       # bytes: an AdminReply: what came of it, an Error. Code 0: it is in the map.
+      purge @11;
+      # bytes: an AdminRequest `erasure` whose request id is a ticket; an outcome comes back.
     }
   }
 }

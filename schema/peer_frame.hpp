@@ -30,6 +30,7 @@ enum class node_message_kind : uint16_t {
   file,         ///< For the file replicator (file_message.hpp).
   change,       ///< For the controller that leads the map (admin.hpp), from another one.
   changed,      ///< And back.
+  purge,        ///< For the purger (admin.hpp); an outcome comes back.
 };
 
 /// From a replica of a group to another.

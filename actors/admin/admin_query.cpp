@@ -82,8 +82,10 @@ void admin_query_state::begin(const admin_question& x, asking_actor from,
   number_ = asked.number;
   question_ = std::move(asked.body);
   order_ = admin::word_of(question_);
-  if (!order_.empty() && !x.may_change)
-    return refuse(ec::forbidden, "this key is only good for looking");
+  audited_ = order_.empty() ? admin::look_of(question_) : order_;
+  key_ = x.key;
+  if (auto why = admin::why_not(key_, question_); !why.empty())
+    return refuse(ec::forbidden, why);
   std::visit([this](const auto& x) { ask(x); }, question_);
 }
 
@@ -152,10 +154,16 @@ void admin_query_state::ask_controller(std::optional<cluster_change> change) {
 }
 
 void admin_query_state::add(const cluster_report& x) {
-  if (x.done.ok())
-    answer(status_of(x, dir_->self));
-  else
-    refuse(x.done.code, x.done.text);
+  if (!x.done.ok())
+    return refuse(x.done.code, x.done.text);
+  auto cluster = status_of(x, dir_->self);
+  if (!std::holds_alternative<admin::ask_erasure>(question_))
+    return answer(std::move(cluster));
+  std::vector<node_id> up;
+  std::vector<node_id> away;
+  for (auto& node : cluster.nodes)
+    (node.linked ? up : away).push_back(node.id);
+  purge_on(up, std::move(away));
 }
 
 // -- drain ------------------------------------------------------------------------
@@ -164,7 +172,7 @@ void admin_query_state::ask(const admin::start_drain&) {
   auto there = dir_->connections.load();
   auto already = dir_->draining.exchange(true);
   if (already) {
-    order_ = {};
+    audited_ = {};
   } else {
     log::info("event=draining peer={} connections={}", peer_, there);
     send_everybody_away(*dir_, endpoint_->listeners);
@@ -175,6 +183,8 @@ void admin_query_state::ask(const admin::start_drain&) {
 // -- commands -----------------------------------------------------------------------
 
 void admin_query_state::ask(const admin::give_command& x) {
+  if (!admit(std::get<admin::give_command>(question_)))
+    return;
   missing_ = 1;
   wait(limits::report_within);
   std::visit([this](const auto& to) { command(to); }, x.to);
@@ -182,7 +192,8 @@ void admin_query_state::ask(const admin::give_command& x) {
 
 /// If not, the operator is told where to ask.
 bool admin_query_state::is_led_here(shard_id x) {
-  if (dir_->replicas.empty())
+  auto given = std::get_if<admin::give_command>(&question_);
+  if (dir_->replicas.empty() || (given != nullptr && travels(given->what)))
     return true;
   auto leader = dir_->groups[x.value].leader.load();
   if (leader == dir_->self.value)
@@ -203,12 +214,17 @@ void admin_query_state::command(const std::string& user) {
 }
 
 void admin_query_state::command(user_id id) {
-  if (!is_led_here(shard_of(id)))
-    return;
-  ticket_ = dir_->queries.wait(admin_query_actor{self}, dir_->self);
+  if (is_led_here(shard_of(id)))
+    send_to_inbox(id, std::get<admin::give_command>(question_).what);
+}
+
+uint64_t admin_query_state::next_ticket() {
+  return tickets_.emplace_back(dir_->queries.wait(admin_query_actor{self}, dir_->self));
+}
+
+void admin_query_state::send_to_inbox(user_id id, decltype(parley::command::what) what) {
   inbox_mails mail;
-  mail.items.push_back(
-    {id, parley::command{ticket_, std::get<admin::give_command>(question_).what}});
+  mail.items.push_back({id, parley::command{next_ticket(), std::move(what)}});
   self->send(dir_->shard(shard_of(id)), std::move(mail));
 }
 
@@ -216,9 +232,8 @@ void admin_query_state::command(conversation_id x) {
   if (!is_led_here(shard_of(x)))
     return;
   auto way = std::get_if<admin::ask_way>(&question_);
-  ticket_ = dir_->queries.wait(admin_query_actor{self}, dir_->self);
   room_mails mail;
-  mail.items.push_back({x, parley::command{ticket_, {}}});
+  mail.items.push_back({x, parley::command{next_ticket(), {}}});
   auto& what = std::get<parley::command>(mail.items.back().what).what;
   if (way != nullptr)
     what = way->which;
@@ -252,7 +267,7 @@ void admin_query_state::command(admin::the_journal) {
 }
 
 void admin_query_state::command(admin::every_shard) {
-  refuse(ec::unsupported);
+  send_to_every_shard(std::get<admin::give_command>(question_).what);
 }
 
 void admin_query_state::command(node_id x) {
@@ -264,7 +279,6 @@ void admin_query_state::command(node_id x) {
 }
 
 void admin_query_state::add(outcome& x) {
-  ticket_ = 0;
   if (x.code != ec::none)
     refusal_ = x.code;
   found_.insert(found_.end(), std::move_iterator{x.facts.begin()},
@@ -274,7 +288,11 @@ void admin_query_state::add(outcome& x) {
 }
 
 void admin_query_state::show_outcomes() {
+  if (auto erasure = std::get_if<admin::ask_erasure>(&question_))
+    return purging_.empty() ? orders_counted(*erasure) : show_purges();
   auto given = std::get_if<admin::give_command>(&question_);
+  if (given != nullptr && travels(given->what))
+    return show_travelled(*given);
   auto session = given == nullptr ? nullptr : std::get_if<session_id>(&given->to);
   if (session != nullptr && refusal_ != ec::none)
     return refuse(refusal_, "no such session");
@@ -384,6 +402,12 @@ void admin_query_state::time_is_up(const overdue& x) {
   if (std::holds_alternative<admin::change_cluster>(question_)
       || std::holds_alternative<admin::ask_cluster>(question_))
     return refuse(ec::retry, "no majority has agreed to it yet: ask how it stands");
+  if (!purging_.empty())
+    return show_purges();
+  auto given = std::get_if<admin::give_command>(&question_);
+  if (std::holds_alternative<admin::ask_erasure>(question_)
+      || (given != nullptr && travels(given->what)))
+    return refuse(ec::retry, "not every shard that it concerns has answered: ask again");
   if (!found_.empty()) {
     found_.push_back({"answers", false});
     return answer(std::move(found_));
@@ -392,23 +416,33 @@ void admin_query_state::time_is_up(const overdue& x) {
 }
 
 void admin_query_state::audit_order(std::string_view outcome) const {
-  if (order_.empty())
+  if (audited_.empty())
     return;
   std::string whom = "node";
-  if (auto given = std::get_if<admin::give_command>(&question_))
+  auto given = std::get_if<admin::give_command>(&question_);
+  if (given != nullptr)
     whom = admin::in_words(given->to);
+  else if (auto way = std::get_if<admin::ask_way>(&question_))
+    whom = admin::in_words(way->conversation);
+  else if (auto followed = std::get_if<admin::follow>(&question_))
+    whom = std::visit([](const auto& x) { return admin::in_words(x); }, followed->rule.whom);
   else if (auto backup = std::get_if<admin::make_backup>(&question_))
     whom = "to " + std::string{backup->directory};
   else if (auto level = std::get_if<admin::change_log>(&question_))
     whom = "level " + level->level;
-  audit("event=admin-{} from={} about={} outcome={}", order_, peer_, whom, outcome);
+  auto reason = given == nullptr || given->reason.empty()
+                  ? std::string{"-"}
+                  : given->reason.substr(0, limits::order_reason_bytes);
+  audit("event=admin-{} from={} about={} outcome={} key={} ids={} case={} reason={}", audited_,
+        peer_, whom, outcome, admin::word_of(key_), admin::ids_of(question_),
+        admin::case_of(question_), reason);
 }
 
 void admin_query_state::answer(admin::reply_body body) {
   auto error = std::get_if<admin::error>(&body);
   audit_order(error == nullptr ? "done" : error->text);
-  if (ticket_ != 0)
-    (void)dir_->queries.take(ticket_);
+  for (auto ticket : tickets_)
+    (void)dir_->queries.take(ticket);
   self->send(from_, admin::encode(admin::reply{number_, std::move(body)}));
   self->quit();
 }

@@ -58,6 +58,7 @@ private:
   void ask(const admin::make_backup& x);
   void ask(const admin::compact&);
   void ask(const admin::change_log& x);
+  void ask(const admin::ask_erasure& x);
 
   void ask_controller(std::optional<cluster_change> change);
   void show_status();
@@ -71,7 +72,22 @@ private:
   void command(node_id x);
   void command(admin::every_shard);
   bool is_led_here(shard_id x);
+  uint64_t next_ticket();
+  void send_to_inbox(user_id id, decltype(parley::command::what) what);
   void show_outcomes();
+
+  // Cases, and orders to erase (admin_query_cases.cpp).
+  bool has_safety();
+  bool admit(admin::give_command& x);
+  void send_to_every_shard(const decltype(parley::command::what)& what);
+  void show_travelled(const admin::give_command& x);
+  void lock_author(time_us until);
+
+  // How far an erasure is (admin_query_erasure.cpp).
+  void count_orders();
+  void orders_counted(const admin::ask_erasure& x);
+  void purge_on(const std::vector<node_id>& up, std::vector<node_id> away);
+  void show_purges();
 
   void count_actors();
   void count_again();
@@ -88,18 +104,25 @@ private:
   admin_endpoint_ptr endpoint_;
   asking_actor from_;
   std::string peer_; ///< Where it comes from, for the audit log.
+  admin::key_kind key_ = admin::key_kind::viewer;
   uint64_t number_ = 0;
   frame bytes_; ///< What the question points into.
   admin::request_body question_;
-  std::string_view order_; ///< What is to be changed, in a word; empty: nothing.
-  uint64_t waits_ = 0;     ///< So far; tells what is overdue from what was.
-  size_t missing_ = 0;     ///< Answers.
+  std::string_view order_;   ///< What is to be changed, in a word; empty: nothing.
+  std::string_view audited_; ///< That, or whose data is looked at.
+  uint64_t waits_ = 0;       ///< So far; tells what is overdue from what was.
+  size_t missing_ = 0;       ///< Answers.
 
   admin::node_status status_;
 
-  uint64_t ticket_ = 0;
+  std::vector<uint64_t> tickets_;
   ec refusal_ = ec::none;
   facts found_;
+
+  facts decided_;                ///< A case whose author is being locked.
+  unsigned empty_counts_ = 0;    ///< In a row, of orders to erase.
+  std::vector<node_id> purging_; ///< Nodes that were asked to.
+  std::vector<node_id> away_;
 
   std::vector<actor_info> actors_;
   std::shared_ptr<actors_count> counted_;

@@ -3,7 +3,6 @@
 #include "actors/audit.hpp"
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
-#include "schema/identity.hpp"
 
 #include <utility>
 #include <variant>
@@ -64,8 +63,8 @@ void admin_session_state::take(const admin::request& x, const frame& bytes) {
   if (x.number == 0)
     return end(0, ec::malformed);
   phase_ = phase::asking;
-  spawn_admin_query(self->system(), {bytes, peer_, may_change_, counted_},
-                    admin_session_actor{self}, endpoint_);
+  spawn_admin_query(self->system(), {bytes, peer_, key_, counted_}, admin_session_actor{self},
+                    endpoint_);
 }
 
 void admin_session_state::greet(uint64_t number, const admin::hello& x) {
@@ -73,17 +72,17 @@ void admin_session_state::greet(uint64_t number, const admin::hello& x) {
     return end(number, ec::version, wrong_version);
   if (x.agent.size() > limits::agent_bytes)
     return end(number, ec::too_large);
-  auto keys = endpoint_->keys();
-  may_change_ = same_secret(x.key, keys.full);
-  if (!may_change_ && !same_secret(x.key, keys.viewer)) {
+  auto known = endpoint_->keys().kind_of(x.key);
+  if (!known) {
     audit("event=admin-refused from={} reason=wrong-key", peer_);
     phase_ = phase::refusing;
     number_ = number;
     self->delayed_send(self, limits::admin_refusal_after, overdue{});
     return;
   }
+  key_ = *known;
   if (std::exchange(phase_, phase::greeted) == phase::fresh)
-    audit("event=admin-connected from={} key={}", peer_, may_change_ ? "full" : "viewer");
+    audit("event=admin-connected from={} key={}", peer_, admin::word_of(key_));
   reply(number, admin::welcome{admin::protocol_version, "parleyd"});
 }
 

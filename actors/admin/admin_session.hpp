@@ -54,7 +54,7 @@ private:
   admin_endpoint_ptr endpoint_;
   std::string peer_; ///< Where it comes from, for the log.
   phase phase_ = phase::fresh;
-  bool may_change_ = false;
+  admin::key_kind key_ = admin::key_kind::viewer;
   frame_decoder input_{limits::admin_frame_bytes};
   std::shared_ptr<actors_count> counted_ = std::make_shared<actors_count>();
   std::chrono::microseconds heard_at_{};

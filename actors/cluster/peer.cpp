@@ -128,6 +128,8 @@ void peer_state::hand_on(peer_message&& x) {
       return self->send(dir_->controller, std::move(x));
     case node_message_kind::file:
       return caf::anon_send(dir_->file_replicator, std::move(x));
+    case node_message_kind::purge:
+      return caf::anon_send(dir_->purger, std::move(x));
     case node_message_kind::read_reply:
       return self->send(dir_->fetcher, std::move(x));
     case node_message_kind::leading:

@@ -76,6 +76,7 @@ void replica_state::flush() {
 
 void replica_state::tick_now() {
   core::replica_actions out;
+  core_->purge_before(dir_->groups[id_.value].purged_before);
   core_->tick(now(), out);
   carry_out(std::move(out));
 }

@@ -2,6 +2,7 @@
 
 #include "actors/directory.hpp"
 #include "actors/log.hpp"
+#include "persistence/backup_places.hpp"
 #include "persistence/backup_record.hpp"
 #include "persistence/rocks_store.hpp"
 
@@ -12,6 +13,8 @@ namespace parley {
 
 void archiver_state::begin(const make_backup& x) {
   auto now = now_of(self);
+  if (auto noted = note_backup_place(source.data_dir, x.directory); !noted.ok())
+    log::warn("event=backup-not-noted text={}", noted.text);
   writer_.emplace(source, backup_order{x.directory, x.keep}, now.wall);
   rate_ = x.rate;
   began_at_ = next_at_ = now.steady;

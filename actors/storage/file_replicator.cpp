@@ -47,6 +47,11 @@ void file_replicator_state::hear(const peer_message& x) {
   carry_out(std::move(out));
 }
 
+void file_replicator_state::erase(const command& x) {
+  auto done = core_->erase(std::get<erase_file>(x.what).hash);
+  caf::anon_send(dir_->purger, outcome{x.ticket, done.code, {{"text", done.text}}});
+}
+
 void file_replicator_state::tick_now() {
   core::file_replicator_actions out;
   auto now = now_of(self, *dir_);
@@ -97,6 +102,7 @@ file_replicator(self_of<file_replicator_actor, file_replicator_state> self,
   return {
     [self](file_job& x) { self->state.work(x); },
     [self](const peer_message& x) { self->state.hear(x); },
+    [self](const command& x) { self->state.erase(x); },
     [self](tick) { self->state.tick_now(); },
     [self](caf::unit_t) { self->state.check_some(); },
   };

@@ -28,6 +28,7 @@ struct file_replicator_state {
              directory_ptr dir);
   void work(file_job& x);
   void hear(const peer_message& x);
+  void erase(const command& x);
   void tick_now();
   void check_some();
 

@@ -109,6 +109,8 @@ void entry_log::shorten_tail() {
 // -- the beginning ------------------------------------------------------------------------
 
 bool entry_log::is_mark_due(index_t applied) const {
+  if (mark_.last_index < purged_before_ && purged_before_ <= applied)
+    return true;
   auto count = applied - mark_.last_index;
   return count >= options_.snapshot_threshold || count * average_bytes() > options_.log_bytes / 2;
 }
@@ -129,6 +131,15 @@ void entry_log::find_dispensable() {
   auto fit = options_.log_bytes / 2 / (average_bytes() + 1);
   auto trailing = std::clamp<index_t>(fit, 1, options_.snapshot_trailing);
   dispensable_ = mark_.last_index - std::min(mark_.last_index, trailing);
+  if (auto kept = std::min(purged_before_, mark_.last_index); kept != 0)
+    dispensable_ = std::max(dispensable_, kept - 1);
+}
+
+void entry_log::purge_before(index_t index) {
+  if (index <= purged_before_)
+    return;
+  purged_before_ = index;
+  find_dispensable();
 }
 
 void entry_log::cut(index_t needed) {

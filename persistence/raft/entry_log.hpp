@@ -80,6 +80,9 @@ public:
   /// no more than its share of the disk.
   void cut(index_t needed);
 
+  /// Entries before `index` hold what was erased: none of them stays as a trailing one.
+  void purge_before(index_t index);
+
   /// The rows were replaced by a copy: the log begins anew behind `x`.
   void restart_at(snapshot_mark x);
 
@@ -109,6 +112,7 @@ private:
 
   index_t first_ = 1;
   index_t dispensable_ = 0;
+  index_t purged_before_ = 0;
   index_t stored_ = 0;
   index_t last_ = 0;
   term_t term_before_first_ = 0; ///< Known if a mark stood there.

@@ -51,6 +51,12 @@ public:
     return marking_ ? marking_->rows : 0;
   }
 
+  /// Entries before `index` leave the log as soon as they can: when that one is applied and
+  /// flushed, and no follower needs them.
+  void purge_before(index_t index) {
+    log_.purge_before(index);
+  }
+
   /// A write failed; what is on disk is unknown. Ends the group.
   void write_failed();
 

@@ -6,6 +6,7 @@
 #include "schema/record.hpp"
 
 #include <limits>
+#include <utility>
 
 namespace parley::raft {
 
@@ -132,6 +133,39 @@ status load_group(const store& from, group_id group, persisted& out) {
     out.applied = applied->value;
   }
   return load_entries(from, group, out);
+}
+
+bool is_cut_before(const store& disk, group_id group, index_t index) {
+  if (index == 0)
+    return true;
+  auto first = last_possible + 1;
+  auto scanned =
+    disk.scan(keys::log_entries(group, 0, last_possible), [&](std::string_view at, auto) {
+      first = index_of(at);
+      return false;
+    });
+  std::optional<std::string> marked;
+  std::optional<std::string> applied;
+  std::optional<std::string> replacing;
+  if (!scanned.ok() || !read_row(disk, keys::snapshot(group), marked).ok()
+      || !read_row(disk, keys::applied(group), applied).ok()
+      || !read_row(disk, keys::replacing(group), replacing).ok() || replacing)
+    return false;
+  if (!marked)
+    return !applied && first > last_possible;
+  auto mark = decode_snapshot(frame{*marked}.bytes());
+  return mark && mark->last_index >= index && first >= index;
+}
+
+bool waits_for_flush(const store& disk, group_id group, index_t index) {
+  index_t applied = 0;
+  auto note = [&applied](auto, std::string_view value) {
+    applied = record::decode<record::counter>(value).value_or(record::counter{}).value;
+    return false;
+  };
+  if (!disk.get(keys::applied(group), note).ok() || std::exchange(applied, 0) < index)
+    return false;
+  return disk.get_durable(keys::applied(group), note).ok() && applied < index;
 }
 
 status load_entry(const store& from, group_id group, index_t index, stored_entry& out) {

@@ -55,6 +55,13 @@ status load_group(const store& from, group_id group, persisted& out);
 /// One entry of the log. It is an error if it is missing.
 status load_entry(const store& from, group_id group, index_t index, stored_entry& out);
 
+/// Whether the rows are durable up to entry `index` and the log has no earlier one; or the disk has
+/// nothing of the group. False if that cannot be read.
+bool is_cut_before(const store& disk, group_id group, index_t index);
+
+/// Whether the rows have entry `index`, and a crash would lose it.
+bool waits_for_flush(const store& disk, group_id group, index_t index);
+
 } // namespace raft
 
 } // namespace parley

@@ -16,7 +16,7 @@ struct endpoint_fixture : client_fixture {
 
   endpoint_fixture() {
     endpoint->dir = dir;
-    endpoint->set_keys({make_token(), make_token()});
+    endpoint->set_keys({make_token(), make_token(), make_token()});
     endpoint->version = "1.2.3";
     endpoint->starts = 1;
     endpoint->started_at = now();

@@ -24,6 +24,27 @@ BOOST_AUTO_TEST_CASE(who_has_the_key_of_viewers_may_look_and_change_nothing) {
   BOOST_TEST((refusal(hdl, 4) == ec::forbidden));
 }
 
+BOOST_AUTO_TEST_CASE(cases_and_erasing_wait_until_all_nodes_have_agreed_on_their_format) {
+  auto hdl = enter();
+  admin::give_command list{admin::every_shard{}, list_cases{}};
+  dir->agreed_format = record::format_with_safety - 1;
+  ask(hdl, 2, list);
+  BOOST_TEST((refusal(hdl, 2) == ec::unsupported));
+  ask(hdl, 3, admin::ask_erasure{});
+  BOOST_TEST((refusal(hdl, 3) == ec::unsupported));
+  dir->agreed_format = record::format_with_safety;
+  ask(hdl, 4, list);
+  reply<facts>(hdl, 4, [](auto& x) { BOOST_TEST(in(x, "cases").facts.empty()); });
+}
+
+BOOST_AUTO_TEST_CASE(a_command_for_another_kind_of_addressee_is_refused) {
+  auto hdl = enter();
+  ask(hdl, 2, admin::give_command{admin::every_shard{}, close_for_good{}});
+  BOOST_TEST((refusal(hdl, 2) == ec::malformed));
+  ask(hdl, 3, admin::give_command{admin::the_journal{}, erase_user{}});
+  BOOST_TEST((refusal(hdl, 3) == ec::malformed));
+}
+
 BOOST_AUTO_TEST_CASE(refuses_a_wrong_key_late_and_closes) {
   auto hdl = knock();
   ask(hdl, 7, admin::hello{admin::protocol_version, "a test", make_token()});

@@ -80,6 +80,7 @@ target_link_libraries(released_bot PRIVATE parley_client)
 target_compile_definitions(client_library_test PRIVATE RELEASED_BOT="$<TARGET_FILE:released_bot>")
 add_dependencies(client_library_test released_bot)
 node_test(admin_test)
+node_test(moderation_test)
 
 # For clients in other languages.
 add_executable(judge judge.cpp)
@@ -92,7 +93,8 @@ set_tests_properties(side_by_side_test PROPERTIES LABELS process TIMEOUT 240 ${B
 
 # By a real Prometheus, on a real terminal, and by other implementations of WebSocket. Their
 # modules are Debian's, and so is their Python.
-foreach(NAME monitoring_test top_test browser_test http_api_test http_files_test proxies_test)
+foreach(NAME monitoring_test top_test browser_test http_api_test http_files_test proxies_test
+    moderation_http_test)
   add_test(NAME ${NAME} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${NAME}.py)
   set_tests_properties(${NAME} PROPERTIES LABELS process TIMEOUT 240 ${BESIDE}
     ENVIRONMENT PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -83,7 +83,7 @@ private:
     if (!x)
       return give(failed, "the answer makes no sense");
     if (auto error = std::get_if<admin::error>(&x->body))
-      return give(failed, explain(*error));
+      return give(failed, explain(*error), error->code);
     if (x->number == greeting && std::holds_alternative<admin::welcome>(x->body)) {
       greeted_ = true;
       return say(number_, *question_);
@@ -103,9 +103,9 @@ private:
     connection_->flush();
   }
 
-  void give(exit_status status, const std::string& why) {
+  void give(exit_status status, const std::string& why, ec code = ec::none) {
     if (!result_)
-      result_ = answer{status, how_.node_text + ": " + why, {}, {}};
+      result_ = answer{status, how_.node_text + ": " + why, {}, {}, code};
   }
 
   const options& how_;

@@ -15,6 +15,7 @@ struct answer {
   std::string text; ///< Why it is not done.
   frame bytes;      ///< What `body` points into.
   admin::reply_body body;
+  ec code = ec::none; ///< If the node refused.
 };
 
 /// Reads the node's key. On an error, one line for the operator.

@@ -4,21 +4,15 @@
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "tools/client/secret_file.hpp"
+#include "tools/parleyctl/arguments.hpp"
 #include "tools/parleyctl/names.hpp"
 #include "tools/parleyctl/top.hpp"
 
 #include <charconv>
-#include <chrono>
-#include <map>
 
 namespace parley::ctl {
 
 namespace {
-
-time_us now() {
-  using namespace std::chrono;
-  return duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
-}
 
 /// In words what is wrong with it; nothing if it is well.
 std::string read_node(const std::string& text, join_node& out) {
@@ -31,14 +25,6 @@ std::string read_node(const std::string& text, join_node& out) {
 
 std::string check_name(const std::string& text) {
   return normalize_name(text) ? "" : text + ": " + std::string{text_of(ec::bad_name)};
-}
-
-std::string check_user(const std::string& text) {
-  return read_user(text) ? "" : text + " is neither a name nor id:ID";
-}
-
-std::string check_conversation(const std::string& text) {
-  return read_conversation(text) ? "" : text + " is neither an id of 32 digits nor NAME,NAME";
 }
 
 /// A number, or a client message id.
@@ -67,15 +53,6 @@ std::string check_device(const std::string& text) {
 CLI::Option* add_number(CLI::App& to, const char* name, uint64_t& out, uint64_t least,
                         uint64_t most, const char* help) {
   return to.add_option(name, out, help)->required()->check(CLI::Range(least, most));
-}
-
-/// As in 30s, 10m, 12h or 7d.
-CLI::Option* add_time(CLI::App& to, uint64_t& out, const char* help) {
-  std::map<std::string, uint64_t> units{{"s", 1}, {"m", 60}, {"h", 3600}, {"d", 86400}};
-  return to.add_option("--for", out, help)
-    ->type_name("TIME")
-    ->transform(CLI::AsNumberWithUnit(std::move(units), CLI::AsNumberWithUnit::UNIT_REQUIRED))
-    ->check(CLI::Range(uint64_t{1}, limits::retention_seconds_max));
 }
 
 } // namespace
@@ -214,7 +191,7 @@ void commands::add_trace(CLI::App& app) {
     to->add_option("--every", said_.every, "Only one in so many messages")
       ->check(CLI::Range(1u, 1'000'000u))
       ->capture_default_str();
-    add_time(*to, said_.followed, "Ends by itself after this time, by default 10m");
+    add_time(*to, "--for", said_.followed, "Ends by itself after this time, by default 10m");
   }
   add(*trace, "off", "Follows nothing any more",
       [this] { out_.question = admin::stop_following{}; });
@@ -237,7 +214,7 @@ void commands::add_orders(CLI::App& app) {
     auto ends = now() + static_cast<time_us>(said_.locked) * 1'000'000;
     return lock_account{said_.locked == 0 ? lock_account::for_good : ends};
   });
-  add_time(*lock, said_.locked, "Only for this time, as in 2h or 30d");
+  add_time(*lock, "--for", said_.locked, "Only for this time, as in 2h or 30d");
   add_to_user(app, "unlock", "Takes that back", [] { return lock_account{}; });
   add_to_user(app, "close-account", "Ends an account for good: the name stays taken",
               [] { return close_for_good{}; });

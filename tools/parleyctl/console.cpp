@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
+#include <iostream>
 #include <utility>
 
 #include <sys/ioctl.h>
@@ -22,6 +23,19 @@ int print(const std::string& text) {
 
 int print(const nlohmann::json& x) {
   return print(to_line(x));
+}
+
+void confirm(const std::string& what, bool yes) {
+  std::fputs(what.c_str(), stderr);
+  if (yes)
+    return;
+  std::fputs("Go on? [y/N] ", stderr);
+  std::string said;
+  std::getline(std::cin, said);
+  if (::isatty(STDIN_FILENO) == 0)
+    std::fputs("\n", stderr);
+  if (said != "y" && said != "yes")
+    throw command_failed{failed, "nothing was done; --yes goes on without asking"};
 }
 
 size_t width() {

@@ -7,11 +7,21 @@
 
 #include <chrono>
 #include <cstdint>
+#include <stdexcept>
 #include <string>
 
 // What parleyctl says: results on standard output, one line when something went wrong.
 
 namespace parley::ctl {
+
+/// Ends a command of several steps; main() prints it.
+struct command_failed : std::runtime_error {
+  command_failed(exit_status status, const std::string& why) : runtime_error(why), status(status) {
+    // nop
+  }
+
+  exit_status status;
+};
 
 /// Prints why, and gives the status back.
 int fail(exit_status status, const std::string& why);
@@ -19,6 +29,10 @@ int fail(exit_status status, const std::string& why);
 /// Prints a result. Fails if nobody can read it.
 int print(const std::string& text);
 int print(const nlohmann::json& x);
+
+/// Shows on standard error what is about to happen. Unless `yes`, it asks there and reads a line.
+/// Throws command_failed if that is not `y` or `yes`.
+void confirm(const std::string& what, bool yes);
 
 /// Columns of the terminal that results go to, or $COLUMNS; without either there is no limit,
 /// for a program reads them.

@@ -85,8 +85,12 @@ bool keep_device(facts& of, const std::string& id) {
 int main(int argc, char** argv) {
   std::signal(SIGPIPE, SIG_IGN);
   auto how = parse_options(argc, argv);
-  if (how.job)
-    return how.job(how);
+  try {
+    if (how.job)
+      return how.job(how);
+  } catch (const command_failed& why) {
+    return fail(why.status, why.what());
+  }
   std::string key;
   if (auto read = read_admin_key(how, key); !read.ok())
     return fail(failed, read.text);

@@ -7,7 +7,9 @@
 #include "tools/parleyctl/check_web.hpp"
 #include "tools/parleyctl/commands.hpp"
 #include "tools/parleyctl/console.hpp"
+#include "tools/parleyctl/erase_commands.hpp"
 #include "tools/parleyctl/health.hpp"
+#include "tools/parleyctl/report_commands.hpp"
 #include "tools/parleyctl/store_commands.hpp"
 #include "tools/text/printable.hpp"
 #include "tools/text/suggestion.hpp"
@@ -102,6 +104,8 @@ options parse_options(int argc, char** argv) {
     ->check(CLI::PositiveNumber)
     ->capture_default_str();
   commands known{app, result};
+  add_report_commands(app, result);
+  add_erase_commands(app, result);
   add_backup_commands(app, result);
   add_store_commands(app, result);
   add_check_web(app, result);

@@ -1,8 +1,7 @@
 #pragma once
 
 #include "schema/fact.hpp"
-
-#include <nlohmann/json.hpp>
+#include "schema/json/facts.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -16,10 +15,6 @@ namespace parley::ctl {
 /// Name and value, with what is below it further in; lists of names on one line, and of what is
 /// alike as a table, if that is not wider than `width`.
 std::string facts_lines(const facts& x, size_t width = SIZE_MAX);
-
-/// An object with a member for each; lists are arrays, and `NAME_count` says how many
-/// there are if some are left out. Times are microseconds, sizes bytes.
-nlohmann::json facts_json(const facts& x);
 
 /// Of items that are alike, a line for each. If they are wider than `width`, the last columns are
 /// left out, but not `kept`; a line below says which.

@@ -103,6 +103,13 @@ public:
   /// A node, perhaps this one, is about to end and shall not lead; or stays.
   void drains(node_id node, bool yes);
 
+  /// Entries before `index` hold what was erased. Say it before each tick: a group that is opened
+  /// anew has forgotten it.
+  void purge_before(uint64_t index) {
+    if (group_)
+      group_->purge_before(index);
+  }
+
   /// Of an append to the node's journal.
   void step(const committed& x, raft::moment now, replica_actions& out);
 

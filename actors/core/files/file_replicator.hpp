@@ -62,6 +62,10 @@ public:
             file_replicator_actions& out);
   void tick(moment now, file_replicator_actions& out);
 
+  /// Deletes a banned file without the grace. `unchanged`: a case names it, and it stays. `retry`:
+  /// it is in use for a moment.
+  status erase(std::string_view hash);
+
   /// Checks a part of a complete upload.
   void check_some(moment now, file_replicator_actions& out);
 
@@ -151,6 +155,7 @@ private:
   // What should be here (file_replicator_sweep.cpp).
   void sweep();
   void mend(const file_ref& file, shard_id shard);
+  bool is_banned(std::string_view hash, shard_id in) const;
 
   file_store& files_;
   const row_view& rows_;

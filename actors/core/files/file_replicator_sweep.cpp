@@ -4,12 +4,13 @@
 #include "schema/record.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <chrono>
 #include <string>
 
 // Rows say which files this node should have; the disk, which it has. They are compared
 // a 256th at a time: what is missing is fetched, what nobody wants goes after the grace,
-// and inboxes are told of files that no message names.
+// and inboxes are told of files that no message names. A banned file has no grace.
 //
 // A node that has just started, or gets rows anew, does not know all that is wanted. So
 // what is wanted is marked so (want) at least twice in a grace, and nothing is deleted
@@ -41,33 +42,47 @@ void file_replicator::sweep() {
       continue;
     held |= uint64_t{1} << i;
     auto leads = places_.leader(shard) == places_.self;
+    std::vector<std::pair<user_id, record::kept_file>> unnamed;
     auto read =
       rows_.scan(keys::kept_files(shard, first), [&](std::string_view key, std::string_view value) {
         auto kept = record::decode<record::kept_file>(value);
         if (!kept)
           return true;
-        wanted.try_emplace(std::string{kept->file.hash_bytes()}, kept->file, shard);
-        if (leads && kept->names == 0 && now_.trusted() >= kept->since + rules_.grace.count())
-          out_->inboxes.push_back({keys::user_at_end(key), unneeded_file{kept->file.id()}});
+        if (kept->names == 0)
+          unnamed.emplace_back(keys::user_at_end(key), *kept);
+        else
+          wanted.try_emplace(std::string{kept->file.hash_bytes()}, kept->file, shard);
         return true;
       });
     if (!read.ok())
       return; // What cannot be read is no reason to delete.
+    for (auto& [user, kept] : unnamed) {
+      auto banned = is_banned(kept.file.hash_bytes(), shard);
+      if (!banned)
+        wanted.try_emplace(std::string{kept.file.hash_bytes()}, kept.file, shard);
+      if (leads && (banned || now_.trusted() >= kept.since + rules_.grace.count()))
+        out_->inboxes.push_back({user, unneeded_file{kept.file.id()}});
+    }
   }
   file_store::wall_time long_ago{std::chrono::microseconds{now_.trusted()} - rules_.grace};
   auto half_ago = long_ago + rules_.grace / 2;
   std::vector<std::string> unwanted;
+  std::vector<std::string> banned;
   files_.list(first, [&](std::string_view hash, file_store::wall_time since) {
     auto at = wanted.find(std::string{hash});
     if (at != wanted.end() && since < half_ago)
       want(at->second.first);
     if (at != wanted.end())
       wanted.erase(at);
+    else if (held != 0 && is_banned(hash, {static_cast<uint8_t>(std::countr_zero(held))}))
+      banned.emplace_back(hash);
     else if (since < long_ago && now_.steady >= began_at_ + rules_.grace / 2)
       unwanted.emplace_back(hash);
   });
   for (auto& hash : unwanted)
     files_.remove(hash);
+  for (auto& hash : banned)
+    (void)erase(hash); // Or at the next round.
   for (auto& [hash, x] : wanted)
     mend(x.first, x.second);
   if (first == 0)
@@ -77,6 +92,44 @@ void file_replicator::sweep() {
   if ((held & ~held_) != 0)
     hurry_ = buckets; // Rows came, and their files perhaps not.
   held_ = held;
+}
+
+bool file_replicator::is_banned(std::string_view hash, shard_id in) const {
+  std::optional<std::string> row;
+  auto file = file_ref::of(hash, 0);
+  return file && read_row(rows_, keys::banned_file(in, file->id()), row).ok() && row;
+}
+
+status file_replicator::erase(std::string_view hash) {
+  auto file = file_ref::of(hash, 0);
+  if (!file)
+    return {ec::malformed, "that is no SHA-256"};
+  auto named = false;
+  auto banned = true;
+  for (uint8_t i = 0; i < shard_count; ++i) {
+    if (!places_.holds({i}))
+      continue;
+    banned = banned && is_banned(hash, {i});
+    auto read = rows_.scan(keys::keepers({i}, file->id()), [&named](auto, std::string_view value) {
+      auto kept = record::decode<record::kept_file>(value);
+      named = named || !kept || kept->names != 0;
+      return !named;
+    });
+    if (!read.ok())
+      return read;
+  }
+  if (!banned)
+    return {ec::forbidden, "nobody has ordered that this file be erased"};
+  if (named)
+    return {ec::unchanged, "a case names it"};
+  auto is_it = [hash](const auto& x) { return x.first.file.hash_bytes() == hash; };
+  auto is_in_use = [&is_it](const auto& x) {
+    return is_it(x) && (x.second.check || !x.second.askers.empty());
+  };
+  if (std::ranges::any_of(uploads_, is_in_use))
+    return {ec::retry, "it is being uploaded"};
+  std::erase_if(uploads_, is_it);
+  return files_.erase(hash);
 }
 
 /// If nobody has it either, it is asked for again at the next round.

@@ -126,7 +126,10 @@ void erasing::execute(uint64_t ticket, const count_erasures&) {
   io_.load({{keys::outbox(shard_of(state_.id))}}, [this, ticket](const rows& found) {
     auto count = std::ranges::count_if(found.results[0], [](const row& x) {
       auto order = record::decode<record::outbox>(x.value.bytes());
-      return order && (order->wipe.by == service_name || order->closing);
+      auto frees_file = [](const record::named_file& y) { return !y.named; };
+      return order
+             && (order->wipe.by == service_name || order->closing
+                 || std::ranges::any_of(order->namings, frees_file));
     });
     io_.commit({}, [this, ticket, count] {
       state_.out->outcomes.push_back({ticket, ec::none, {{"erasures", count}}});

@@ -55,7 +55,7 @@ ec case_commands::decide(record::report_case& of, const decide_case& x) {
   if (x.version == 0 ? of.decision != open : x.version != of.version)
     return ec::conflict;
   if (x.decision == open || (x.decision == erased && of.seqs.empty())
-      || (x.decision == locked && !normalize_name(of.user)))
+      || (x.decision == locked && (!normalize_name(of.user) || of.user == service_name)))
     return ec::forbidden;
   std::chrono::microseconds kept = room_.rules.keep_reports;
   of.decision = x.decision;

@@ -1,4 +1,5 @@
 #include "actors/core/base/handlers.hpp"
+#include "actors/core/room/file_names.hpp"
 #include "actors/core/room/room.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
@@ -182,6 +183,9 @@ void room::show_message(uint64_t ticket, const inspect_message& which) {
                       has.called("received-by"),
                       lacks.called("not-received-by"),
                       read.called("read-by")};
+      auto content = content_of(*message);
+      if (auto file = content != nullptr ? file_in(*content) : std::nullopt)
+        result.facts.push_back({"sha256", to_hex(file->hash_bytes())});
     }
     state_.out->outcomes.push_back(std::move(result));
   });

@@ -1,0 +1,118 @@
+#include "actors/admin/admin_query.hpp"
+#include "actors/admin/shard_facts.hpp"
+#include "schema/identity.hpp"
+
+#include <algorithm>
+#include <utility>
+
+// Commands that travel to the nodes that lead: cases, and orders to erase.
+
+namespace parley {
+
+namespace {
+
+bool is_for(const admin::addressee& to, const decltype(command::what)& what) {
+  if (is_any<erase_file, count_erasures, list_cases>(what))
+    return std::holds_alternative<admin::every_shard>(to);
+  if (is_any<erase_user, suspend_account>(what))
+    return std::holds_alternative<std::string>(to) || std::holds_alternative<user_id>(to);
+  if (travels(what))
+    return std::holds_alternative<conversation_id>(to);
+  return !std::holds_alternative<admin::every_shard>(to);
+}
+
+status check_order(const admin::give_command& x, time_us now) {
+  if (!is_for(x.to, x.what))
+    return {ec::malformed, "that command is for another kind of addressee"};
+  if (x.reason.size() > limits::order_reason_bytes)
+    return {ec::too_large, "the reason is too long"};
+  if (auto messages = std::get_if<erase_messages>(&x.what);
+      messages != nullptr && messages->seqs.size() > limits::erased_at_once)
+    return {ec::too_large, "those are too many messages for one order"};
+  auto decided = std::get_if<decide_case>(&x.what);
+  if (decided == nullptr)
+    return {};
+  if (decided->decision > record::case_decision::locked)
+    return {ec::malformed, "there is no such decision"};
+  if (decided->tell.size() > limits::decision_text_bytes)
+    return {ec::too_large, "the text to tell is too long"};
+  if (!decided->tell.empty() && !is_utf8(decided->tell))
+    return {ec::bad_text, "the text to tell is not UTF-8"};
+  if (decided->decision == record::case_decision::locked && decided->until <= now)
+    return {ec::too_late, "the lock would be over already"};
+  return {};
+}
+
+/// Empty if the usual words will do.
+std::string_view words_for(ec code, const decltype(command::what)& what) {
+  if (code == ec::no_request)
+    return "no such case";
+  if (code == ec::conflict)
+    return "conflict: the case was decided or has changed; look at it again";
+  if (code == ec::forbidden && std::holds_alternative<decide_case>(what))
+    return "this case has no message to erase, or no author to lock";
+  return code == ec::unknown_message ? "no such message" : "";
+}
+
+} // namespace
+
+/// If not, the operator is told why.
+bool admin_query_state::has_safety() {
+  if (dir_->agreed_format >= record::format_with_safety)
+    return true;
+  refuse(ec::unsupported, "not all nodes of the cluster can do that yet: finish the upgrade");
+  return false;
+}
+
+/// If not, the operator is told why.
+bool admin_query_state::admit(admin::give_command& x) {
+  auto now = now_of(self).wall;
+  if (auto fine = check_order(x, now); !fine.ok()) {
+    refuse(fine.code, fine.text);
+    return false;
+  }
+  constexpr std::chrono::microseconds longest = limits::moderator_lock_max;
+  if (auto decided = std::get_if<decide_case>(&x.what))
+    decided->until = std::min(decided->until, now + longest.count());
+  if (auto list = std::get_if<list_cases>(&x.what))
+    list->limit =
+      list->limit == 0 ? limits::cases_listed : std::min(list->limit, limits::cases_listed);
+  return !travels(x.what) || has_safety();
+}
+
+void admin_query_state::send_to_every_shard(const decltype(parley::command::what)& what) {
+  missing_ = shard_count;
+  for (uint8_t i = 0; i < shard_count; ++i)
+    send_to_inbox(nobody_in({i}), what);
+}
+
+void admin_query_state::show_travelled(const admin::give_command& x) {
+  if (refusal_ != ec::none)
+    return refuse(refusal_, words_for(refusal_, x.what));
+  if (auto list = std::get_if<list_cases>(&x.what))
+    return answer(facts{oldest_cases(std::move(found_), list->limit)});
+  if (std::holds_alternative<admin::every_shard>(x.to))
+    return answer(facts{sum_of(found_)});
+  auto decided = std::get_if<decide_case>(&x.what);
+  if (decided == nullptr || decided->decision != record::case_decision::locked)
+    return answer(std::move(found_));
+  if (decided_.empty())
+    return lock_author(decided->until);
+  auto ends = std::ranges::find(found_, "locked-until", &fact::name); // A moderator sees no more.
+  decided_.push_back(ends != found_.end() ? *ends : fact{"locked-for-good", true});
+  answer(std::move(decided_));
+}
+
+/// If the node ends in between, the same decision again does the rest.
+void admin_query_state::lock_author(time_us until) {
+  decided_ = std::exchange(found_, {});
+  auto author = std::ranges::find(decided_, "user", &fact::name);
+  auto name = author != decided_.end() ? std::get_if<std::string>(&author->value) : nullptr;
+  if (name == nullptr)
+    return refuse(ec::internal);
+  missing_ = 1;
+  wait(limits::report_within);
+  send_to_inbox(user_of(*name), suspend_account{until});
+}
+
+} // namespace parley

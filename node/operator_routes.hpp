@@ -1,0 +1,28 @@
+#pragma once
+
+#include "schema/admin.hpp"
+
+#include <map>
+#include <optional>
+#include <string>
+
+// The paths of the operator's port that need a key, and the admin request that each stands for.
+
+namespace parley {
+
+struct operator_call {
+  bool posts = false; ///< Or it gets.
+  std::string path;   ///< Behind /v1/.
+  std::multimap<std::string, std::string> query;
+  std::string key;  ///< What a key file of the data directory has.
+  std::string body; ///< In JSON; may be missing.
+  std::string peer; ///< Where it comes from, for the audit log.
+};
+
+/// Nothing if there is no such path. Throws wire::bad_json.
+std::optional<admin::request_body> read_operator_call(const operator_call& x, time_us now);
+
+/// What stands for the purge of an order in a path: ID, or ID-SHA256 for a file.
+std::string name_of_erasure(const admin::give_command& order);
+
+} // namespace parley

@@ -1,0 +1,34 @@
+#include "schema/admin_rights.hpp"
+
+#include "schema/admin_words.hpp"
+
+#include <array>
+
+namespace parley::admin {
+
+namespace {
+
+bool is_for_moderators(const request_body& x) {
+  if (auto erasure = std::get_if<ask_erasure>(&x))
+    return erasure->purge == 0;
+  auto given = std::get_if<give_command>(&x);
+  return given != nullptr && is_any<list_cases, show_case, decide_case>(given->what);
+}
+
+} // namespace
+
+std::string_view word_of(key_kind x) {
+  constexpr std::array<std::string_view, 3> words{"full", "viewer", "moderator"};
+  return words[static_cast<size_t>(x)];
+}
+
+std::string_view why_not(key_kind key, const request_body& x) {
+  if (key == key_kind::moderator && !is_for_moderators(x))
+    return "this key is only good for reading and deciding cases";
+  if (key == key_kind::viewer && !word_of(x).empty())
+    return is_for_moderators(x) ? "cases need moderator.key or admin.key"
+                                : "this key is only good for looking";
+  return {};
+}
+
+} // namespace parley::admin

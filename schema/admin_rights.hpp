@@ -1,0 +1,19 @@
+#pragma once
+
+#include "schema/admin.hpp"
+
+#include <string_view>
+
+// What each key of the admin endpoint allows.
+
+namespace parley::admin {
+
+enum class key_kind : uint8_t { full, viewer, moderator };
+
+/// As the audit log has it.
+std::string_view word_of(key_kind x);
+
+/// Why this key may not ask that; empty if it may.
+std::string_view why_not(key_kind key, const request_body& x);
+
+} // namespace parley::admin

@@ -1,0 +1,86 @@
+"""Cases and erasing over HTTP, at the operator's port of a real node."""
+
+import http.client
+import pathlib
+import time
+import unittest
+from typing import Any
+
+from http_node import Answer, Node, ask
+
+
+class Moderation(unittest.TestCase):
+    def setUp(self) -> None:
+        self.node = self.enterContext(Node())
+        self.data = pathlib.Path(self.node.place.name) / "data"
+        self.eve = self.node.register("eve")
+        self.bob = self.node.register("bob")
+
+    def call(self, method: str, path: str, body: Any = None, key: str = "admin.key") -> Answer:
+        connection = http.client.HTTPConnection("127.0.0.1", self.node.monitoring, timeout=30)
+        try:
+            return ask(connection, method, path, body, (self.data / key).read_text().strip())
+        finally:
+            connection.close()
+
+    def send(self, text: str) -> Any:
+        return self.node.ask("POST", "/v1/conversations/@bob/messages", {"text": text},
+                             self.eve).json
+
+    def reported(self) -> str:
+        sent = self.send("threat")
+        said = self.node.ask("POST", "/v1/reports", {
+            "conversation": sent["conversation"], "seqs": [sent["seq"]], "reason": "threat"},
+            self.bob)
+        self.assertLess(said.status, 300, said.bytes)
+        return f"{sent['conversation']}-{sent['seq']}"
+
+    def is_on_disk(self, text: str) -> bool:
+        return any(text.encode() in x.read_bytes() for x in self.data.rglob("*") if x.is_file())
+
+    def test_a_moderator_works_through_the_queue(self) -> None:
+        def moderator(method: str, path: str, body: Any = None) -> Answer:
+            return self.call(method, path, body, "moderator.key")
+        case = self.reported()
+        self.assertEqual([x["case"] for x in moderator("GET", "/v1/reports").json["cases"]], [case])
+        shown = moderator("GET", f"/v1/reports/{case}").json
+        self.assertEqual(shown["evidence"][0]["text"], "threat")
+        seen = {"version": shown["version"]}
+        locked = moderator("POST", f"/v1/reports/{case}/lock", {**seen, "seconds": 60})
+        self.assertIn("locked_until", locked.json)
+        self.assertEqual(moderator("POST", f"/v1/reports/{case}/dismiss", seen).status, 409)
+        self.assertEqual(moderator("GET", "/v1/reports").json["cases"], [])
+        self.assertEqual(len(moderator("GET", "/v1/reports?all=true").json["cases"]), 1)
+
+    def test_what_a_key_may_not_do_is_refused(self) -> None:
+        case = self.reported()
+        for status, key, method, path, body in (
+                (401, "viewer.key", "GET", "/v1/reports", None),
+                (403, "moderator.key", "POST", "/v1/users/@eve/lock", None),
+                (403, "moderator.key", "POST", "/v1/erasures", {"user": "eve"}),
+                (403, "moderator.key", "POST", f"/v1/reports/{case}/keep", {"until": 0}),
+                (400, "admin.key", "POST", f"/v1/reports/{case}/lock", {"seconds": 31 * 86400}),
+                (400, "admin.key", "POST", "/v1/erasures", {"user": "eve", "sinse": 1}),
+                (400, "admin.key", "POST", "/v1/erasures", {"file": "abc"}),
+                (404, "admin.key", "GET", f"/v1/reports/{case}0", None),
+                (404, "admin.key", "GET", "/v1/reports/none", None)):
+            with self.subTest(path):
+                self.assertEqual(self.call(method, path, body, key).status, status)
+
+    def test_an_erased_message_is_on_no_disk(self) -> None:
+        text = "QZXJVKWPFGBYMHDU"
+        sent = self.send(text)
+        self.assertTrue(self.is_on_disk(text))
+        ordered = self.call("POST", "/v1/erasures",
+                            {"conversation": sent["conversation"], "seqs": [sent["seq"]]})
+        self.assertEqual(ordered.status, 202)
+        purge = f"/v1/erasures/{ordered.json['erasure']}/purge"
+        until = time.monotonic() + 20
+        while self.call("POST", purge).json["state"] != "erased":
+            self.assertLess(time.monotonic(), until)
+        self.assertFalse(self.is_on_disk(text))
+        self.assertEqual(self.call("GET", "/v1/erasures").json, {"state": "hidden"})
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,12 @@
+#pragma once
+
+#include "tools/parleyctl/options.hpp"
+
+#include <CLI/CLI.hpp>
+
+namespace parley::ctl {
+
+/// `reports` lists the cases; `report` shows, decides, keeps and exports one.
+void add_report_commands(CLI::App& to, options& out);
+
+} // namespace parley::ctl
