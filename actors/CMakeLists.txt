@@ -64,6 +64,7 @@ add_library(parley_core STATIC
   core/room/moderation_log.cpp
   core/room/named_results.cpp
   core/room/people.cpp
+  core/room/recall_targets.cpp
   core/room/requests/contact_requests.cpp
   core/room/requests/file_requests.cpp
   core/room/requests/history_requests.cpp

@@ -51,6 +51,8 @@ std::string_view words_for(ec code, const decltype(command::what)& what) {
     return "conflict: the case was decided or has changed; look at it again";
   if (code == ec::forbidden && std::holds_alternative<decide_case>(what))
     return "this case has no message to erase, or no author to lock";
+  if (code == ec::forbidden && std::holds_alternative<erase_messages>(what))
+    return "an event of a room cannot be erased, unless it is an announcement";
   return code == ec::unknown_message ? "no such message" : "";
 }
 

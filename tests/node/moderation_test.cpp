@@ -155,6 +155,46 @@ BOOST_AUTO_TEST_CASE(an_erased_message_is_on_no_disk_and_its_neighbours_stay) {
                          + "\" outcome=done key=full ids=1,2,4 case=- reason=\"order 17\"");
 }
 
+BOOST_AUTO_TEST_CASE(the_edits_of_an_erased_message_go_with_it) {
+  auto first = marker();
+  auto second = marker();
+  auto sent = eve.text_stored("bob", first);
+  eve.ask<wire::sent>(
+    wire::revise{sent.conversation, 1000, 0, {sent.seq, wire::revision_kind::edit, {{}, second}}});
+  BOOST_TEST_REQUIRE(is_on_disk(second, node));
+  erase(node, message_of(sent));
+  BOOST_TEST((!is_on_disk(first, node) && !is_on_disk(second, node)));
+}
+
+BOOST_AUTO_TEST_CASE(an_edit_can_be_erased_by_its_own_number) {
+  auto text = marker();
+  auto sent = eve.text_stored("bob", "harmless");
+  auto edit = *eve.ask<wire::sent>(
+    wire::revise{sent.conversation, 1000, 0, {sent.seq, wire::revision_kind::edit, {{}, text}}});
+  BOOST_TEST_REQUIRE(is_on_disk(text, node));
+  erase(node, message_of(edit));
+  BOOST_TEST(!is_on_disk(text, node));
+}
+
+BOOST_AUTO_TEST_CASE(an_event_of_a_room_is_not_said_to_be_erased) {
+  auto room = eve.ask<wire::change>(wire::create_room{1, marker(), {"bob"}, false})->room;
+  is_refused(ctl(node, {"erase", "message", in_hex(room), "1", "--yes"}), "cannot be erased");
+}
+
+BOOST_AUTO_TEST_CASE(a_user_is_erased_in_rooms_that_they_left_or_that_are_closed) {
+  auto in_left = marker();
+  auto in_closed = marker();
+  auto left = bob.ask<wire::change>(wire::create_room{1, "left", {"eve"}, false})->room;
+  auto closed = bob.ask<wire::change>(wire::create_room{2, "closed", {"eve"}, false})->room;
+  eve.ask<wire::sent>(wire::send{left, {}, 1000, 0, {{}, in_left}});
+  eve.ask<wire::sent>(wire::send{closed, {}, 1001, 0, {{}, in_closed}});
+  eve.ask<wire::change>(wire::leave{left});
+  ctl_json(node, {"close-room", in_hex(closed)});
+  erase(node, {"user", "eve"});
+  BOOST_TEST(!is_on_disk(in_left, node));
+  BOOST_TEST(!is_on_disk(in_closed, node));
+}
+
 BOOST_AUTO_TEST_CASE(nothing_is_erased_without_a_yes) {
   auto sent = eve.text_stored("bob", "stays");
   auto answer = [&](const std::string& said) {
@@ -309,6 +349,16 @@ BOOST_AUTO_TEST_CASE(an_erased_case_hides_the_message_tells_both_and_keeps_the_e
   BOOST_TEST((!has(audit, text) && !has(audit, "removed")));
 }
 
+BOOST_AUTO_TEST_CASE(a_case_about_an_edit_erases_the_message) {
+  auto sent = eve.text_stored("bob", "harmless");
+  auto edit = *eve.ask<wire::sent>(wire::revise{
+    sent.conversation, 1000, 0, {sent.seq, wire::revision_kind::edit, {{}, "threat"}}});
+  BOOST_TEST(moderator({"report", "erase", report(bob, edit), "--yes"}).status == 0);
+  auto history = bob.history(sent.conversation);
+  BOOST_TEST(std::ranges::none_of(
+    history, [](auto& x) { return has(std::string{x.bytes.bytes()}, "threat"); }));
+}
+
 BOOST_AUTO_TEST_CASE(a_moderator_locks_the_author_for_30_days_at_most_and_shortens_no_lock) {
   auto first = report(bob, eve.text_stored("bob", "one"));
   auto second = report(bob, eve.text_stored("bob", "two"));
@@ -358,7 +408,7 @@ BOOST_AUTO_TEST_CASE(looking_at_people_is_written_down) {
   wait_for_audit(node,
                  "event=admin-inspect from=127.0.0.1 about=\"user eve\" outcome=done key=viewer");
   wait_for_audit(node, "event=admin-trace from=127.0.0.1 about=\"conversation " + in_hex(chat)
-                         + "\" outcome=done key=full ids=1");
+                         + "\" outcome=done key=full ids=\"1\"");
 }
 
 BOOST_AUTO_TEST_CASE(lines_go_when_their_days_are_over) {
@@ -373,7 +423,7 @@ BOOST_AUTO_TEST_CASE(lines_go_when_their_days_are_over) {
   node.start({"--audit-days", "30"});
   wait_until("the old lines are gone",
              [&] { return !std::filesystem::exists(older) && read_file(file) == today; });
-  ctl_json(node, {"inspect", "user", "bob"});
+  BOOST_TEST(ctl(node, {"inspect", "user", "bob"}).status == 0);
   wait_for_audit(node, "about=\"user bob\"");
 }
 
@@ -388,7 +438,7 @@ BOOST_AUTO_TEST_CASE(any_node_erases_from_the_disks_and_logs_of_all) {
     auto text = marker();
     auto bytes = marker(1000);
     auto sent = eve.text_stored("bob", text);
-    share(eve, "bob", bytes);
+    share(bob, "eve", bytes);
     wait_until_all_have(text);
     wait_until_all_have(bytes);
     for (auto& [what, gone] : {std::pair{message_of(sent), text}, {file_of(bytes), bytes}}) {

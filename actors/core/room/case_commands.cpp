@@ -1,5 +1,6 @@
 #include "actors/core/room/case_commands.hpp"
 
+#include "actors/core/room/recall_targets.hpp"
 #include "actors/core/room/wipes.hpp"
 #include "actors/core/timeline/case_facts.hpp"
 #include "schema/codec.hpp"
@@ -42,9 +43,24 @@ void case_commands::execute(uint64_t ticket, const show_case& x) {
 }
 
 void case_commands::execute(uint64_t ticket, const decide_case& x) {
-  with_case(ticket, x.seq, [this, ticket, x](record::report_case& found) {
-    auto code = decide(found, x);
-    answer({ticket, code, facts_of(room_.id, x.seq, found)});
+  auto decide_and_recall = [this, ticket, x](const std::vector<seq_t>& recalled) {
+    with_case(ticket, x.seq, [this, ticket, x, recalled](record::report_case& found) {
+      auto before = found.version;
+      auto code = decide(found, x);
+      if (found.version != before && !recalled.empty())
+        order_wipe(room_, log_, {.by = std::string{service_name}, .seqs = recalled});
+      answer({ticket, code, facts_of(room_.id, x.seq, found)});
+    });
+  };
+  if (x.decision != record::case_decision::erased)
+    return decide_and_recall({});
+  with_case(ticket, x.seq, [this, decide_and_recall](record::report_case& found) {
+    if (found.seqs.empty())
+      return decide_and_recall({}); // To be refused.
+    reads_.look_up(named_records(room_.id, found.seqs),
+                   [decide_and_recall, seqs = found.seqs](const rows& records) {
+                     decide_and_recall(targets_of(seqs, records).seqs);
+                   });
   });
 }
 
@@ -63,8 +79,6 @@ ec case_commands::decide(record::report_case& of, const decide_case& x) {
   if (!of.held)
     of.until = room_.now.trusted() + kept.count();
   cases_.change(x.seq, of);
-  if (x.decision == erased)
-    order_wipe(room_, log_, {.by = std::string{service_name}, .seqs = of.seqs});
   if (!x.tell.empty())
     tell(of, x);
   return ec::none;

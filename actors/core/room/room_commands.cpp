@@ -1,5 +1,6 @@
 #include "actors/core/base/handlers.hpp"
 #include "actors/core/room/file_names.hpp"
+#include "actors/core/room/recall_targets.hpp"
 #include "actors/core/room/room.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
@@ -70,6 +71,17 @@ void room::on(const command& x) {
     return out.outcomes.push_back({x.ticket, failed() ? state_.failure : ec::unknown_conversation});
   if (auto message = std::get_if<inspect_message>(&x.what); message != nullptr && !failed())
     return show_message(x.ticket, *message);
+  if (auto named = std::get_if<erase_messages>(&x.what); named != nullptr && !failed()) {
+    auto is_none = [this](seq_t seq) { return seq == 0 || seq > state_.committed_head; };
+    if (named->seqs.empty() || std::ranges::any_of(named->seqs, is_none))
+      return out.outcomes.push_back({x.ticket, ec::unknown_message});
+    return reads_.look_up(named_records(state_.id, named->seqs), [this, x](const rows& found) {
+      auto targets = targets_of(std::get<erase_messages>(x.what).seqs, found);
+      auto code = targets.has_event ? ec::forbidden : execute(erase_messages{targets.seqs});
+      log_.building().outcomes.push_back({x.ticket, code});
+      log_.flush();
+    });
+  }
   auto code = std::visit(
     [this](const auto& what) {
       if constexpr (requires { this->execute(what); })
@@ -111,9 +123,6 @@ ec room::execute(const dissolve&) {
 ec room::execute(const erase_messages& x) {
   if (failed())
     return state_.failure;
-  auto is_none = [this](seq_t seq) { return seq == 0 || seq > state_.head; };
-  if (x.seqs.empty() || std::ranges::any_of(x.seqs, is_none))
-    return ec::unknown_message;
   order_wipe(state_, log_, {.by = std::string{service_name}, .seqs = x.seqs});
   return ec::none;
 }
