@@ -94,6 +94,7 @@ void admin_query_state::add_who_is_always_there() {
   };
   add("journal", dir_->journal);
   add("archiver", endpoint_->archiver);
+  add("purger", dir_->purger);
   add("keeper", dir_->file_replicator);
   add("controller", dir_->controller);
   add("fetcher", dir_->fetcher);
