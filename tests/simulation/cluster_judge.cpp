@@ -1,3 +1,4 @@
+#include "actors/core/timeline/visibility.hpp"
 #include "schema/record.hpp"
 #include "tests/simulation/cluster_node.hpp"
 #include "tests/simulation/cluster_world.hpp"
@@ -27,6 +28,18 @@ bool cluster_world::everybody_has_everything() {
          && judge_.drained();
 }
 
+/// Behind a block nobody gets everything. A request may meet a change of leaders.
+void cluster_world::lift_blocks() {
+  auto online = [](auto& x) { return x.who->online(); };
+  for (int round = 0; round < 3; ++round) {
+    run_until(now.steady + 30s, [&] { return std::ranges::all_of(clients_, online); });
+    for (auto& x : clients_)
+      for (auto& other : clients_)
+        x.who->forgive(other.who->user());
+    run_until(now.steady + 1s, [] { return false; });
+  }
+}
+
 std::string cluster_world::judge() {
   quiet_ = true;
   note({}, [] { return "everything heals"; });
@@ -38,6 +51,7 @@ std::string cluster_world::judge() {
   });
   auto all = [this] { return everybody_has_everything(); };
   run_until(now.steady + 3s, [] { return false; });
+  lift_blocks();
   run_until(now.steady + 60s, all);
   std::string why;
   if (!all()) {
@@ -182,7 +196,7 @@ std::string cluster_world::compare_disks() {
     auto mailbox = keys::mailbox(user, conversation);
     auto row = rows_.find(std::string{mailbox.bytes()});
     auto box = row == rows_.end() ? std::nullopt : record::decode<record::mailbox>(row->second);
-    if (!box || box->joined != member.joined || box->left != member.left)
+    if (box ? box->joined != member.joined || box->left != member.left : has_stay(member))
       why += "a mailbox of " + member.name + " is out of step\n";
   }
   return why;

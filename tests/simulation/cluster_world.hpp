@@ -172,6 +172,7 @@ private:
   std::string judge();
   std::string judge_members();
   bool everybody_has_everything();
+  void lift_blocks();
   std::string compare_disks();
 
   std::mt19937_64 dice_;

@@ -101,6 +101,7 @@ void erasing::execute(uint64_t ticket, const erase_file& x) {
 void erasing::order_keepers(uint64_t ticket, const record::wipe& what,
                             const std::vector<row>& keepers) {
   std::vector<user_id> users;
+  users.reserve(keepers.size());
   for (auto& row : keepers)
     users.push_back(keys::user_at_end(row.key.bytes()));
   std::vector<record::outbox> rows;

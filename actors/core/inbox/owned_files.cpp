@@ -199,13 +199,11 @@ void owned_files::on(const unneeded_file& x) {
     auto kept = first<record::kept_file>(found, 0);
     effect change;
     auto banned = !found.results[2].empty();
-    if (kept && banned && kept->names == 0) {
-      erase(*kept, found, change);
-    } else if (kept && is_avatar(kept->file)) {
+    if (kept && !banned && is_avatar(kept->file)) {
       kept->since = state_.now.trusted();
       change.put(keys::kept_file(state_.id, x.file), record::encode(*kept));
     } else if (kept && kept->names == 0
-               && state_.now.trusted() >= kept->since + rules_.grace.count()) {
+               && (banned || state_.now.trusted() >= kept->since + rules_.grace.count())) {
       erase(*kept, found, change);
     }
     return {std::move(change), [] {}};

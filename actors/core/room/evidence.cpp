@@ -30,7 +30,8 @@ record::evidence choose(const std::vector<seq_t>& wanted, const rows& found) {
 } // namespace
 
 void gather_evidence(const room_state& room, const row_reader& read, user_id reporter,
-                     const std::vector<seq_t>& seqs, std::function<void(record::evidence)> then) {
+                     const std::vector<seq_t>& seqs,
+                     const std::function<void(record::evidence)>& then) {
   auto member = room.members.find(reporter);
   if (member == nullptr)
     return then({});
@@ -38,6 +39,7 @@ void gather_evidence(const room_state& room, const row_reader& read, user_id rep
   if (seqs.empty())
     ends.push_back(visible_end(*member, room.committed_head) + 1);
   std::vector<query> changes;
+  changes.reserve(ends.size());
   for (auto seq : ends)
     changes.push_back({keys::revised(room.id, seq, seq)});
   read(std::move(changes), [&room, read, reporter, seqs, ends, then](const rows& changed) {
@@ -53,6 +55,7 @@ void gather_evidence(const room_state& room, const row_reader& read, user_id rep
     if (wanted.empty())
       return then({});
     std::vector<query> records;
+    records.reserve(wanted.size());
     for (auto seq : wanted)
       records.push_back({keys::messages(room.id, seq, seq)});
     read(std::move(records), [wanted, then](const rows& found) { then(choose(wanted, found)); });

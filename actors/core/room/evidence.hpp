@@ -11,7 +11,8 @@ namespace parley::core {
 /// Copies the records at `seqs` with their edits, and those before each, as `reporter` sees them.
 /// If that is too much, the reported ones come first. Without `seqs`: the last records.
 void gather_evidence(const room_state& room, const row_reader& read, user_id reporter,
-                     const std::vector<seq_t>& seqs, std::function<void(record::evidence)> then);
+                     const std::vector<seq_t>& seqs,
+                     const std::function<void(record::evidence)>& then);
 
 /// The record of the evidence at `seq`; its views point into `of`. Nothing if there is none, or a
 /// tombstone.

@@ -127,13 +127,12 @@ void member_requests::decide(const waiting_request& x, const wire::join&) {
     return;
   auto access = room_.conversation->access;
   auto before = room_.members.find(user);
-  if (room_.members.list_of(user, room_.now.trusted()) == wire::member_list::invited)
-    let_in(x);
-  else if (access == wire::room_access::by_request)
+  auto invited = room_.members.list_of(user, room_.now.trusted()) == wire::member_list::invited;
+  if (!invited && access == wire::room_access::by_request)
     ask_to_join(x);
-  else if (access != wire::room_access::open)
+  else if (!invited && access != wire::room_access::open)
     log_.refuse(x, ec::forbidden);
-  else if (before != nullptr && before->removed)
+  else if (!invited && before != nullptr && before->removed)
     log_.refuse(x, ec::forbidden, "who was removed comes back by invitation");
   else
     let_in(x);
