@@ -365,7 +365,12 @@ void device::hand_over(std::string_view bytes) {
     digest = digest_of(*what);
   else if (change)
     digest = 0;
-  judge_.delivered(id_, x.conversation, x.seq, x.device, x.counter, digest);
+  auto by = x.device;
+  if (!by) { // A wipe, in the name of who ordered it.
+    by = device_id{x.sender.low};
+    judge_.belongs(by, x.sender);
+  }
+  judge_.delivered(id_, x.conversation, x.seq, by, x.counter, digest);
   if (auto now = version_of(x); now && now->by != 0)
     tell_version(x, *now);
   if (out) {
@@ -493,7 +498,8 @@ void device::note_view(const wire::conversation& x, conversation& to) {
   to.was_away |= x.first_seq > 1;
   if (last != 0 && last + 1 < x.first_seq)
     judge_.left(id_, x.id, last);
-  judge_.joined(id_, x.id, x.first_seq);
+  if (x.head != 0 || x.first_seq > 1) // Else it may be shut before anything is written.
+    judge_.joined(id_, x.id, x.first_seq);
 }
 
 /// What the other members have got and read; of oneself only one's reads are there.

@@ -27,7 +27,7 @@ void wipes::take(const wipe_order& x) {
     return known.conversation == x.confirms.conversation && known.version == x.confirms.version;
   };
   if (walks_.size() < limits::wipes_per_room && std::ranges::none_of(walks_, same))
-    walks_.push_back(std::make_unique<walk>(x));
+    walks_.push_back(std::make_unique<walk>(walk{x}));
 }
 
 bool wipes::step() {
