@@ -126,7 +126,8 @@ void carry(Self* self, directory& to, writer_id as, actions&& what) {
     detail::send_home(self, to.shard(x.to), std::move(x));
   for (auto& x : what.files)
     detail::send_home(self, to.file_replicator, std::move(x));
-  hand_to_queries(to, std::move(what.outcomes));
+  if (!what.outcomes.empty())
+    hand_to_queries(to, std::move(what.outcomes));
   to.hashes_waiting += what.hashes.size();
   for (auto& x : what.hashes)
     detail::send_home(self, to.hashers[x.user.low % to.hashers.size()], std::move(x));

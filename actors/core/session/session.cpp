@@ -182,7 +182,11 @@ complaint session::check(const request& x) const {
   if (x.number == 0 && !std::holds_alternative<wire::ack>(x.body))
     return ec::malformed;
   auto wrong = check_request(x.body);
-  return wrong != ec::none ? wrong : check_reserved(x.body);
+  if (wrong == ec::none
+      && (std::holds_alternative<wire::register_account>(x.body)
+          || std::holds_alternative<wire::set_profile>(x.body)))
+    wrong = check_reserved(x.body);
+  return wrong;
 }
 
 complaint session::check_reserved(const wire::client_body& x) const {

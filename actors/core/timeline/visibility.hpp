@@ -32,13 +32,14 @@ void begin_stay(Row& x, seq_t first) {
   x.left = 0;
 }
 
-/// The stay that `seq` is in, or else the next one.
+/// The stay that `seq` is in, or else the next one. Asked several times for each push.
 template <class Row>
-std::optional<record::stay> stay_at_or_after(const Row& x, seq_t seq) {
+[[gnu::always_inline]] inline std::optional<record::stay> stay_at_or_after(const Row& x,
+                                                                           seq_t seq) {
   for (auto& y : x.earlier)
     if (seq <= y.last)
       return y;
-  if (x.left == 0 || (seq <= x.left && has_stay(x)))
+  if (x.left == 0 || std::max(seq, x.joined) <= x.left)
     return record::stay{x.joined, x.left};
   return std::nullopt;
 }
