@@ -46,9 +46,9 @@ void add_safety_options(CLI::App& app, node_options& out) {
     ->capture_default_str();
   app
     .add_option("--keep-addresses", out.keep_addresses,
-                "Whether users are shown from which address each of their devices logged in: yes "
-                "or no; by default yes")
-    ->type_name("yes|no");
+                "Whether users are shown from which address each of their devices logged in")
+    ->type_name("yes|no")
+    ->default_str("yes");
   app
     .add_option("--strangers", out.strangers.at_first,
                 "New people whom an account that registered by itself may reach in a day, in its "
