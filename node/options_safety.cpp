@@ -18,7 +18,7 @@ void read_reserved_names(const std::string& file, std::vector<std::string>& out)
     else if (auto name = normalize_name(word))
       out.push_back(*std::move(name));
     else
-      throw CLI::ValidationError{"--reserve-names", "'" + word + "' in " + file + " is no name"};
+      throw CLI::ValidationError{"--reserve-names", word.append(" is no name, in ").append(file)};
   if (!in.eof())
     throw CLI::ValidationError{"--reserve-names", "cannot read " + file};
 }

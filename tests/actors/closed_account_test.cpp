@@ -44,7 +44,7 @@ BOOST_FIXTURE_TEST_CASE(of_a_closed_account_only_rooms_that_it_asked_to_join_kee
   does("bob", wire::revise{hall, ++counter, 0, {seq, wire::revision_kind::edit, {{}, words}}});
   does("bob", wire::revise{hall, ++counter, 0, {2, wire::revision_kind::react, {}, words}});
   does("admin", wire::change_members{hall, {"bob"}, wire::member_change::mute, {}, 1});
-  BOOST_REQUIRE(rows_with(*disk, words) != "");
+  BOOST_REQUIRE(!rows_with(*disk, words).empty());
 
   say(lines["bob"], 999, wire::close_account{});
   lines.erase("bob");

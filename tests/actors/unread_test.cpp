@@ -212,10 +212,11 @@ private:
     auto sent = x.as<wire::sent>();
     if (sent == nullptr)
       return; // Not a member, or nothing to change.
-    RC_ASSERT(at.parts[who].in);
     at.add(std::move(what));
-    RC_ASSERT(sent->seq == at.head());
-    at.parts[who].read = at.head();
+    auto& part = at.parts[who];
+    RC_ASSERT(sent->seq == (part.in ? at.head() : 0)); // Who is out may still recall.
+    if (part.in)
+      part.read = at.head();
   }
 
   void send(chat& at, step x) {

@@ -61,6 +61,9 @@ record::outbox contact_changes(const room_state& room, const person& one, const 
     auto seen = room.relation.as_seen_by(side);
     if (looks_alike(seen, before.as_seen_by(side)))
       return;
+    if (seen.state
+        == wire::contact_state::none) // Kept from now on, against older news that is late.
+      seen.since = room.now.trusted();
     seen.user = of.first;
     seen.name = of.second;
     result.contacts.push_back({whose, std::move(seen)});
