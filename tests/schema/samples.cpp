@@ -311,12 +311,12 @@ std::vector<admin::request> admin_requests() {
           {27, admin::compact{}},
           {28, admin::change_log{"debug"}},
           {29, admin::give_command{user_id{1, 2}, inspect_state{}}},
-          {30, admin::make_backup{"/backups", 11, 12}},
           {90, admin::ask_erasure{7, "a hash of thirty-two bytes ....."}},
           {91, admin::give_command{conversation_id{1, 2}, erase_messages{{3, 4}}}},
           {92, admin::give_command{std::string{"ada"}, erase_user{5}}},
           {93, admin::give_command{conversation_id{1, 2},
-                                   decide_case{3, 4, record::case_decision::locked, 5, "why"}}}};
+                                   decide_case{3, 4, record::case_decision::locked, 5, "why"}}},
+          {30, admin::make_backup{"/backups", 11, 12}}};
 }
 
 std::vector<admin::reply> admin_replies() {
