@@ -35,11 +35,11 @@ void client::interrupt() {
 }
 
 sending client::send(conversation_id to, wire::content what) {
-  return engine_->send(to, what);
+  return engine_->send(to, std::move(what));
 }
 
 sending client::send_to(std::string_view user, wire::content what) {
-  return engine_->send_to(user, what);
+  return engine_->send_to(user, std::move(what));
 }
 
 sending client::revise(conversation_id in, wire::revision what) {

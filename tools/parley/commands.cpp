@@ -107,7 +107,7 @@ void commands::history(const command& x) {
 }
 
 void commands::read_messages(const std::shared_ptr<history_reader>& reader,
-                             std::function<void(const history_reader&)> use) {
+                             const std::function<void(const history_reader&)>& use) {
   ask<wire::history_page>(reader->next(), [this, reader, use](const wire::history_page& page) {
     if (reader->take(page))
       return read_messages(reader, use);

@@ -221,7 +221,7 @@ private:
                  std::function<void()> failed = {});
 
   void read_messages(const std::shared_ptr<history_reader>& reader,
-                     std::function<void(const history_reader&)> use);
+                     const std::function<void(const history_reader&)>& use);
 
   /// Asks for a change of a room, and says the verb when it is done.
   void change(const wire::client_body& what, const std::string& verb);

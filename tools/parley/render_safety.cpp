@@ -18,7 +18,7 @@ std::string to_text(const wire::error& x) {
   auto seconds = (uint64_t{x.retry_after_ms} + 999) / 1000;
   if (x.code != ec::too_fast || seconds <= 1)
     return printable(x.text);
-  const uint64_t unit = seconds > 2 * 3600 ? 3600 : seconds > 60 ? 60 : 1;
+  const uint64_t unit = seconds > 7200 ? 3600 : seconds > 60 ? 60 : 1;
   return printable(x.text) + "; the wait is " + to_duration((seconds + unit / 2) / unit * unit);
 }
 

@@ -148,7 +148,7 @@ std::vector<size_t> columns_that_fit(const std::vector<std::string>& names,
     if (names[i] != kept) {
       total -= widths[i] + gap.size();
       result.erase(result.begin() + static_cast<ptrdiff_t>(i));
-      others = names[i] + (others.empty() ? "" : ", ") + others;
+      others.insert(0, others.empty() ? "" : ", ").insert(0, names[i]);
     }
   return result;
 }
