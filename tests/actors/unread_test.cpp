@@ -182,7 +182,7 @@ private:
     node_->lead();
   }
 
-  chat make_room(size_t owner, std::vector<size_t> others) {
+  chat make_room(size_t owner, const std::vector<size_t>& others) {
     std::vector<std::string_view> members;
     for (auto x : others)
       members.emplace_back(names[x]);

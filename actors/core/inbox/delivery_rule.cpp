@@ -40,6 +40,8 @@ wire::conversation describe(conversation_id id, const list_entry& x) {
     result.first_seq = 1;
     result.last_seq = 0;
   }
+  if (x.box.left != 0) // A stay in which nothing was written has moved the cursor.
+    result.read = std::min(result.read, has_stay(x.box) ? x.box.left : 0);
   result.mentions = result.unread == 0 ? 0 : x.mentions.count;
   result.active = x.active();
   result.pinned = x.box.settings.pinned;
