@@ -476,7 +476,12 @@ struct outbox_added {
   bool pending = false; ///< The answer says so in any case.
 };
 
-using relay_event = std::variant<outbox_added, outbox_confirmed, tick>;
+/// An inbox has failed, perhaps between storing an outbox row and telling of it.
+struct outbox_unsure {
+  user_id of;
+};
+
+using relay_event = std::variant<outbox_added, outbox_confirmed, tick, outbox_unsure>;
 
 struct relay_mail {
   shard_id to;

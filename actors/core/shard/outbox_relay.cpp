@@ -30,9 +30,18 @@ void outbox_relay::step(const rows& event, moment now, actions& out) {
   out_ = &out;
   if (auto waiting = loads_.extract(event.token); !waiting.empty())
     return waiting.mapped()(event);
-  if (event.code != ec::none)
+  take_up(event);
+}
+
+void outbox_relay::on(const outbox_unsure& x) {
+  load_rows({keys::outbox(conversation_id{x.of.high, x.of.low})},
+            [this](const rows& found) { take_up(found); });
+}
+
+void outbox_relay::take_up(const rows& found) {
+  if (found.code != ec::none)
     return; // The rows stay; the next start takes them up.
-  for (auto& x : event.results[0])
+  for (auto& x : found.results[0])
     if (auto row = record::decode<record::outbox>(x.value.bytes()))
       on(outbox_added{*std::move(row), {}, 0});
 }

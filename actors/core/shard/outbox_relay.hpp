@@ -18,7 +18,7 @@ namespace parley::core {
 /// A broadcast is one row, too: it names nobody, and says how far it has come through the
 /// accounts of all shards (outbox_relay_broadcast.cpp).
 ///
-/// At start it takes up what an earlier life left behind.
+/// At start it takes up what an earlier life left behind; later, what an inbox did that has failed.
 class outbox_relay {
 public:
   outbox_relay(shard_id shard, writer_id writer, uint64_t epoch);
@@ -62,7 +62,9 @@ private:
 
   void on(outbox_added&& x);
   void on(const outbox_confirmed& x);
+  void on(const outbox_unsure& x);
   void on(const tick& x);
+  void take_up(const rows& found);
   void deliver(delivery& x);
   void order_wipe(const delivery& x);
   void repeat_later(delivery& x);

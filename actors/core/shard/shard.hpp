@@ -240,6 +240,7 @@ public:
         give(room, std::move(event));
     } else if (auto user = inboxes_.find_if(same)) {
       auto inbox = *user;
+      host_.send(relay_, relay_event{outbox_unsure{inbox}});
       for (auto& event : inboxes_.remove(inbox))
         give(inbox, std::move(event));
     }
