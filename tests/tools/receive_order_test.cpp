@@ -39,6 +39,17 @@ struct fixture {
 
 BOOST_FIXTURE_TEST_SUITE(a_receive_order, fixture)
 
+BOOST_AUTO_TEST_CASE(an_own_message_in_what_is_skipped_holds_up_nothing) {
+  uut.begins_at(1, t0);
+  uut.sent(2, t0);
+  uut.stay_begins(4, t0);
+  BOOST_TEST(waits(4));
+  uut.sent(3, t0);
+  uut.sent(1, t0);
+  BOOST_TEST(released() == 1u);
+  BOOST_TEST(uut.held() == 4u);
+}
+
 BOOST_AUTO_TEST_CASE(begins_with_whatever_is_pushed_first) {
   BOOST_TEST(delivers(17));
   BOOST_TEST(delivers(18));

@@ -75,6 +75,7 @@ void receive_order::hold(seq_t seq) {
   if (between_.to != 0 && seq + 1 >= between_.from) {
     held_ = std::max(seq, between_.to);
     between_ = {};
+    waiting_.erase(waiting_.begin(), waiting_.upper_bound(*held_)); // Own ones, answered late.
   }
 }
 
