@@ -44,7 +44,7 @@ void conversation_heads::tell_more() {
 
 void conversation_heads::subscribe(conversation_id id, list_entry& x) {
   if (x.box.left != 0) { // Nothing new can come after the end.
-    x.head = x.box.left;
+    x.head = visible_end(x.box, x.box.left);
     x.head_ordinal = x.box.read_ordinal;
     x.own_known = true;
     state_.list.set_head_known(x, true);

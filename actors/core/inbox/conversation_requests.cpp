@@ -88,7 +88,7 @@ void conversation_requests::decide(const waiting_request& x, const wire::read& b
   auto seq = std::min(body.to.seq, known.visible_head());
   if (seq <= known.box.read_seq)
     return show_state(x, id);
-  if (seq == known.head)
+  if (seq == known.head && known.box.left == 0) // Of a stay that has ended no room has told.
     return move_read_cursor(x, id, seq, known.head_ordinal);
   io_.load({{keys::messages(id, seq, seq)}, {keys::with_prefix(keys::conversation(id))}},
            [this, x, id, seq](const rows& found) {

@@ -173,6 +173,8 @@ void delivery::take_page(const loading_page& page, const rows& x) {
     return; // Gone, or taken back meanwhile.
   to->reading = {};
   auto& known = state_.list.at(page.conversation);
+  if (!known.head_known) // It is read again when the room has answered.
+    return catch_up(*to);
   auto& p = progress_of(*to, page.conversation, known);
   to->outrun = known.visible_head() > page.head;
   auto stale = p.sent != page.sent; // A resend went back meanwhile.

@@ -25,6 +25,7 @@ void inbox::on(const membership_change& x) {
   auto enters =
     x.what.left == 0 && (x.what.joined != box.joined || box.read_seq + 1 < x.what.joined);
   auto moves = enters || x.what.left != box.left;
+  auto goes_on = box.left != 0 && x.what.left == 0; // As after a block in which nobody wrote.
   auto renamed = box.title != x.what.title && !box.title.empty();
   if (!fresh)
     state_.places.discount(x.conversation, box);
@@ -38,11 +39,14 @@ void inbox::on(const membership_change& x) {
     box.since = state_.now.wall;
     box.settings.hidden_below = 0;
   }
+  if (enters || goes_on)
+    state_.list.set_head_known(known, false);
+  if (goes_on)
+    known.own_known = false;
   if (enters) {
     box.read_seq = known.delivered = box.joined - 1;
     box.read_ordinal = x.what.ordinal;
     known.mentions = {};
-    state_.list.set_head_known(known, false);
     box.guest = x.what.guest;
   }
   state_.places.count(x.conversation, box);
