@@ -33,6 +33,8 @@ void cluster_world::lift_blocks() {
   auto online = [](auto& x) { return x.who->online(); };
   for (int round = 0; round < 3; ++round) {
     run_until(now.steady + 30s, [&] { return std::ranges::all_of(clients_, online); });
+    if (trouble_)
+      trouble_->make_peace();
     for (auto& x : clients_)
       for (auto& other : clients_)
         x.who->forgive(other.who->user());
@@ -92,7 +94,14 @@ std::string cluster_world::judge() {
                + std::to_string(state.head) + "\n";
   }
   counts.of["texts"] += texts_;
-  return why + compare_disks();
+  why += compare_disks();
+  if (!trouble_)
+    return why;
+  auto purged = [](auto& x) { return !x->up() || !x->is_purging(); };
+  run_until(now.steady + 20s, [&] { return std::ranges::all_of(nodes_, purged); });
+  if (!std::ranges::all_of(nodes_, purged))
+    why += "a node never says `erased`\n";
+  return why + trouble_->broken_promises(counts.of);
 }
 
 /// Who was removed is told so, also a machine that was given up and comes back.

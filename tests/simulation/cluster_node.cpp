@@ -150,6 +150,10 @@ void cluster_node::import(group_id of, const effect& what) {
   take(of, append{of, epoch, writer_id{++writers_}, 1, what});
 }
 
+void cluster_node::order(user_id to, command what) {
+  forward({'A', 0, 0}, shard_of(to), inbox_mails{{{to, std::move(what)}}});
+}
+
 std::string cluster_node::state_of(group_id x) const {
   auto at = groups_.find(x);
   auto group = at == groups_.end() ? nullptr : at->second.core->group();
@@ -193,10 +197,12 @@ void cluster_node::tick() {
   core::fetcher_actions late;
   fetcher_->tick(world_.now.steady, late);
   carry_out(std::move(late));
+  go_on_purging();
   for (auto& [of, x] : groups_) {
     if (world_.chance(0.1)) // Its memory is full of rows.
       disk_.flush(of);
     core::replica_actions out;
+    x.core->purge_before(purged_before_[of]);
     x.core->tick(in_ms(), out);
     carry_out(of, std::move(out));
     if (!up_)
@@ -297,6 +303,8 @@ void cluster_node::carry(name from, writer_id as, actions&& what) {
         say(to, std::move(one));
       });
     }
+  for (auto& x : what.outcomes)
+    world_.take(x);
   for (auto& x : what.tells)
     forward(from, shard_of(x.to.front()), std::move(x));
   forward_all<room_mails>(from, what.rooms);

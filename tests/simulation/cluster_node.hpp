@@ -67,6 +67,17 @@ public:
   /// What an operator wants; nothing comes of it where the map is not led.
   void change(const core::map_change& what);
 
+  /// An operator's, which travels to the node that leads.
+  void order(user_id to, command what);
+
+  /// Cuts the logs before these entries and calls `erased`, as actors/storage/purger.cpp does. The
+  /// operator asks again after a restart.
+  void purge(const std::map<group_id, uint64_t>& before, scene::on_disk erased);
+
+  bool is_purging() const noexcept {
+    return static_cast<bool>(erased_);
+  }
+
   /// Rows that are there before the first client is.
   void import(group_id of, const effect& what);
 
@@ -181,6 +192,7 @@ private:
   void write_soon();
   void write_batch();
   ec write_journal();
+  void go_on_purging();
 
   // Who is in the cluster, and what is elsewhere.
   void carry_out(core::controller_actions&& out);
@@ -239,6 +251,8 @@ private:
   std::map<core::fetch_ticket, writer_id> fetches_;
   core::fetch_ticket fetches_made_ = 0;
   std::vector<append> journal_;
+  std::map<group_id, uint64_t> purged_before_;
+  scene::on_disk erased_;
   bool writing_ = false;
   bool refused_ = false; ///< The disk has refused a write: that may end the node.
   uint64_t writers_ = 0;

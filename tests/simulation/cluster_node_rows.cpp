@@ -1,4 +1,5 @@
 #include "persistence/query.hpp"
+#include "persistence/raft/rows.hpp"
 #include "schema/record.hpp"
 #include "tests/simulation/cluster_node.hpp"
 #include "tests/support/read_row.hpp"
@@ -220,6 +221,29 @@ ec cluster_node::write_journal() {
     (x.behind ? behind : batch).push_back(std::move(x.what));
   (void)disk_.write_behind(behind);
   return disk_.write(batch).code;
+}
+
+void cluster_node::purge(const std::map<group_id, uint64_t>& before, scene::on_disk erased) {
+  if (!world_.setting.mutations.keep_erased_log)
+    for (auto of : world_.shards())
+      purged_before_[of] = before.at(of);
+  erased_ = std::move(erased);
+}
+
+void cluster_node::go_on_purging() {
+  if (!erased_)
+    return;
+  auto all = true;
+  for (auto of : world_.shards()) {
+    all = all && raft::is_cut_before(disk_, of, purged_before_[of]);
+    if (raft::waits_for_flush(disk_, of, purged_before_[of]))
+      disk_.flush(of);
+  }
+  if (!all)
+    return;
+  disk_.compact();
+  world_.note(id, [] { return "says erased"; });
+  std::exchange(erased_, {})(disk_);
 }
 
 void cluster_node::read(writer_id to, load&& x) {

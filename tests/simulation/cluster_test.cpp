@@ -32,6 +32,10 @@ const cluster_setting far_behind{
 const cluster_setting come_and_go{
   .comers = 3, .snapshot_threshold = 20, .snapshot_trailing = 5, .log_bytes = 4'000};
 
+/// People block, ban and report each other, the operator erases; some nodes miss it.
+const cluster_setting troubled{
+  .troubled = true, .life_ms = 8'000, .snapshot_threshold = 30, .snapshot_trailing = 20};
+
 /// Some life goes wrong only because a node forgets to do `what`.
 void must_bite(bool cluster_mutations::* what, const cluster_setting& setting) {
   constexpr uint64_t seeds = 2000;
@@ -62,6 +66,9 @@ void live_many(const cluster_setting& setting) {
     BOOST_REQUIRE_MESSAGE(why.empty(), "PARLEY_SEED=" << seed << ": " << why);
   }
   BOOST_TEST_MESSAGE(lives << " lives: " << in_words(counts));
+  if (setting.troubled && lives >= 100)
+    for (auto what : {"withheld", "owed", "wiped", "erased", "cases", "at their limit"})
+      BOOST_TEST(counts.of[what] != 0, what);
 }
 
 } // namespace
@@ -84,6 +91,14 @@ BOOST_AUTO_TEST_CASE(copies_of_shards_lose_nothing) {
 
 BOOST_AUTO_TEST_CASE(nodes_come_and_go_and_nobody_loses_a_message) {
   live_many(come_and_go);
+}
+
+BOOST_AUTO_TEST_CASE(people_are_safe_under_changing_leaders) {
+  live_many(troubled);
+}
+
+BOOST_AUTO_TEST_CASE(a_log_that_keeps_what_was_erased_is_noticed) {
+  must_bite(&cluster_mutations::keep_erased_log, troubled);
 }
 
 BOOST_AUTO_TEST_CASE(a_read_that_asks_nobody_is_noticed) {

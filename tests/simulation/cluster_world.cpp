@@ -116,7 +116,7 @@ microseconds entrance::now() const {
 cluster_world::cluster_world(uint64_t seed, const cluster_setting& setting)
     : setting(setting), dice_(seed * 7919 + 13) {
   seed_engine(seed);
-  now.wall = 1'700'000'000'000'000;
+  now.wall = setting.troubled ? trouble::beginning(seed) : 1'700'000'000'000'000;
   now.steady = std::chrono::hours{1};
   if (setting.comers != 0)
     first_number_ = dice(1, 50);
@@ -124,6 +124,8 @@ cluster_world::cluster_world(uint64_t seed, const cluster_setting& setting)
   for (unsigned i = 0; i < users; ++i) {
     record::account account{names()[i], record::role::person, {}, {}, now.wall};
     account.visibility = wire::visibility::everyone; // The judge compares receipts.
+    if (setting.troubled)
+      trouble::make_new(account);
     for (unsigned n = i == 0 ? devices_of_first : 1; n != 0; --n) {
       device_id id{++device_number};
       auto token = "token" + std::to_string(id.value);
@@ -133,6 +135,13 @@ cluster_world::cluster_world(uint64_t seed, const cluster_setting& setting)
       clients_.push_back({std::move(way), std::move(who)});
     }
     accounts_.emplace_back().put(keys::account(user_of(names()[i])), record::encode(account));
+  }
+  if (setting.troubled) {
+    std::vector<device*> everybody;
+    everybody.reserve(clients_.size());
+    for (auto& x : clients_)
+      everybody.push_back(x.who.get());
+    trouble_.emplace(static_cast<scene&>(*this), std::move(everybody));
   }
   std::vector<parley::cluster_node> founders;
   for (unsigned i = 0; i < setting.nodes; ++i)
@@ -191,8 +200,9 @@ void cluster_world::let_clients_act() {
   auto& one = *clients_[dice(0, clients_.size() - 1)].who;
   auto of_user = std::find(names().begin(), names().end(), one.user()) - names().begin();
   auto other = names()[(static_cast<uint64_t>(of_user) + dice(1, users - 1)) % users];
+  if (trouble_ && chance(0.3))
+    return trouble_->act(one, other);
   auto what = dice(0, 99);
-  auto text = [this] { return "text " + std::to_string(++texts_); };
   if (what < 3)
     return one.disconnect();
   if (what < 8)
@@ -202,20 +212,29 @@ void cluster_world::let_clients_act() {
     return one.read_some(dice(0, UINT32_MAX));
   if (what < 27)
     return one.revise_some(dice(0, UINT32_MAX));
+  if (what < 30 && trouble_)
+    return trouble_->meet(one, other, dice(0, UINT32_MAX));
   if (what < 30)
     return one.meet(other, dice(0, UINT32_MAX));
   if (what < 54 || one.rooms().empty())
-    return one.send_to_user(other, text());
+    return one.send_to_user(other, next_text(one, other));
   auto room =
     *std::next(one.rooms().begin(), static_cast<ptrdiff_t>(dice(0, one.rooms().size() - 1)));
   if (what < 90)
-    one.send_to(room, text());
+    one.send_to(room, next_text(one, {}));
   else if (what < 93)
     one.change(room, other, true);
   else if (what < 95)
     one.change(room, other, false);
   else if (what < 96)
     one.leave(room);
+}
+
+std::string cluster_world::next_text(const device& from, const std::string& to) {
+  auto text = "text " + std::to_string(++texts_);
+  if (trouble_)
+    trouble_->writes(from, to, text);
+  return text;
 }
 
 // -- who is in the cluster ----------------------------------------------------------------------
@@ -342,6 +361,8 @@ void cluster_world::look_after_clients() {
     }
     x.who->look_after();
   }
+  if (trouble_)
+    trouble_->look_after();
 }
 
 // -- judgement ----------------------------------------------------------------------------------

@@ -6,6 +6,7 @@
 #include "schema/peer_frame.hpp"
 #include "tests/simulation/agenda.hpp"
 #include "tests/simulation/device.hpp"
+#include "tests/simulation/trouble.hpp"
 #include "tools/checker/checker.hpp"
 
 #include <deque>
@@ -30,6 +31,7 @@ struct cluster_mutations {
   bool serve_any_epoch = false;     ///< Rooms go on after the leadership is lost.
   bool forget_replacing = false;    ///< A copy leaves no mark that it is not whole.
   bool never_show_sessions = false; ///< Sessions say nothing when in doubt.
+  bool keep_erased_log = false;     ///< A node says `erased` and has not cut its logs.
 };
 
 /// What a cluster is made of, and what may go wrong in it.
@@ -37,6 +39,7 @@ struct cluster_setting {
   unsigned nodes = 3;
   unsigned comers = 0; ///< Nodes that may join or replace others; then some also leave.
   bool full_disks = false;
+  bool troubled = false;    ///< With all that trouble.hpp does and judges.
   unsigned life_ms = 5'000; ///< Of faults; healing comes on top.
   unsigned snapshot_threshold = 60;
   unsigned snapshot_trailing = 20;
@@ -96,10 +99,10 @@ private:
 ///
 /// Everything that runs in a process runs here, save the actors, which carry.
 /// Judged are the clients' histories, and after everything has healed the rows.
-class cluster_world {
+class cluster_world final : scene {
 public:
   cluster_world(uint64_t seed, const cluster_setting& setting);
-  ~cluster_world();
+  ~cluster_world() override;
 
   /// Faults for the setting's time; then heals and judges. Empty if every
   /// promise was kept.
@@ -131,6 +134,9 @@ public:
   /// that has rows.
   std::map<group_id, uint64_t> acknowledged;
 
+  /// Of an operator's order, wherever it was carried out.
+  void take(const outcome& x);
+
   template <class Words>
   void note(node_id who, Words words) {
     if (trace != nullptr)
@@ -153,6 +159,14 @@ private:
     microseconds last_arrival{};
   };
 
+  // What an operator has: cluster_scene.cpp.
+  uint32_t roll(size_t sides) override;
+  microseconds time() const override;
+  std::vector<shard_id> all_shards() const override;
+  void order(user_id to, order_body what, on_outcome then) override;
+  void look_at_disks(const on_disk& look) override;
+  void purge(on_disk erased) override;
+
   cable cable_of(node_id from, node_id to) const;
   void arrive(node_id from, node_id to, uint64_t number);
   void reset_connections();
@@ -165,6 +179,7 @@ private:
   bool is_gone(node_id x) const;
   void begin_accounts();
   void let_clients_act();
+  std::string next_text(const device& from, const std::string& to);
   void look_after_clients();
   void let_something_break();
   void heal();
@@ -189,6 +204,8 @@ private:
   checker::checker judge_;
   std::vector<client> clients_;
   uint64_t texts_ = 0;
+  std::optional<trouble> trouble_;
+  std::vector<on_outcome> orders_; ///< By ticket.
 };
 
 } // namespace parley::simulation

@@ -112,7 +112,8 @@ void device::look_after() {
     flush_sends(id, x);
     if (auto hole = x.order.missing(clock())) {
       x.order.asked(clock());
-      say(wire::read_history{id, hole->from, hole->to, 0}, {id, 0});
+      say(wire::read_history{id, hole->from, hole->to, 0},
+          {.conversation = id, .hole_end = hole->to});
     }
   }
 }
@@ -400,6 +401,10 @@ void device::take(uint64_t request, const wire::sent& x) {
     return flush_sends(x.conversation, from);
   from.last_own = std::max(from.last_own, x.seq);
   judge_.acknowledged(id_, x.conversation, what.counter, x.seq);
+  if (x.seq + 1 < from.view_from && from.view_from <= from.order.held() + 1) {
+    judge_.left(id_, x.conversation, x.seq); // Of a stay that the device has passed.
+    judge_.joined(id_, x.conversation, from.view_from);
+  }
   if (auto own = from.own.extract(what.counter); !own.empty()) {
     auto stored = wire::decode_server(own.mapped());
     auto& message = std::get<wire::message>(stored->body);
@@ -422,11 +427,12 @@ void device::take(uint64_t request, const wire::error& x) {
     ask_audit(what.conversation, 1);
   if (what.counter == 0)
     return;
-  auto& from = of(what.conversation);
+  auto id = what.conversation;
+  auto& from = of(id);
   if (x.retryable) {
     from.sends.postponed(what.counter, clock() + std::chrono::milliseconds{x.retry_after_ms});
-  } else if (from.sends.refused(what.counter)) {
-    judge_.refused(id_, what.conversation, what.counter);
+  } else if (from.sends.refused(what.counter) && (from.user.empty() || listed.contains(id))) {
+    judge_.refused(id_, id, what.counter); // A chat that is not there yet keeps no results.
   }
 }
 
@@ -453,13 +459,33 @@ void device::compare(const wire::history_page& x) {
     audits_.erase(x.conversation);
 }
 
+/// History has nothing before `first`. The libraries go on there, for the push that told of a new
+/// stay may be lost. This device believes it only of a direct chat whose row in the list agrees.
+void device::skip_to(conversation_id id, seq_t first) {
+  auto& to = of(id);
+  if (first <= to.order.held() + 1)
+    return;
+  auto row = listed.find(id);
+  if (row == listed.end() || row->second.first_seq < first)
+    return ask_list();
+  if (row->second.kind != wire::conversation_kind::direct)
+    return;
+  to.was_away = true;
+  judge_.left(id_, id, to.order.held());
+  judge_.joined(id_, id, first);
+  to.order.begins_at(first, clock());
+}
+
 void device::take(uint64_t request, const wire::history_page& x) {
   if (pending_[request].audit)
     return compare(x);
   auto& to = of(x.conversation);
+  if (auto end = pending_[request].hole_end; x.records.empty() && x.head >= end)
+    skip_to(x.conversation, end + 1);
   for (auto bytes : x.records) {
     auto decoded = wire::decode_server(bytes);
     auto& message = std::get<wire::message>(decoded->body);
+    skip_to(x.conversation, message.seq);
     if (to.order.read(message.seq, bytes, clock()) == client::receive_order::verdict::deliver)
       hand_over(bytes);
   }
@@ -496,6 +522,7 @@ void device::note_view(const wire::conversation& x, conversation& to) {
   auto before = [&x](seq_t seq) { return seq < x.first_seq ? seq : 0; };
   auto last = std::max({to.order.held(), before(to.order.pushed()), before(to.last_own)});
   to.was_away |= x.first_seq > 1;
+  to.view_from = std::max(to.view_from, x.first_seq);
   if (last != 0 && last + 1 < x.first_seq)
     judge_.left(id_, x.id, last);
   if (x.head != 0 || x.first_seq > 1) // Else it may be shut before anything is written.

@@ -24,6 +24,7 @@ struct pending {
   std::vector<seq_t> hides{};
   seq_t reads = 0; ///< Up to here the user has read.
   std::function<void()> done{};
+  seq_t hole_end = 0; ///< Of a history that is to fill a hole.
 };
 
 /// Who looks over a device's shoulder in a life with wipes.
@@ -133,6 +134,7 @@ private:
     client::receive_order order;
     bool joined = false;
     seq_t last_own = 0;
+    seq_t view_from = 0; ///< Of a direct chat: where the last stay began that it was told of.
     simulation::shown shown;
     std::map<uint64_t, frame> own; ///< Sends that are not acknowledged, as a message.
     bool was_away = false;         ///< So that something of it may be unknown here.
@@ -152,6 +154,7 @@ private:
   void take(const wire::receipt& x);
   void tell_version(const wire::message& x, const checker::version& now);
   void note_view(const wire::conversation& x, conversation& to);
+  void skip_to(conversation_id id, seq_t first);
   void compare(const wire::history_page& x);
   void ask_audit(conversation_id id, seq_t from);
   void read_to(conversation_id id, seq_t seq);

@@ -53,20 +53,23 @@ void check_memberships(const memory_store& disk, std::string& why) {
 
 } // namespace
 
-node_life::node_life(uint64_t seed, faults what) : node(seed, what) {
+node_life::node_life(uint64_t seed, faults what, preparation prepare) : node(seed, what) {
   for (uint64_t i = 0; i < users; ++i)
-    add_device(name_of_user(i), i + 1);
+    add_device(name_of_user(i), i + 1, prepare);
   for (uint64_t i = 1; i < devices_of_first; ++i)
-    add_device(name_of_user(0), users + i);
+    add_device(name_of_user(0), users + i, prepare);
 }
 
 std::string node_life::name_of_user(uint64_t i) {
   return "user" + std::to_string(i % users);
 }
 
-void node_life::add_device(const std::string& user, uint64_t id) {
+void node_life::add_device(const std::string& user, uint64_t id, preparation prepare) {
   auto token = "token" + std::to_string(id);
-  node.make_account(user, device_id{id}, token);
+  record::account account{user, record::role::person, {}, {}, node.time().wall};
+  if (prepare != nullptr)
+    prepare(account);
+  node.add_account(std::move(account), device_id{id}, token);
   devices.push_back(std::make_unique<device>(node, judge, user, device_id{id}, token));
 }
 

@@ -14,7 +14,9 @@ class node_life {
 public:
   static constexpr unsigned users = 5;
 
-  node_life(uint64_t seed, faults what);
+  using preparation = void (*)(record::account&);
+
+  node_life(uint64_t seed, faults what, preparation prepare = nullptr);
   virtual ~node_life() = default;
 
   /// Empty if every promise was kept.
@@ -24,6 +26,7 @@ protected:
   static std::string name_of_user(uint64_t i);
 
   virtual void act();
+  virtual void look_after();
   virtual void meet(device& one, const std::string& other, uint64_t n);
 
   /// A text that nobody else writes; `to` is empty in a room.
@@ -38,8 +41,7 @@ protected:
   std::vector<std::unique_ptr<device>> devices;
 
 private:
-  void add_device(const std::string& user, uint64_t id);
-  void look_after();
+  void add_device(const std::string& user, uint64_t id, preparation prepare);
 
   /// Lets everything happen that can, up to `seconds` of virtual time.
   void settle(int seconds);

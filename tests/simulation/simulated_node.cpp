@@ -25,23 +25,23 @@ simulated_node::simulated_node(uint64_t seed, faults what) : faults_(what), dice
   start_node();
 }
 
-void simulated_node::make_account(const std::string& user, device_id device,
-                                  const std::string& token) {
-  record::account account{user, record::role::person, {}, {}, now_.wall};
+void simulated_node::add_account(record::account account, device_id device,
+                                 const std::string& token) {
+  auto at = keys::account(user_of(account.name));
   account.visibility = wire::visibility::everyone; // The judge compares receipts.
   account.devices.push_back({device, hash_token(token), now_.wall, true});
-  if (auto known = read_row(disk_, keys::account(user_of(user))))
+  if (auto known = read_row(disk_, at))
     account.devices.insert(account.devices.begin(),
                            record::decode<record::account>(*known)->devices.front());
   effect change;
-  change.put(keys::account(user_of(user)), record::encode(account));
+  change.put(at, record::encode(account));
   if (!disk_.write({&change, 1}).ok())
     std::abort();
 }
 
-void simulated_node::order(user_id to, const erase_user& what, std::function<void()> done) {
-  forward({'A', 0, 0}, shard_of(to), inbox_mails{{{to, command{orders_.size(), what}}}});
-  orders_.push_back(std::move(done));
+void simulated_node::order(user_id to, scene::order_body what, scene::on_outcome then) {
+  forward({'A', 0, 0}, shard_of(to), inbox_mails{{{to, command{orders_.size(), std::move(what)}}}});
+  orders_.push_back(std::move(then));
 }
 
 // -- the node -----------------------------------------------------------------------
@@ -102,8 +102,7 @@ void simulated_node::carry(name from, writer_id as, actions&& what) {
     hand(from, {'G', 0, 0},
          [this, x = std::move(x)]() mutable { sessions_.deliver(std::move(x)); });
   for (auto& x : what.outcomes)
-    if (x.code == ec::none)
-      orders_.at(x.ticket)();
+    hand(from, {'A', 0, 0}, [this, x] { std::exchange(orders_.at(x.ticket), {})(x); });
   // What somebody repeats may be lost.
   auto is_lost = [this](const auto&) { return chance(faults_.lose); };
   std::erase_if(what.tells, is_lost);

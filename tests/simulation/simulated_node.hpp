@@ -1,6 +1,7 @@
 #pragma once
 
 #include "persistence/memory_store.hpp"
+#include "tests/simulation/scene.hpp"
 #include "tests/simulation/server.hpp"
 #include "tests/simulation/simulated_sessions.hpp"
 #include "tests/simulation/simulated_shard.hpp"
@@ -33,14 +34,14 @@ public:
   simulated_node(uint64_t seed, faults what);
 
   /// An account with a token, as an import leaves it.
-  void make_account(const std::string& name, device_id device, const std::string& token);
+  void add_account(record::account account, device_id device, const std::string& token);
 
   session_id connect(receiver receive) override;
   void close(session_id session) override;
   void submit(session_id session, const frame& bytes) override;
 
-  /// As an operator does. `done` is called if the user's inbox answers that it has.
-  void order(user_id to, const erase_user& what, std::function<void()> done);
+  /// As an operator does. The outcome may never come.
+  void order(user_id to, scene::order_body what, scene::on_outcome then);
 
   /// Takes one hand-over, or lets time pass to the next deadline. False if
   /// there is nothing to do before `until`.
@@ -143,7 +144,7 @@ private:
   std::map<shard_id, shard> shards_;
   std::map<writer_id, owner> owners_;
   simulated_sessions<simulated_node> sessions_{*this};
-  std::vector<std::function<void()>> orders_; ///< By ticket.
+  std::vector<scene::on_outcome> orders_; ///< By ticket.
   std::vector<append> journal_;
   std::set<writer_id> refused_;
 };

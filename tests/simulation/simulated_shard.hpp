@@ -4,6 +4,7 @@
 #include "actors/core/room/room.hpp"
 #include "actors/core/shard/outbox_relay.hpp"
 #include "actors/core/shard/shard.hpp"
+#include "tests/simulation/trouble.hpp"
 
 #include <functional>
 #include <memory>
@@ -118,7 +119,9 @@ public:
   }
 
   inbox wake(user_id x, life as) {
-    return begin<inbox>(x, as);
+    auto result = begin<inbox>(x, as);
+    result->core.limit_strangers(trouble::strangers);
+    return result;
   }
 
   relay begin_relay(life as) {

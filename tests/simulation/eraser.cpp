@@ -1,0 +1,67 @@
+#include "tests/simulation/eraser.hpp"
+
+#include "schema/identity.hpp"
+#include "schema/keys.hpp"
+
+namespace parley::simulation {
+
+namespace {
+
+constexpr std::chrono::milliseconds ask_every{700};
+
+} // namespace
+
+std::string traces_of(const std::set<std::string>& texts, const store& disk, bool logs) {
+  std::string why;
+  auto end = logs ? key{}.byte(0xff).byte(0xff) : key{}.byte(shard_count);
+  (void)disk.scan({key{}.byte(0), end}, [&](std::string_view at, std::string_view value) {
+    auto of_shard = static_cast<uint8_t>(at[0]) < shard_count;
+    for (auto& text : texts)
+      if ((!of_shard || at[1] != 'E') && has_text(value, text))
+        why += "'" + text + "' is in " + (of_shard ? "a row " : "a node's row ") + at[1] + "\n";
+    return true;
+  });
+  return why;
+}
+
+void eraser::ordered(const std::vector<std::string>& texts) {
+  ordered_.insert(texts.begin(), texts.end());
+}
+
+void eraser::look_after() {
+  if (hidden_.size() == ordered_.size() || scene_.time() < ask_at_)
+    return;
+  ask_at_ = scene_.time() + ask_every;
+  counting_ = ordered_;
+  count_orders(0);
+}
+
+void eraser::count_orders(unsigned empty_counts) {
+  auto shards = scene_.all_shards();
+  missing_ = shards.size();
+  auto counted = [this, empty_counts, mine = ++count_](const outcome& x) {
+    if (mine != count_ || x.code != ec::none || std::get<int64_t>(x.facts.at(0).value) != 0
+        || --missing_ != 0)
+      return;
+    if (empty_counts == 0)
+      return count_orders(1);
+    purge();
+  };
+  for (auto shard : shards)
+    scene_.order(nobody_in(shard), count_erasures{}, counted);
+}
+
+void eraser::purge() {
+  hidden_ = counting_;
+  scene_.purge([this, texts = hidden_](const store& disk) {
+    searched += texts.size();
+    if (auto found = traces_of(texts, disk, true); !found.empty())
+      why_ += "after `erased`: " + found;
+  });
+}
+
+std::string eraser::broken_promises() const {
+  return why_ + (hidden_ == ordered_ ? "" : "an erasure never ends\n");
+}
+
+} // namespace parley::simulation

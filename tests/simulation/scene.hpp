@@ -1,0 +1,43 @@
+#pragma once
+
+#include "persistence/store.hpp"
+#include "schema/command.hpp"
+
+#include <chrono>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace parley::simulation {
+
+/// One node or a cluster, as its operator has it.
+class scene {
+public:
+  using order_body = decltype(command::what);
+  using on_outcome = std::function<void(const outcome&)>;
+  using on_disk = std::function<void(const store&)>;
+
+  virtual ~scene() = default;
+
+  /// From 0 to one less than `sides`.
+  virtual uint32_t roll(size_t sides) = 0;
+  virtual std::chrono::microseconds time() const = 0;
+  virtual std::vector<shard_id> all_shards() const = 0;
+
+  /// To the user's inbox. The outcome may never come.
+  virtual void order(user_id to, order_body what, on_outcome then) = 0;
+
+  /// Of the nodes that are up.
+  virtual void look_at_disks(const on_disk& look) = 0;
+
+  /// Each node calls `erased` when it would say so; one that is away, after its return.
+  virtual void purge(on_disk erased) = 0;
+};
+
+/// Whether the bytes of a frame, a row or a log entry have this text, and not only a longer one.
+inline bool has_text(std::string_view bytes, const std::string& text) {
+  return bytes.find(text + '\0') != std::string_view::npos;
+}
+
+} // namespace parley::simulation

@@ -1,0 +1,214 @@
+#include "tests/simulation/trouble.hpp"
+
+#include "schema/identity.hpp"
+#include "schema/keys.hpp"
+
+#include <utility>
+
+namespace parley::simulation {
+
+namespace {
+
+constexpr time_us second = 1'000'000;
+constexpr time_us midnight = 1'700'006'400 * second;
+constexpr std::string_view code_of_links = "sixteen bytes ..";
+
+} // namespace
+
+time_us trouble::beginning(uint64_t seed) {
+  return midnight - static_cast<time_us>(seed % 4) * second;
+}
+
+void trouble::make_new(record::account& x) {
+  x.registered = true;
+  x.created = midnight - std::chrono::microseconds{limits::new_account_for}.count();
+}
+
+trouble::trouble(scene& where, std::vector<device*> devices)
+    : scene_(where), devices_(std::move(devices)), eraser_(where) {
+  for (auto one : devices_)
+    one->watch({[this, user = one->user()](std::string_view x) { received_[user] += x; },
+                [this](std::string_view text, const wire::sent& x) { stored(text, x); }});
+}
+
+// -- what people do -------------------------------------------------------------------------
+
+void trouble::act(device& one, const std::string& other) {
+  watch_evidence();
+  auto what = scene_.roll(100);
+  if (what < 25)
+    return block(one, other, scene_.roll(2) == 0);
+  if (what < 35)
+    return change_privacy(one);
+  if (what < 37)
+    return erase(one);
+  if (what < 47)
+    return report(one);
+  if (what < 57 && !rooms_.empty())
+    return come_in(one, rooms_[scene_.roll(rooms_.size())]);
+  if (!one.rooms().empty())
+    moderate(one, *std::next(one.rooms().begin(), scene_.roll(one.rooms().size())), other);
+}
+
+void trouble::meet(device& one, const std::string& other, uint64_t n) {
+  approached_.insert({one.user(), other});
+  one.meet(other, n % device::meetings_without_blocks);
+}
+
+void trouble::block(device& one, const std::string& other, bool yes) {
+  if (!one.online() || other == one.user())
+    return;
+  auto& x = gates_[{one.user(), other}];
+  auto alone = x.open[!yes] == 0;
+  ++x.open[yes];
+  x.blocked.reset();
+  using how = wire::contact_change;
+  one.ask(wire::change_contact{other, yes ? how::block : how::unblock},
+          [&x, yes, alone, mine = ++x.changes] {
+            --x.open[yes];
+            if (alone && x.changes == mine)
+              x.blocked = yes;
+          });
+}
+
+void trouble::change_privacy(device& one) {
+  auto what = static_cast<wire::privacy_change>(scene_.roll(4));
+  if (what == wire::privacy_change::write)
+    choosy_.insert(one.user());
+  one.ask(
+    wire::set_privacy{what, static_cast<wire::audience>(scene_.roll(3)), scene_.roll(2) == 0});
+}
+
+void trouble::report(device& one) {
+  if (one.listed.empty())
+    return;
+  auto id = std::next(one.listed.begin(), scene_.roll(one.listed.size()))->first;
+  one.ask(wire::report{id, {1 + scene_.roll(one.held(id) + 1)}});
+}
+
+void trouble::come_in(device& one, conversation_id room) {
+  if (scene_.roll(2) == 0)
+    return one.ask(wire::enter{room, code_of_links});
+  one.ask(wire::join{room});
+}
+
+void trouble::moderate(device& one, conversation_id room, const std::string& other) {
+  using change = wire::room_change;
+  rooms_.push_back(room);
+  auto seconds = scene_.roll(2);
+  switch (scene_.roll(8)) {
+    case 0:
+      return one.ask(wire::change_links{room, wire::link_change::make, code_of_links});
+    case 1:
+      return one.ask(wire::change_room{.room = room, .what = change::slow, .seconds = seconds});
+    case 2:
+      return one.ask(
+        wire::change_room{.room = room, .what = change::newcomers, .seconds = seconds});
+    case 3:
+      return one.ask(wire::change_room{room, change::transfer, other});
+    case 4:
+      return one.ask(wire::change_room{room, change::claim});
+    case 5:
+      return one.ask(wire::change_members{room, {other}, wire::member_change::unban});
+    default:
+      auto texts = texts_of(other, [room](conversation_id x) { return x == room; });
+      one.ask(wire::expel{room, {other}, 0, "trouble", 3600},
+              [this, texts] { wiped_.insert(texts.begin(), texts.end()); });
+  }
+}
+
+/// A chat that is not in the user's list yet counts as written afterwards.
+void trouble::erase(device& one) {
+  auto texts = texts_of(one.user(), [&one](conversation_id x) { return one.listed.contains(x); });
+  scene_.order(user_of(one.user()), erase_user{}, [this, texts](const outcome& x) {
+    if (x.code != ec::none)
+      return;
+    wiped_.insert(texts.begin(), texts.end());
+    eraser_.ordered(texts);
+  });
+}
+
+std::vector<std::string> trouble::texts_of(const std::string& user,
+                                           const std::function<bool(conversation_id)>& in) const {
+  std::vector<std::string> result;
+  for (auto& [text, x] : texts_)
+    if (x.from == user && x.stored.seq != 0 && in(x.stored.conversation))
+      result.push_back(text);
+  return result;
+}
+
+void trouble::writes(const device& from, const std::string& to, const std::string& text) {
+  texts_[text] = {from.user(), to, gates_[{to, from.user()}]};
+  approached_.insert({from.user(), to});
+}
+
+void trouble::stored(std::string_view text, const wire::sent& at) {
+  auto& x = texts_.at(std::string{text});
+  x.stored = at;
+  x.reaches_stranger = at.seq == 1 && !x.to.empty() && !approached_.contains({x.to, x.from});
+  if (!x.to.empty() && gates_[{x.to, x.from}].changes == x.then.changes)
+    x.blocked = x.then.blocked;
+}
+
+void trouble::look_after() {
+  eraser_.look_after();
+}
+
+void trouble::make_peace() {
+  for (auto& [users, x] : gates_)
+    ++x.changes;
+  for (auto one : devices_)
+    one->ask(wire::set_privacy{wire::privacy_change::receipts, {}, true});
+}
+
+// -- judgement ------------------------------------------------------------------------------
+
+void trouble::watch_evidence() {
+  auto compare = [this](std::string_view at, std::string_view value) {
+    if (evidence_.emplace(at, value).first->second != value)
+      why_ += "evidence has changed\n";
+    return true;
+  };
+  scene_.look_at_disks([&, shards = scene_.all_shards()](const store& disk) {
+    for (auto shard : shards)
+      (void)disk.scan(keys::with_prefix(key{}.byte(shard.value).byte('E')), compare);
+  });
+}
+
+void trouble::judge_block(const std::string& text, const written& x, tally& counted) {
+  if (x.blocked == true) {
+    ++counted["withheld"];
+    if (has_text(received_[x.to], text))
+      why_ += x.to + " got '" + text + "' through a block\n";
+  } else if (x.blocked == false && !choosy_.contains(x.to)) {
+    ++counted["owed"];
+    for (auto one : devices_)
+      if (one->user() == x.to && !one->has(x.stored.conversation, x.stored.seq))
+        why_ += x.to + " lacks '" + text + "' without a block\n";
+  }
+}
+
+void trouble::judge_limits(tally& counted) {
+  std::map<std::string, uint32_t> reached;
+  for (auto& [text, x] : texts_)
+    if (x.reaches_stranger && x.stored.time < midnight)
+      ++reached[x.from];
+  for (auto& [user, count] : reached)
+    if (count > strangers.at_first)
+      why_ += user + " has reached " + std::to_string(count) + " strangers in a day\n";
+  counted["at their limit"] += reached.size();
+}
+
+std::string trouble::broken_promises(tally& counted) {
+  watch_evidence();
+  for (auto& [text, x] : texts_)
+    judge_block(text, x, counted);
+  judge_limits(counted);
+  scene_.look_at_disks([this](const store& disk) { why_ += traces_of(wiped_, disk, false); });
+  counted["wiped"] += wiped_.size();
+  counted["erased"] += eraser_.searched;
+  counted["cases"] += evidence_.size();
+  return why_ + eraser_.broken_promises();
+}
+
+} // namespace parley::simulation

@@ -1,0 +1,103 @@
+#pragma once
+
+#include "actors/core/inbox/stranger_rules.hpp"
+#include "schema/record.hpp"
+#include "tests/simulation/device.hpp"
+#include "tests/simulation/eraser.hpp"
+
+#include <array>
+#include <map>
+#include <optional>
+#include <set>
+
+namespace parley::simulation {
+
+/// People block, ban, report and shut each other out, and the operator erases. Beside all other
+/// promises of the life in which they do so:
+///
+/// - What was written while a block surely held reaches no device of who blocked, in no frame. What
+///   was written while surely none held reaches all of them.
+/// - What a ban or the operator has wiped is in no row but evidence; after `erased` in no log.
+/// - Evidence never changes.
+/// - Until midnight nobody reaches one stranger more than the limit allows. Afterwards the limit is
+///   higher, and every send that was refused succeeds, once.
+class trouble {
+public:
+  /// Of accounts that registered by themselves.
+  static constexpr stranger_rules strangers{1, 200};
+
+  /// How many things each promise was about: a promise about none proves nothing.
+  using tally = std::map<std::string, uint64_t>;
+
+  /// The time at which a life begins: up to three seconds before midnight.
+  static time_us beginning(uint64_t seed);
+
+  /// It has registered by itself, and is new until midnight.
+  static void make_new(record::account& x);
+
+  trouble(scene& where, std::vector<device*> devices);
+
+  /// Something that only troubled people do.
+  void act(device& one, const std::string& other);
+
+  /// Like device::meet, but without blocks: act() makes them, and keeps track.
+  void meet(device& one, const std::string& other, uint64_t n);
+
+  /// The text is about to be sent; `to` is empty in a room.
+  void writes(const device& from, const std::string& to, const std::string& text);
+
+  void look_after();
+
+  /// Before all blocks are lifted.
+  void make_peace();
+
+  /// When everything has healed.
+  std::string broken_promises(tally& counted);
+
+private:
+  using pair = std::pair<std::string, std::string>;
+
+  /// What the clients know of one user's block of another. A request without an answer stays open.
+  struct gate {
+    std::array<unsigned, 2> open{}; ///< Requests to unblock, and to block.
+    std::optional<bool> blocked = false;
+    uint64_t changes = 0;
+  };
+
+  struct written {
+    std::string from;
+    std::string to;
+    gate then{};
+    wire::sent stored{}; ///< Without a seq: not acknowledged.
+    std::optional<bool> blocked{};
+    bool reaches_stranger = false;
+  };
+
+  void block(device& one, const std::string& other, bool yes);
+  void change_privacy(device& one);
+  void report(device& one);
+  void come_in(device& one, conversation_id room);
+  void moderate(device& one, conversation_id room, const std::string& other);
+  void erase(device& one);
+  std::vector<std::string> texts_of(const std::string& user,
+                                    const std::function<bool(conversation_id)>& in) const;
+  void stored(std::string_view text, const wire::sent& at);
+  void watch_evidence();
+  void judge_block(const std::string& text, const written& x, tally& counted);
+  void judge_limits(tally& counted);
+
+  scene& scene_;
+  std::vector<device*> devices_;
+  eraser eraser_;
+  std::map<pair, gate> gates_;   ///< Who blocks, and whom.
+  std::set<pair> approached_;    ///< The first has written to the second, or asked something.
+  std::set<std::string> choosy_; ///< May have said who may write to them.
+  std::map<std::string, written> texts_;
+  std::map<std::string, std::string> received_; ///< All frames, by user.
+  std::set<std::string> wiped_;
+  std::map<std::string, std::string> evidence_;
+  std::vector<conversation_id> rooms_;
+  std::string why_;
+};
+
+} // namespace parley::simulation
