@@ -37,11 +37,9 @@ struct list_entry {
     return visible_end(box, head);
   }
 
-  /// The last record that the user may see, or 0: after a block a stay may have none yet.
+  /// The last record that the user may see, or 0.
   seq_t last_visible() const noexcept {
-    if (box.joined <= visible_head())
-      return visible_head();
-    return box.earlier.empty() ? 0 : box.earlier.back().last;
+    return last_in_stays(box, head);
   }
 
   uint64_t unread() const noexcept {
@@ -56,7 +54,7 @@ struct list_entry {
 
   /// When something happened in it last.
   time_us active() const noexcept {
-    return box.left == 0 && box.joined <= head ? head_time : box.since;
+    return follows_head(box, head) ? head_time : box.since;
   }
 
   /// Until something is written in it.

@@ -18,10 +18,15 @@ device_progress& progress_of(online_device& to, conversation_id id, const list_e
 }
 
 std::optional<seq_t> next_of(const list_entry& x, const device_progress& p) {
-  auto next = visible_from(x.box, std::max(p.sent + 1, x.first));
-  auto jumps = next && *next == x.first && *next > p.sent + 1;
-  auto begins = jumps || (next && stay_at_or_after(x.box, *next)->first == *next);
-  return begins && p.acked != p.sent ? std::nullopt : next;
+  auto from = std::max(p.sent + 1, x.first);
+  auto stay = stay_at_or_after(x.box, from);
+  if (!stay)
+    return std::nullopt;
+  auto next = std::max(from, stay->first);
+  auto begins = next == stay->first || next > p.sent + 1;
+  if (begins && p.acked != p.sent)
+    return std::nullopt;
+  return next;
 }
 
 std::optional<record::stay> stay_ahead(const list_entry& x, const device_progress& p) {
@@ -33,15 +38,10 @@ std::optional<record::stay> stay_ahead(const list_entry& x, const device_progres
 }
 
 wire::conversation describe(conversation_id id, const list_entry& x) {
-  wire::conversation result{
-    id,           x.box.kind, x.box.title, x.visible_head(), x.box.read_seq, x.unread(),
-    x.box.joined, x.box.left, {}};
-  if (!has_stay(x.box)) { // Looks like a chat in which nothing was written.
-    result.first_seq = 1;
-    result.last_seq = 0;
-  }
-  if (x.box.left != 0) // A stay in which nothing was written has moved the cursor.
-    result.read = std::min(result.read, has_stay(x.box) ? x.box.left : 0);
+  auto stay = shown_stay(x.box);
+  auto read = visible_end(x.box, x.box.read_seq); // An empty stay has moved the cursor.
+  wire::conversation result{id,         x.box.kind, x.box.title, x.visible_head(), read, x.unread(),
+                            stay.first, stay.last,  {}};
   result.mentions = result.unread == 0 ? 0 : x.mentions.count;
   result.active = x.active();
   result.pinned = x.box.settings.pinned;

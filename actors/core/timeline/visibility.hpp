@@ -21,6 +21,12 @@ bool has_stay(const Row& x) {
   return x.joined != 0 && (x.left == 0 || x.joined <= x.left);
 }
 
+/// The last stay as clients see it. Without one it looks like a chat in which nothing was written.
+template <class Row>
+record::stay shown_stay(const Row& x) {
+  return has_stay(x) ? record::stay{x.joined, x.left} : record::stay{1, 0};
+}
+
 /// Starts a new stay at `first`; the one before it becomes an earlier one.
 template <class Row>
 void begin_stay(Row& x, seq_t first) {
@@ -32,10 +38,9 @@ void begin_stay(Row& x, seq_t first) {
   x.left = 0;
 }
 
-/// The stay that `seq` is in, or else the next one. Asked several times for each push.
+/// The stay that `seq` is in, or else the next one.
 template <class Row>
-[[gnu::always_inline]] inline std::optional<record::stay> stay_at_or_after(const Row& x,
-                                                                           seq_t seq) {
+std::optional<record::stay> stay_at_or_after(const Row& x, seq_t seq) {
   for (auto& y : x.earlier)
     if (seq <= y.last)
       return y;
@@ -68,6 +73,20 @@ seq_t visible_end(const Row& x, seq_t head) {
   if (x.left == 0)
     return head;
   return has_stay(x) ? std::min(head, x.left) : 0;
+}
+
+/// The last record up to `head` that lies in a stay, or 0. After a block a stay may have none yet.
+template <class Row>
+seq_t last_in_stays(const Row& x, seq_t head) {
+  if (auto end = visible_end(x, head); x.joined <= end)
+    return end;
+  return x.earlier.empty() ? 0 : x.earlier.back().last;
+}
+
+/// Whether the last stay goes on, and `head` lies in it.
+template <class Row>
+bool follows_head(const Row& x, seq_t head) {
+  return x.left == 0 && x.joined <= head;
 }
 
 /// The first message that was ever visible.

@@ -35,6 +35,24 @@ BOOST_AUTO_TEST_CASE(ends_with_the_last_stay) {
   BOOST_TEST(!visible_from(box, 31));
 }
 
+BOOST_AUTO_TEST_CASE(a_stay_without_a_record_yet_shows_the_one_before) {
+  auto box = twice();
+  BOOST_TEST(last_in_stays(box, 19) == 7u);
+  BOOST_TEST(!follows_head(box, 19));
+  BOOST_TEST(last_in_stays(box, 20) == 20u);
+  BOOST_TEST(follows_head(box, 20));
+}
+
+BOOST_AUTO_TEST_CASE(no_stay_looks_like_a_chat_in_which_nothing_was_written) {
+  record::mailbox box;
+  box.joined = no_stay.first;
+  box.left = no_stay.last;
+  BOOST_TEST(shown_stay(box).first == 1u);
+  BOOST_TEST(shown_stay(box).last == 0u);
+  BOOST_TEST(last_in_stays(box, 5) == 0u);
+  BOOST_TEST(!follows_head(box, 5));
+}
+
 BOOST_AUTO_TEST_CASE(forgets_the_oldest_stay_when_there_are_too_many) {
   record::mailbox box;
   for (seq_t i = 1; i <= limits::stays_per_member + 3; ++i) {
