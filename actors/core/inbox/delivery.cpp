@@ -73,14 +73,14 @@ void delivery::on(const new_messages& x) {
       continue;
     auto& p = progress_of(to, id, known);
     for (auto& message : x.what->messages)
-      offer(to, id, known, p, message);
+      offer(to, id, known, p, message, x.what->messages.size());
     fall_behind(to, id, known, p);
     catch_up(to);
   }
 }
 
 void delivery::offer(online_device& to, conversation_id id, const list_entry& x, device_progress& p,
-                     const stored_message& message) {
+                     const stored_message& message, size_t in_a_row) {
   if (message.seq != next_of(x, p) || message.seq > x.visible_head())
     return;
   if (message.device == to.id && message.counter != 0) {
@@ -107,7 +107,9 @@ void delivery::offer(online_device& to, conversation_id id, const list_entry& x,
   to.window.push(id, message.seq, bytes, state_.now.steady);
   p.sent = message.seq;
   p.pushed = std::max(p.pushed, p.sent);
-  state_.out->answer(to.who->session, 0, message.bytes);
+  auto& frames = state_.out->parcel_for(to.who->session).frames;
+  frames.reserve(in_a_row);
+  frames.push_back({0, message.bytes});
 }
 
 void delivery::fall_behind(online_device& to, conversation_id id) {
@@ -185,7 +187,8 @@ void delivery::take_page(const loading_page& page, const rows& x) {
     auto& message = std::get<wire::message>(stored->body);
     offer(*to, page.conversation, known, p,
           {message.seq, message.ordinal, message.time, message.sender, message.device,
-           message.counter, row.value});
+           message.counter, row.value},
+          x.results[0].size());
   }
   auto moved = p.sent != page.sent || known.first != first;
   if (!stale && !moved && to->window.empty()) {

@@ -51,8 +51,11 @@ private:
 
   void seed(online_device& x);
   void resend(online_device& to);
+
+  /// Pushes the message if it is the next one. It is one of `in_a_row` that are offered together.
   void offer(online_device& to, conversation_id id, const list_entry& x, device_progress& p,
-             const stored_message& message);
+             const stored_message& message, size_t in_a_row);
+
   void announce(online_device& to, conversation_id id, const list_entry& x, device_progress& p,
                 seq_t known);
   void fall_behind(online_device& to, conversation_id id);

@@ -3,9 +3,11 @@
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/presence_book.hpp"
 #include "actors/core/inbox/presence_pace.hpp"
+#include "schema/identity.hpp"
 
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace parley::core {
@@ -58,6 +60,11 @@ public:
   /// Null for a user with whom there is nothing.
   const acquaintance* find(user_id x) {
     return people_.find(x);
+  }
+
+  /// The same by name, which is hashed only if there is anybody to find.
+  const acquaintance* find_named(std::string_view name) {
+    return people_.empty() ? nullptr : find(user_of(name));
   }
 
   bool has_blocked(user_id x) {

@@ -48,6 +48,10 @@ public:
   /// Whether one more who is no contact may be told.
   bool has_space_for_stranger() const;
 
+  bool empty() const noexcept {
+    return people_.empty();
+  }
+
   auto begin() {
     return people_.begin();
   }

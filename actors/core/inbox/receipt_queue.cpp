@@ -1,6 +1,5 @@
 #include "actors/core/inbox/receipt_queue.hpp"
 
-#include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>
@@ -69,7 +68,7 @@ void receipt_queue::send(queue& which) {
 receipt receipt_queue::make(const list_entry& x) const {
   receipt result{state_.id, {}, {std::max(x.delivered, x.box.read_seq), x.box.read_seq}};
   auto direct = x.box.kind == wire::conversation_kind::direct;
-  auto other = direct ? people_.find(user_of(x.box.title)) : nullptr;
+  auto other = direct ? people_.find_named(x.box.title) : nullptr;
   auto blocked = other != nullptr && other->blocked;
   auto close = x.wrote || (other != nullptr && other->contact);
   auto visibility = state_.visibility();
