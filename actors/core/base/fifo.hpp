@@ -47,7 +47,11 @@ public:
     return items_.end();
   }
 
-  void push_back(T x) {
+  void push_back(const T& x) {
+    items_.push_back(x);
+  }
+
+  void push_back(T&& x) {
     items_.push_back(std::move(x));
   }
 

@@ -242,10 +242,9 @@ void room::run() {
 bool room::decide_next() {
   if (backlog_.empty() || !ready(backlog_.front()))
     return false;
-  auto next = std::move(backlog_.front());
+  decide(backlog_.front());
   backlog_.pop_front();
   before_wipe_ -= before_wipe_ != 0;
-  decide(next);
   checks_.forget();
   return true;
 }

@@ -181,12 +181,10 @@ complaint session::check(const request& x) const {
     return ec::forbidden;
   if (x.number == 0 && !std::holds_alternative<wire::ack>(x.body))
     return ec::malformed;
+  if (!wire::is_any<wire::register_account, wire::set_profile>(x.body))
+    return check_request(x.body);
   auto wrong = check_request(x.body);
-  if (wrong == ec::none
-      && (std::holds_alternative<wire::register_account>(x.body)
-          || std::holds_alternative<wire::set_profile>(x.body)))
-    wrong = check_reserved(x.body);
-  return wrong;
+  return wrong != ec::none ? wrong : check_reserved(x.body);
 }
 
 complaint session::check_reserved(const wire::client_body& x) const {
