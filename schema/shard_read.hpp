@@ -23,6 +23,20 @@ struct query {
   bool last = false;
   bool whole =
     false; ///< The row with the message `range.from`, as it is stored. Not for other nodes.
+
+  /// The row at `at`, if there is one. The key is shorter than key::capacity.
+  static query of_row(const key& at) noexcept {
+    query result{{at, at}};
+    result.range.to.byte(0);
+    return result;
+  }
+
+  /// Whether no key but `range.from` is in the range. A store finds that without an iterator.
+  bool is_of_row() const noexcept {
+    auto from = range.from.bytes();
+    auto to = range.to.bytes();
+    return to.size() == from.size() + 1 && to.back() == 0 && to.starts_with(from);
+  }
 };
 
 struct read_request {

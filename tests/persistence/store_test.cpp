@@ -1,4 +1,5 @@
 #include "persistence/memory_store.hpp"
+#include "persistence/query.hpp"
 #include "persistence/rocks_store.hpp"
 #include "tests/persistence/rows.hpp"
 #include "tests/support/read_row.hpp"
@@ -64,6 +65,23 @@ BOOST_AUTO_TEST_CASE_TEMPLATE(gets_what_was_written, Store, stores) {
   BOOST_TEST(number_in(read_row(s.rows, keys::starts()).value()) == 4u);
   BOOST_TEST(number_in(read_row(s.rows, keys::message(room, 9)).value()) == 9u);
   BOOST_TEST(!read_row(s.rows, keys::message(room, 8)));
+}
+
+BOOST_AUTO_TEST_CASE_TEMPLATE(a_query_of_one_row_finds_no_other, Store, stores) {
+  Store s;
+  BOOST_TEST(write(s.rows, put(keys::member(room, {1, 1}), 5)).ok());
+  BOOST_TEST(write(s.rows, put(keys::member(room, {1, 3}), 6)).ok());
+  auto there = query::of_row(keys::member(room, {1, 1}));
+  BOOST_TEST(there.is_of_row());
+  BOOST_TEST(!query{keys::members(room)}.is_of_row());
+  // Nodes of earlier builds scan the range.
+  BOOST_TEST(numbers(s.rows, there.range) == std::vector<uint64_t>{5});
+  std::vector<row> found;
+  BOOST_TEST(run_query(s.rows, there, found).ok());
+  BOOST_TEST(run_query(s.rows, query::of_row(keys::member(room, {1, 2})), found).ok());
+  BOOST_REQUIRE(found.size() == 1u);
+  BOOST_TEST((found[0].key == there.range.from));
+  BOOST_TEST(number_in(found[0].value.bytes()) == 5u);
 }
 
 BOOST_AUTO_TEST_CASE_TEMPLATE(get_wants_the_whole_key, Store, stores) {

@@ -35,7 +35,7 @@ void inbox::start(moment now, actions& out) {
   state_.now = now;
   state_.out = &out;
   state_.use();
-  io_.load({{keys::with_prefix(keys::account(state_.id))},
+  io_.load({query::of_row(keys::account(state_.id)),
             {keys::mailboxes(state_.id), limits::conversations_at_once},
             {keys::contacts(state_.id)}},
            [this](const rows& x) {

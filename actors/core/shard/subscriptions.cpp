@@ -44,9 +44,10 @@ void subscriptions::ask(std::vector<question> questions, actions& out) {
   if (questions.empty())
     return;
   load what{shard_of(questions.front().conversation), ++tokens_, {}};
+  what.queries.reserve(3 * questions.size());
   for (auto& [conversation, x] : questions) {
     what.queries.push_back({.range = keys::messages(conversation, 0, UINT64_MAX), .last = true});
-    what.queries.push_back({keys::with_prefix(keys::member(conversation, x.user))});
+    what.queries.push_back(query::of_row(keys::member(conversation, x.user)));
     if (x.want_own)
       what.queries.push_back({keys::client_ids(conversation, x.user)});
   }
