@@ -87,7 +87,8 @@ std::optional<effect> decode_effects(const frame& bytes) {
     entry.bytes(), [&entry](raft::schema::Entry::Reader in) -> std::optional<effect> {
       effect result;
       auto rows = in.getRows();
-      result.rows.reserve(std::min<size_t>(rows.size(), entry.words().size()));
+      // One more: a replica adds the row that says how far it has applied the log.
+      result.rows.reserve(std::min<size_t>(rows.size(), entry.words().size()) + 1);
       for (auto x : rows) {
         auto name = x.getKey();
         auto value = x.getValue();

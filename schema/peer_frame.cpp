@@ -18,9 +18,10 @@ frame encode(const peer_frame& x) {
     out.setTaken(x.taken);
     auto messages = out.initLetters(count_of(x.messages));
     for (capnp::uint i = 0; i < messages.size(); ++i) {
-      messages[i].setShard(x.messages[i].group.value);
-      messages[i].setBytes(as_data(x.messages[i].bytes.bytes()));
-      messages[i].setKind(static_cast<schema::PeerFrame::Letter::Kind>(x.messages[i].kind));
+      auto letter = messages[i];
+      letter.setShard(x.messages[i].group.value);
+      letter.setBytes(as_data(x.messages[i].bytes.bytes()));
+      letter.setKind(static_cast<schema::PeerFrame::Letter::Kind>(x.messages[i].kind));
     }
     if (!x.mails.empty())
       out.setMails(as_data(x.mails.bytes()));

@@ -1,5 +1,8 @@
 #include "schema/record_parts.hpp"
 
+#include <algorithm>
+#include <memory>
+
 namespace parley::record {
 
 namespace {
@@ -465,8 +468,14 @@ std::optional<notification> decode<notification>(std::string_view bytes) {
     });
 }
 
+/// Replicas write one for each entry, so the value goes into the last word of a ready frame.
 frame encode(const counter& x) {
-  return build<schema::Counter>([&x](schema::Counter::Builder out) { out.setValue(x.value); });
+  static const auto zero = build<schema::Counter>([](schema::Counter::Builder) {});
+  auto size = zero.words().size();
+  auto words = std::make_shared_for_overwrite<uint64_t[]>(size);
+  std::copy_n(zero.words().begin(), size, words.get());
+  words[size - 1] = x.value;
+  return {std::move(words), size};
 }
 
 template <>

@@ -276,7 +276,10 @@ void replica::carry_out() {
 void replica::write(raft::output& from) {
   auto add = [](effect& to, effect&& x) {
     to.bytes += x.bytes;
-    std::move(x.rows.begin(), x.rows.end(), std::back_inserter(to.rows));
+    if (to.rows.empty())
+      to.rows = std::move(x.rows);
+    else
+      std::move(x.rows.begin(), x.rows.end(), std::back_inserter(to.rows));
   };
   effect changed;
   for (auto& x : from.committed) {
