@@ -28,17 +28,23 @@ bool cluster_world::everybody_has_everything() {
          && judge_.drained();
 }
 
-/// Behind a block nobody gets everything. A request may meet a change of leaders.
+/// Behind a block nobody gets everything. A request may meet a node that still pauses, and a block
+/// may be on its way, so it takes three rounds in which all are answered.
 void cluster_world::lift_blocks() {
   auto online = [](auto& x) { return x.who->online(); };
-  for (int round = 0; round < 3; ++round) {
+  for (int round = 0, answered = 0; round < 30 && answered < 3; ++round) {
     run_until(now.steady + 30s, [&] { return std::ranges::all_of(clients_, online); });
     if (trouble_)
       trouble_->make_peace();
+    auto open = std::make_shared<size_t>(0);
     for (auto& x : clients_)
       for (auto& other : clients_)
-        x.who->forgive(other.who->user());
+        if (x.who->user() != other.who->user()) {
+          ++*open;
+          x.who->forgive(other.who->user(), [open] { --*open; });
+        }
     run_until(now.steady + 1s, [] { return false; });
+    answered += *open == 0;
   }
 }
 

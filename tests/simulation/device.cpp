@@ -168,9 +168,9 @@ void device::meet(const std::string& other, uint64_t n) {
     say(wire::change_contact{other, all[n % std::size(all)]});
 }
 
-void device::forgive(const std::string& other) {
-  if (logged_in_ && other != user_)
-    say(wire::change_contact{other, wire::contact_change::unblock});
+void device::forgive(const std::string& other, std::function<void()> done) {
+  if (other != user_)
+    ask(wire::change_contact{other, wire::contact_change::unblock}, std::move(done));
 }
 
 void device::revise_some(uint64_t n) {

@@ -78,7 +78,7 @@ public:
   void meet(const std::string& other, uint64_t n);
 
   /// Blocks them no more.
-  void forgive(const std::string& other);
+  void forgive(const std::string& other, std::function<void()> done = {});
 
   /// Reads up to somewhere in some conversation; `n` says where.
   void read_some(uint64_t n);
