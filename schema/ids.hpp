@@ -110,9 +110,14 @@ using time_us = int64_t;
 /// Days since 1970, of UTC.
 using day_t = uint16_t;
 
+inline constexpr time_us one_day = 86'400'000'000;
+
 constexpr day_t day_of(time_us x) noexcept {
-  constexpr time_us day = 86'400'000'000;
-  return static_cast<day_t>(x / day);
+  return static_cast<day_t>(x / one_day);
+}
+
+constexpr time_us until_next_day(time_us x) noexcept {
+  return one_day - x % one_day;
 }
 
 // Ids of temporary devices begin with a mark and the day on which they were made, so that what is

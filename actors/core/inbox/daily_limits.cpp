@@ -25,10 +25,9 @@ void daily_limits::count(const check_user& x, user_checked answer) {
 
 /// Also without rows, as an answer from memory: another node may lead, and know more.
 void daily_limits::tell(const check_user& x, user_checked answer, bool allowed, effect change) {
-  constexpr time_us day = std::chrono::microseconds{std::chrono::hours{24}}.count();
   answer.counted = x.digest();
   if (!allowed)
-    answer.wait_ms = static_cast<uint32_t>((day - state_.now.trusted() % day) / 1000 + 1);
+    answer.wait_ms = static_cast<uint32_t>(until_next_day(state_.now.trusted()) / 1000 + 1);
   io_.commit(std::move(change),
              [this, to = x.asker, answer] { state_.out->rooms.push_back({to, answer}); });
 }

@@ -149,7 +149,6 @@ bool member_requests::keeps_out(const waiting_request& x) {
 }
 
 bool member_requests::let_in(const waiting_request& x) {
-  constexpr time_us day = std::chrono::microseconds{std::chrono::hours{24}}.count();
   auto user = x.from->user;
   auto now = room_.now.trusted();
   auto invited = room_.members.list_of(user, now) == wire::member_list::invited;
@@ -158,7 +157,7 @@ bool member_requests::let_in(const waiting_request& x) {
     log_.refuse(x, ec::muted);
   else if (before != nullptr && before->returned_on == day_of(now)
            && before->returns >= limits::returns_per_day)
-    log_.postpone(x, day - now % day, "you have come back to this room too often today");
+    log_.postpone(x, until_next_day(now), "you have come back to this room too often today");
   else if (checks_.of(user).full)
     log_.refuse(x, ec::too_many_conversations);
   else if (room_.members.size() >= limits::members_per_room)
