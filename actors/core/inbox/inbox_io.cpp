@@ -24,6 +24,18 @@ std::optional<query> inbox_io::rest_of(key_range all, const std::vector<row>& pa
   return query{all, limits::conversations_at_once};
 }
 
+void inbox_io::read_pages(key_range all, std::function<void(const std::vector<row>&)> each,
+                          std::function<void()> done) {
+  load({{all, limits::conversations_at_once}},
+       [this, all, each = std::move(each), done = std::move(done)](const rows& found) {
+         each(found.results[0]);
+         if (auto rest = rest_of(all, found.results[0]))
+           read_pages(rest->range, each, done);
+         else
+           done();
+       });
+}
+
 void inbox_io::hash(std::string password, std::string hash,
                     std::function<void(const hashed&)> then) {
   hashes_[++tokens_] = std::move(then);

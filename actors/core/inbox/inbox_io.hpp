@@ -25,6 +25,10 @@ public:
   /// may be more.
   static std::optional<query> rest_of(key_range all, const std::vector<row>& part);
 
+  /// Reads a range of any size: `each` gets every page, and then `done` follows.
+  void read_pages(key_range all, std::function<void(const std::vector<row>&)> each,
+                  std::function<void()> done);
+
   /// Writes `what`; `then` follows when it is durable. What is too large for one append becomes
   /// several, of which a crash may leave only the first: the row that makes the others count comes
   /// last.

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <deque>
+#include <map>
+#include <memory>
 
 namespace parley::core {
 
@@ -71,21 +73,30 @@ void listing::decide(const waiting_request& x, const wire::list_rooms& body) {
 }
 
 void listing::execute(uint64_t ticket, const list_cases& x) {
-  io_.load({{keys::cases(shard_of(state_.id))}}, [this, ticket, x](const rows& found) {
-    std::vector<std::pair<time_us, fact>> cases;
-    for (auto& row : found.results[0]) {
+  struct tally {
+    size_t count = 0;
+    std::multimap<time_us, fact> oldest;
+  };
+  auto cases = std::make_shared<tally>();
+  auto look_at = [this, x, cases](const std::vector<row>& page) {
+    for (auto& row : page) {
       auto at = row.key.bytes();
       auto known = record::decode<record::report_case>(row.value.bytes());
-      if (known && known->until > state_.now.trusted()
-          && (x.decided || known->decision == record::case_decision::open))
-        cases.emplace_back(known->opened,
-                           summary_of(keys::conversation_at_end(at.substr(0, owner_bytes)),
-                                      keys::seq_at_end(at), *known));
+      if (!known || known->until <= state_.now.trusted()
+          || (!x.decided && known->decision != record::case_decision::open))
+        continue;
+      ++cases->count;
+      cases->oldest.emplace(known->opened,
+                            summary_of(keys::conversation_at_end(at.substr(0, owner_bytes)),
+                                       keys::seq_at_end(at), *known));
+      if (cases->oldest.size() > rows_of_page(x.limit))
+        cases->oldest.erase(std::prev(cases->oldest.end()));
     }
-    std::ranges::stable_sort(cases, {}, &std::pair<time_us, fact>::first);
-    fact result{"cases", fact::list{cases.size()}};
-    for (size_t i = 0; i < std::min(cases.size(), rows_of_page(x.limit)); ++i)
-      result.facts.push_back(std::move(cases[i].second));
+  };
+  io_.read_pages(keys::cases(shard_of(state_.id)), look_at, [this, ticket, cases] {
+    fact result{"cases", fact::list{cases->count}};
+    for (auto& [opened, summary] : cases->oldest)
+      result.facts.push_back(std::move(summary));
     state_.out->outcomes.push_back({ticket, ec::none, {std::move(result)}});
   });
 }
