@@ -30,6 +30,7 @@ constexpr std::pair<char, decoder> decoders[] = {
   {'B', is_a<record::counter>},
   {'E', is_a<record::evidence>},
   {'L', is_a<record::links>},
+  {'U', is_a<record::counter>},
   {'X', is_a<record::reports_made>},
   {'a', is_a<record::account>},
   {'b', is_a<record::mailbox>},

@@ -162,6 +162,10 @@ key invitation(user_id user, conversation_id room) {
   return start(user, 'f').id(room);
 }
 
+key unlisted(user_id user, conversation_id conversation) {
+  return start(user, 'U').id(conversation);
+}
+
 key banned_file(shard_id shard, file_id file) {
   return shard_key(shard, 'B').id(file);
 }
@@ -355,6 +359,10 @@ key_range reacted(conversation_id conversation, seq_t seq) {
 
 key_range invitations(user_id user) {
   return with_prefix(start(user, 'f'));
+}
+
+key_range unlisted(user_id user) {
+  return with_prefix(start(user, 'U'));
 }
 
 key_range namings(user_id user) {

@@ -38,6 +38,7 @@
 //                | 'E' conversation seq                  Evidence
 //                | 'X' user                              ReportsMade
 //                | 'f' user conversation                 Invitation
+//                | 'U' user conversation                 Counter (unlisted, and may have the user's name or words: 1)
 //                | 'B' file                              Counter (the file is banned since then; in every shard)
 //                | 'y' file user                         KeptFile (in the user's shard)
 //                | 'z' user conversation seq             Naming
@@ -162,6 +163,7 @@ key report_case(conversation_id conversation, seq_t seq);
 key evidence(conversation_id conversation, seq_t seq);
 key reports_made(user_id user);
 key invitation(user_id user, conversation_id room);
+key unlisted(user_id user, conversation_id conversation);
 key banned_file(shard_id shard, file_id file);
 key kept_file(user_id user, file_id file);
 key naming(user_id user, conversation_id conversation, seq_t seq);
@@ -223,6 +225,7 @@ key_range hidden(conversation_id conversation, user_id user, seq_t from, seq_t t
 
 key_range reacted(conversation_id conversation, seq_t seq);
 key_range invitations(user_id user);
+key_range unlisted(user_id user);
 key_range namings(user_id user);
 key_range cases(conversation_id conversation);
 key_range cases(shard_id shard);

@@ -60,6 +60,7 @@ frame encode(const outbox& x) {
     write_id(out.initConversation(), x.conversation);
     out.setVersion(x.version);
     out.setKind(kind(x.kind));
+    out.setErases(x.erases);
     auto members = out.initMembers(static_cast<capnp::uint>(x.members.size()));
     for (capnp::uint i = 0; i < members.size(); ++i) {
       auto& member = x.members[i];
@@ -119,6 +120,7 @@ std::optional<outbox> decode<outbox>(std::string_view bytes) {
     x.invited = read_ids<user_id>(in.getInvited());
     x.wipe = read_wipe(in.getWipe());
     x.wiped = read_ids<conversation_id>(in.getWiped());
+    x.erases = in.getErases();
     return x;
   });
 }

@@ -128,6 +128,9 @@ struct Conversation {
   due @22 :Int64;
   # When an entry of the log, a ban, an invitation or a case ends next; 0: never.
   dissolvedAt @23 :Int64;
+  titledBy @24 :Id;
+  # Who gave the title; nobody: not known.
+  titledAt @25 :Int64;
 
   enum Kind {
     direct @0;
@@ -160,6 +163,8 @@ struct Pair {
     # The request stands for a first message: this one is not shown it.
     refused @5 :Int64;
     # When the other one last rejected a request of this one.
+    greeted @6 :Id;
+    # The other one, while the request has a greeting; nobody: not known.
   }
 }
 
@@ -265,6 +270,8 @@ struct Invitation {
   until @3 :Int64;
   # 0: it is over.
   members @4 :UInt32;
+  isNote @5 :Bool;
+  # Only in outbox rows. Nobody is invited: the conversation has the name or words of these users.
 }
 
 struct Mention {
@@ -358,6 +365,8 @@ struct Wipe {
   # Only those that name the file with this SHA-256.
   forget @6 :Text;
   # The name of a user whose account is deleted: it is taken out of all that is kept.
+  allWords @7 :Bool;
+  # Also the title and the greetings that `users` wrote since then.
 }
 
 struct ClientId {
@@ -478,6 +487,8 @@ struct Outbox {
   wipe @12 :Wipe;
   wiped @13 :List(Id);
   # The conversations that are to do it; none: all of each user whom the wipe names.
+  erases @14 :Bool;
+  # It takes erased words out of the lists of users: an operator waits for it.
 
   struct Change {
     user @0 :Id;

@@ -12,11 +12,18 @@ void write_side(schema::Pair::Side::Builder out, const pair::side& x) {
   out.setUnheard(x.unheard);
   out.setUnspoken(x.unspoken);
   out.setRefused(x.refused);
+  if (x.greeted)
+    write_id(out.initGreeted(), x.greeted);
 }
 
 pair::side read_side(schema::Pair::Side::Reader in) {
-  return {in.getAsked(),   string(in.getGreeting()), in.getBlocked(),
-          in.getUnheard(), in.getUnspoken(),         in.getRefused()};
+  return {in.getAsked(),
+          string(in.getGreeting()),
+          in.getBlocked(),
+          in.getUnheard(),
+          in.getUnspoken(),
+          in.getRefused(),
+          read_id<user_id>(in.getGreeted())};
 }
 
 void write_pair(schema::Pair::Builder out, const pair& x) {
@@ -85,6 +92,9 @@ frame encode(const conversation& x) {
     out.setLogged(x.logged);
     out.setDue(x.due);
     out.setDissolvedAt(x.dissolved_at);
+    if (x.titled_by)
+      write_id(out.initTitledBy(), x.titled_by);
+    out.setTitledAt(x.titled_at);
   });
 }
 
@@ -117,7 +127,9 @@ std::optional<conversation> decode<conversation>(std::string_view bytes) {
                           in.getNewcomers(),
                           in.getLogged(),
                           in.getDue(),
-                          in.getDissolvedAt()};
+                          in.getDissolvedAt(),
+                          read_id<user_id>(in.getTitledBy()),
+                          in.getTitledAt()};
     });
 }
 

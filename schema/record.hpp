@@ -120,6 +120,7 @@ struct pair {
     bool unheard = false;  ///< The other one is not shown the request.
     bool unspoken = false; ///< The request stands for a first message: this one is not shown it.
     time_us refused = 0;   ///< When the other one last rejected a request of this one.
+    user_id greeted{};     ///< The other one, while there is a greeting; nobody: not known.
 
     friend bool operator==(const side&, const side&) = default;
   };
@@ -159,6 +160,8 @@ struct conversation {
   uint64_t logged = 0;                                ///< Entries that its log ever had.
   time_us due = 0;          ///< When something that it keeps for a time ends next; 0: never.
   time_us dissolved_at = 0; ///< 0: not known.
+  user_id titled_by{};      ///< Who gave the title; nobody: not known.
+  time_us titled_at = 0;
 };
 
 /// A membership: from the event that let the user in to the one that let them
@@ -264,6 +267,7 @@ struct invitation {
   std::string by{};
   time_us until = 0; ///< 0: it is over.
   uint32_t members = 0;
+  bool is_note = false; ///< Invites nobody: the conversation has the user's name or words.
 };
 
 /// A message mentions a user.
@@ -332,8 +336,9 @@ struct wipe {
   std::vector<user_id> users{};
   time_us since = 0;
   time_us until = 0;
-  std::string file{};   ///< Only those that name the file with this SHA-256.
-  std::string forget{}; ///< The name of a deleted account: it is taken out of all that is kept.
+  std::string file{};     ///< Only those that name the file with this SHA-256.
+  std::string forget{};   ///< The name of a deleted account: it is taken out of all that is kept.
+  bool all_words = false; ///< Also the title and the greetings that `users` wrote since then.
 };
 
 struct client_id {
@@ -516,6 +521,7 @@ struct outbox {
   std::vector<user_id> invited{};
   record::wipe wipe{};
   std::vector<conversation_id> wiped{}; ///< Those that are to do it; none: all of `wipe.users`.
+  bool erases = false; ///< Takes erased words out of the lists of users: an operator waits for it.
 };
 
 struct counter {

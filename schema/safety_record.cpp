@@ -34,11 +34,16 @@ void write_invitation(schema::Invitation::Builder out, const invitation& x) {
   set_text(out.initBy(count_of(x.by)), x.by);
   out.setUntil(x.until);
   out.setMembers(x.members);
+  out.setIsNote(x.is_note);
 }
 
 invitation read_invitation(schema::Invitation::Reader in) {
-  return {read_id<conversation_id>(in.getRoom()), string(in.getTitle()), string(in.getBy()),
-          in.getUntil(), in.getMembers()};
+  return {read_id<conversation_id>(in.getRoom()),
+          string(in.getTitle()),
+          string(in.getBy()),
+          in.getUntil(),
+          in.getMembers(),
+          in.getIsNote()};
 }
 
 frame encode(const invitation& x) {
@@ -185,6 +190,7 @@ void write_wipe(schema::Wipe::Builder out, const wipe& x) {
   out.setUntil(x.until);
   out.setFile(as_data(x.file));
   set_text(out.initForget(count_of(x.forget)), x.forget);
+  out.setAllWords(x.all_words);
 }
 
 wipe read_wipe(schema::Wipe::Reader in) {
@@ -194,7 +200,8 @@ wipe read_wipe(schema::Wipe::Reader in) {
           in.getSince(),
           in.getUntil(),
           string(in.getFile()),
-          string(in.getForget())};
+          string(in.getForget()),
+          in.getAllWords()};
 }
 
 } // namespace parley::record
