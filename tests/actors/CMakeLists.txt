@@ -32,7 +32,7 @@ parley_test(NAME inbox_test
           core/inbox/list_places_test.cpp core/inbox/online_times_test.cpp
           core/inbox/presence_book_test.cpp core/inbox/presence_pace_test.cpp
           core/inbox/receipt_queue_test.cpp
-          core/inbox/inbox_catch_up_test.cpp
+          core/inbox/inbox_catch_up_test.cpp core/inbox/inbox_erasing_test.cpp
   LIBS parley_core parley_persistence)
 
 parley_test(NAME core_test

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/account_closing.hpp"
 
+#include "actors/core/base/page.hpp"
 #include "actors/core/inbox/erasing.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
@@ -14,11 +15,6 @@
 namespace parley::core {
 
 namespace {
-
-/// That of the outbox row: in the user's shard, and no conversation has it.
-conversation_id place_of(user_id x) {
-  return {x.high, x.low};
-}
 
 /// What ends it, from this side; nothing if there is nothing to end.
 std::optional<wire::contact_change> end_of(const record::contact& x) {
@@ -84,20 +80,15 @@ void account_closing::close(const std::function<void(effect)>& write) {
   account.keys.clear();
   account.profile = {};
   account.visibility = wire::visibility::nobody;
-  record::outbox row{place_of(state_.id),
-                     static_cast<uint64_t>(account.closed),
-                     wire::conversation_kind::direct,
-                     {}};
-  row.closing = state_.id;
+  record::outbox reminder;
+  reminder.closing = state_.id;
   effect change;
-  change.put(keys::outbox(row.conversation, row.version), record::encode(row));
+  auto tell = put_outbox(state_, {reminder}, change);
   auto rest = devices_.forget(all);
   for (auto& x : rest.rows)
     change.put(x.key, std::move(x.value));
   write(std::move(change));
-  io_.commit({}, [this, row = std::move(row)]() mutable {
-    state_.out->tell_relay(shard_of(state_.id), outbox_added{std::move(row), {}, 0});
-  });
+  io_.commit({}, std::move(tell));
 }
 
 void account_closing::on(const closing_due& x) {
@@ -129,8 +120,7 @@ void account_closing::leave_some() {
 }
 
 void account_closing::ask(conversation_id room, const wire::client_body& what) const {
-  auto who = std::make_shared<const origin>(
-    origin{{}, state_.id, {}, state_.account->role, state_.account->name});
+  auto who = std::make_shared<const origin>(on_behalf_of(state_.account->name));
   auto bytes = wire::encode(wire::client_frame{0, what});
   auto body = std::move(wire::decode_client(bytes)->body);
   state_.out->rooms.push_back({room, requests{std::move(who), {{0, std::move(body), bytes}}}});
@@ -150,42 +140,77 @@ std::vector<user_id> account_closing::acquaintances() const {
   return {all.begin(), all.end()};
 }
 
-/// Of the user only the name's hash is left, so that nobody else takes it. The rooms recall what
-/// the user wrote, and forget the name.
+/// Rows that take the user out of these lists, for good.
+std::vector<record::outbox> account_closing::farewells() const {
+  record::contact gone{state_.id, std::string{deleted_name}, UINT64_MAX, wire::contact_state::none,
+                       state_.now.wall};
+  auto all = acquaintances();
+  std::vector<record::outbox> rows;
+  for (auto some : parts_of(all, limits::page_rows)) {
+    auto& row = rows.emplace_back();
+    for (auto user : some)
+      row.contacts.push_back({user, gone});
+    row.erases = true;
+  }
+  return rows;
+}
+
+/// The rooms recall what the user wrote, and forget the name. The account loses it last: a later
+/// life that still finds it begins again.
 void account_closing::finish(const closing_due& x) {
-  io_.load({{keys::online_sessions(state_.id)},
-            {keys::invitations(state_.id)},
-            {keys::with_prefix(keys::reports_made(state_.id))}},
-           [this, x](const rows& found) {
-             auto& account = *state_.account;
-             effect change;
-             record::wipe what{
-               std::string{service_name}, {}, {state_.id}, 0, wire::for_ever, {}, account.name};
-             auto again = account.name.empty();
-             auto tell = order_wipes(
-               state_, what, again ? std::vector<conversation_id>{} : state_.list.ids(), change);
-             auto part =
-               order_farewells(state_, again ? std::vector<user_id>{} : acquaintances(), change);
-             for (auto& rows : found.results)
-               for (auto& row : rows)
-                 change.erase(row.key);
-             for (auto id : state_.list.ids())
-               change.erase(keys::mailbox(state_.id, id));
-             contacts_.any([&](const record::contact& y) {
-               change.erase(keys::contact(state_.id, y.user));
-               return false;
-             });
-             account.name.clear();
-             account.reached.clear();
-             account.created = account.last_seen = 0;
-             change.put(keys::account(state_.id), record::encode(account));
-             io_.commit(std::move(change), [this, x, tell, part] {
-               tell();
-               part();
-               state_.out->tell_relay(shard_of(x.conversation),
-                                      outbox_confirmed{x.conversation, x.version, state_.id});
-             });
-           });
+  if (std::exchange(finishing_, true))
+    return;
+  auto& name = state_.account->name;
+  if (name.empty()) // Only the confirmation was lost.
+    return erase_notes(x);
+  record::wipe what{.by = std::string{service_name},
+                    .users = {state_.id},
+                    .until = wire::for_ever,
+                    .forget = name,
+                    .all_words = true};
+  order_wipes(state_, io_, what, [this, x](size_t) { erase_notes(x); });
+}
+
+void account_closing::erase_notes(const closing_due& x) {
+  auto erase_page = [this](const std::vector<row>& page) {
+    effect change;
+    for (auto& row : page)
+      change.erase(row.key);
+    io_.commit(std::move(change), [] {});
+  };
+  io_.read_pages(keys::unlisted(state_.id), erase_page, [this, x] {
+    io_.load({{keys::online_sessions(state_.id)},
+              {keys::invitations(state_.id)},
+              {keys::with_prefix(keys::reports_made(state_.id))}},
+             [this, x](const rows& found) { erase_the_rest(x, found); });
+  });
+}
+
+/// Of the user only the name's hash is left, so that nobody else takes it.
+void account_closing::erase_the_rest(const closing_due& x, const rows& found) {
+  auto& account = *state_.account;
+  effect change;
+  auto tell_farewells =
+    put_outbox(state_, account.name.empty() ? std::vector<record::outbox>{} : farewells(), change);
+  for (auto& rows : found.results)
+    for (auto& row : rows)
+      change.erase(row.key);
+  for (auto id : state_.list.ids())
+    change.erase(keys::mailbox(state_.id, id));
+  contacts_.any([&](const record::contact& y) {
+    change.erase(keys::contact(state_.id, y.user));
+    return false;
+  });
+  account.name.clear();
+  account.reached.clear();
+  account.created = account.last_seen = 0;
+  change.put(keys::account(state_.id), record::encode(account));
+  io_.commit(std::move(change), [this, x, tell_farewells] {
+    finishing_ = false;
+    tell_farewells();
+    state_.out->tell_relay(shard_of(x.conversation),
+                           outbox_confirmed{x.conversation, x.version, state_.id});
+  });
 }
 
 } // namespace parley::core

@@ -28,13 +28,17 @@ private:
   void leave_some();
   void ask(conversation_id room, const wire::client_body& what) const;
   std::vector<user_id> acquaintances() const;
+  std::vector<record::outbox> farewells() const;
   void finish(const closing_due& x);
+  void erase_notes(const closing_due& x);
+  void erase_the_rest(const closing_due& x, const rows& found);
 
   inbox_state& state_;
   inbox_io& io_;
   known_devices& devices_;
   user_contacts& contacts_;
   known_devices::disconnect disconnect_;
+  bool finishing_ = false; ///< The relay may ask again meanwhile.
 };
 
 } // namespace parley::core

@@ -67,6 +67,8 @@ const record::contact* contact_book::learn(const record::contact& x) {
   if (known != nullptr && x.version <= known->version)
     return nullptr;
   auto now = x;
+  if (known != nullptr && x.name.empty())
+    now.name = known->name;
   if (known != nullptr && !says_nothing(x))
     now.remark = known->remark;
   load(std::move(now));
@@ -75,7 +77,10 @@ const record::contact* contact_book::learn(const record::contact& x) {
 
 const record::contact* contact_book::remark(user_id user, std::string_view text) {
   auto at = rows_.find(user);
-  if (at == rows_.end() || says_nothing(at->second))
+  if (at == rows_.end())
+    return nullptr;
+  auto deletes = text.empty() && !at->second.remark.empty();
+  if (says_nothing(at->second) && !deletes)
     return nullptr;
   at->second.remark = text;
   return &at->second;

@@ -19,10 +19,10 @@ class contact_book {
 public:
   void load(record::contact x);
 
-  /// Takes what is news; null if it is not.
+  /// Takes what is news; null if it is not. News without a name leave the one that is known.
   const record::contact* learn(const record::contact& x);
 
-  /// Null if nothing is between the two.
+  /// Null if nothing is between the two. The remark on a request that ran out can be deleted.
   const record::contact* remark(user_id user, std::string_view text);
 
   /// Ends requests that nobody answered in time; gives who it was.

@@ -1,84 +1,108 @@
 #include "actors/core/inbox/erasing.hpp"
 
+#include "actors/core/base/page.hpp"
 #include "schema/avatar.hpp"
 #include "schema/identity.hpp"
 
 #include <algorithm>
-#include <span>
+#include <memory>
 
 namespace parley::core {
 
 namespace {
 
-/// A row of this inbox: in the user's shard, under an id that no conversation has.
-record::outbox next_row(inbox_state& state) {
-  state.ordered_at = std::max(state.ordered_at + 1, state.now.wall);
-  return {{state.id.high, state.id.low},
-          static_cast<uint64_t>(state.ordered_at) | keys::outbox_of_time,
-          wire::conversation_kind::direct,
-          {}};
+/// Writes the rows by themselves, and tells the relay.
+void post(inbox_state& state, inbox_io& io, std::vector<record::outbox> rows) {
+  effect change;
+  auto tell = put_outbox(state, std::move(rows), change);
+  io.commit(std::move(change), std::move(tell));
 }
 
-std::function<void()> put_rows(inbox_state& state, std::vector<record::outbox> rows,
-                               effect& change) {
-  for (auto& row : rows)
+std::vector<record::outbox> wipes_in(const std::vector<conversation_id>& all,
+                                     const record::wipe& what) {
+  std::vector<record::outbox> rows;
+  for (auto some : parts_of(all, limits::page_rows)) {
+    auto& row = rows.emplace_back();
+    row.wipe = what;
+    row.wiped.assign(some.begin(), some.end());
+  }
+  return rows;
+}
+
+bool is_erasure(const row& x) {
+  auto order = record::decode<record::outbox>(x.value.bytes());
+  auto frees_file = [](const record::named_file& y) { return !y.named; };
+  return order
+         && (order->wipe.by == service_name || order->closing || order->erases
+             || std::ranges::any_of(order->namings, frees_file));
+}
+
+} // namespace
+
+std::function<void()> put_outbox(inbox_state& state, std::vector<record::outbox> rows,
+                                 effect& change) {
+  for (auto& row : rows) {
+    state.ordered_at = std::max(state.ordered_at + 1, state.now.wall);
+    row.conversation = {state.id.high, state.id.low};
+    row.version = static_cast<uint64_t>(state.ordered_at) | keys::outbox_of_time;
     change.put(keys::outbox(row.conversation, row.version), record::encode(row));
+  }
   return [&state, rows = std::move(rows)] {
     for (auto& row : rows)
       state.out->tell_relay(shard_of(state.id), outbox_added{row, {}, 0});
   };
 }
 
-/// The part of `all` that begins at `from` and fits one row.
-template <class T>
-std::vector<T> part_of(const std::vector<T>& all, size_t from) {
-  auto part = std::span{all}.subspan(from, std::min(limits::page_rows, all.size() - from));
-  return {part.begin(), part.end()};
+void note_unlisted(const inbox_state& state, conversation_id id, effect& change) {
+  if (state.is_open())
+    change.put(keys::unlisted(state.id, id), record::encode(record::counter{1}));
 }
 
-} // namespace
-
-std::function<void()> order_wipes(inbox_state& state, const record::wipe& what,
-                                  const std::vector<conversation_id>& in, effect& change) {
-  std::vector<record::outbox> rows;
-  for (size_t from = 0; from < in.size(); from += limits::page_rows) {
-    auto& row = rows.emplace_back(next_row(state));
-    row.wipe = what;
-    row.wiped = part_of(in, from);
-  }
-  return put_rows(state, std::move(rows), change);
+/// The notes are read when all earlier writes are durable, so nothing that drops out is missed.
+void order_wipes(inbox_state& state, inbox_io& io, const record::wipe& what,
+                 std::function<void(size_t)> then) {
+  auto listed = state.list.ids();
+  std::ranges::sort(listed);
+  post(state, io, wipes_in(listed, what));
+  auto count = std::make_shared<size_t>(listed.size());
+  auto order_page = [&state, &io, what, count,
+                     listed = std::move(listed)](const std::vector<row>& page) {
+    std::vector<conversation_id> more;
+    for (auto& row : page)
+      if (auto id = keys::conversation_at_end(row.key.bytes());
+          !std::binary_search(listed.begin(), listed.end(), id))
+        more.push_back(id);
+    *count += more.size();
+    post(state, io, wipes_in(more, what));
+  };
+  auto finish = [&io, count, then = std::move(then)] {
+    io.commit({}, [count, then] { then(*count); });
+  };
+  io.commit({}, [&state, &io, order_page, finish] {
+    io.read_pages(keys::unlisted(state.id), order_page, finish);
+  });
 }
 
-std::function<void()> order_farewells(inbox_state& state, const std::vector<user_id>& to,
-                                      effect& change) {
-  record::contact gone{state.id, std::string{deleted_name}, UINT64_MAX, wire::contact_state::none,
-                       state.now.wall};
-  std::vector<record::outbox> rows;
-  for (size_t from = 0; from < to.size(); from += limits::page_rows) {
-    auto& row = rows.emplace_back(next_row(state));
-    for (auto user : part_of(to, from))
-      row.contacts.push_back({user, gone});
-  }
-  return put_rows(state, std::move(rows), change);
-}
-
-erasing::erasing(inbox_state& state, inbox_io& io) : state_(state), io_(io) {
+erasing::erasing(inbox_state& state, inbox_io& io, user_contacts& contacts)
+    : state_(state), io_(io), contacts_(contacts) {
   // nop
 }
 
 void erasing::execute(uint64_t ticket, const erase_user& x) {
-  auto in = state_.list.ids();
-  effect change;
-  if (x.since == 0) {
-    state_.account->profile = {};
-    change = state_.account_row();
-  }
-  record::wipe what{std::string{service_name}, {}, {state_.id}, x.since, wire::for_ever};
-  auto tell = order_wipes(state_, what, in, change);
-  io_.commit(std::move(change), [this, ticket, tell, count = in.size()] {
-    tell();
-    state_.out->outcomes.push_back({ticket, ec::none, {{"conversations", count}}});
-  });
+  record::wipe what{.by = std::string{service_name},
+                    .users = {state_.id},
+                    .since = x.since,
+                    .until = wire::for_ever,
+                    .all_words = true};
+  auto order = [this, ticket, what] {
+    order_wipes(state_, io_, what, [this, ticket](size_t count) {
+      state_.out->outcomes.push_back({ticket, ec::none, {{"conversations", count}}});
+    });
+  };
+  if (x.since != 0)
+    return order();
+  state_.account->profile = {};
+  io_.commit(state_.account_row(), [this, order] { contacts_.forget_remarks(order); });
 }
 
 /// The ban is durable before the keepers are read: nobody becomes one in between.
@@ -92,29 +116,29 @@ void erasing::execute(uint64_t ticket, const erase_file& x) {
           record::encode(record::counter{static_cast<uint64_t>(state_.now.wall)}));
   record::wipe what{.by = std::string{service_name}, .until = wire::for_ever, .file = x.hash};
   io_.commit(std::move(ban), [this, ticket, what, keepers = keys::keepers(shard, file->id())] {
-    io_.load({{keepers}}, [this, ticket, what](const rows& found) {
-      order_keepers(ticket, what, found.results[0]);
-    });
+    order_keepers(ticket, what, keepers);
   });
 }
 
-void erasing::order_keepers(uint64_t ticket, const record::wipe& what,
-                            const std::vector<row>& keepers) {
-  std::vector<user_id> users;
-  users.reserve(keepers.size());
-  for (auto& row : keepers)
-    users.push_back(keys::user_at_end(row.key.bytes()));
-  std::vector<record::outbox> rows;
-  for (size_t from = 0; from < users.size(); from += limits::page_rows) {
-    auto& row = rows.emplace_back(next_row(state_));
-    row.wipe = what;
-    row.wipe.users = part_of(users, from);
-  }
-  effect change;
-  auto tell = put_rows(state_, std::move(rows), change);
-  io_.commit(std::move(change), [this, ticket, tell, count = users.size()] {
-    tell();
-    state_.out->outcomes.push_back({ticket, ec::none, {{"keepers", count}}});
+void erasing::order_keepers(uint64_t ticket, const record::wipe& what, key_range keepers) {
+  auto count = std::make_shared<size_t>(0);
+  auto order_page = [this, what, count](const std::vector<row>& page) {
+    std::vector<record::outbox> rows;
+    for (auto some : parts_of(page, limits::page_rows)) {
+      auto& order = rows.emplace_back().wipe = what;
+      for (auto& row : some)
+        order.users.push_back(keys::user_at_end(row.key.bytes()));
+    }
+    *count += page.size();
+    post(state_, io_, std::move(rows));
+  };
+  io_.read_pages(keepers, order_page, [this, ticket, count] { report(ticket, "keepers", *count); });
+}
+
+/// Once all that was written is durable, and this node is known to lead.
+void erasing::report(uint64_t ticket, std::string_view what, size_t count) {
+  io_.commit({}, [this, ticket, what, count] {
+    state_.out->outcomes.push_back({ticket, ec::none, {{what, count}}});
   });
 }
 
@@ -123,32 +147,23 @@ void erasing::on(const wipe_order& x) {
   state_.use();
   auto what = *x.what;
   what.users = {state_.id};
-  effect change;
   auto picture = state_.account ? avatar_file(state_.account->profile.avatar) : std::nullopt;
   if (picture && picture->hash_bytes() == what.file) {
     state_.account->profile.avatar.clear();
-    change = state_.account_row();
+    io_.commit(state_.account_row(), [] {});
   }
-  auto tell = order_wipes(state_, what, state_.list.ids(), change);
-  io_.commit(std::move(change), [this, tell, done = x.confirms] {
-    tell();
+  order_wipes(state_, io_, what, [this, done = x.confirms](size_t) {
     state_.out->tell_relay(shard_of(done.conversation), done);
   });
 }
 
 void erasing::execute(uint64_t ticket, const count_erasures&) {
-  io_.load({{keys::outbox(shard_of(state_.id))}}, [this, ticket](const rows& found) {
-    auto count = std::ranges::count_if(found.results[0], [](const row& x) {
-      auto order = record::decode<record::outbox>(x.value.bytes());
-      auto frees_file = [](const record::named_file& y) { return !y.named; };
-      return order
-             && (order->wipe.by == service_name || order->closing
-                 || std::ranges::any_of(order->namings, frees_file));
-    });
-    io_.commit({}, [this, ticket, count] {
-      state_.out->outcomes.push_back({ticket, ec::none, {{"erasures", count}}});
-    });
-  });
+  auto count = std::make_shared<size_t>(0);
+  auto count_page = [count](const std::vector<row>& page) {
+    *count += static_cast<size_t>(std::ranges::count_if(page, is_erasure));
+  };
+  io_.read_pages(keys::outbox(shard_of(state_.id)), count_page,
+                 [this, ticket, count] { report(ticket, "erasures", *count); });
 }
 
 } // namespace parley::core

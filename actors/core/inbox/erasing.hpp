@@ -1,20 +1,28 @@
 #pragma once
 
 #include "actors/core/inbox/inbox_io.hpp"
+#include "actors/core/inbox/user_contacts.hpp"
 
 #include <functional>
 #include <vector>
 
 namespace parley::core {
 
-/// Outbox rows that order a wipe in these conversations (core/room/wipes.hpp). They are put into
-/// `change`; what is given tells the relay of them, once that is durable.
-std::function<void()> order_wipes(inbox_state& state, const record::wipe& what,
-                                  const std::vector<conversation_id>& in, effect& change);
+/// Numbers outbox rows of this inbox, and puts them into `change`. They stand in the user's shard,
+/// under the user's id, which no conversation has. What is given tells the relay of them; call it
+/// once they are durable.
+std::function<void()> put_outbox(inbox_state& state, std::vector<record::outbox> rows,
+                                 effect& change);
 
-/// Likewise, rows that take the user out of the lists of all who know them, for good.
-std::function<void()> order_farewells(inbox_state& state, const std::vector<user_id>& to,
-                                      effect& change);
+/// Notes a conversation that may have the name or the words of the user, and is not in the list:
+/// it dropped out, or the user only asked, was invited or is banned there. Nothing is noted once
+/// the account is closed, so its deletion finds all notes on the disk.
+void note_unlisted(const inbox_state& state, conversation_id id, effect& change);
+
+/// Orders a wipe (core/room/wipes.hpp) in all conversations of the user, listed and unlisted. When
+/// the orders are durable, `then` gets their number.
+void order_wipes(inbox_state& state, inbox_io& io, const record::wipe& what,
+                 std::function<void(size_t)> then);
 
 /// An operator erases all of a user, or a file. Each step is an outbox row, so a new leader goes
 /// on with it:
@@ -24,7 +32,7 @@ std::function<void()> order_farewells(inbox_state& state, const std::vector<user
 ///   erase_user --> the user's inbox ----------------------------------------+
 class erasing {
 public:
-  erasing(inbox_state& state, inbox_io& io);
+  erasing(inbox_state& state, inbox_io& io, user_contacts& contacts);
 
   void execute(uint64_t ticket, const erase_user& x);
 
@@ -36,10 +44,12 @@ public:
   void on(const wipe_order& x);
 
 private:
-  void order_keepers(uint64_t ticket, const record::wipe& what, const std::vector<row>& keepers);
+  void order_keepers(uint64_t ticket, const record::wipe& what, key_range keepers);
+  void report(uint64_t ticket, std::string_view what, size_t count);
 
   inbox_state& state_;
   inbox_io& io_;
+  user_contacts& contacts_;
 };
 
 } // namespace parley::core

@@ -25,7 +25,7 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       closing_(state_, io_, devices_, contacts_,
                [this](auto& which, ec why) { disconnect(which, why); }),
       listing_(state_, io_), privacy_(state_, io_, presence_, receipts_),
-      limits_(state_, io_, presence_), erasing_(state_, io_) {
+      limits_(state_, io_, presence_), erasing_(state_, io_, contacts_) {
   // nop
 }
 

@@ -97,11 +97,12 @@ void inbox::leave_one_of_too_many() {
 void inbox::forget_past() {
   constexpr std::chrono::microseconds a_while = limits::left_known_for;
   auto id = state_.places.past_to_forget(state_.now.wall - a_while.count());
-  if (!id || !state_.account)
+  if (!id || !state_.is_open()) // Deleting an account goes through the whole list.
     return;
   auto at = state_.list.find(*id);
   effect change;
   change.erase(keys::mailbox(state_.id, *id));
+  note_unlisted(state_, *id, change);
   for (auto& x : state_.account->devices)
     change.erase(keys::cursor(state_.id, x.id, *id));
   for (auto& x : state_.devices)

@@ -1,6 +1,7 @@
 #include "actors/core/inbox/privacy.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/inbox/erasing.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 
@@ -72,8 +73,18 @@ std::vector<record::invitation> privacy::standing(const std::vector<row>& found,
 
 void privacy::on(const invitation_news& x) {
   state_.use();
-  io_.load({{keys::invitations(state_.id)}}, [this, x](const rows& found) {
+  auto confirm = [this, what = outbox_confirmed{x.what.room, x.version, state_.id}] {
+    state_.out->tell_relay(shard_of(what.conversation), what);
+  };
+  if (x.what.is_note) {
+    effect note;
+    note_unlisted(state_, x.what.room, note);
+    return io_.commit(std::move(note), confirm);
+  }
+  io_.load({{keys::invitations(state_.id)}}, [this, x, confirm](const rows& found) {
     effect change;
+    if (x.what.until != 0) // The room has the name also if the invitation is dropped.
+      note_unlisted(state_, x.what.room, change);
     auto all = standing(found.results[0], change);
     auto known = std::erase_if(all, [&x](auto& y) { return y.room == x.what.room; }) != 0;
     auto at = keys::invitation(state_.id, x.what.room);
@@ -85,11 +96,10 @@ void privacy::on(const invitation_news& x) {
       change.put(at, record::encode(x.what));
     else if (x.what.until == 0)
       change.erase(at);
-    io_.commit(std::move(change), [this, x, is_news = comes ? !known : x.what.until == 0] {
+    io_.commit(std::move(change), [this, x, confirm, is_news = comes ? !known : x.what.until == 0] {
       if (is_news)
         state_.show_everywhere({wire::encode_answer(0, show_invitation(x.what))});
-      state_.out->tell_relay(shard_of(x.what.room),
-                             outbox_confirmed{x.what.room, x.version, state_.id});
+      confirm();
     });
   });
 }

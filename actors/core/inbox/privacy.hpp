@@ -16,7 +16,8 @@ public:
   void decide(const waiting_request& x, const wire::ask_privacy& body);
   void decide(const waiting_request& x, const wire::list_invitations& body);
 
-  /// Those of blocked users are dropped.
+  /// Those of blocked users are dropped. Also takes the notes of rooms that have the name of a
+  /// stranger.
   void on(const invitation_news& x);
 
 private:

@@ -46,7 +46,8 @@ void user_contacts::take(const contact_news& x, std::function<void(bool)> change
     auto news = x.what;
     auto was_blocked = people_.has_blocked(news.user);
     news.seen = news.blocked ? people_.last_seen_by(news.user) : 0;
-    if (book_.learn(news) == nullptr)
+    auto too_late = news.name.empty() && !state_.is_open(); // It would leave a row behind.
+    if (too_late || book_.learn(news) == nullptr)
       return io_.commit({}, confirm);
     people_.on(news);
     changed(was_blocked != news.blocked);
@@ -66,7 +67,7 @@ void user_contacts::write(effect change, std::vector<user_id> who, std::function
   expect_next();
   io_.commit(std::move(change), [this, who = std::move(who), then = std::move(then)] {
     for (auto user : who)
-      if (auto x = book_.find(user))
+      if (auto x = book_.find(user); x != nullptr && !x->name.empty())
         state_.show_everywhere({wire::encode_answer(0, show_contact(*x))});
     then();
   });
@@ -87,6 +88,16 @@ void user_contacts::decide(const waiting_request& x, const wire::change_contact&
 
 void user_contacts::decide(const waiting_request& x, const wire::list_contacts& body) {
   when_known([this, x, body] { io_.answer_from_memory(x, book_.page(body)); });
+}
+
+void user_contacts::forget_remarks(std::function<void()> then) {
+  when_known([this, then = std::move(then)] {
+    std::vector<user_id> who;
+    for (auto& [user, x] : book_)
+      if (!x.remark.empty() && book_.remark(user, {}) != nullptr)
+        who.push_back(user);
+    write({}, std::move(who), then);
+  });
 }
 
 void user_contacts::tick() {

@@ -23,6 +23,9 @@ public:
   void decide(const waiting_request& x, const wire::change_contact& body);
   void decide(const waiting_request& x, const wire::list_contacts& body);
 
+  /// Deletes all of the user's remarks; `then` follows when that is durable.
+  void forget_remarks(std::function<void()> then);
+
   /// Reads them first, if need be: few connections ever look at them.
   void when_known(std::function<void()> then);
 

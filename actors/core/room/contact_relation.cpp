@@ -123,6 +123,23 @@ bool contact_relation::forget_knock(side who) {
   return changed().changed;
 }
 
+bool contact_relation::address_greeting(side who, user_id to) {
+  if (of(who).greeting.empty())
+    return false;
+  of(who).greeted = to;
+  return true;
+}
+
+user_id contact_relation::forget_greeting(user_id from, time_us since) {
+  for (auto* x : {&now_.lower, &now_.higher})
+    if (auto to = x->greeted; to && to != from && x->asked >= since) {
+      settle(*x);
+      changed();
+      return to;
+    }
+  return {};
+}
+
 /// Who made them contacts has spoken last.
 contact_relation::outcome contact_relation::befriend(side last, time_us now) {
   auto result = changed();

@@ -61,6 +61,14 @@ public:
   /// Takes that back. Whether it is news.
   bool forget_knock(side who);
 
+  /// Notes whom the greeting of this side is for: a relation without a chat has no members that
+  /// would say so. False if there is no greeting.
+  bool address_greeting(side who, user_id to);
+
+  /// Withdraws the request of `from`, if it has a greeting and was made at `since` or later. Gives
+  /// whom it was for; nobody if there was none.
+  user_id forget_greeting(user_id from, time_us since);
+
   /// A version for another change of the direct chat.
   uint64_t next_version() {
     changed();

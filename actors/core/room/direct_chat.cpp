@@ -73,6 +73,15 @@ record::outbox contact_changes(const room_state& room, const person& one, const 
   return result;
 }
 
+void tell_without_greeting(room_state& room, room_log& log, const person& one, const person& other,
+                           const contact_relation& before) {
+  log.put_conversation();
+  auto row = contact_changes(room, one, other, before);
+  row.erases = true;
+  if (!row.contacts.empty())
+    log.put_outbox({std::move(row), {}, 0});
+}
+
 } // namespace
 
 void make_direct(room_state& room, room_log& log, const origin& from, const person& to,
@@ -140,10 +149,15 @@ void forget_knock(room_state& room, room_log& log, user_id knocker) {
   auto before = room.relation;
   if (!room.relation.forget_knock(contact_relation::side_of(knocker, other)))
     return;
-  log.put_conversation();
   auto named = [&room](user_id x) { return person{x, room.members.find(x)->name}; };
-  if (auto row = contact_changes(room, named(knocker), named(other), before); !row.contacts.empty())
-    log.put_outbox({std::move(row), {}, 0});
+  tell_without_greeting(room, log, named(knocker), named(other), before);
+}
+
+void forget_greeting(room_state& room, room_log& log, user_id from, time_us since,
+                     std::string_view name) {
+  auto before = room.relation;
+  if (auto to = room.relation.forget_greeting(from, since))
+    tell_without_greeting(room, log, {from, std::string{name}}, {to, {}}, before);
 }
 
 } // namespace parley::core

@@ -39,4 +39,9 @@ void tell_contacts(room_state& room, room_log& log, const contact_changer& by, c
 /// If the first message of `knocker` stands for a contact request, it does not any more.
 void forget_knock(room_state& room, room_log& log, user_id knocker);
 
+/// Withdraws the request of `from`, if it has a greeting and was made at `since` or later. The room
+/// may know no names: the other one's list keeps the name that it has, unless `name` gives one.
+void forget_greeting(room_state& room, room_log& log, user_id from, time_us since,
+                     std::string_view name);
+
 } // namespace parley::core

@@ -1,5 +1,7 @@
 #include "actors/core/room/forgetting.hpp"
 
+#include "actors/core/base/page.hpp"
+#include "actors/core/room/direct_chat.hpp"
 #include "actors/core/room/membership.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "actors/core/timeline/visibility.hpp"
@@ -32,15 +34,41 @@ bool replace_name(wire::message& x, const std::string& name) {
   return found;
 }
 
-/// They name who invited.
-void take_back_invitations(room_state& room, room_log& log, user_id host) {
+/// Those of `host`; of all, if that is nobody. They have the title, and the name of who invited.
+void take_back_invitations(room_state& room, room_log& log, user_id host = {}) {
   std::vector<user_id> guests;
   for (auto& [user, x] : room.members.outsiders())
-    if (x.invited_by == host)
+    if (x.invited_by && (!host || x.invited_by == host))
       guests.push_back(user);
-  for (auto user : guests)
-    room.members.erase_outsider(user, log.rows());
-  end_invitations(room, log, std::move(guests));
+  for (auto some : parts_of(guests, limits::page_rows)) {
+    for (auto user : some)
+      room.members.erase_outsider(user, log.rows());
+    end_invitations(room, log, {some.begin(), some.end()}, true);
+    log.flush_if_complete();
+  }
+}
+
+/// Past members have the title in their lists, too. Each outbox row needs an event, whose seq is
+/// its version. The conversation's row comes last: a later life that finds the title begins again.
+void forget_title(room_state& room, room_log& log, const origin& by) {
+  const std::string title{deleted_name};
+  take_back_invitations(room, log);
+  std::vector<user_id> users;
+  for (auto& [user, member] : room.members.members())
+    if (member.name != deleted_name)
+      users.push_back(user);
+  for (auto some : parts_of(users, limits::renamed_members)) {
+    auto seq = log.store(by, 0, wire::event{wire::event_kind::renamed, {}, title}).seq;
+    record::outbox row{room.id, seq, room.conversation->kind, {}};
+    for (auto user : some)
+      row.members.push_back(listed_as(room, user, title));
+    row.erases = true;
+    log.put_outbox({std::move(row), {}, 0});
+    log.flush_if_complete();
+  }
+  room.conversation->title = title;
+  room.conversation->titled_by = {};
+  log.put_conversation();
 }
 
 } // namespace
@@ -89,6 +117,16 @@ void forget_member(room_state& room, room_log& log, const std::string& name) {
                     {},
                     0});
   log.put_conversation();
+}
+
+void forget_words(room_state& room, room_log& log, const record::wipe& what) {
+  for (auto user : what.users) {
+    forget_greeting(room, log, user, what.since, what.forget.empty() ? "" : deleted_name);
+    if (room.is_direct() && what.since == 0 && room.members.find(user) != nullptr)
+      forget_knock(room, log, user); // Its message may have expired.
+    if (auto& x = room.conversation; x && x->titled_by == user && x->titled_at >= what.since)
+      forget_title(room, log, on_behalf_of(what.by));
+  }
 }
 
 } // namespace parley::core

@@ -19,4 +19,8 @@ void put_without_name(room_log& log, const row& x, const std::string& name);
 /// in the other one's list.
 void forget_member(room_state& room, room_log& log, const std::string& name);
 
+/// What the users of a wipe wrote outside the timeline: a greeting, and the title of a room, which
+/// becomes `deleted_name`.
+void forget_words(room_state& room, room_log& log, const record::wipe& what);
+
 } // namespace parley::core

@@ -90,6 +90,7 @@ void housekeeping::delete_some(const rows& found) {
     return;
   auto& x = *room_.conversation;
   x.title = x.announcement = x.creator = x.offered_to = {};
+  x.titled_by = {};
   x.access = wire::room_access::closed;
   x.open = false;
   log_.put_conversation();

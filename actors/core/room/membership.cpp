@@ -76,12 +76,23 @@ void invite_people(room_state& room, room_log& log, const origin& from, const pe
   log.expect(until);
 }
 
-void end_invitations(room_state& room, room_log& log, std::vector<user_id> users) {
+void end_invitations(room_state& room, room_log& log, std::vector<user_id> users, bool erases) {
   if (users.empty())
     return;
   record::outbox row{room.id, log.next_version(), room.conversation->kind, {}};
   row.invitation = {room.id};
   row.invited = std::move(users);
+  row.erases = erases;
+  log.put_outbox({std::move(row), {}, 0});
+}
+
+void note_strangers(room_state& room, room_log& log, const people& who) {
+  if (who.empty() || room.rules.upgrading)
+    return;
+  record::outbox row{room.id, log.next_version(), {}, {}};
+  row.invitation = {.room = room.id, .is_note = true};
+  for (auto& [user, name] : who)
+    row.invited.push_back(user);
   log.put_outbox({std::move(row), {}, 0});
 }
 

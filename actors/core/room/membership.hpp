@@ -15,8 +15,13 @@ void change_members(room_state& room, room_log& log, const waiting_request& x,
 /// Invites `who` in the name of `from`. Their inboxes hear of it through the outbox.
 void invite_people(room_state& room, room_log& log, const origin& from, const people& who);
 
-/// The invitation of these users is over in their lists.
-void end_invitations(room_state& room, room_log& log, std::vector<user_id> users);
+/// The invitation of these users is over in their lists. `erases`: an operator waits for that.
+void end_invitations(room_state& room, room_log& log, std::vector<user_id> users,
+                     bool erases = false);
+
+/// The conversation has the names or words of `who`, and is not in their lists. Their inboxes note
+/// it, so that erasing finds it. No device is told.
+void note_strangers(room_state& room, room_log& log, const people& who);
 
 /// The conversation itself changed: writes its row, tells of it in the timeline, and answers.
 void change_conversation(room_state& room, room_log& log, const waiting_request& x,

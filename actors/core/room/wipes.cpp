@@ -141,6 +141,8 @@ bool wipes::finish(walk& x) {
       put_without_name(log_, row, name);
     forget_member(room_, log_, name);
   }
+  if (x.order.what->all_words)
+    forget_words(room_, log_, *x.order.what);
   log_.building().confirmed.push_back(x.order.confirms);
   walks_.erase(walks_.begin());
   return true;

@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/contact_requests.hpp"
 
 #include "actors/core/room/direct_chat.hpp"
+#include "actors/core/room/membership.hpp"
 #include "schema/identity.hpp"
 
 namespace parley::core {
@@ -49,6 +50,9 @@ void contact_requests::decide(const waiting_request& x, const wire::change_conta
     return log_.refuse(x, code);
   room_.relation = std::move(next);
   person own{x.from->user, x.from->name};
+  if (body.what == wire::contact_change::request
+      && room_.relation.address_greeting(mine, other.first))
+    note_strangers(room_, log_, {own});
   if (done.befriended && !room_.conversation)
     make_direct(room_, log_, {.user = own.first, .name = own.second}, other);
   tell_contacts(room_, log_, {x, true, checks_.of(own.first).young}, other, before);

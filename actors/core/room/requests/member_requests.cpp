@@ -42,6 +42,8 @@ void member_requests::decide(const waiting_request& x, const wire::create_room& 
     record::conversation{kind, std::string{body.title}, body.entrance() == wire::room_access::open,
                          room_.now.wall, body.entrance()};
   room_.conversation->creator = x.from->name;
+  room_.conversation->titled_by = x.from->user;
+  room_.conversation->titled_at = room_.now.wall;
   if (x.from->quiet)
     room_.conversation->request = digest;
   log_.put_conversation();
@@ -176,6 +178,7 @@ void member_requests::ask_to_join(const waiting_request& x) {
     room_.members.put_outsider(user, {x.from->name, false, room_.now.wall, until}, log_.rows());
     log_.expect(until);
     trail_.add_in_private(*x.from, {wire::event_kind::asked, {x.from->name}});
+    note_strangers(room_, log_, {{user, x.from->name}});
   }
   log_.answer(x, wire::change{room_.id, 0, false, true});
 }

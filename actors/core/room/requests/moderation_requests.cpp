@@ -137,6 +137,7 @@ void moderation_requests::ban(const waiting_request& x, const people& who, const
     (room_.members.current(user) ? inside : outside).emplace_back(user, name);
   }
   log_.expect(how.until);
+  note_strangers(room_, log_, outside);
   if (auto& told = room_.rules.upgrading ? outside : fresh; !told.empty())
     trail_.add_in_private(*x.from, {.kind = wire::event_kind::banned,
                                     .members = names_of(told),

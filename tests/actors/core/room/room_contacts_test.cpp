@@ -78,6 +78,37 @@ BOOST_AUTO_TEST_CASE(to_accept_makes_the_conversation_of_both_and_says_hello_onc
   BOOST_TEST(history("bob").size() == 1u);
 }
 
+BOOST_AUTO_TEST_CASE(a_greeting_is_noted_for_its_author_unless_a_node_would_not_understand) {
+  rules.upgrading = true;
+  does("ada", "bob", how::request, "hi");
+  does("ada", "bob", how::withdraw);
+  rules.upgrading = false;
+  does("ada", "bob", how::request);
+  does("ada", "bob", how::withdraw);
+  BOOST_TEST(notes.empty());
+  does("ada", "bob", how::request, "hi");
+  BOOST_REQUIRE(notes.size() == 1u);
+  BOOST_TEST((notes[0].invited == std::vector{user_of("ada")}));
+}
+
+BOOST_AUTO_TEST_CASE(the_greeting_of_a_request_that_ran_out_is_erased_with_its_author_only) {
+  does("ada", "bob", how::request, "hi");
+  now.wall += std::chrono::microseconds{2 * limits::contact_request_for}.count();
+  restart();
+  auto greets_after_erasing = [this](const char* name) {
+    record::wipe what{
+      .by = "service", .users = {user_of(name)}, .until = wire::for_ever, .all_words = true};
+    step(room_event{wipe_order{{id, 1, {}}, std::make_shared<const record::wipe>(what)}});
+    std::optional<std::string> row;
+    BOOST_REQUIRE(read_row(disk, keys::conversation(id), row).ok());
+    auto pair = record::decode<record::conversation>(*row)->pair;
+    return !pair.lower.greeting.empty() || !pair.higher.greeting.empty();
+  };
+  BOOST_TEST(greets_after_erasing("bob"));
+  BOOST_TEST(!greets_after_erasing("ada"));
+  BOOST_TEST(outbox.back().erases);
+}
+
 BOOST_AUTO_TEST_CASE(a_request_outlives_the_room) {
   does("ada", "bob", how::request, "hi");
   restart();

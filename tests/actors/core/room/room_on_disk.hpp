@@ -38,6 +38,7 @@ struct room_on_disk {
   std::set<std::pair<user_id, file_ref>> kept; ///< Files that users have.
   std::vector<inbox_mail> mails;               ///< Besides questions.
   std::vector<record::outbox> outbox;
+  std::vector<record::outbox> notes; ///< Outbox rows that only say where users are named.
   std::vector<outbox_confirmed> confirmed;
   std::vector<file_job> files;
   size_t droppable = 0;      ///< Appends.
@@ -82,7 +83,7 @@ struct room_on_disk {
       tells.push_back(std::move(x));
     for (auto& x : out.relays)
       if (auto added = std::get_if<outbox_added>(&x.what))
-        outbox.push_back(std::move(added->row));
+        (added->row.invitation.is_note ? notes : outbox).push_back(std::move(added->row));
       else if (auto done = std::get_if<outbox_confirmed>(&x.what))
         confirmed.push_back(*done);
     for (auto& x : out.inboxes)

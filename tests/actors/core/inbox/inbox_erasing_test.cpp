@@ -1,0 +1,131 @@
+#include "tests/actors/core/inbox/inbox_on_disk.hpp"
+
+BOOST_AUTO_TEST_SUITE(inbox_erasing_test)
+
+using namespace parley;
+using namespace parley::testing;
+
+namespace {
+
+constexpr size_t many = 2 * limits::conversations_at_once + 1;
+
+struct erased_inbox : inbox_on_disk {
+  erased_inbox() {
+    put(keys::account(ada), record::encode(record::account{"ada", record::role::person, {}, {}}));
+  }
+
+  void carry(actions&& out) override {
+    for (auto& x : out.outcomes)
+      answer = x;
+    for (auto& load : out.loads)
+      for (auto& query : load.queries) {
+        std::vector<row> found;
+        BOOST_REQUIRE(run_query(disk, query, found).ok());
+        largest_read = std::max(largest_read, found.size());
+      }
+    write_and_read(out);
+  }
+
+  /// One of the shard of Ada.
+  conversation_id room(uint64_t number) const {
+    return {ada.high, number};
+  }
+
+  /// Ada has left so many rooms that the first `count` drop out of her list.
+  void drop_rooms(uint64_t count) {
+    record::mailbox box{wire::conversation_kind::room, "old", 2, 1, 2, 0, 0, {}};
+    for (uint64_t i = 1; i <= limits::conversations_per_user; ++i) {
+      box.since = static_cast<time_us>(i);
+      put(keys::mailbox(ada, room(i)), record::encode(box));
+    }
+    begin();
+    for (uint64_t i = 1; i <= count; ++i)
+      step(inbox_event{membership_change{{1, i}, 2, box.kind, {ada, "new", 1, 2, 0, {}}}});
+    std::optional<std::string> dropped;
+    BOOST_REQUIRE(read_row(disk, keys::mailbox(ada, room(count)), dropped).ok() && !dropped);
+    begin();
+  }
+
+  std::vector<record::outbox> outbox() const {
+    std::vector<row> found;
+    BOOST_REQUIRE(run_query(disk, {keys::outbox(conversation_id{ada.high, ada.low})}, found).ok());
+    std::vector<record::outbox> result;
+    result.reserve(found.size());
+    for (auto& x : found)
+      result.push_back(*record::decode<record::outbox>(x.value.bytes()));
+    return result;
+  }
+
+  size_t rooms_ordered() const {
+    size_t result = 0;
+    for (auto& x : outbox())
+      result += x.wiped.size();
+    return result;
+  }
+
+  const fact& execute(decltype(command::what) what) {
+    step(inbox_event{command{1, std::move(what)}});
+    return answer.facts.at(0);
+  }
+
+  outcome answer;
+  size_t largest_read = 0;
+};
+
+} // namespace
+
+BOOST_FIXTURE_TEST_CASE(a_user_is_erased_in_rooms_that_dropped_out_of_the_list, erased_inbox) {
+  drop_rooms(many);
+  execute(erase_user{});
+  BOOST_TEST(rooms_ordered() == limits::conversations_per_user + many);
+  BOOST_TEST(largest_read <= limits::conversations_at_once);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_file_is_erased_in_rooms_that_dropped_out_of_the_list, erased_inbox) {
+  drop_rooms(1);
+  record::wipe what{.by = "service", .until = wire::for_ever, .file = std::string(32, 'x')};
+  step(inbox_event{wipe_order{{room(0), 1, ada}, std::make_shared<const record::wipe>(what)}});
+  BOOST_TEST(rooms_ordered() == limits::conversations_per_user + 1);
+}
+
+BOOST_FIXTURE_TEST_CASE(an_account_is_deleted_in_rooms_that_dropped_out_of_the_list, erased_inbox) {
+  drop_rooms(many);
+  step(inbox_event{command{1, close_for_good{}}});
+  auto closing = outbox().at(0);
+  for (int repeat = 0; repeat < 2; ++repeat) {
+    step(inbox_event{closing_due{closing.conversation, closing.version}});
+    BOOST_TEST(rooms_ordered() == limits::conversations_per_user + many);
+  }
+  BOOST_TEST(disk.rows() == outbox().size() + 1); // The account.
+}
+
+BOOST_FIXTURE_TEST_CASE(cases_are_read_in_pages_and_the_oldest_are_listed, erased_inbox) {
+  for (uint64_t i = 1; i <= many; ++i) {
+    record::report_case x{.user = std::to_string(i), .until = wire::for_ever};
+    x.opened = i == 7 ? 1 : static_cast<time_us>(2 * many - i);
+    put(keys::report_case(room(i), 1), record::encode(x));
+  }
+  begin();
+  auto& cases = execute(list_cases{false, 2});
+  BOOST_TEST(largest_read <= limits::conversations_at_once);
+  BOOST_TEST(std::get<fact::list>(cases.value).count == many);
+  std::string users;
+  for (auto& x : cases.facts)
+    users += std::get<std::string>(std::ranges::find(x.facts, "user", &fact::name)->value) + ' ';
+  BOOST_TEST(users == "7 " + std::to_string(many) + ' ');
+}
+
+BOOST_FIXTURE_TEST_CASE(orders_to_erase_are_counted_in_pages, erased_inbox) {
+  for (uint64_t i = 1; i <= many; ++i) {
+    record::outbox x{room(i), 1, wire::conversation_kind::room, {}};
+    x.wipe.by = i % 4 == 1 ? service_name : "an admin";
+    x.erases = i % 4 == 3;
+    put(keys::outbox(x.conversation, x.version), record::encode(x));
+  }
+  begin();
+  auto count = std::get<int64_t>(execute(count_erasures{}).value);
+  BOOST_TEST(count == static_cast<int64_t>(many / 2 + 1));
+  BOOST_TEST(largest_read <= limits::conversations_at_once);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
