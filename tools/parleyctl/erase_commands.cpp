@@ -131,7 +131,7 @@ void add_erase_commands(CLI::App& to, options& out) {
     ->check(check_sha256);
   auto user = add("user", "All that a user wrote, and the profile", plan_user);
   user->add_option("USER", words->what, "A name, or id:ID")->required()->check(check_user);
-  add_time(*user, "--since", words->since, "Only messages of the last 2h, 7d or so");
+  add_time(*user, "--since", words->since, "Only what they wrote in the last 2h, 7d or so");
 }
 
 } // namespace parley::ctl
