@@ -42,6 +42,8 @@ void member_requests::decide(const waiting_request& x, const wire::create_room& 
     record::conversation{kind, std::string{body.title}, body.entrance() == wire::room_access::open,
                          room_.now.wall, body.entrance()};
   room_.conversation->creator = x.from->name;
+  room_.conversation->titled_by = x.from->user;
+  room_.conversation->titled_at = room_.now.wall;
   if (x.from->quiet)
     room_.conversation->request = digest;
   log_.put_conversation();
@@ -149,7 +151,6 @@ bool member_requests::keeps_out(const waiting_request& x) {
 }
 
 bool member_requests::let_in(const waiting_request& x) {
-  constexpr time_us day = std::chrono::microseconds{std::chrono::hours{24}}.count();
   auto user = x.from->user;
   auto now = room_.now.trusted();
   auto invited = room_.members.list_of(user, now) == wire::member_list::invited;
@@ -158,7 +159,7 @@ bool member_requests::let_in(const waiting_request& x) {
     log_.refuse(x, ec::muted);
   else if (before != nullptr && before->returned_on == day_of(now)
            && before->returns >= limits::returns_per_day)
-    log_.postpone(x, day - now % day, "you have come back to this room too often today");
+    log_.postpone(x, until_next_day(now), "you have come back to this room too often today");
   else if (checks_.of(user).full)
     log_.refuse(x, ec::too_many_conversations);
   else if (room_.members.size() >= limits::members_per_room)
@@ -177,6 +178,7 @@ void member_requests::ask_to_join(const waiting_request& x) {
     room_.members.put_outsider(user, {x.from->name, false, room_.now.wall, until}, log_.rows());
     log_.expect(until);
     trail_.add_in_private(*x.from, {wire::event_kind::asked, {x.from->name}});
+    note_strangers(room_, log_, {{user, x.from->name}});
   }
   log_.answer(x, wire::change{room_.id, 0, false, true});
 }
