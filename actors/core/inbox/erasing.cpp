@@ -29,12 +29,15 @@ std::vector<record::outbox> wipes_in(const std::vector<conversation_id>& all,
   return rows;
 }
 
+/// Also a greeting that is still on its way: it may be one that was erased.
 bool is_erasure(const row& x) {
   auto order = record::decode<record::outbox>(x.value.bytes());
   auto frees_file = [](const record::named_file& y) { return !y.named; };
+  auto greets = [](const auto& y) { return !y.what.greeting.empty(); };
   return order
          && (order->wipe.by == service_name || order->closing || order->erases
-             || std::ranges::any_of(order->namings, frees_file));
+             || std::ranges::any_of(order->namings, frees_file)
+             || std::ranges::any_of(order->contacts, greets));
 }
 
 } // namespace
