@@ -36,13 +36,14 @@ Row = tuple[str, list[str], Callable[[float], list[float]]]
 class Node:
     """A parleyd of its own; its directory goes with it."""
 
+    program = os.path.join(BIN, "parleyd")
     options: Sequence[str] = ()
     environment: dict[str, str] = {}
 
     def __init__(self, core: int | None = None, way: str = "") -> None:
         self.way = way  # How clients come: what stands before the address.
         self.dir = tempfile.mkdtemp(prefix="parley-bench-")
-        self.command = [os.path.join(BIN, "parleyd"), "--data-dir", self.dir,
+        self.command = [self.program, "--data-dir", self.dir,
                         "--listen", "127.0.0.1:0", "--admin-listen", "none",
                         "--log-level", "warn", *UNBOUNDED, *self.options]
         if core is not None:
