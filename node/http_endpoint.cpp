@@ -118,7 +118,7 @@ status http_endpoint::open(const address& at, const sources& from) {
   auto order = [give = from.order](const httplib::Request& x, httplib::Response& to) {
     answer(to, give(read_call(x)));
   };
-  http.Get("/v1/((?:reports|erasures)(?:/[^/]+)?)", order);
+  http.Get("/v1/((?:reports|erasures)(?:/[^/]+)?|reports/[^/]+/files/[^/]+)", order);
   http.Post("/v1/(erasures|(?:users/@|reports/|erasures/)[^/]+/[a-z-]+)", order);
   auto port = at.port == 0                          ? http.bind_to_any_port(at.host)
               : http.bind_to_port(at.host, at.port) ? at.port

@@ -87,10 +87,13 @@ operator_request read_get(const std::vector<std::string>& path, wire::fields& in
                                list_cases{in.get<bool>("all"), in.get<uint32_t>("limit")}};
   if (path.size() == 1 && path[0] == "erasures")
     return admin::ask_erasure{};
-  auto of = path.size() == 2 && path[0] == "reports" ? parse_case(path[1]) : std::nullopt;
-  if (!of)
-    return std::nullopt;
-  return admin::give_command{of->conversation, show_case{of->seq}};
+  auto of = path.size() >= 2 && path[0] == "reports" ? parse_case(path[1]) : std::nullopt;
+  if (of && path.size() == 2)
+    return admin::give_command{of->conversation, show_case{of->seq}};
+  if (of && path.size() == 4 && path[2] == "files")
+    return admin::give_command{
+      of->conversation, read_case_file{of->seq, read_sha256(path[3]), in.get<uint64_t>("offset")}};
+  return std::nullopt;
 }
 
 operator_request read_post(const std::vector<std::string>& path, wire::fields& in, time_us now) {

@@ -123,6 +123,7 @@ struct Command {
     keepCase @25 :KeepCase;
     suspend @26 :Int64;
     # Like lock, but shortens none.
+    readCaseFile @28 :ReadCaseFile;
   }
   reason @27 :Text;
   # For the audit log.
@@ -147,6 +148,13 @@ struct Command {
     seq @0 :UInt64;
     until @1 :Int64;
     # 0: it is deleted at once.
+  }
+
+  struct ReadCaseFile {
+    seq @0 :UInt64;
+    hash @1 :Data;
+    # SHA-256 of a file that the evidence names.
+    offset @2 :UInt64;
   }
 
   struct Key {

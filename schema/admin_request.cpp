@@ -111,6 +111,10 @@ std::optional<decltype(command::what)> read_what(schema::Command::What::Reader x
       return keep_case{x.getKeepCase().getSeq(), x.getKeepCase().getUntil()};
     case which::SUSPEND:
       return suspend_account{x.getSuspend()};
+    case which::READ_CASE_FILE: {
+      auto y = x.getReadCaseFile();
+      return read_case_file{y.getSeq(), std::string{view(y.getHash())}, y.getOffset()};
+    }
   }
   return std::nullopt;
 }
@@ -340,6 +344,13 @@ struct command_writer {
 
   void operator()(const suspend_account& x) {
     out.setSuspend(x.until);
+  }
+
+  void operator()(const read_case_file& x) {
+    auto y = out.initReadCaseFile();
+    y.setSeq(x.seq);
+    y.setHash(as_data(x.hash));
+    y.setOffset(x.offset);
   }
 };
 

@@ -12,7 +12,8 @@ bool is_for_moderators(const request_body& x) {
   if (auto erasure = std::get_if<ask_erasure>(&x))
     return erasure->purge == 0;
   auto given = std::get_if<give_command>(&x);
-  return given != nullptr && is_any<list_cases, show_case, decide_case>(given->what);
+  return given != nullptr
+         && is_any<list_cases, show_case, read_case_file, decide_case>(given->what);
 }
 
 } // namespace

@@ -26,10 +26,26 @@ std::string_view word_of(const decltype(command::what)& x) {
     return decisions[at < decisions.size() ? at : 0];
   }
   constexpr std::array<std::string_view, std::variant_size_v<decltype(command::what)>> words{
-    "",           "",        "doze",       "lock",          "reset-password", "kick",
-    "dissolve",   "add-key", "remove-key", "close-account", "erase-messages", "erase-user",
-    "erase-file", "",        "list-cases", "show-case",     "decide-case",    "keep-case",
-    "suspend"};
+    "",
+    "",
+    "doze",
+    "lock",
+    "reset-password",
+    "kick",
+    "dissolve",
+    "add-key",
+    "remove-key",
+    "close-account",
+    "erase-messages",
+    "erase-user",
+    "erase-file",
+    "",
+    "list-cases",
+    "show-case",
+    "decide-case",
+    "keep-case",
+    "suspend",
+    "read-case-file"};
   return words[x.index()];
 }
 
@@ -146,6 +162,8 @@ std::string ids_of(const request_body& x) {
     return "-";
   if (auto file = std::get_if<erase_file>(&given->what))
     return to_hex(file->hash);
+  if (auto piece = std::get_if<read_case_file>(&given->what))
+    return to_hex(piece->hash) + "+" + std::to_string(piece->offset);
   if (auto user = std::get_if<erase_user>(&given->what))
     return user->since == 0 ? "all" : "since " + std::to_string(user->since);
   if (auto kept = std::get_if<keep_case>(&given->what))
@@ -160,7 +178,7 @@ std::string ids_of(const request_body& x) {
 std::string case_of(const request_body& x) {
   auto given = std::get_if<give_command>(&x);
   auto in = given != nullptr ? std::get_if<conversation_id>(&given->to) : nullptr;
-  if (in == nullptr || !is_any<show_case, decide_case, keep_case>(given->what))
+  if (in == nullptr || !is_any<show_case, decide_case, keep_case, read_case_file>(given->what))
     return "-";
   auto seq_of = [](const auto& what) -> seq_t {
     if constexpr (requires { what.seq; })

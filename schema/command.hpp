@@ -116,6 +116,13 @@ struct keep_case {
   time_us until = 0;
 };
 
+/// A piece of a file that the evidence names; also of one that was erased.
+struct read_case_file {
+  seq_t seq = 0;
+  std::string hash; ///< SHA-256.
+  uint64_t offset = 0;
+};
+
 /// To a user: a moderator's lock, which shortens no other one.
 struct suspend_account {
   time_us until = 0;
@@ -126,7 +133,7 @@ struct command {
   std::variant<inspect_state, inspect_message, passivate, lock_account, reset_password,
                disconnect_devices, dissolve, add_key, remove_key, close_for_good, erase_messages,
                erase_user, erase_file, count_erasures, list_cases, show_case, decide_case,
-               keep_case, suspend_account>
+               keep_case, suspend_account, read_case_file>
     what;
 };
 
@@ -138,7 +145,7 @@ bool is_any(const decltype(command::what)& x) noexcept {
 /// Whether it is sent on to the node that leads. For all others operators ask that node themselves.
 inline bool travels(const decltype(command::what)& x) noexcept {
   return is_any<erase_messages, erase_user, erase_file, count_erasures, list_cases, show_case,
-                decide_case, keep_case, suspend_account>(x);
+                decide_case, keep_case, suspend_account, read_case_file>(x);
 }
 
 /// The node whose operator waits for the outcome: the first 16 bits of the ticket.

@@ -47,6 +47,8 @@ status check_order(const admin::give_command& x, time_us now) {
 std::string_view words_for(ec code, const decltype(command::what)& what) {
   if (code == ec::no_request)
     return "no such case";
+  if (code == ec::unknown_file && std::holds_alternative<read_case_file>(what))
+    return "this case has no such file";
   if (code == ec::conflict)
     return "conflict: the case was decided or has changed; look at it again";
   if (code == ec::forbidden && std::holds_alternative<decide_case>(what))

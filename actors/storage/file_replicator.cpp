@@ -89,6 +89,7 @@ void file_replicator_state::carry_out(core::file_replicator_actions&& out) {
   actions rest;
   rest.parcels = std::move(out.parcels);
   rest.inboxes = std::move(out.inboxes);
+  rest.outcomes = std::move(out.outcomes);
   carry(self, *dir_, {}, std::move(rest));
   if (core_->has_to_check() && !std::exchange(checking_, true))
     self->send(self, caf::unit); // Behind what else has arrived.

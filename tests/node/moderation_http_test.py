@@ -23,12 +23,12 @@ class Moderation(unittest.TestCase):
         finally:
             connection.close()
 
-    def send(self, text: str) -> Any:
-        return self.node.ask("POST", "/v1/conversations/@bob/messages", {"text": text},
+    def send(self, text: str, **more: Any) -> Any:
+        return self.node.ask("POST", "/v1/conversations/@bob/messages", more or {"text": text},
                              self.eve).json
 
-    def reported(self) -> str:
-        sent = self.send("threat")
+    def reported(self, **more: Any) -> str:
+        sent = self.send("threat", **more)
         said = self.node.ask("POST", "/v1/reports", {
             "conversation": sent["conversation"], "seqs": [sent["seq"]], "reason": "threat"},
             self.bob)
@@ -52,6 +52,15 @@ class Moderation(unittest.TestCase):
         self.assertEqual(moderator("GET", "/v1/reports").json["cases"], [])
         self.assertEqual(len(moderator("GET", "/v1/reports?all=true").json["cases"]), 1)
 
+    def test_a_moderator_gets_the_file_of_a_case_in_pieces(self) -> None:
+        content = bytes(range(256)) * 300
+        file = self.node.ask("PUT", "/v1/files", content, self.eve).json
+        path = f"/v1/reports/{self.reported(file={'name': 'a', **file})}/files/{file['sha256']}"
+        pieces = [self.call("GET", f"{path}?offset={x}", key="moderator.key").json
+                  for x in (0, 65536)]
+        self.assertEqual(pieces[0]["size"], len(content))
+        self.assertEqual(bytes.fromhex("".join(x["hex"] for x in pieces)), content)
+
     def test_what_a_key_may_not_do_is_refused(self) -> None:
         case = self.reported()
         for status, key, method, path, body in (
@@ -63,6 +72,8 @@ class Moderation(unittest.TestCase):
                 (400, "admin.key", "POST", "/v1/erasures", {"user": "eve", "sinse": 1}),
                 (400, "admin.key", "POST", "/v1/erasures", {"file": "abc"}),
                 (404, "admin.key", "GET", f"/v1/reports/{case}0", None),
+                (404, "moderator.key", "GET", f"/v1/reports/{case}/files/{'0' * 64}", None),
+                (400, "moderator.key", "GET", f"/v1/reports/{case}/files/abc", None),
                 (404, "admin.key", "GET", "/v1/reports/none", None)):
             with self.subTest(path):
                 self.assertEqual(self.call(method, path, body, key).status, status)

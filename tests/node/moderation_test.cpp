@@ -349,6 +349,23 @@ BOOST_AUTO_TEST_CASE(an_erased_case_hides_the_message_tells_both_and_keeps_the_e
   BOOST_TEST((!has(audit, text) && !has(audit, "removed")));
 }
 
+BOOST_AUTO_TEST_CASE(a_moderator_gets_the_files_of_a_case_and_no_others) {
+  temp_dir to;
+  auto other = marker();
+  auto bytes = marker(150'000);
+  share(eve, "eve", other);
+  auto id = report(bob, share(eve, "bob", bytes));
+  erase(node, file_of(bytes));
+  auto got = moderator({"report", "file", id, file_of(bytes)[1], to.path() / "a"});
+  BOOST_TEST_REQUIRE(got.status == 0, got.err);
+  BOOST_TEST((read_file(to.path() / "a") == bytes));
+  wait_for_audit(node, "key=moderator ids=" + file_of(bytes)[1] + "+131072 case=" + id);
+  is_refused(moderator({"report", "file", id, file_of(other)[1], to.path() / "b"}), "no such file");
+  is_refused(with_key("viewer.key", {"report", "file", id, file_of(bytes)[1], to.path() / "b"}),
+             "cases need moderator.key");
+  BOOST_TEST(!std::filesystem::exists(to.path() / "b"));
+}
+
 BOOST_AUTO_TEST_CASE(a_case_about_an_edit_erases_the_message) {
   auto sent = eve.text_stored("bob", "harmless");
   auto edit = *eve.ask<wire::sent>(wire::revise{
@@ -430,6 +447,17 @@ BOOST_AUTO_TEST_CASE(lines_go_when_their_days_are_over) {
 BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_FIXTURE_TEST_SUITE(cluster, three_nodes)
+
+BOOST_AUTO_TEST_CASE(any_node_gives_the_file_of_a_case) {
+  temp_dir to;
+  auto bytes = marker(100'000);
+  auto id = report(bob, share(eve, "bob", bytes));
+  for (size_t asked = 1; asked <= nodes.size(); ++asked) {
+    auto file = to.path() / std::to_string(asked);
+    ctl_json(nodes[asked], {"report", "file", id, file_of(bytes)[1], file});
+    BOOST_TEST((read_file(file) == bytes));
+  }
+}
 
 BOOST_AUTO_TEST_CASE(any_node_erases_from_the_disks_and_logs_of_all) {
   auto kept = marker();

@@ -1,5 +1,6 @@
 #include "tools/parleyctl/arguments.hpp"
 
+#include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "tools/parleyctl/names.hpp"
 
@@ -19,6 +20,12 @@ std::string check_user(const std::string& text) {
 
 std::string check_conversation(const std::string& text) {
   return read_conversation(text) ? "" : text + " is neither an id of 32 digits nor NAME,NAME";
+}
+
+std::string check_sha256(const std::string& text) {
+  auto hash = from_hex(text);
+  return hash && hash->size() == limits::file_hash_bytes ? ""
+                                                         : text + " is no SHA-256 of 64 digits";
 }
 
 CLI::Option* add_time(CLI::App& to, const char* name, uint64_t& out, const char* help) {

@@ -16,6 +16,7 @@ time_us now();
 /// In words what is wrong with it; nothing if it is well.
 std::string check_user(const std::string& text);
 std::string check_conversation(const std::string& text);
+std::string check_sha256(const std::string& text);
 
 /// In seconds, from 30s, 10m, 12h or 7d.
 CLI::Option* add_time(CLI::App& to, const char* name, uint64_t& out, const char* help);

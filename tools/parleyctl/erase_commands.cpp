@@ -95,12 +95,6 @@ int run_erase(const options& how, const erase_words& words, erase_plan plan) {
   return print(facts_json(result));
 }
 
-std::string check_sha256(const std::string& text) {
-  auto hash = from_hex(text);
-  return hash && hash->size() == limits::file_hash_bytes ? ""
-                                                         : text + " is no SHA-256 of 64 digits";
-}
-
 } // namespace
 
 void add_erase_commands(CLI::App& to, options& out) {

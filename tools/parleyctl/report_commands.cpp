@@ -2,6 +2,7 @@
 
 #include "persistence/secrets.hpp"
 #include "schema/case_id.hpp"
+#include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "tools/parleyctl/arguments.hpp"
 #include "tools/parleyctl/console.hpp"
@@ -9,6 +10,7 @@
 #include "tools/parleyctl/render_erasure.hpp"
 #include "tools/parleyctl/render_facts.hpp"
 
+#include <functional>
 #include <memory>
 #include <utility>
 
@@ -20,6 +22,7 @@ namespace {
 struct report_words {
   std::string id;
   std::string file;
+  std::string hash;
   std::string reason;
   std::string tell;
   uint64_t version = 0;
@@ -95,15 +98,36 @@ int delete_report(const options& how, const report_words& x) {
   return print_case(how, node.ask(x.order(keep_case{x.which().seq, 0})));
 }
 
-int export_report(const options& how, const report_words& x) {
+/// Writes a new file, which only its owner can read.
+int write_new(const options& how, const report_words& x, const std::function<std::string()>& read) {
   std::error_code ignored;
   if (std::filesystem::exists(x.file, ignored))
     return fail(failed, x.file + " exists already");
-  auto found = patient_connection{how}.ask(x.order(show_case{x.which().seq}));
-  auto written = replace_private(std::filesystem::absolute(x.file), to_line(facts_json(found)));
+  auto written = replace_private(std::filesystem::absolute(x.file), read());
   if (!written.ok())
     return fail(failed, written.text);
   return print_case(how, {{"case", x.id}, {"file", x.file}});
+}
+
+int export_report(const options& how, const report_words& x) {
+  return write_new(how, x, [&] {
+    return to_line(facts_json(patient_connection{how}.ask(x.order(show_case{x.which().seq}))));
+  });
+}
+
+int export_file(const options& how, const report_words& x) {
+  return write_new(how, x, [&] {
+    patient_connection node{how};
+    std::string bytes;
+    for (;;) {
+      auto piece =
+        node.ask(x.order(read_case_file{x.which().seq, *from_hex(x.hash), bytes.size()}));
+      auto more = from_hex(text_in(piece, "hex")).value_or("");
+      bytes += more;
+      if (more.empty() || std::cmp_equal(bytes.size(), std::get<int64_t>(piece.at(0).value)))
+        return bytes;
+    }
+  });
 }
 
 std::string check_case(const std::string& text) {
@@ -157,10 +181,13 @@ void add_report_commands(CLI::App& to, options& out) {
     ->required();
   add_to_case("delete", "Deletes it and its evidence now", delete_report)
     ->add_flag("--yes", words->yes, "Goes on without asking");
-  add_to_case("export", "Writes it with its evidence in JSON; not the bytes of files",
+  add_to_case("export", "Writes it with its evidence in JSON; `file` gives the bytes of files",
               export_report)
     ->add_option("FILE", words->file, "A new one; only you can read it")
     ->required();
+  auto file = add_to_case("file", "Writes a file that the evidence names", export_file);
+  file->add_option("SHA256", words->hash, "As `show` has it")->required()->check(check_sha256);
+  file->add_option("FILE", words->file, "A new one; only you can read it")->required();
 }
 
 } // namespace parley::ctl

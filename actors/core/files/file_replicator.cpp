@@ -1,6 +1,7 @@
 #include "actors/core/files/file_replicator.hpp"
 
 #include "schema/codec.hpp"
+#include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>
@@ -11,6 +12,19 @@ namespace parley::core {
 void file_replicator_actions::answer(const asker& to, wire::server_body body) {
   parcels.push_back(
     {to.session, {{to.request, wire::encode_answer(to.request, std::move(body))}}, {}, ec::none});
+}
+
+void file_replicator_actions::give_piece(const asker& to, const wire::file_piece& x) {
+  if (to.session)
+    return answer(to, x);
+  outcomes.push_back(
+    {to.request, ec::none, {{"size", x.size}, {"offset", x.offset}, {"hex", to_hex(x.data)}}});
+}
+
+void file_replicator_actions::refuse_piece(const asker& to, ec code) {
+  if (to.session)
+    return answer(to, wire::make_error(code));
+  outcomes.push_back({to.request, code});
 }
 
 file_replicator::file_replicator(file_store& files, const row_view& rows, file_places places,

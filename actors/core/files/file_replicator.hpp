@@ -30,10 +30,15 @@ struct file_replicator_actions {
   std::vector<std::pair<node_id, node_message>> messages;
   std::vector<parcel> parcels;
   std::vector<inbox_mail> inboxes;
+  std::vector<outcome> outcomes;
   std::vector<std::string> damaged; ///< Which files are not what they were, or cannot be.
   std::vector<std::string> mended;  ///< Files that came because they should be here.
 
   void answer(const asker& to, wire::server_body body);
+
+  /// To a client or an operator.
+  void give_piece(const asker& to, const wire::file_piece& x);
+  void refuse_piece(const asker& to, ec code);
 };
 
 /// Keeps the files of one node (persistence/file_store.hpp), and copies of them on
@@ -105,7 +110,7 @@ private:
     time used_at{};
   };
 
-  /// A piece for a client that another node has.
+  /// A piece that another node has.
   struct fetch {
     asker to;
     file_ref file;
@@ -115,6 +120,7 @@ private:
     node_id asked;
     time asked_at{};
     ec otherwise = ec::unknown_file; ///< If nobody has it.
+    bool ended = false;
   };
 
   static constexpr unsigned buckets = 256; ///< Directories that files lie in.

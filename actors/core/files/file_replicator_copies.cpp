@@ -130,10 +130,10 @@ void file_replicator::ask_for_piece(const upload_key& key, upload& x) {
 void file_replicator::on_part(node_id from, const file_message& x) {
   for (auto& waiting : fetches_)
     if (!x.user && waiting.file == x.file && waiting.offset == x.offset) {
-      out_->answer(waiting.to, wire::file_piece{x.file.size, x.offset, x.data});
-      waiting.to = {};
+      out_->give_piece(waiting.to, {x.file.size, x.offset, x.data});
+      waiting.ended = true;
     }
-  std::erase_if(fetches_, [](const fetch& y) { return !y.to.session; });
+  std::erase_if(fetches_, [](const fetch& y) { return y.ended; });
   auto at = uploads_.find({x.user, x.file});
   if (at == uploads_.end() || at->second.from != from || at->second.whole || at->second.check
       || at->second.length != x.offset || x.offset + x.data.size() > x.file.size)
@@ -153,7 +153,7 @@ void file_replicator::on_absent(node_id from, const file_message& x) {
   for (auto& waiting : fetches_)
     if (!x.user && waiting.file == x.file && waiting.offset == x.offset && waiting.asked == from)
       ask_another(waiting);
-  std::erase_if(fetches_, [](const fetch& y) { return !y.to.session; });
+  std::erase_if(fetches_, [](const fetch& y) { return y.ended; });
   auto at = uploads_.find({x.user, x.file});
   if (at == uploads_.end() || at->second.from != from || at->second.whole)
     return;
@@ -183,16 +183,16 @@ void file_replicator::ask_another(const upload_key& key, upload& x) {
   ask_for_piece(key, x);
 }
 
-// -- pieces for clients -------------------------------------------------------------
+// -- pieces for clients and operators -----------------------------------------------
 
 void file_replicator::on(get_piece&& x) {
   std::string data;
   ec why{};
   if (read_content(x.file, x.offset, data, why))
-    return out_->answer(x.from, wire::file_piece{x.file.size, x.offset, data});
+    return out_->give_piece(x.from, {x.file.size, x.offset, data});
   fetch asked{x.from, x.file, x.home, x.offset, who_may_have(x.home), {}, {}, why};
   ask_another(asked);
-  if (asked.to.session)
+  if (!asked.ended)
     fetches_.push_back(std::move(asked));
 }
 
@@ -219,8 +219,8 @@ void file_replicator::ask_another(fetch& x) {
 }
 
 void file_replicator::end(fetch& x, ec code) {
-  out_->answer(x.to, wire::make_error(code));
-  x.to = {};
+  out_->refuse_piece(x.to, code);
+  x.ended = true;
 }
 
 void file_replicator::look_after_fetches() {
@@ -230,7 +230,7 @@ void file_replicator::look_after_fetches() {
         x.otherwise = ec::retry; // Somebody who was asked may have it.
       ask_another(x);
     }
-  std::erase_if(fetches_, [](const fetch& x) { return !x.to.session; });
+  std::erase_if(fetches_, [](const fetch& x) { return x.ended; });
 }
 
 void file_replicator::say(node_id to, shard_id shard, file_word what, const upload_key& key,

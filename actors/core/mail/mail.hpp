@@ -442,7 +442,7 @@ struct put_piece {
 /// A piece of a file is wanted that somebody may see; nodes with the rows of `home`
 /// have it.
 struct get_piece {
-  asker from;
+  asker from; ///< Without a session: an operator, and the request is a ticket.
   file_ref file;
   shard_id home;
   uint64_t offset = 0;

@@ -42,6 +42,17 @@ void case_commands::execute(uint64_t ticket, const show_case& x) {
   });
 }
 
+void case_commands::execute(uint64_t ticket, const read_case_file& x) {
+  with_case(ticket, x.seq, [this, ticket, x](record::report_case& found) {
+    auto file =
+      std::ranges::find(found.files, x.hash, [](const auto& y) { return y.what.hash_bytes(); });
+    if (file == found.files.end())
+      return answer({ticket, ec::unknown_file});
+    room_.out->files.push_back(
+      get_piece{{{}, ticket}, file->what, shard_of(file->keeper), x.offset});
+  });
+}
+
 void case_commands::execute(uint64_t ticket, const decide_case& x) {
   auto decide_and_recall = [this, ticket, x](const std::vector<seq_t>& recalled) {
     with_case(ticket, x.seq, [this, ticket, x, recalled](record::report_case& found) {

@@ -10,6 +10,7 @@ public:
   case_commands(room_state& room, room_log& log, lookups& reads, case_book& cases);
 
   void execute(uint64_t ticket, const show_case& x);
+  void execute(uint64_t ticket, const read_case_file& x);
   void execute(uint64_t ticket, const decide_case& x);
   void execute(uint64_t ticket, const keep_case& x);
 
