@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <span>
 
 namespace parley::record {
 
@@ -486,7 +487,7 @@ frame encode(const counter& x) {
   auto size = zero.words().size();
   auto words = std::make_shared_for_overwrite<uint64_t[]>(size);
   std::copy_n(zero.words().begin(), size, words.get());
-  words[size - 1] = x.value;
+  std::span{words.get(), size}.back() = x.value;
   return {std::move(words), size};
 }
 

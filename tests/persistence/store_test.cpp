@@ -164,7 +164,7 @@ BOOST_AUTO_TEST_CASE_TEMPLATE(every_shard_has_its_outbox, Store, stores) {
   for (unsigned shard = 0; shard < shard_count; ++shard)
     for (uint64_t version : {2, 1})
       BOOST_TEST(
-        write(s.rows, put(keys::outbox(conversation_in(shard), version), shard * 10 + version))
+        write(s.rows, put(keys::outbox(conversation_in(shard), version), shard * 10UL + version))
           .ok());
   for (unsigned shard = 0; shard < shard_count; ++shard)
     BOOST_TEST(numbers(s.rows, keys::outbox(shard_id{static_cast<uint8_t>(shard)}))
