@@ -1,5 +1,6 @@
 #include "actors/core/inbox/owned_files.hpp"
 
+#include "actors/core/inbox/erasing.hpp"
 #include "schema/avatar.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
@@ -136,9 +137,15 @@ void owned_files::on(const file_held& x) {
 }
 
 /// Yes means that it will be here for long enough: if its grace is half over it begins
-/// anew, before the answer.
+/// anew, before the answer. The conversation is noted before the ban is read, so an erasure that
+/// comes after a yes finds it.
 void owned_files::on(const check_file& x) {
   state_.use();
+  if (state_.list.find(x.asker) == state_.list.end()) {
+    effect note;
+    note_unlisted(state_, x.asker, note);
+    io_.commit(std::move(note), [] {});
+  }
   change_rows(rows_of(x.file.id()), [this, x](const rows& found) -> decision {
     auto kept = first<record::kept_file>(found, 0);
     auto known = is_kept(x.file, found);
