@@ -363,8 +363,8 @@ struct Wipe {
   until @4 :Int64;
   file @5 :Data;
   # Only those that name the file with this SHA-256.
-  forget @6 :Text;
-  # The name of a user whose account is deleted: it is taken out of all that is kept.
+  forget @6 :Bool;
+  # The account of the one user is deleted: the name is taken out of all that is kept.
   allWords @7 :Bool;
   # Also the title and the greetings that `users` wrote since then.
 }

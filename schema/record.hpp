@@ -337,7 +337,7 @@ struct wipe {
   time_us since = 0;
   time_us until = 0;
   std::string file{};     ///< Only those that name the file with this SHA-256.
-  std::string forget{};   ///< The name of a deleted account: it is taken out of all that is kept.
+  bool forget = false;    ///< The one user is deleted: the name is taken out of all that is kept.
   bool all_words = false; ///< Also the title and the greetings that `users` wrote since then.
 };
 

@@ -189,7 +189,7 @@ void write_wipe(schema::Wipe::Builder out, const wipe& x) {
   out.setSince(x.since);
   out.setUntil(x.until);
   out.setFile(as_data(x.file));
-  set_text(out.initForget(count_of(x.forget)), x.forget);
+  out.setForget(x.forget);
   out.setAllWords(x.all_words);
 }
 
@@ -200,7 +200,7 @@ wipe read_wipe(schema::Wipe::Reader in) {
           in.getSince(),
           in.getUntil(),
           string(in.getFile()),
-          string(in.getForget()),
+          in.getForget() && in.getUsers().size() == 1,
           in.getAllWords()};
 }
 

@@ -1,6 +1,7 @@
 #include "tests/actors/town.hpp"
 
 #include "actors/admin/admin_session.hpp"
+#include "tests/support/read_row.hpp"
 
 BOOST_AUTO_TEST_SUITE(closed_account_test)
 
@@ -42,6 +43,13 @@ struct governed_town : town {
 
   void erase_bob(time_us since = 0) {
     order(admin::give_command{std::string{"bob"}, erase_user{since}});
+  }
+
+  void close_bob() {
+    say(lines["bob"], 999, wire::close_account{});
+    lines.erase("bob");
+    for (int i = 0; i < 5; ++i)
+      rest();
   }
 
   conversation_id bob_makes(std::string_view title, std::vector<std::string_view> members) {
@@ -122,8 +130,7 @@ BOOST_FIXTURE_TEST_CASE(who_is_banned_from_a_room_of_strangers_is_not_told, gove
   BOOST_TEST(got("bob", "") == 0u);
 }
 
-BOOST_FIXTURE_TEST_CASE(no_row_keeps_the_name_or_the_words_of_a_closed_account, town) {
-  const std::string words = "words of his";
+BOOST_FIXTURE_TEST_CASE(no_row_keeps_the_name_or_the_words_of_a_closed_account, governed_town) {
   auto lodge = make_room(3, {});
   does("bob", wire::set_profile{{words}});
   does("bob", wire::join{club});
@@ -149,13 +156,54 @@ BOOST_FIXTURE_TEST_CASE(no_row_keeps_the_name_or_the_words_of_a_closed_account, 
   does("bob", wire::revise{hall, ++counter, 0, {2, wire::revision_kind::react, {}, words}});
   does("admin", wire::change_members{hall, {"bob"}, wire::member_change::mute, {}, 1});
   BOOST_REQUIRE(!rows_with(*disk, words).empty());
-
-  say(lines["bob"], 999, wire::close_account{});
-  lines.erase("bob");
-  for (int i = 0; i < 5; ++i)
-    rest();
+  close_bob();
   BOOST_TEST(rows_with(*disk, words) == "");
   BOOST_TEST(rows_with(*disk, "bob") == "");
+}
+
+BOOST_FIXTURE_TEST_CASE(a_chat_that_the_user_kept_out_loses_their_name_too, governed_town) {
+  does("bob", wire::set_privacy{wire::privacy_change::write, wire::audience::nobody});
+  does("stranger", wire::send{{}, "bob", ++counter, 0, {{}, "hello"}});
+  close_bob();
+  BOOST_TEST(rows_with(*disk, "bob") == "");
+}
+
+BOOST_FIXTURE_TEST_CASE(a_block_of_an_empty_chat_keeps_no_name, governed_town) {
+  does("contact", wire::change_contact{"bob", how::block});
+  close_bob();
+  BOOST_TEST(rows_with(*disk, "bob") == "");
+}
+
+BOOST_FIXTURE_TEST_CASE(a_ban_ends_the_invitation_that_has_the_name_of_the_host, governed_town) {
+  does("stranger", wire::set_privacy{wire::privacy_change::add, wire::audience::nobody});
+  does("bob", wire::invite{hall, {"stranger"}});
+  does("admin", wire::expel{hall, {"stranger"}});
+  close_bob();
+  BOOST_TEST(rows_with(*disk, "bob") == "");
+}
+
+BOOST_FIXTURE_TEST_CASE(later_blocks_and_bans_do_not_bring_the_name_back, governed_town) {
+  close_bob();
+  does("ada", wire::change_contact{"bob", how::block});
+  does("admin", wire::expel{club, {"bob"}});
+  rest();
+  BOOST_TEST(rows_with(*disk, "bob") == "");
+}
+
+BOOST_FIXTURE_TEST_CASE(who_blocked_is_shown_no_chat_when_the_writer_is_deleted, governed_town) {
+  does("stranger", wire::change_contact{"bob", how::block});
+  auto chat = does<wire::sent>("bob", wire::send{{}, "stranger", ++counter, 0, {{}, words}});
+  close_bob();
+  BOOST_TEST(!read_row(*disk, keys::mailbox(user_of("stranger"), chat.conversation)));
+}
+
+BOOST_FIXTURE_TEST_CASE(two_who_are_deleted_at_once_leave_no_names_and_no_orders, governed_town) {
+  does("bob", wire::send{{}, "ada", ++counter, 0, {{}, words}});
+  say(lines["ada"], 999, wire::close_account{});
+  lines.erase("ada");
+  close_bob();
+  BOOST_TEST(rows_with(*disk, "ada") + rows_with(*disk, "bob") == "");
+  BOOST_TEST(rows_with(*disk, "service").find('o') == std::string::npos);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

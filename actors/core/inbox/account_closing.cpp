@@ -1,5 +1,6 @@
 #include "actors/core/inbox/account_closing.hpp"
 
+#include "actors/core/base/farewell.hpp"
 #include "actors/core/base/page.hpp"
 #include "actors/core/inbox/erasing.hpp"
 #include "schema/codec.hpp"
@@ -9,7 +10,6 @@
 #include <algorithm>
 #include <memory>
 #include <optional>
-#include <set>
 #include <utility>
 
 namespace parley::core {
@@ -57,9 +57,12 @@ void account_closing::decide(const waiting_request& x, const wire::close_account
 }
 
 void account_closing::execute(uint64_t ticket, const close_for_good&) {
-  if (state_.failed() || !state_.is_open())
-    return state_.out->outcomes.push_back(
-      {ticket, state_.failed() ? state_.failure : ec::unknown_user});
+  if (state_.failed())
+    return state_.out->outcomes.push_back({ticket, state_.failure});
+  if (!state_.is_open()) // Said only when the closing is durable.
+    return io_.commit({}, [this, ticket] {
+      state_.out->outcomes.push_back({ticket, ec::unknown_user});
+    });
   auto online = state_.devices_online();
   close([this, ticket, online](effect change) {
     io_.commit(std::move(change), [this, ticket, online] {
@@ -127,33 +130,34 @@ void account_closing::ask(conversation_id room, const wire::client_body& what) c
   state_.out->rooms.push_back({room, requests{std::move(who), {{0, std::move(body), bytes}}}});
 }
 
-/// Whose lists may have the user's name.
-std::vector<user_id> account_closing::acquaintances() const {
-  std::set<user_id> all;
-  contacts_.any([&all](const record::contact& x) {
-    all.insert(x.user);
-    return false;
-  });
-  for (auto& [id, known] : state_.list)
-    if (known.box.kind == wire::conversation_kind::direct && known.box.title != deleted_name)
-      all.insert(user_of(known.box.title));
-  all.erase(state_.id);
-  return {all.begin(), all.end()};
+record::outbox account_closing::farewell_to(std::span<const user_id> users) const {
+  record::outbox row;
+  for (auto user : users)
+    row.contacts.push_back({user, farewell_of(state_.id, state_.now.wall)});
+  row.erases = true;
+  return row;
 }
 
-/// Rows that take the user out of these lists, for good.
+/// Rows that take the user out of the contacts of others. Direct chats do the same for theirs.
 std::vector<record::outbox> account_closing::farewells() const {
-  record::contact gone{state_.id, std::string{deleted_name}, UINT64_MAX, wire::contact_state::none,
-                       state_.now.wall};
-  auto all = acquaintances();
+  std::vector<user_id> all;
+  contacts_.any([&all](const record::contact& x) {
+    if (!is_farewell(x))
+      all.push_back(x.user);
+    return false;
+  });
   std::vector<record::outbox> rows;
-  for (auto some : parts_of(all, limits::page_rows)) {
-    auto& row = rows.emplace_back();
-    for (auto user : some)
-      row.contacts.push_back({user, gone});
-    row.erases = true;
-  }
+  for (auto some : parts_of(all, limits::page_rows))
+    rows.push_back(farewell_to(some));
   return rows;
+}
+
+record::wipe account_closing::wipe() const {
+  return {.by = std::string{service_name},
+          .users = {state_.id},
+          .until = wire::for_ever,
+          .forget = true,
+          .all_words = true};
 }
 
 /// The rooms recall what the user wrote, and forget the name. The account loses it last: a later
@@ -161,15 +165,9 @@ std::vector<record::outbox> account_closing::farewells() const {
 void account_closing::finish(const closing_due& x) {
   if (std::exchange(finishing_, true))
     return;
-  auto& name = state_.account->name;
-  if (name.empty()) // Only the confirmation was lost.
+  if (state_.account->name.empty()) // Only the confirmation was lost.
     return erase_notes(x);
-  record::wipe what{.by = std::string{service_name},
-                    .users = {state_.id},
-                    .until = wire::for_ever,
-                    .forget = name,
-                    .all_words = true};
-  order_wipes(state_, io_, what, [this, x](size_t) { erase_notes(x); });
+  order_wipes(state_, io_, wipe(), [this, x](size_t) { erase_notes(x); });
 }
 
 void account_closing::erase_notes(const closing_due& x) {
@@ -211,6 +209,52 @@ void account_closing::erase_the_rest(const closing_due& x, const rows& found) {
     tell_farewells();
     state_.out->tell_relay(shard_of(x.conversation),
                            outbox_confirmed{x.conversation, x.version, state_.id});
+  });
+}
+
+// -- news that is too late ------------------------------------------------------------------
+
+bool account_closing::has_ordered_wipes() const noexcept {
+  return finishing_ || (state_.account && state_.account->name.empty());
+}
+
+bool account_closing::turns_away(const membership_change& x) {
+  if (!has_ordered_wipes())
+    return false;
+  wipe_late({x.conversation, x.version, state_.id});
+  return true;
+}
+
+/// Nothing is noted once the account is closed. The end of an invitation brings no name.
+bool account_closing::turns_away(const invitation_news& x) {
+  if (!state_.account || state_.is_open() || (!x.what.is_note && x.what.until == 0))
+    return false;
+  wipe_late({x.what.room, x.version, state_.id});
+  return true;
+}
+
+/// A farewell is not returned, or two deleted accounts would never end.
+bool account_closing::turns_away(const contact_news& x) {
+  if (!has_ordered_wipes())
+    return false;
+  outbox_confirmed news{x.conversation, x.version, state_.id};
+  if (is_farewell(x.what))
+    state_.out->tell_relay(shard_of(x.conversation), news);
+  else
+    wipe_late(news, {farewell_to({&x.what.user, 1})});
+  return true;
+}
+
+void account_closing::wipe_late(const outbox_confirmed& news, std::vector<record::outbox> rows) {
+  state_.use();
+  auto& order = rows.emplace_back();
+  order.wipe = wipe();
+  order.wiped = {news.conversation};
+  effect change;
+  auto tell = put_outbox(state_, std::move(rows), change);
+  io_.commit(std::move(change), [this, news, tell] {
+    tell();
+    state_.out->tell_relay(shard_of(news.conversation), news);
   });
 }
 

@@ -4,6 +4,7 @@
 #include "actors/core/inbox/user_contacts.hpp"
 
 #include <functional>
+#include <span>
 
 namespace parley::core {
 
@@ -12,6 +13,9 @@ namespace parley::core {
 /// nothing is left. At last it orders a wipe in all conversations. The name stays taken.
 ///
 ///   open --close_account--> closed, name known --nothing left--> closed, no name
+///
+/// A conversation may have got the name meanwhile, and its news comes too late for these orders. It
+/// is answered by an order of its own.
 class account_closing {
 public:
   account_closing(inbox_state& state, inbox_io& io, known_devices& devices, user_contacts& contacts,
@@ -23,11 +27,19 @@ public:
   /// The relay asks whether anything is left.
   void on(const closing_due& x);
 
+  /// Whether the news is too late for the deletion; then it has been dealt with.
+  bool turns_away(const membership_change& x);
+  bool turns_away(const invitation_news& x);
+  bool turns_away(const contact_news& x);
+
 private:
   void close(const std::function<void(effect)>& write);
   void leave_some();
   void ask(conversation_id room, const wire::client_body& what) const;
-  std::vector<user_id> acquaintances() const;
+  bool has_ordered_wipes() const noexcept;
+  record::wipe wipe() const;
+  record::outbox farewell_to(std::span<const user_id> users) const;
+  void wipe_late(const outbox_confirmed& news, std::vector<record::outbox> rows = {});
   std::vector<record::outbox> farewells() const;
   void finish(const closing_due& x);
   void erase_notes(const closing_due& x);

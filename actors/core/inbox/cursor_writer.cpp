@@ -25,7 +25,7 @@ void cursor_writer::write() {
     if (x.is_ready())
       put(change, x);
   for (auto& [id, known] : state_.list)
-    if (std::exchange(known.box_dirty, false))
+    if (std::exchange(known.box_dirty, false) && state_.is_open()) // Else it may be erased.
       change.put(keys::mailbox(state_.id, id), record::encode(known.box));
   constexpr std::chrono::microseconds often = limits::last_seen_every;
   auto since = state_.account ? state_.now.trusted() - state_.account->last_seen : 0;

@@ -101,6 +101,9 @@ void inbox::step(const rows& event, moment now, actions& out) {
 
 template <class Event>
 void inbox::take(Event&& x) {
+  if constexpr (requires { closing_.turns_away(x); })
+    if (closing_.turns_away(x))
+      return;
   if constexpr (requires { this->on(std::forward<Event>(x)); })
     on(std::forward<Event>(x));
   else

@@ -1,8 +1,11 @@
 #include "actors/core/inbox/inbox.hpp"
+#include "actors/core/timeline/visibility.hpp"
 #include "schema/codec.hpp"
+#include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>
+#include <utility>
 
 // Conversations enter and leave the list of an inbox, and rooms say how far they go.
 
@@ -14,6 +17,9 @@ void inbox::on(const membership_change& x) {
                   what = outbox_confirmed{x.conversation, x.version, state_.id}] {
     state_.out->tell_relay(to, what);
   };
+  auto only_renames = x.what.title == deleted_name && !has_stay(x.what);
+  if (only_renames && state_.list.find(x.conversation) == state_.list.end())
+    return io_.commit({}, confirm); // Of somebody who wrote from behind a block: it is no news.
   auto [at, fresh] = state_.list.try_emplace(x.conversation);
   auto& known = at->second;
   auto& box = known.box;
@@ -65,15 +71,23 @@ void inbox::on(const membership_change& x) {
       for (auto& to : state_.devices)
         delivery_.push_state(to, id, changed);
     }
-    for (auto& to : state_.devices) {
-      if (renamed && changed.box.left == 0)
-        delivery_.push_state(to, id, changed);
+    changed.renamed |= renamed;
+    tell_new_title(id);
+    for (auto& to : state_.devices)
       delivery_.go_on(to, id);
-    }
   });
 }
 
-/// A later change came before the entry, and what was written in between counted as read.
+/// With the title goes the unread count, which needs the head.
+void inbox::tell_new_title(conversation_id id) {
+  auto& x = state_.list.at(id);
+  if (x.head_known && std::exchange(x.renamed, false) && x.box.left == 0)
+    for (auto& to : state_.devices)
+      delivery_.push_state(to, id, x);
+}
+
+/// A later change came before the entry, and what was written in between counted as read. Only
+/// of members from format 9: for others each change says where their stay began.
 void inbox::enters_late(conversation_id id, list_entry& x, ordinal_t before) {
   if (x.box.read_seq >= x.box.joined || x.box.read_ordinal <= before)
     return;
@@ -131,6 +145,7 @@ void inbox::on(const head& x) {
 
 /// What waited for the head goes on.
 void inbox::head_known(conversation_id id) {
+  tell_new_title(id);
   delivery_.go_on(id);
   if (state_.list.heads_known() || state_.devices.empty())
     conversations_.go_on();

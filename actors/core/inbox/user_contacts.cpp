@@ -46,10 +46,9 @@ void user_contacts::take(const contact_news& x, std::function<void(bool)> change
     auto news = x.what;
     auto was_blocked = people_.has_blocked(news.user);
     news.seen = news.blocked ? people_.last_seen_by(news.user) : 0;
-    auto too_late = news.name.empty() && !state_.is_open(); // It would leave a row behind.
     auto known = book_.find(news.user);
     auto before = known != nullptr ? known->state : wire::contact_state::none;
-    if (too_late || book_.learn(news) == nullptr)
+    if (book_.learn(news) == nullptr)
       return io_.commit({}, confirm);
     people_.on(news);
     changed(was_blocked != news.blocked);

@@ -1,5 +1,6 @@
 #include "actors/core/room/direct_chat.hpp"
 
+#include "actors/core/room/membership.hpp"
 #include "actors/core/timeline/visibility.hpp"
 
 namespace parley::core {
@@ -93,10 +94,12 @@ void make_direct(room_state& room, room_log& log, const origin& from, const pers
   auto add = [&](const person& who, const person& other, bool kept_out) {
     record::member member{who.second, false, 1};
     member.waits_from = kept_out ? 1 : 0;
-    if (kept_out || blocks(room, who.first, other.first))
+    if (kept_out || blocks(room, who.first, other.first)) {
       shut(member, 0);
-    else
+      note_strangers(room, log, {who});
+    } else {
       news.row.members.push_back({who.first, other.second, 1, 0, 0, {}});
+    }
     room.members.put(who.first, member, log.rows());
   };
   person own{from.user, from.name};

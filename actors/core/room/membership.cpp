@@ -60,6 +60,15 @@ void change_members(room_state& room, room_log& log, const waiting_request& x,
   end_invitations(room, log, std::move(invited));
 }
 
+void let_go(room_state& room, room_log& log, const waiting_request& x) {
+  auto& who = *x.from;
+  if (room.members.current(who.user)->owner) {
+    room.conversation->orphaned = room.head + 1;
+    log.put_conversation();
+  }
+  change_members(room, log, x, wire::event_kind::left, {{who.user, who.name}});
+}
+
 void invite_people(room_state& room, room_log& log, const origin& from, const people& who) {
   if (who.empty())
     return;
@@ -102,6 +111,12 @@ void change_conversation(room_state& room, room_log& log, const waiting_request&
   log.put_conversation();
   auto seq = log.store(*x.from, 0, std::move(what)).seq;
   log.answer(x, wire::change{room.id, seq, false});
+}
+
+void mark_dissolved(room_state& room, room_log& log) {
+  log.flush();
+  room.conversation->dissolved = true;
+  room.conversation->dissolved_at = room.now.trusted();
 }
 
 record::membership listed_as(const room_state& room, user_id user, const std::string& title) {

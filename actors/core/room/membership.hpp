@@ -12,6 +12,9 @@ namespace parley::core {
 void change_members(room_state& room, room_log& log, const waiting_request& x,
                     wire::event_kind kind, const people& who, bool pending = false);
 
+/// Who asks is a member, and leaves.
+void let_go(room_state& room, room_log& log, const waiting_request& x);
+
 /// Invites `who` in the name of `from`. Their inboxes hear of it through the outbox.
 void invite_people(room_state& room, room_log& log, const origin& from, const people& who);
 
@@ -26,6 +29,10 @@ void note_strangers(room_state& room, room_log& log, const people& who);
 /// The conversation itself changed: writes its row, tells of it in the timeline, and answers.
 void change_conversation(room_state& room, room_log& log, const waiting_request& x,
                          wire::event what);
+
+/// Call before the event is stored. The last row of a conversation never leaves the disk, so it
+/// must have no messages.
+void mark_dissolved(room_state& room, room_log& log);
 
 /// The name of the member who may claim the room; empty: nobody.
 inline std::string_view offered_to(const record::conversation& x, time_us now) {

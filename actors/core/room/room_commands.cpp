@@ -1,5 +1,6 @@
 #include "actors/core/base/handlers.hpp"
 #include "actors/core/room/file_names.hpp"
+#include "actors/core/room/membership.hpp"
 #include "actors/core/room/recall_targets.hpp"
 #include "actors/core/room/room.hpp"
 #include "schema/codec.hpp"
@@ -114,8 +115,7 @@ ec room::execute(const dissolve&) {
     return ec::forbidden;
   if (state_.conversation->dissolved)
     return ec::dissolved;
-  state_.conversation->dissolved = true;
-  state_.conversation->dissolved_at = state_.now.trusted();
+  mark_dissolved(state_, log_);
   log_.put_conversation();
   log_.store(on_behalf_of(service_name), 0, wire::event{wire::event_kind::dissolved, {}});
   return ec::none;

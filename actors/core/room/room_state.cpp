@@ -1,6 +1,7 @@
 #include "actors/core/room/room_state.hpp"
 
 #include "actors/core/timeline/visibility.hpp"
+#include "schema/identity.hpp"
 
 #include <algorithm>
 
@@ -76,6 +77,11 @@ const record::member* room_state::participant(user_id user) const {
   return is_direct() ? members.find(user) : members.current(user);
 }
 
+bool room_state::is_forgotten(user_id user) const {
+  auto member = members.find(user);
+  return member != nullptr && member->name == deleted_name;
+}
+
 bool room_state::are_apart(user_id one, user_id other) const {
   auto blocks = [this](user_id who, user_id whom) {
     auto member = members.find(who);
@@ -102,9 +108,9 @@ record::reach room_state::reach_of(user_id member, user_id asker) const {
 
 bool room_state::is_hidden_from(const waiting_request& x) const {
   auto user = x.from->user;
-  if (members.find(user) != nullptr)
-    return false;
   auto& body = x.what.body;
+  if (auto member = members.find(user))
+    return member->name == deleted_name && !wire::is_any<wire::leave, wire::change_contact>(body);
   if (auto message = std::get_if<wire::send>(&body))
     return message->user.empty() && !x.from->is_service();
   if (auto step = std::get_if<wire::grow>(&body))

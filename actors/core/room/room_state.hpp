@@ -85,6 +85,9 @@ struct room_state {
   /// Null unless the user is in the room now, or is one of the two of a direct chat.
   const record::member* participant(user_id user) const;
 
+  /// Whether the account of this member is deleted.
+  bool is_forgotten(user_id user) const;
+
   /// Whether one of two members has blocked the other: no receipts or typing pass between them.
   bool are_apart(user_id one, user_id other) const;
 
@@ -92,7 +95,8 @@ struct room_state {
   record::reach reach_of(user_id member, user_id asker) const;
 
   /// Whether the user may not even learn that there is this conversation. All who were never in
-  /// it get one answer to whatever they ask, and at once.
+  /// it get one answer to whatever they ask, and at once. So does what a deleted account still had
+  /// on its way.
   bool is_hidden_from(const waiting_request& x) const;
 
   /// For operators who follow a message.

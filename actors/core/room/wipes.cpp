@@ -53,7 +53,7 @@ bool wipes::step() {
   } else if (x.next != 0) {
     read_page(x);
   } else {
-    auto renames = x.is == stage::recalling && !x.order.what->forget.empty();
+    auto renames = x.is == stage::recalling && x.order.what->forget;
     x.is = renames ? stage::renaming : stage::ending;
     x.next = renames ? room_.first() : 0;
   }
@@ -66,6 +66,8 @@ void wipes::begin(walk& x) {
   x.found.assign(what.seqs.rbegin(), what.seqs.rend());
   if (!room_.conversation || !what.seqs.empty())
     return;
+  if (what.forget) // First, so that nothing is written behind the walk.
+    forget_member(room_, log_, what.users.front());
   auto read = [this](auto queries, auto then) { reads_.load(std::move(queries), std::move(then)); };
   find_time(read, room_.id, room_.first(), room_.committed_head, what.since,
             [&x](seq_t first) { x.next = first; });
@@ -89,7 +91,7 @@ void wipes::read_page(walk& x) {
 void wipes::look_at(walk& x, const wire::message& record) const {
   auto& what = *x.order.what;
   if (x.is == stage::renaming) {
-    if (names(record, what.forget))
+    if (names(record, what.users.front()))
       x.found.push_back(record.seq);
     return;
   }
@@ -121,14 +123,13 @@ bool wipes::rename_next(walk& x) {
   }
   x.found.pop_back();
   for (auto& row : std::exchange(x.renamed, {}))
-    put_without_name(log_, row, x.order.what->forget);
+    put_without_name(log_, row, x.order.what->users.front());
   return true;
 }
 
 /// The log of a room is bounded, and so is read at once.
 bool wipes::finish(walk& x) {
-  auto& name = x.order.what->forget;
-  if (!name.empty() && room_.conversation) {
+  if (x.order.what->forget && room_.conversation) {
     if (!std::exchange(has_read_, false)) {
       if (log_.is_settled())
         reads_.load({{keys::room_log(room_.id, UINT64_MAX)}}, [this, &x](const rows& found) {
@@ -138,8 +139,7 @@ bool wipes::finish(walk& x) {
       return false;
     }
     for (auto& row : x.renamed)
-      put_without_name(log_, row, name);
-    forget_member(room_, log_, name);
+      put_without_name(log_, row, x.order.what->users.front());
   }
   if (x.order.what->all_words)
     forget_words(room_, log_, *x.order.what);

@@ -208,18 +208,12 @@ void member_requests::decide(const waiting_request& x, const wire::leave&) {
   auto user = x.from->user;
   if (room_.is_direct())
     return log_.refuse(x, ec::forbidden);
-  auto member = room_.members.current(user);
-  if (member == nullptr) {
-    if (room_.members.list_of(user, room_.now.trusted()) == wire::member_list::invited)
-      end_invitations(room_, log_, {user});
-    auto before = room_.members.find(user);
-    return log_.answer(x, wire::change{room_.id, before == nullptr ? 0 : before->left, false});
-  }
-  if (member->owner) {
-    room_.conversation->orphaned = room_.head + 1;
-    log_.put_conversation();
-  }
-  change_members(room_, log_, x, wire::event_kind::left, {{user, x.from->name}});
+  if (room_.members.current(user))
+    return let_go(room_, log_, x);
+  if (room_.members.list_of(user, room_.now.trusted()) == wire::member_list::invited)
+    end_invitations(room_, log_, {user});
+  auto before = room_.members.find(user);
+  log_.answer(x, wire::change{room_.id, before == nullptr ? 0 : before->left, false});
 }
 
 } // namespace parley::core

@@ -69,8 +69,7 @@ void settings_requests::decide(const waiting_request& x, const wire::change_room
       now.quiet = body.quiet;
       return changed({body.quiet ? wire::event_kind::quieted : wire::event_kind::unquieted, {}});
     case wire::room_change::dissolve:
-      now.dissolved = true;
-      now.dissolved_at = room_.now.trusted();
+      mark_dissolved(room_, log_);
       return changed({wire::event_kind::dissolved, {}});
     case wire::room_change::keep:
       now.keep = body.keep;

@@ -1,5 +1,7 @@
 #include "tests/actors/core/inbox/inbox_on_disk.hpp"
 
+#include "tests/support/read_row.hpp"
+
 BOOST_AUTO_TEST_SUITE(inbox_erasing_test)
 
 using namespace parley;
@@ -86,6 +88,26 @@ BOOST_FIXTURE_TEST_CASE(a_file_is_erased_in_rooms_that_dropped_out_of_the_list, 
   record::wipe what{.by = "service", .until = wire::for_ever, .file = std::string(32, 'x')};
   step(inbox_event{wipe_order{{room(0), 1, ada}, std::make_shared<const record::wipe>(what)}});
   BOOST_TEST(rooms_ordered() == limits::conversations_per_user + 1);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_file_is_erased_in_a_chat_that_is_not_in_the_list_yet, erased_inbox) {
+  begin();
+  step(inbox_event{check_file{room(1), {}}});
+  record::wipe what{.by = "service", .until = wire::for_ever, .file = std::string(32, 'x')};
+  step(inbox_event{wipe_order{{room(0), 1, ada}, std::make_shared<const record::wipe>(what)}});
+  BOOST_TEST(rooms_ordered() == 1u);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_room_that_tells_a_deleted_account_of_itself_is_wiped, erased_inbox) {
+  begin();
+  step(inbox_event{command{1, close_for_good{}}});
+  auto closing = outbox().at(0);
+  step(inbox_event{closing_due{closing.conversation, closing.version}});
+  BOOST_REQUIRE(rooms_ordered() == 0u);
+  step(inbox_event{
+    membership_change{room(1), 2, wire::conversation_kind::room, {ada, "new", 2, 0, 0, {}}}});
+  BOOST_TEST(rooms_ordered() == 1u);
+  BOOST_TEST(!read_row(disk, keys::mailbox(ada, room(1))));
 }
 
 BOOST_FIXTURE_TEST_CASE(an_account_is_deleted_in_rooms_that_dropped_out_of_the_list, erased_inbox) {

@@ -400,6 +400,24 @@ BOOST_AUTO_TEST_CASE(a_message_that_the_user_hid_is_no_preview) {
   BOOST_TEST(std::holds_alternative<wire::tombstone>(std::get<wire::message>(last->body).body));
 }
 
+BOOST_AUTO_TEST_CASE(a_new_title_is_told_when_the_unread_count_is_known) {
+  add_room(1);
+  wake();
+  membership_change change{
+    room_of(1), 2, wire::conversation_kind::room, {ada, "room", 1, 1, 0, {}}};
+  step(inbox_event{change});
+  store(1);
+  pushes.clear();
+  change.version = 3;
+  change.what = {ada, "new", 1, 0, 0, {}}; // The stay goes on, as after a block.
+  step(inbox_event{change});
+  BOOST_TEST(told().value().title == "new");
+  for (auto& x : pushes[laptop])
+    if (auto push = wire::decode_server(x);
+        auto state = std::get_if<wire::conversation>(&push->body))
+      BOOST_TEST(state->unread == 1u);
+}
+
 BOOST_AUTO_TEST_CASE(what_was_written_since_an_entry_is_unread_although_the_entry_comes_late) {
   for (auto i = 0; i != 5; ++i)
     store(1); // And then the room gets another title.

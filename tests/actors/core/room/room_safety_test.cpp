@@ -233,6 +233,26 @@ BOOST_AUTO_TEST_CASE(a_dissolved_room_is_deleted_when_the_operator_says) {
   BOOST_TEST(dropped->value == 4u); // Compactions drop all messages before this one.
 }
 
+BOOST_AUTO_TEST_CASE(words_that_came_with_the_end_of_a_room_are_not_in_the_row_that_stays) {
+  auto olga = std::make_shared<const origin>(on_behalf_of("olga"));
+  step(room_event{requests{olga,
+                           {{1, wire::send{id, {}, 99, 0, {{}, "last words"}}, {}},
+                            {2, wire::change_room{id, room_change::dissolve}, {}}}}});
+  std::vector<row> last;
+  BOOST_REQUIRE(run_query(disk, {.range = keys::messages(id, 3, 3), .whole = true}, last).ok());
+  BOOST_TEST(last.at(0).value.bytes().find("last words") == std::string_view::npos);
+}
+
+BOOST_AUTO_TEST_CASE(a_member_whose_account_is_deleted_leaves_and_writes_no_more) {
+  record::wipe what{
+    .by = "service", .users = {user_of("mia")}, .until = wire::for_ever, .forget = true};
+  step(
+    room_event{wipe_order{{id, 1, as_confirmer(id)}, std::make_shared<const record::wipe>(what)}});
+  auto row = read_row(disk, keys::member(id, user_of("mia")));
+  BOOST_TEST(record::decode<record::member>(row.value())->left != 0u);
+  BOOST_TEST(tries("mia", wire::join{id}) == ec::unknown_conversation);
+}
+
 BOOST_AUTO_TEST_CASE(an_offer_changes_nothing_until_it_is_claimed_in_time) {
   wire::change_room claim{id, room_change::claim};
   wire::change_room offer{id, room_change::transfer, "mia"};
