@@ -4,7 +4,7 @@
 # can be repeated:
 #
 #   FIRST=20261220 tools/checks/campaigns.sh     the seeds of that day
-#   tools/checks/campaigns.sh fuzzers            one group; also simulations, processes
+#   tools/checks/campaigns.sh fuzzers            one group; also nodes, clusters, processes
 set -eu
 cd "$(dirname "$0")/../.."
 export PARLEY_FIRST_SEED="${FIRST:-$(date +%Y%m%d)}"
@@ -21,10 +21,13 @@ campaign() { # HOW-MANY TEST ARGUMENTS...
   PARLEY_SEEDS=$many "build/tests/$test" "$@"
 }
 
-simulations() {
-  campaign $lives simulation_test
+clusters() {
   campaign $lives raft_simulation_test -t '!every_guard*'
   campaign $lives cluster_simulation_test
+}
+
+nodes() {
+  campaign $lives simulation_test
   campaign $((lives / 50)) actors_test -t babble_test
   campaign $((lives / 25)) dispatcher_test -t '*/crashes_and_failures*'
   RC_PARAMS=max_success=$lives build/tests/unread_test
@@ -61,10 +64,10 @@ fuzzers() {
 }
 
 case ${1-} in
-  simulations | processes | fuzzers) "$1" ;;
+  nodes | clusters | processes | fuzzers) "$1" ;;
   '')
     tools/bench/first_view.sh # It measures time, so it runs alone.
-    echo simulations processes fuzzers | xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh
+    echo clusters processes nodes fuzzers | xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh
     ;;
   *) echo "there are no campaigns called $1" >&2 && exit 2 ;;
 esac
