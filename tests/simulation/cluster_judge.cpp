@@ -1,4 +1,5 @@
 #include "actors/core/timeline/visibility.hpp"
+#include "schema/identity.hpp"
 #include "schema/record.hpp"
 #include "tests/simulation/cluster_node.hpp"
 #include "tests/simulation/cluster_world.hpp"
@@ -28,20 +29,31 @@ bool cluster_world::everybody_has_everything() {
          && judge_.drained();
 }
 
+void cluster_world::let_go_of_departed() {
+  for (auto& x : clients_)
+    if (trouble_->has_departed(*x.who))
+      departed_.push_back(std::move(x));
+  std::erase_if(clients_, [](auto& x) { return !x.who; });
+}
+
 /// Behind a block nobody gets everything. A request may meet a node that still pauses, and a block
 /// may be on its way, so it takes three rounds in which all are answered.
 void cluster_world::lift_blocks() {
   auto online = [](auto& x) { return x.who->online(); };
+  std::set<std::string> users;
+  for (auto some : {&clients_, &departed_})
+    for (auto& x : *some)
+      users.insert(x.who->user());
   for (int round = 0, answered = 0; round < 30 && answered < 3; ++round) {
     run_until(now.steady + 30s, [&] { return std::ranges::all_of(clients_, online); });
     if (trouble_)
       trouble_->make_peace();
     auto open = std::make_shared<size_t>(0);
     for (auto& x : clients_)
-      for (auto& other : clients_)
-        if (x.who->user() != other.who->user()) {
+      for (auto& other : users)
+        if (x.who->user() != other) {
           ++*open;
-          x.who->forgive(other.who->user(), [open] { --*open; });
+          x.who->forgive(other, [open] { --*open; });
         }
     run_until(now.steady + 1s, [] { return false; });
     answered += *open == 0;
@@ -59,6 +71,8 @@ std::string cluster_world::judge() {
   quiet_ = true;
   note({}, [] { return "everything heals"; });
   heal();
+  if (trouble_)
+    let_go_of_departed();
   at(1s, [this] {
     for (auto& x : nodes_)
       if (!x->up() && !is_gone(x->id))
@@ -217,6 +231,8 @@ std::string cluster_world::compare_disks() {
     if (at[1] != 'm')
       continue;
     auto member = *record::decode<record::member>(value);
+    if (member.name == deleted_name)
+      continue;
     auto user = keys::user_at_end(at);
     auto conversation = keys::conversation_at_end(at.substr(0, at.size() - 16));
     auto mailbox = keys::mailbox(user, conversation);

@@ -150,8 +150,8 @@ void cluster_node::import(group_id of, const effect& what) {
   take(of, append{of, epoch, writer_id{++writers_}, 1, what});
 }
 
-void cluster_node::order(user_id to, command what) {
-  forward({'A', 0, 0}, shard_of(to), inbox_mails{{{to, std::move(what)}}});
+void cluster_node::order(scene::addressee to, command what) {
+  carry({'A', 0, 0}, {}, mail_of(to, std::move(what)));
 }
 
 std::string cluster_node::state_of(group_id x) const {
@@ -335,8 +335,9 @@ void cluster_node::resync(shard_id about, const unsure& what) {
 void cluster_node::relinked(node_id peer) {
   name self{'P', peer.value, 0};
   if (map().epoch != 0)
-    hand(self, self,
-         [this, peer] { say(peer, {map_group, encode(map()), node_message_kind::map}); });
+    hand(self, self, [this, peer] {
+      say(peer, {map_group, encode(map()), node_message_kind::map});
+    });
   step_shards(self, [peer](auto& shard) { shard.relinked(peer); });
 }
 

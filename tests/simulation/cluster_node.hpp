@@ -68,7 +68,7 @@ public:
   void change(const core::map_change& what);
 
   /// An operator's, which travels to the node that leads.
-  void order(user_id to, command what);
+  void order(scene::addressee to, command what);
 
   /// Cuts the logs before these entries and calls `erased`, as actors/storage/purger.cpp does. The
   /// operator asks again after a restart.

@@ -13,11 +13,15 @@ microseconds cluster_world::time() const {
   return now.steady;
 }
 
+time_us cluster_world::wall() const {
+  return now.wall;
+}
+
 std::vector<shard_id> cluster_world::all_shards() const {
   return shards();
 }
 
-void cluster_world::order(user_id to, order_body what, on_outcome then) {
+void cluster_world::order(addressee to, order_body what, on_outcome then) {
   if (auto& via = any_node(dice_()); via.up())
     via.order(to, {orders_.size(), std::move(what)});
   orders_.push_back(std::move(then));

@@ -37,7 +37,7 @@ const cluster_setting troubled{
   .troubled = true, .life_ms = 8'000, .snapshot_threshold = 30, .snapshot_trailing = 20};
 
 /// Some life goes wrong only because a node forgets to do `what`.
-void must_bite(bool cluster_mutations::* what, const cluster_setting& setting) {
+void must_bite(bool cluster_mutations::*what, const cluster_setting& setting) {
   constexpr uint64_t seeds = 2000;
   auto mutated = setting;
   mutated.mutations.*what = true;
@@ -67,7 +67,7 @@ void live_many(const cluster_setting& setting, uint64_t usual_lives = 250) {
   }
   BOOST_TEST_MESSAGE(lives << " lives: " << in_words(counts));
   if (setting.troubled && lives >= 100)
-    for (auto what : {"withheld", "owed", "wiped", "erased", "cases", "at their limit"})
+    for (auto what : trouble::tallied)
       BOOST_TEST(counts.of[what] != 0, what);
   if (setting.growing && lives >= 50)
     for (auto what : {"finished", "interrupted", "late", "begun again", "caught up", "read along"})

@@ -164,8 +164,9 @@ private:
   // What an operator has: cluster_scene.cpp.
   uint32_t roll(size_t sides) override;
   microseconds time() const override;
+  time_us wall() const override;
   std::vector<shard_id> all_shards() const override;
-  void order(user_id to, order_body what, on_outcome then) override;
+  void order(addressee to, order_body what, on_outcome then) override;
   void look_at_disks(const on_disk& look) override;
   void purge(on_disk erased) override;
 
@@ -189,6 +190,7 @@ private:
   std::string judge();
   std::string judge_members();
   bool everybody_has_everything();
+  void let_go_of_departed();
   void lift_blocks();
   void end_growth();
   std::string compare_disks();
@@ -206,6 +208,7 @@ private:
   std::map<std::string, std::string> rows_; ///< In the end, of all shards.
   checker::checker judge_;
   std::vector<client> clients_;
+  std::vector<client> departed_; ///< Their account is closed.
   uint64_t texts_ = 0;
   std::optional<trouble> trouble_;
   std::optional<growth> growth_;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/base/farewell.hpp"
 #include "actors/core/room/contact_relation.hpp"
 #include "schema/identity.hpp"
 #include "schema/keys.hpp"
@@ -18,6 +19,8 @@ contacts_agree(std::string_view at, std::string_view value,
                const std::function<std::optional<std::string>(const key&)>& find) {
   using state = wire::contact_state;
   auto row = *record::decode<record::contact>(value);
+  if (core::is_farewell(row))
+    return {};
   auto user = keys::user_at_end(at.substr(0, at.size() - 16));
   auto chat = find(keys::conversation(direct_conversation(user, row.user)));
   auto decided = chat ? record::decode<record::conversation>(*chat) : std::nullopt;

@@ -84,6 +84,11 @@ void device::disconnect() {
     node_.close(was);
 }
 
+void device::retire() {
+  retired_ = true;
+  judge_.excuse(id_);
+}
+
 void device::say(wire::client_body body, pending what) {
   auto number = ++requests_;
   if (growth_ && !what.answered)
@@ -97,6 +102,7 @@ void device::receive(parcel&& x) {
     return;
   if (x.login) {
     logged_in_ = true;
+    shut_out_ = false;
     judge_.connected(id_);
     for (auto& [id, y] : conversations_)
       flush_sends(id, y);
@@ -124,29 +130,34 @@ void device::look_after() {
 
 // -- what the application does ------------------------------------------------------------
 
-void device::send_to_user(const std::string& peer, std::string text) {
+conversation_id device::chat_with(const std::string& peer) {
   auto id = direct_conversation(user_of(user_), user_of(peer));
   of(id).user = peer;
-  enqueue(id, std::move(text));
+  return id;
 }
 
-void device::send_to(conversation_id id, std::string text) {
-  enqueue(id, std::move(text));
+void device::send_to_user(const std::string& peer, const std::string& text) {
+  send_to(chat_with(peer), text);
 }
 
-/// Some answer a message or mention somebody.
-void device::enqueue(conversation_id id, std::string text) {
-  auto& x = of(id);
+/// Some answer a message and mention somebody.
+void device::send_to(conversation_id id, const std::string& text) {
   wire::content what{{}, text};
-  auto answered = x.shown.some(text.size());
-  uint64_t counter = 0;
-  if (text.back() == '7' && answered != 0) {
-    what.extra =
-      std::make_shared<const wire::content_extra>(wire::content_extra{{}, answered, {"user1"}, {}});
-    counter = x.sends.push(client::special_send(id, what), node_.now().count());
-  } else {
-    counter = x.sends.push({}, text, node_.now().count());
-  }
+  if (auto answered = of(id).shown.some(text.size()); text.back() == '7' && answered != 0)
+    what.extra = std::make_shared<const wire::content_extra>(
+      wire::content_extra{{}, answered, {mentioned}, {}});
+  enqueue(id, what);
+}
+
+void device::send_file(conversation_id id, const wire::file& what) {
+  enqueue(id, {{}, {}, std::make_shared<const wire::content_extra>(wire::content_extra{what})});
+}
+
+void device::enqueue(conversation_id id, const wire::content& what) {
+  auto& x = of(id);
+  auto now = node_.now().count();
+  auto counter = what.extra ? x.sends.push(client::special_send(id, what), now)
+                            : x.sends.push({}, std::string{what.body}, now);
   judge_.invoked(id_, id, counter, digest_of(what));
   x.own[counter] =
     wire::encode_answer(0, wire::message{id, 0, 0, 0, user_of(user_), user_, id_, counter, what});
@@ -429,7 +440,8 @@ void device::take(uint64_t request, const wire::sent& x) {
     auto& message = std::get<wire::message>(stored->body);
     message.seq = x.seq;
     from.shown.add(message, true);
-    if (auto content = std::get_if<wire::content>(&message.body); content && watcher_)
+    if (auto content = std::get_if<wire::content>(&message.body);
+        content && content->is_text() && watcher_)
       watcher_->stored(content->body, x);
   }
   from.order.sent(x.seq, clock());
@@ -438,8 +450,10 @@ void device::take(uint64_t request, const wire::sent& x) {
 }
 
 void device::take(uint64_t request, const wire::error& x) {
-  if (request == login_)
+  if (request == login_) {
+    shut_out_ = !x.retryable;
     return disconnect(); // And comes back, perhaps to another node.
+  }
   refused_without_reason += x.code == ec::internal;
   auto what = pending_[request];
   if (what.audit && x.retryable)
@@ -450,7 +464,8 @@ void device::take(uint64_t request, const wire::error& x) {
   auto& from = of(id);
   if (x.retryable) {
     from.sends.postponed(what.counter, clock() + std::chrono::milliseconds{x.retry_after_ms});
-  } else if (from.sends.refused(what.counter) && (from.user.empty() || listed.contains(id))) {
+  } else if (from.sends.refused(what.counter) && (from.user.empty() || listed.contains(id))
+             && !retired_) {
     judge_.refused(id_, id, what.counter); // A chat that is not there yet keeps no results.
   }
 }

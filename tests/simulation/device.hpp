@@ -49,6 +49,9 @@ struct growth_watcher {
 /// with the client library's own rules, but without sockets.
 class device {
 public:
+  /// Whom some of its texts mention.
+  static constexpr std::string_view mentioned = "user1";
+
   device(server& node, checker::checker& judge, std::string user, device_id id, std::string token);
 
   device(const device&) = delete;
@@ -64,12 +67,25 @@ public:
     return logged_in_;
   }
 
-  void send_to_user(const std::string& peer, std::string text);
-  void send_to(conversation_id conversation, std::string text);
+  /// Their direct chat, which the node may not have yet.
+  conversation_id chat_with(const std::string& peer);
+
+  void send_to_user(const std::string& peer, const std::string& text);
+  void send_to(conversation_id conversation, const std::string& text);
+  void send_file(conversation_id conversation, const wire::file& what);
   void create_room(uint64_t nonce, const std::vector<std::string>& members);
   void change(conversation_id room, const std::string& member, bool in);
   void leave(conversation_id room);
   void read(conversation_id conversation);
+
+  /// Its account is being closed: it is owed nothing of what it has had to do with so far, and a
+  /// refusal says nothing of earlier tries.
+  void retire();
+
+  /// The last login was refused for good.
+  bool is_shut_out() const noexcept {
+    return shut_out_;
+  }
 
   /// Any request, once. `done` is called if it succeeds.
   void ask(wire::client_body what, std::function<void()> done = {});
@@ -179,7 +195,7 @@ private:
   void compare(const wire::history_page& x);
   void ask_audit(conversation_id id, seq_t from);
   void read_to(conversation_id id, seq_t seq);
-  void enqueue(conversation_id id, std::string text);
+  void enqueue(conversation_id id, const wire::content& what);
   void hand_over(std::string_view bytes);
   void hand_over_waiting(conversation& x);
   void flush_sends(conversation_id id, conversation& x);
@@ -193,6 +209,8 @@ private:
   std::string token_;
   session_id session_;
   bool logged_in_ = false;
+  bool shut_out_ = false;
+  bool retired_ = false;
   uint64_t requests_ = 0;
   uint64_t login_ = 0; ///< The request that is to log in.
   std::map<uint64_t, pending> pending_;

@@ -5,12 +5,6 @@
 
 namespace parley::simulation {
 
-namespace {
-
-constexpr std::chrono::milliseconds ask_every{700};
-
-} // namespace
-
 std::string traces_of(const std::set<std::string>& texts, const store& disk, bool logs) {
   std::string why;
   auto end = logs ? key{}.byte(0xff).byte(0xff) : key{}.byte(shard_count);
@@ -29,9 +23,8 @@ void eraser::ordered(const std::vector<std::string>& texts) {
 }
 
 void eraser::look_after() {
-  if (hidden_.size() == ordered_.size() || scene_.time() < ask_at_)
+  if (hidden_.size() == ordered_.size() || !again_.is_due(scene_.time()))
     return;
-  ask_at_ = scene_.time() + ask_every;
   counting_ = ordered_;
   count_orders(0);
 }
@@ -61,7 +54,9 @@ void eraser::purge() {
 }
 
 std::string eraser::broken_promises() const {
-  return why_ + (hidden_ == ordered_ ? "" : "an erasure never ends\n");
+  auto why = why_ + (hidden_ == ordered_ ? "" : "an erasure never ends\n");
+  scene_.look_at_disks([&](const store& disk) { why += traces_of(ordered_, disk, false); });
+  return why;
 }
 
 } // namespace parley::simulation

@@ -26,7 +26,7 @@ public:
   /// Asks again, if it is time.
   void look_after();
 
-  /// When nothing breaks any more.
+  /// When nothing breaks any more. What came in after `erased` counts, too.
   std::string broken_promises() const;
 
   /// Texts that were searched for, on each disk.
@@ -42,7 +42,7 @@ private:
   std::set<std::string> hidden_;
   uint64_t count_ = 0; ///< Answers to earlier ones are late.
   size_t missing_ = 0;
-  std::chrono::microseconds ask_at_{};
+  pace again_;
   std::string why_;
 };
 

@@ -15,7 +15,7 @@ namespace {
 
 class growing_life : public node_life {
 public:
-  growing_life(uint64_t seed, faults what, growth::tally& counted)
+  growing_life(uint64_t seed, faults what, tally& counted)
       : node_life(seed, what), growth_(node, judge, everybody(), seed), counted_(counted) {
     // nop
   }
@@ -60,11 +60,11 @@ private:
   }
 
   growth growth_;
-  growth::tally& counted_;
+  tally& counted_;
 };
 
 void live_with_growth(faults what, std::initializer_list<const char*> expected) {
-  growth::tally counted;
+  tally counted;
   size_t lives = 0;
   live_many(60, [&](uint64_t seed, bool trace) {
     ++lives;

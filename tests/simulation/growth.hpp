@@ -1,6 +1,7 @@
 #pragma once
 
 #include "tests/simulation/device.hpp"
+#include "tests/simulation/scene.hpp"
 #include "tools/client/growing_reader.hpp"
 #include "tools/client/growing_writer.hpp"
 
@@ -14,20 +15,16 @@ namespace parley::simulation {
 /// up, fall silent, or die. Beside all other promises of the life in which they do so:
 ///
 /// - A message is stored at most once. A finished one has the whole text, where its writer was
-/// told.
+///   told.
 /// - An interrupted one has a beginning of what was written. It is stored, with all pieces that
 ///   were acknowledged, unless a life of its room was lost or its writer may have lost the right.
 /// - Readers only ever see beginnings of what was written.
 /// - What was written while a user was surely out, or surely had the writer blocked, reaches none
-/// of
-///   that user's devices until that may have changed.
+///   of that user's devices until that may have changed.
 /// - When all has healed, each device of a member has all that is still growing, whenever it came.
 ///   In the end no device shows anything.
 class growth {
 public:
-  /// How many things each promise was about: a promise about none proves nothing.
-  using tally = std::map<std::string, uint64_t>;
-
   growth(const server& clock, checker::checker& judge, std::vector<device*> devices, uint64_t seed);
 
   /// Begins a message, to `other` or in a room, or ends one somehow.

@@ -33,6 +33,8 @@ void check_memberships(const memory_store& disk, std::string& why) {
     if (at.size() < 2 || at[1] != 'm')
       return true;
     auto member = *record::decode<record::member>(value);
+    if (member.name == deleted_name)
+      return true;
     auto user = keys::user_at_end(at);
     auto conversation = keys::conversation_at_end(at.substr(0, at.size() - 16));
     auto row = read_row(disk, keys::mailbox(user, conversation));

@@ -39,8 +39,8 @@ void simulated_node::add_account(record::account account, device_id device,
     std::abort();
 }
 
-void simulated_node::order(user_id to, scene::order_body what, scene::on_outcome then) {
-  forward({'A', 0, 0}, shard_of(to), inbox_mails{{{to, command{orders_.size(), std::move(what)}}}});
+void simulated_node::order(scene::addressee to, scene::order_body what, scene::on_outcome then) {
+  carry({'A', 0, 0}, {}, mail_of(to, {orders_.size(), std::move(what)}));
   orders_.push_back(std::move(then));
 }
 
@@ -51,6 +51,7 @@ void simulated_node::start_node() {
   for (uint8_t i = 0; i < shard_count; ++i) {
     shard_id id{i};
     auto& at = shards_.try_emplace(id, *this, id, self).first->second;
+    at.rules = rules_;
     at.reader = next_writer();
     own(at.reader, id);
     at.step([this](auto& shard) { shard.follow(self, epoch_); });
@@ -73,6 +74,12 @@ void simulated_node::crash_node() {
   start_node();
   for (auto& [id, receive] : clients)
     receive({id, {}, {}, ec::stopping});
+}
+
+void simulated_node::restart(const room_rules& rules, faults what) {
+  rules_ = rules;
+  faults_ = what;
+  crash_node();
 }
 
 void simulated_node::hand(name from, name to, std::function<void()> what) {
@@ -110,8 +117,9 @@ void simulated_node::carry(name from, writer_id as, actions&& what) {
     return !std::holds_alternative<requests>(x.what) && is_lost(x);
   });
   std::erase_if(what.inboxes, [&](const inbox_mail& x) {
-    auto said_once =
-      std::holds_alternative<requests>(x.what) || std::holds_alternative<detach>(x.what);
+    auto said_once = std::holds_alternative<requests>(x.what)
+                     || std::holds_alternative<detach>(x.what)
+                     || std::holds_alternative<file_held>(x.what);
     return !said_once && is_lost(x);
   });
   std::erase_if(what.relays, [&](const relay_mail& x) {
@@ -199,7 +207,7 @@ void simulated_node::answer(name from, writer_id to, Event&& what) {
         if constexpr (!std::is_same_v<decltype(who), shard_id>)
           shards_.at(home_of(*who)).answer(who, std::move(what));
         else if constexpr (std::is_same_v<std::decay_t<Event>, rows>)
-          shards_.at(who).step([&what](auto& x) { x.take(what, {}); });
+          shards_.at(who).step([this, &what](auto& x) { x.take(what, rules_.keep); });
       },
       at->second);
   });

@@ -41,7 +41,7 @@ public:
   void submit(session_id session, const frame& bytes) override;
 
   /// As an operator does. The outcome may never come.
-  void order(user_id to, scene::order_body what, scene::on_outcome then);
+  void order(scene::addressee to, scene::order_body what, scene::on_outcome then);
 
   /// Takes one hand-over, or lets time pass to the next deadline. False if
   /// there is nothing to do before `until`.
@@ -51,6 +51,9 @@ public:
   void wait(std::chrono::microseconds passed);
 
   void no_more_faults();
+
+  /// As an operator who has changed options.
+  void restart(const room_rules& rules, faults what);
 
   std::chrono::microseconds now() const noexcept override {
     return now_.steady;
@@ -62,6 +65,11 @@ public:
 
   bool chance(unsigned per_thousand) {
     return dice_() % 1000 < per_thousand;
+  }
+
+  /// What RocksDB does in the course of time.
+  void compact() {
+    disk_.compact();
   }
 
   const memory_store& disk() const noexcept {
@@ -131,6 +139,7 @@ private:
   std::chrono::microseconds next_deadline() const;
 
   memory_store disk_;
+  room_rules rules_;
   faults faults_;
   std::mt19937_64 dice_;
   moment now_;

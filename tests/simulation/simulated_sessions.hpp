@@ -68,7 +68,7 @@ public:
 
   /// The node dies: clients hear that the connection broke.
   std::map<session_id, server::receiver> crash() {
-    std::map<session_id, server::receiver> result;
+    auto result = std::exchange(ended_, {});
     for (auto& [id, x] : std::exchange(all_, {}))
       result.emplace(id, std::move(x->receive));
     logins_ = core::turnstile<session_id>{logins_at_once};
@@ -200,6 +200,8 @@ private:
   void end(session_id id) {
     if (auto at = all_.find(id); at != all_.end()) {
       at->second->core.closed();
+      ended_.emplace(id, std::move(at->second->receive));
+      node_.hand(name_of(id), name_of_client(id), [this, id] { ended_.erase(id); });
       all_.erase(at);
     }
   }
@@ -215,6 +217,7 @@ private:
   core::address_limits visitors_;
   core::turnstile<session_id> logins_{logins_at_once};
   std::map<session_id, std::unique_ptr<connection>> all_;
+  std::map<session_id, server::receiver> ended_; ///< Their clients may not have heard of it yet.
 };
 
 } // namespace parley::simulation

@@ -29,6 +29,24 @@ inline name name_of(shard_id x) {
 /// How many lives of each room have ended otherwise than by passivation, in all simulations so far.
 inline std::map<conversation_id, uint64_t> rooms_lost;
 
+/// An operator's command on its way.
+inline actions mail_of(scene::addressee to, command what) {
+  actions out;
+  if (auto user = std::get_if<user_id>(&to))
+    out.inboxes.push_back({*user, std::move(what)});
+  else
+    out.rooms.push_back({std::get<conversation_id>(to), std::move(what)});
+  return out;
+}
+
+/// In place of the file replicator, which keeps the bytes: each upload is whole and safe at once.
+inline void hold_files(actions& out) {
+  for (auto& job : std::exchange(out.files, {})) {
+    auto& piece = std::get<put_piece>(job);
+    out.inboxes.push_back({piece.user, file_held{piece.from, piece.file}});
+  }
+}
+
 /// A room or inbox, with what actors/chat/resident.hpp does around it.
 template <class Core, class Id>
 struct simulated_resident {
@@ -129,7 +147,9 @@ public:
   // -- what core::shard asks of its host ------------------------------------------------------
 
   room wake(conversation_id x, life as) {
-    return begin<room>(x, as);
+    auto result = begin<room>(x, as);
+    result->core.rule(rules);
+    return result;
   }
 
   inbox wake(user_id x, life as) {
@@ -192,6 +212,7 @@ public:
   }
 
   core::shard<simulated_shard> core;
+  room_rules rules;
   writer_id reader; ///< Of what the shard itself asks history.
 
 private:
@@ -239,6 +260,7 @@ private:
   void carry_out(const Ptr& x, actions&& out) {
     if (x->core.failed())
       tell_shard(x, [writer = x->writer](auto& shard) { shard.failed(writer); });
+    hold_files(out);
     node_.carry(name_of(x->writer), x->writer, std::move(out));
     auto next = x->core.next_deadline();
     if (x->core.failed() || x->core.idle(node_.time())) {

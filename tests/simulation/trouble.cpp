@@ -25,7 +25,8 @@ void trouble::make_new(record::account& x) {
 }
 
 trouble::trouble(scene& where, std::vector<device*> devices)
-    : scene_(where), devices_(std::move(devices)), eraser_(where) {
+    : scene_(where), devices_(std::move(devices)), eraser_(where), files_(where, eraser_),
+      departure_(where) {
   for (auto one : devices_)
     one->watch({[this, user = one->user()](std::string_view x) { received_[user] += x; },
                 [this](std::string_view text, const wire::sent& x) { stored(text, x); }});
@@ -35,19 +36,39 @@ trouble::trouble(scene& where, std::vector<device*> devices)
 
 void trouble::act(device& one, const std::string& other) {
   watch_evidence();
-  auto what = scene_.roll(100);
+  auto what = scene_.roll(130);
   if (what < 25)
     return block(one, other, scene_.roll(2) == 0);
   if (what < 35)
     return change_privacy(one);
   if (what < 37)
-    return erase(one);
-  if (what < 47)
+    return erase_all_of(one);
+  if (what < 40)
+    return erase_some_text();
+  if (what < 43)
+    return files_.erase();
+  if (what < 44)
+    return depart(one.user());
+  if (what < 49)
+    return decide_some_case();
+  if (what < 67) {
+    approached_.insert({one.user(), other});
+    return files_.share(one, other);
+  }
+  if (what < 77)
     return report(one);
-  if (what < 57 && !rooms_.empty())
+  if (what < 87 && !rooms_.empty())
     return come_in(one, rooms_[scene_.roll(rooms_.size())]);
   if (!one.rooms().empty())
-    moderate(one, *std::next(one.rooms().begin(), scene_.roll(one.rooms().size())), other);
+    quarrel(*std::next(one.rooms().begin(), scene_.roll(one.rooms().size())));
+}
+
+/// All members try to moderate: the owner is among them, and the others are refused.
+void trouble::quarrel(conversation_id room) {
+  auto members = devices_;
+  std::erase_if(members, [room](device* x) { return !x->rooms().contains(room); });
+  for (auto one : members)
+    moderate(*one, room, members[scene_.roll(members.size())]->user());
 }
 
 void trouble::meet(device& one, const std::string& other, uint64_t n) {
@@ -83,7 +104,8 @@ void trouble::report(device& one) {
   if (one.listed.empty())
     return;
   auto id = std::next(one.listed.begin(), scene_.roll(one.listed.size()))->first;
-  one.ask(wire::report{id, {1 + scene_.roll(one.held(id) + 1)}});
+  seq_t seq = 1 + scene_.roll(one.held(id) + 1);
+  one.ask(wire::report{id, {seq}}, [this, id, seq] { reported_.emplace_back(id, seq); });
 }
 
 void trouble::come_in(device& one, conversation_id room) {
@@ -96,9 +118,10 @@ void trouble::moderate(device& one, conversation_id room, const std::string& oth
   using change = wire::room_change;
   rooms_.push_back(room);
   auto seconds = scene_.roll(2);
-  switch (scene_.roll(8)) {
+  auto& anybody = devices_[scene_.roll(devices_.size())]->user();
+  switch (scene_.roll(15)) {
     case 0:
-      return one.ask(wire::change_links{room, wire::link_change::make, code_of_links});
+      return one.ask(wire::change_links{room, wire::link_change::make, code_of_links, seconds});
     case 1:
       return one.ask(wire::change_room{.room = room, .what = change::slow, .seconds = seconds});
     case 2:
@@ -109,23 +132,30 @@ void trouble::moderate(device& one, conversation_id room, const std::string& oth
     case 4:
       return one.ask(wire::change_room{room, change::claim});
     case 5:
-      return one.ask(wire::change_members{room, {other}, wire::member_change::unban});
+      return one.ask(wire::change_members{room, {anybody}, wire::member_change::unban});
+    case 6:
+      return one.ask(wire::change_links{.room = room,
+                                        .what = wire::link_change::revoke,
+                                        .id = token_name(hash_token(code_of_links))});
+    case 7:
+      return one.ask(wire::change_room{
+        room, change::access, {}, static_cast<wire::room_access>(scene_.roll(3))});
+    case 8:
+      return one.ask(wire::change_room{.room = room,
+                                       .what = change::inviters,
+                                       .inviters = static_cast<wire::room_role>(scene_.roll(2))});
+    case 9:
+      if (scene_.roll(2) == 0)
+        return one.ask(wire::change_room{room, change::dissolve},
+                       [this, room] { dissolved_.insert(room); });
+      return one.ask(wire::read_room_log{room});
+    case 10:
+      return one.ask(wire::expel{room, {anybody}});
     default:
       auto texts = texts_of(other, [room](conversation_id x) { return x == room; });
-      one.ask(wire::expel{room, {other}, 0, "trouble", 3600},
+      one.ask(wire::expel{room, {other}, seconds * (scene_.wall() + second), "trouble", 3600},
               [this, texts] { wiped_.insert(texts.begin(), texts.end()); });
   }
-}
-
-/// A chat that is not in the user's list yet counts as written afterwards.
-void trouble::erase(device& one) {
-  auto texts = texts_of(one.user(), [&one](conversation_id x) { return one.listed.contains(x); });
-  scene_.order(user_of(one.user()), erase_user{}, [this, texts](const outcome& x) {
-    if (x.code != ec::none)
-      return;
-    wiped_.insert(texts.begin(), texts.end());
-    eraser_.ordered(texts);
-  });
 }
 
 std::vector<std::string> trouble::texts_of(const std::string& user,
@@ -134,6 +164,14 @@ std::vector<std::string> trouble::texts_of(const std::string& user,
   for (auto& [text, x] : texts_)
     if (x.from == user && x.stored.seq != 0 && in(x.stored.conversation))
       result.push_back(text);
+  return result;
+}
+
+std::set<std::string> trouble::texts_of_dissolved_rooms() const {
+  std::set<std::string> result;
+  for (auto& [text, x] : texts_)
+    if (dissolved_.contains(x.stored.conversation))
+      result.insert(text);
   return result;
 }
 
@@ -152,6 +190,8 @@ void trouble::stored(std::string_view text, const wire::sent& at) {
 
 void trouble::look_after() {
   eraser_.look_after();
+  files_.look_after();
+  departure_.look_after();
 }
 
 void trouble::make_peace() {
@@ -171,7 +211,7 @@ void trouble::watch_evidence() {
   };
   scene_.look_at_disks([&, shards = scene_.all_shards()](const store& disk) {
     for (auto shard : shards)
-      (void)disk.scan(keys::with_prefix(key{}.byte(shard.value).byte('E')), compare);
+      (void)disk.scan(rows_of_kind(shard, 'E'), compare);
   });
 }
 
@@ -180,7 +220,7 @@ void trouble::judge_block(const std::string& text, const written& x, tally& coun
     ++counted["withheld"];
     if (has_text(received_[x.to], text))
       why_ += x.to + " got '" + text + "' through a block\n";
-  } else if (x.blocked == false && !choosy_.contains(x.to)) {
+  } else if (x.blocked == false && !choosy_.contains(x.to) && !departure_.is_of(x.to)) {
     ++counted["owed"];
     for (auto one : devices_)
       if (one->user() == x.to && !one->has(x.stored.conversation, x.stored.seq))
@@ -201,14 +241,21 @@ void trouble::judge_limits(tally& counted) {
 
 std::string trouble::broken_promises(tally& counted) {
   watch_evidence();
-  for (auto& [text, x] : texts_)
+  std::set<std::string> of_departed;
+  for (auto& [text, x] : texts_) {
     judge_block(text, x, counted);
+    if (departure_.is_of(x.from))
+      of_departed.insert(text);
+  }
   judge_limits(counted);
   scene_.look_at_disks([this](const store& disk) { why_ += traces_of(wiped_, disk, false); });
   counted["wiped"] += wiped_.size();
   counted["erased"] += eraser_.searched;
   counted["cases"] += evidence_.size();
-  return why_ + eraser_.broken_promises();
+  for (auto& [what, count] : counted_)
+    counted[what] += count;
+  return why_ + eraser_.broken_promises() + files_.broken_promises(counted)
+         + departure_.broken_promises(of_departed, counted);
 }
 
 } // namespace parley::simulation

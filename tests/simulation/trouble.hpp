@@ -2,8 +2,10 @@
 
 #include "actors/core/inbox/stranger_rules.hpp"
 #include "schema/record.hpp"
+#include "tests/simulation/departure.hpp"
 #include "tests/simulation/device.hpp"
 #include "tests/simulation/eraser.hpp"
+#include "tests/simulation/shared_files.hpp"
 
 #include <array>
 #include <map>
@@ -21,13 +23,18 @@ namespace parley::simulation {
 /// - Evidence never changes.
 /// - Until midnight nobody reaches one stranger more than the limit allows. Afterwards the limit is
 ///   higher, and every send that was refused succeeds, once.
+/// - What shared_files.hpp and departure.hpp promise.
 class trouble {
 public:
   /// Of accounts that registered by themselves.
   static constexpr stranger_rules strangers{1, 200};
 
-  /// How many things each promise was about: a promise about none proves nothing.
-  using tally = std::map<std::string, uint64_t>;
+  /// What many lives must have been about.
+  static constexpr std::array tallied{
+    "withheld",          "owed",    "wiped",          "erased",
+    "erased one by one", "cases",   "decided",        "locked",
+    "at their limit",    "uploads", "banned uploads", "keepers of erased files",
+    "closed accounts"};
 
   /// The time at which a life begins: up to three seconds before midnight.
   static time_us beginning(uint64_t seed);
@@ -48,11 +55,18 @@ public:
 
   void look_after();
 
+  /// Nothing is expected of it any more, but that it stays out.
+  bool has_departed(const device& one) const noexcept {
+    return departure_.is_of(one.user());
+  }
+
   /// Before all blocks are lifted.
   void make_peace();
 
   /// When everything has healed.
   std::string broken_promises(tally& counted);
+
+  std::set<std::string> texts_of_dissolved_rooms() const;
 
 private:
   using pair = std::pair<std::string, std::string>;
@@ -77,8 +91,15 @@ private:
   void change_privacy(device& one);
   void report(device& one);
   void come_in(device& one, conversation_id room);
+  void quarrel(conversation_id room);
   void moderate(device& one, conversation_id room, const std::string& other);
-  void erase(device& one);
+
+  // trouble_orders.cpp
+  void erase_all_of(device& one);
+  void erase_some_text();
+  void decide_some_case();
+  void depart(const std::string& user);
+
   std::vector<std::string> texts_of(const std::string& user,
                                     const std::function<bool(conversation_id)>& in) const;
   void stored(std::string_view text, const wire::sent& at);
@@ -89,6 +110,8 @@ private:
   scene& scene_;
   std::vector<device*> devices_;
   eraser eraser_;
+  shared_files files_;
+  departure departure_;
   std::map<pair, gate> gates_;   ///< Who blocks, and whom.
   std::set<pair> approached_;    ///< The first has written to the second, or asked something.
   std::set<std::string> choosy_; ///< May have said who may write to them.
@@ -97,6 +120,9 @@ private:
   std::set<std::string> wiped_;
   std::map<std::string, std::string> evidence_;
   std::vector<conversation_id> rooms_;
+  std::set<conversation_id> dissolved_;
+  std::vector<std::pair<conversation_id, seq_t>> reported_;
+  tally counted_;
   std::string why_;
 };
 

@@ -9,18 +9,31 @@ BOOST_AUTO_TEST_SUITE(troubled_test)
 
 using namespace parley;
 using namespace parley::simulation;
+using namespace std::chrono_literals;
 
 namespace {
 
 class troubled_life : public node_life, scene {
 public:
-  troubled_life(uint64_t seed, faults what, trouble::tally& counted)
-      : node_life(seed, what, trouble::make_new), trouble_(*this, everybody()), counted_(counted) {
+  troubled_life(uint64_t seed, faults what, tally& counted)
+      : node_life(seed, what, trouble::make_new), faults_(what), trouble_(*this, everybody()),
+        counted_(counted) {
     node.wait(std::chrono::microseconds{trouble::beginning(seed) - node.time().wall});
+    meet_in_rooms();
   }
 
 private:
   // -- the life -----------------------------------------------------------------------------
+
+  /// The life is too short for rooms to come about by chance.
+  void meet_in_rooms() {
+    for (auto& x : devices)
+      x->connect();
+    let_pass(100ms);
+    for (uint64_t i = 0; i < 2; ++i)
+      devices[i]->create_room(i, {name_of_user(i + 1)});
+    let_pass(100ms);
+  }
 
   void act() override {
     if (!node.chance(300))
@@ -44,13 +57,44 @@ private:
     trouble_.look_after();
   }
 
+  void heal() override {
+    for (auto& x : devices)
+      if (trouble_.has_departed(*x))
+        departed_.push_back(std::move(x));
+    std::erase(devices, nullptr);
+  }
+
   void make_peace() override {
     trouble_.make_peace();
     node_life::make_peace();
   }
 
   std::string broken_promises() override {
-    return node_life::broken_promises() + trouble_.broken_promises(counted_);
+    auto why = node_life::broken_promises();
+    why += trouble_.broken_promises(counted_);
+    return why + delete_dissolved_rooms();
+  }
+
+  /// The operator sets a period for them. Things break for one sweep; then two are enough.
+  std::string delete_dissolved_rooms() {
+    auto texts = trouble_.texts_of_dissolved_rooms();
+    if (texts.empty())
+      return {};
+    counted_["of dissolved rooms"] += texts.size();
+    room_rules rules;
+    rules.keep.dissolved = 1;
+    node.restart(rules, faults_);
+    let_pass(limits::retention_sweep_every);
+    node.no_more_faults();
+    let_pass(2 * limits::retention_sweep_every);
+    node.compact();
+    return traces_of(texts, node.disk(), false);
+  }
+
+  void let_pass(std::chrono::microseconds time) {
+    for (auto until = node.now() + time; node.now() < until && node.step(until);) {
+      // Nobody does anything.
+    }
   }
 
   // -- the scene ----------------------------------------------------------------------------
@@ -63,6 +107,10 @@ private:
     return node.now();
   }
 
+  time_us wall() const override {
+    return node.time().wall;
+  }
+
   std::vector<shard_id> all_shards() const override {
     std::vector<shard_id> result(shard_count);
     for (uint8_t i = 0; i < shard_count; ++i)
@@ -70,7 +118,7 @@ private:
     return result;
   }
 
-  void order(user_id to, order_body what, on_outcome then) override {
+  void order(addressee to, order_body what, on_outcome then) override {
     node.order(to, std::move(what), std::move(then));
   }
 
@@ -83,19 +131,24 @@ private:
     erased(node.disk());
   }
 
+  faults faults_;
+  std::vector<std::unique_ptr<device>> departed_;
   trouble trouble_;
-  trouble::tally& counted_;
+  tally& counted_;
 };
 
 void live_in_trouble(faults what) {
-  trouble::tally counted;
+  tally counted;
   size_t lives = 0;
   live_many(150, [&](uint64_t seed, bool trace) {
     ++lives;
     return troubled_life{seed, what, counted}.live(250, trace);
   });
-  for (auto& [name, count] : counted)
-    BOOST_TEST((lives < 20 || count != 0), name << ": " << count);
+  for (auto& [what, count] : counted)
+    BOOST_TEST_MESSAGE(what << ": " << count);
+  for (auto what : trouble::tallied)
+    BOOST_TEST((lives < 100 || counted[what] != 0), what << ": " << counted[what]);
+  BOOST_TEST((lives < 100 || counted["of dissolved rooms"] != 0));
 }
 
 } // namespace

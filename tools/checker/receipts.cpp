@@ -50,7 +50,8 @@ void receipts::left(user_id user, seq_t last) {
 }
 
 void receipts::excuse(user_id user) {
-  users_[user].gone = true;
+  auto& x = users_[user];
+  x.gone = x.excused = true;
 }
 
 void receipts::trimmed(user_id user, seq_t first) {
@@ -99,7 +100,8 @@ seq_t receipts::all_have_read() const {
 void receipts::finish() {
   for (auto& [user, x] : users_)
     for (auto seq : x.puzzles)
-      fault("is claimed to be delivered or read, and is not", user, seq);
+      if (!x.excused)
+        fault("is claimed to be delivered or read, and is not", user, seq);
   for (auto& [who, x] : told_)
     if (x.last_word && !users_[who.second].gone)
       judge_last_word(who.second, x);

@@ -71,6 +71,7 @@ private:
     seq_t let_go = 0;           ///< Up to here.
     std::vector<seq_t> puzzles; ///< Claimed, and not explained yet.
     bool gone = false;
+    bool excused = false; ///< What it did last may never be told.
 
     seq_t may_have_read() const noexcept;
     seq_t may_have_got() const noexcept;
