@@ -83,6 +83,8 @@ std::string cluster_world::judge() {
   if (growth_)
     end_growth();
   lift_blocks();
+  if (trouble_)
+    run_until(now.steady + 120s, [this] { return trouble_->is_all_carried_out(); });
   run_until(now.steady + 60s, all);
   std::string why;
   if (!all()) {

@@ -40,6 +40,15 @@ void departure::look_after() {
   }
 }
 
+bool departure::is_over() const {
+  auto over = user_.empty() || closed_;
+  scene_.look_at_disks([&](const store& disk) {
+    for (auto shard : scene_.all_shards())
+      (void)disk.scan(keys::outbox(shard), [&over](auto, auto) { return over = false; });
+  });
+  return over;
+}
+
 std::string departure::traces_of_user(const store& disk) const {
   auto user = user_of(user_);
   auto is_of_stranger = [&](std::string_view at) {

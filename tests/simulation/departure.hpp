@@ -27,6 +27,9 @@ public:
   /// Orders again until it is answered; afterwards the devices try to come back.
   void look_after();
 
+  /// The account is closed, if anybody has begun, and no order is left on any disk.
+  bool is_over() const;
+
   /// When everything has healed. `texts`: all that the user has sent.
   std::string broken_promises(const std::set<std::string>& texts, tally& counted) const;
 

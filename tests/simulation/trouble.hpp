@@ -60,6 +60,10 @@ public:
     return departure_.is_of(one.user());
   }
 
+  bool is_all_carried_out() const {
+    return departure_.is_over();
+  }
+
   /// Before all blocks are lifted.
   void make_peace();
 

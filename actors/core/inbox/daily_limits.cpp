@@ -28,8 +28,9 @@ void daily_limits::tell(const check_user& x, user_checked answer, bool allowed, 
   answer.counted = x.digest();
   if (!allowed)
     answer.wait_ms = static_cast<uint32_t>(until_next_day(state_.now.trusted()) / 1000 + 1);
-  io_.commit(std::move(change),
-             [this, to = x.asker, answer] { state_.out->rooms.push_back({to, answer}); });
+  io_.commit(std::move(change), [this, to = x.asker, answer] {
+    state_.out->rooms.push_back({to, answer});
+  });
 }
 
 // -- strangers ------------------------------------------------------------------------------
@@ -41,6 +42,8 @@ bool daily_limits::is_new(user_id other) {
 }
 
 bool daily_limits::count_strangers(const std::vector<user_id>& reaches, effect& change) {
+  if (!state_.is_open())
+    return reaches.empty();
   constexpr std::chrono::microseconds new_for = limits::new_account_for;
   auto& account = *state_.account;
   auto now = state_.now.trusted();

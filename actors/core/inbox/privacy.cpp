@@ -76,15 +76,14 @@ void privacy::on(const invitation_news& x) {
   auto confirm = [this, what = outbox_confirmed{x.what.room, x.version, state_.id}] {
     state_.out->tell_relay(shard_of(what.conversation), what);
   };
-  if (x.what.is_note) {
-    effect note;
+  effect note;                             // At once: the account may be closed during a read.
+  if (x.what.is_note || x.what.until != 0) // The room has the name also if nothing is shown.
     note_unlisted(state_, x.what.room, note);
+  if (x.what.is_note)
     return io_.commit(std::move(note), confirm);
-  }
+  io_.commit(std::move(note), [] {});
   io_.load({{keys::invitations(state_.id)}}, [this, x, confirm](const rows& found) {
     effect change;
-    if (x.what.until != 0) // The room has the name also if the invitation is dropped.
-      note_unlisted(state_, x.what.room, change);
     auto all = standing(found.results[0], change);
     auto known = std::erase_if(all, [&x](auto& y) { return y.room == x.what.room; }) != 0;
     auto at = keys::invitation(state_.id, x.what.room);

@@ -159,11 +159,24 @@ void outbox_relay::deliver(delivery& x) {
       out_->inboxes.push_back({user.id, std::move(note)});
     }
   for (auto user : x.row.invited)
-    if (x.missing.contains(user))
+    if (x.missing.contains(user) && !waits_for_earlier(x.row, user))
       out_->inboxes.push_back({user, invitation_news{x.row.version, x.row.invitation}});
   if (!x.row.wipe.by.empty())
     order_wipe(x);
   repeat_later(x);
+}
+
+/// An inbox keeps nothing of an invitation that has ended, so it could not tell a late repeat.
+bool outbox_relay::waits_for_earlier(const record::outbox& x, user_id guest) const {
+  auto invites = [](const record::outbox& y) {
+    return !y.invited.empty() && !y.invitation.is_note;
+  };
+  auto is_open = [&](const auto& y) {
+    return invites(y.second.row) && y.second.missing.contains(guest);
+  };
+  return invites(x)
+         && std::any_of(rows_.lower_bound({x.conversation, 0}),
+                        rows_.lower_bound({x.conversation, x.version}), is_open);
 }
 
 void outbox_relay::order_wipe(const delivery& x) {

@@ -66,6 +66,7 @@ private:
   void on(const tick& x);
   void take_up(const rows& found);
   void deliver(delivery& x);
+  bool waits_for_earlier(const record::outbox& x, user_id guest) const;
   void order_wipe(const delivery& x);
   void repeat_later(delivery& x);
   void next_broadcast(conversation_id of);
