@@ -35,7 +35,10 @@ bool wipes::step() {
     return false;
   auto& x = *walks_.front();
   if (x.is == stage::recalling && !x.found.empty()) {
-    auto done = recall_(on_behalf_of(x.order.what->by), x.found.back());
+    auto by = on_behalf_of(x.order.what->by);
+    if (room_.is_forgotten(by.user))
+      by.name = deleted_name;
+    auto done = recall_(by, x.found.back());
     if (done)
       x.found.pop_back();
     return done;
