@@ -335,9 +335,8 @@ void cluster_node::resync(shard_id about, const unsure& what) {
 void cluster_node::relinked(node_id peer) {
   name self{'P', peer.value, 0};
   if (map().epoch != 0)
-    hand(self, self, [this, peer] {
-      say(peer, {map_group, encode(map()), node_message_kind::map});
-    });
+    hand(self, self,
+         [this, peer] { say(peer, {map_group, encode(map()), node_message_kind::map}); });
   step_shards(self, [peer](auto& shard) { shard.relinked(peer); });
 }
 

@@ -37,7 +37,7 @@ const cluster_setting troubled{
   .troubled = true, .life_ms = 8'000, .snapshot_threshold = 30, .snapshot_trailing = 20};
 
 /// Some life goes wrong only because a node forgets to do `what`.
-void must_bite(bool cluster_mutations::*what, const cluster_setting& setting) {
+void must_bite(bool cluster_mutations::* what, const cluster_setting& setting) {
   constexpr uint64_t seeds = 2000;
   auto mutated = setting;
   mutated.mutations.*what = true;

@@ -60,9 +60,8 @@ void account_closing::execute(uint64_t ticket, const close_for_good&) {
   if (state_.failed())
     return state_.out->outcomes.push_back({ticket, state_.failure});
   if (!state_.is_open()) // Said only when the closing is durable.
-    return io_.commit({}, [this, ticket] {
-      state_.out->outcomes.push_back({ticket, ec::unknown_user});
-    });
+    return io_.commit(
+      {}, [this, ticket] { state_.out->outcomes.push_back({ticket, ec::unknown_user}); });
   auto online = state_.devices_online();
   close([this, ticket, online](effect change) {
     io_.commit(std::move(change), [this, ticket, online] {

@@ -28,9 +28,8 @@ void daily_limits::tell(const check_user& x, user_checked answer, bool allowed, 
   answer.counted = x.digest();
   if (!allowed)
     answer.wait_ms = static_cast<uint32_t>(until_next_day(state_.now.trusted()) / 1000 + 1);
-  io_.commit(std::move(change), [this, to = x.asker, answer] {
-    state_.out->rooms.push_back({to, answer});
-  });
+  io_.commit(std::move(change),
+             [this, to = x.asker, answer] { state_.out->rooms.push_back({to, answer}); });
 }
 
 // -- strangers ------------------------------------------------------------------------------
