@@ -136,7 +136,7 @@ class Node:
 
 
 class Cluster:
-    """Three nodes."""
+    """Three nodes that have agreed on the newest format."""
 
     def __init__(self) -> None:
         self.place = tempfile.TemporaryDirectory(prefix="parley-http-")
@@ -150,6 +150,9 @@ class Cluster:
             x.close()
         self.nodes = [Node("--node", str(i), "--nodes", all_of_them, "--cluster-key", key,
                            "--user-rate", "0") for i in (1, 2, 3)]
+        for node in self.nodes:
+            while node.operate("GET", "webhooks").status != 200:
+                time.sleep(0.02)
 
     def __enter__(self) -> "Cluster":
         return self
