@@ -86,7 +86,7 @@ void device::disconnect() {
 
 void device::retire() {
   retired_ = true;
-  judge_.excuse(id_);
+  judge_.closes(id_);
 }
 
 void device::say(wire::client_body body, pending what) {

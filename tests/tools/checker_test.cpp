@@ -242,4 +242,18 @@ BOOST_AUTO_TEST_CASE(expects_nothing_of_an_excused_device) {
   BOOST_TEST(uut.finish().ok());
 }
 
+BOOST_AUTO_TEST_CASE(takes_an_unexplained_receipt_only_of_a_closed_account) {
+  using parley::checker::checker;
+  auto wrong_receipts_after = [](void (checker::*end)(device_id)) {
+    checker uut;
+    uut.joined(ada, chat, 1);
+    uut.joined(bob, chat, 1);
+    uut.receipt(ada, chat, bob_himself, 1, 1);
+    (uut.*end)(bob);
+    return uut.finish().receipts;
+  };
+  BOOST_TEST(wrong_receipts_after(&checker::excuse) == 1u);
+  BOOST_TEST(wrong_receipts_after(&checker::closes) == 0u);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -80,6 +80,12 @@ void checker::excuse(device_id d) {
     c->excuse(party_of(d));
 }
 
+void checker::closes(device_id d) {
+  excuse(d);
+  for (auto& [id, c] : conversations_)
+    c->closes(party_of(d).user);
+}
+
 // -- what the node says -------------------------------------------------------------
 
 void checker::head(conversation_id c, seq_t head) {

@@ -96,6 +96,10 @@ public:
   /// Nothing will be said of `d` any more, so nothing is expected of it.
   void excuse(device_id d);
 
+  /// The account of `d` is being closed. That excuses `d`, and the user's receipts may stand for
+  /// what nobody will see.
+  void closes(device_id d);
+
   // -- what the node says
 
   /// The node says that the conversation reaches to `head`.

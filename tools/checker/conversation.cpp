@@ -69,6 +69,10 @@ void conversation::excuse(const party& who) {
   receipts_.excuse(who.user);
 }
 
+void conversation::closes(user_id user) {
+  receipts_.closes(user);
+}
+
 void conversation::may_go(seq_t before) {
   timeline_.may_go(before);
 }

@@ -27,6 +27,7 @@ public:
   void joined(const party& who, seq_t first);
   void left(const party& who, seq_t last);
   void excuse(const party& who);
+  void closes(user_id user);
   void may_go(seq_t before);
   void trimmed(const party& who, seq_t first);
   void head(seq_t head);

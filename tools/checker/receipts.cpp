@@ -50,8 +50,11 @@ void receipts::left(user_id user, seq_t last) {
 }
 
 void receipts::excuse(user_id user) {
-  auto& x = users_[user];
-  x.gone = x.excused = true;
+  users_[user].gone = true;
+}
+
+void receipts::closes(user_id user) {
+  users_[user].closed = true;
 }
 
 void receipts::trimmed(user_id user, seq_t first) {
@@ -100,7 +103,7 @@ seq_t receipts::all_have_read() const {
 void receipts::finish() {
   for (auto& [user, x] : users_)
     for (auto seq : x.puzzles)
-      if (!x.excused)
+      if (!x.closed)
         fault("is claimed to be delivered or read, and is not", user, seq);
   for (auto& [who, x] : told_)
     if (x.last_word && !users_[who.second].gone)

@@ -45,6 +45,7 @@ public:
   void joined(user_id user, seq_t first);
   void left(user_id user, seq_t last);
   void excuse(user_id user);
+  void closes(user_id user);
 
   /// What the user has not got before `first` was let go.
   void trimmed(user_id user, seq_t first);
@@ -71,7 +72,7 @@ private:
     seq_t let_go = 0;           ///< Up to here.
     std::vector<seq_t> puzzles; ///< Claimed, and not explained yet.
     bool gone = false;
-    bool excused = false; ///< What it did last may never be told.
+    bool closed = false; ///< What it did last is wiped, maybe before anybody saw it.
 
     seq_t may_have_read() const noexcept;
     seq_t may_have_got() const noexcept;
