@@ -1,9 +1,11 @@
 #include "tests/simulation/departure.hpp"
 
+#include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "tests/simulation/eraser.hpp"
 #include "tests/support/read_row.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace parley::simulation {
@@ -49,18 +51,25 @@ bool departure::is_over() const {
   return over;
 }
 
+bool departure::is_unheard_of(const store& disk, user_id owner, const record::contact& row) const {
+  auto has_heard = [owner](const device* one) { return one->has_heard_of(owner); };
+  return (row.state == wire::contact_state::none || row.state == wire::contact_state::asking)
+         && !read_row(disk, keys::member(direct_conversation(owner, row.user), row.user))
+         && std::ranges::none_of(devices_, has_heard);
+}
+
 std::string departure::traces_of_user(const store& disk) const {
   auto user = user_of(user_);
-  auto is_of_stranger = [&](std::string_view at) {
-    auto chat = direct_conversation(keys::user_at_end(at.substr(0, at.size() - 16)), user);
-    return !read_row(disk, keys::member(chat, user));
+  auto may_stay = [&](std::string_view at, std::string_view value) {
+    return at[1] == 'x' || at[1] == 'E'
+           || (at[1] == 'k'
+               && is_unheard_of(disk, keys::user_at_end(at.substr(0, at.size() - 16)),
+                                *record::decode<record::contact>(value)));
   };
   std::string why;
   (void)disk.scan({key{}.byte(0), key{}.byte(shard_count)}, [&](auto at, auto value) {
-    auto kind = at[1];
-    if (has_text(value, user_) && kind != 'x' && kind != 'E'
-        && !(kind == 'k' && is_of_stranger(at)))
-      why += "the name " + user_ + " is in a row " + kind + "\n";
+    if (has_text(value, user_) && !may_stay(at, value))
+      why += "the name " + user_ + " is in a row " + at[1] + "\n";
     return true;
   });
   for (auto& own :

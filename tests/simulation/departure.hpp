@@ -9,7 +9,8 @@ namespace parley::simulation {
 ///
 /// - Its devices lose their connections, and none logs in again.
 /// - No row but evidence has what the user wrote, whenever that was sent.
-/// - No row has the name but cases, and the rows of who blocked the user without knowing them.
+/// - No row has the name but cases, and blocks and contact requests that the user never heard
+///   of, by people who had no chat with them.
 /// - The user's lists are gone.
 class departure {
 public:
@@ -35,6 +36,7 @@ public:
 
 private:
   void order();
+  bool is_unheard_of(const store& disk, user_id owner, const record::contact& row) const;
   std::string traces_of_user(const store& disk) const;
 
   scene& scene_;

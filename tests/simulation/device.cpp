@@ -341,6 +341,8 @@ void device::take(const frame& bytes) {
     take(number, *done);
   else if (auto receipt = std::get_if<wire::receipt>(&decoded->body))
     take(*receipt);
+  else if (auto contact = std::get_if<wire::contact>(&decoded->body))
+    heard_of_.insert(contact->user);
   else if (auto members = std::get_if<wire::members_page>(&decoded->body))
     take(number, *members);
   else if (auto state = std::get_if<wire::conversation>(&decoded->body))

@@ -107,6 +107,11 @@ public:
   /// Whether the application got the message.
   bool has(conversation_id id, seq_t seq) const;
 
+  /// Whether it was told of a contact, a request or a block between its user and the other one.
+  bool has_heard_of(user_id other) const {
+    return heard_of_.contains(other);
+  }
+
   /// Of `meet`: with a lower `n` nobody is blocked or unblocked.
   static constexpr uint64_t meetings_without_blocks = 7;
 
@@ -218,6 +223,7 @@ private:
   std::set<conversation_id> rooms_;
   std::set<conversation_id> audits_;                                      ///< Without an end.
   std::map<std::pair<conversation_id, user_id>, wire::receipt> receipts_; ///< The maximum.
+  std::set<user_id> heard_of_;
   std::string disagreements_;
   std::optional<watcher> watcher_;
   std::optional<growth_watcher> growth_;
