@@ -163,8 +163,8 @@ struct Pair {
     # The request stands for a first message: this one is not shown it.
     refused @5 :Int64;
     # When the other one last rejected a request of this one.
-    greeted @6 :Id;
-    # The other one, while the request has a greeting; nobody: not known.
+    addressee @6 :Id;
+    # The other one, once this one has made a request; nobody: not known.
   }
 }
 

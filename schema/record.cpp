@@ -16,8 +16,8 @@ void write_side(schema::Pair::Side::Builder out, const pair::side& x) {
   out.setUnheard(x.unheard);
   out.setUnspoken(x.unspoken);
   out.setRefused(x.refused);
-  if (x.greeted)
-    write_id(out.initGreeted(), x.greeted);
+  if (x.addressee)
+    write_id(out.initAddressee(), x.addressee);
 }
 
 pair::side read_side(schema::Pair::Side::Reader in) {
@@ -27,7 +27,7 @@ pair::side read_side(schema::Pair::Side::Reader in) {
           in.getUnheard(),
           in.getUnspoken(),
           in.getRefused(),
-          read_id<user_id>(in.getGreeted())};
+          read_id<user_id>(in.getAddressee())};
 }
 
 void write_pair(schema::Pair::Builder out, const pair& x) {

@@ -120,7 +120,7 @@ struct pair {
     bool unheard = false;  ///< The other one is not shown the request.
     bool unspoken = false; ///< The request stands for a first message: this one is not shown it.
     time_us refused = 0;   ///< When the other one last rejected a request of this one.
-    user_id greeted{};     ///< The other one, while there is a greeting; nobody: not known.
+    user_id addressee{};   ///< The other one, once this one has made a request; nobody: not known.
 
     friend bool operator==(const side&, const side&) = default;
   };

@@ -10,7 +10,11 @@ namespace parley::core {
 namespace {
 
 void settle(record::pair::side& x) {
-  x = {.blocked = x.blocked, .refused = x.refused};
+  x = {.blocked = x.blocked, .refused = x.refused, .addressee = x.addressee};
+}
+
+bool is_request_of(const record::pair::side& x, user_id from) {
+  return x.addressee && x.addressee != from;
 }
 
 /// Whether the side that asked knows of its request.
@@ -123,19 +127,19 @@ bool contact_relation::forget_knock(side who) {
   return changed().changed;
 }
 
-bool contact_relation::address_greeting(side who, user_id to) {
-  if (of(who).greeting.empty())
-    return false;
-  of(who).greeted = to;
-  return true;
+user_id contact_relation::addressee_of(user_id from) const {
+  for (auto* x : {&now_.lower, &now_.higher})
+    if (is_request_of(*x, from))
+      return x->addressee;
+  return {};
 }
 
 user_id contact_relation::forget_greeting(user_id from, time_us since) {
   for (auto* x : {&now_.lower, &now_.higher})
-    if (auto to = x->greeted; to && to != from && x->asked >= since) {
+    if (is_request_of(*x, from) && !x->greeting.empty() && x->asked >= since) {
       settle(*x);
       changed();
-      return to;
+      return x->addressee;
     }
   return {};
 }

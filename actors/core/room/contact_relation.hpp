@@ -61,9 +61,14 @@ public:
   /// Takes that back. Whether it is news.
   bool forget_knock(side who);
 
-  /// Notes whom the greeting of this side is for: a relation without a chat has no members that
-  /// would say so. False if there is no greeting.
-  bool address_greeting(side who, user_id to);
+  /// Notes whom this side has asked: a relation without a chat has no members that would say so.
+  /// The note outlasts the request, as the name does in the other one's list.
+  void address(side who, user_id to) {
+    of(who).addressee = to;
+  }
+
+  /// Whom `from` has ever asked; nobody if there was no request.
+  user_id addressee_of(user_id from) const;
 
   /// Withdraws the request of `from`, if it has a greeting and was made at `since` or later. Gives
   /// whom it was for; nobody if there was none.

@@ -156,11 +156,10 @@ void forget_knock(room_state& room, room_log& log, user_id knocker) {
   tell_without_greeting(room, log, named(knocker), named(other), before);
 }
 
-void forget_greeting(room_state& room, room_log& log, user_id from, time_us since,
-                     std::string_view name) {
+void forget_greeting(room_state& room, room_log& log, user_id from, time_us since) {
   auto before = room.relation;
   if (auto to = room.relation.forget_greeting(from, since))
-    tell_without_greeting(room, log, {from, std::string{name}}, {to, {}}, before);
+    tell_without_greeting(room, log, {from, {}}, {to, {}}, before);
 }
 
 } // namespace parley::core

@@ -40,8 +40,7 @@ void tell_contacts(room_state& room, room_log& log, const contact_changer& by, c
 void forget_knock(room_state& room, room_log& log, user_id knocker);
 
 /// Withdraws the request of `from`, if it has a greeting and was made at `since` or later. The room
-/// may know no names: the other one's list keeps the name that it has, unless `name` gives one.
-void forget_greeting(room_state& room, room_log& log, user_id from, time_us since,
-                     std::string_view name);
+/// may know no names: the other one's list keeps the name that it has.
+void forget_greeting(room_state& room, room_log& log, user_id from, time_us since);
 
 } // namespace parley::core

@@ -47,9 +47,7 @@ void take_back_invitations(room_state& room, room_log& log, user_id host = {}) {
     if (x.invited_by && (!host || x.invited_by == host))
       guests.push_back(user);
   for (auto some : parts_of(guests, limits::page_rows)) {
-    for (auto user : some)
-      room.members.erase_outsider(user, log.rows());
-    end_invitations(room, log, {some.begin(), some.end()}, true);
+    drop_outsiders(room, log, some, true);
     log.flush_if_complete();
   }
 }
@@ -77,18 +75,21 @@ void forget_title(room_state& room, room_log& log, const origin& by) {
   log.put_conversation();
 }
 
-void take_leave_of(room_state& room, room_log& log, user_id other, user_id gone) {
-  auto kind = room.conversation->kind;
-  log.put_outbox({{room.id,
-                   room.relation.next_version(),
-                   kind,
-                   {listed_as(room, other, std::string{deleted_name})}},
-                  {},
-                  0});
-  record::outbox row{room.id, room.relation.next_version(), kind, {}};
+void say_farewell(room_state& room, room_log& log, user_id other, user_id gone) {
+  record::outbox row{room.id, room.relation.next_version(), wire::conversation_kind::direct, {}};
   row.contacts = {{other, farewell_of(gone, room.now.wall)}};
   row.erases = true;
   log.put_outbox({std::move(row), {}, 0});
+}
+
+void take_leave_of(room_state& room, room_log& log, user_id other, user_id gone) {
+  log.put_outbox({{room.id,
+                   room.relation.next_version(),
+                   wire::conversation_kind::direct,
+                   {listed_as(room, other, std::string{deleted_name})}},
+                  {},
+                  0});
+  say_farewell(room, log, other, gone);
 }
 
 } // namespace
@@ -138,9 +139,16 @@ void forget_member(room_state& room, room_log& log, user_id user) {
   log.put_conversation();
 }
 
+void forget_asker(room_state& room, room_log& log, user_id user) {
+  if (auto other = room.relation.addressee_of(user)) {
+    say_farewell(room, log, other, user);
+    log.put_conversation();
+  }
+}
+
 void forget_words(room_state& room, room_log& log, const record::wipe& what) {
   for (auto user : what.users) {
-    forget_greeting(room, log, user, what.since, what.forget ? deleted_name : "");
+    forget_greeting(room, log, user, what.since);
     if (room.is_direct() && what.since == 0 && room.members.find(user) != nullptr)
       forget_knock(room, log, user); // Its message may have expired.
     if (auto& x = room.conversation; x && x->titled_by == user && x->titled_at >= what.since)

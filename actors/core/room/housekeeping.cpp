@@ -1,5 +1,6 @@
 #include "actors/core/room/housekeeping.hpp"
 
+#include "actors/core/base/page.hpp"
 #include "actors/core/room/membership.hpp"
 #include "schema/codec.hpp"
 
@@ -57,8 +58,8 @@ void housekeeping::end_what_is_over(const rows& found) {
   for (auto& [user, x] : room_.members.outsiders())
     if (x.until != 0 && is_over(x.until))
       ended.push_back(user);
-  for (auto user : ended) {
-    room_.members.erase_outsider(user, log_.rows());
+  for (auto some : parts_of(ended, limits::page_rows)) {
+    drop_outsiders(room_, log_, some);
     log_.flush_if_complete();
   }
   room_.due = next == INT64_MAX ? 0 : next;
@@ -73,9 +74,11 @@ void housekeeping::delete_some(const rows& found) {
       log_.rows().erase(row.key);
   if (log_.is_building())
     return;
-  auto& outsiders = room_.members.outsiders();
-  for (auto left = limits::page_rows; left != 0 && !outsiders.empty(); --left)
-    room_.members.erase_outsider(user_id{outsiders.begin()->first}, log_.rows());
+  std::vector<user_id> outside;
+  for (auto& [user, x] : room_.members.outsiders())
+    if (outside.size() < limits::page_rows)
+      outside.push_back(user);
+  drop_outsiders(room_, log_, outside);
   record::outbox news{room_.id, log_.next_version(), room_.conversation->kind, {}};
   while (news.members.size() < limits::page_rows / 2 && !room_.members.empty()) {
     auto user = room_.members.members().begin()->first;

@@ -28,22 +28,18 @@ void change_members(room_state& room, room_log& log, const waiting_request& x,
   auto seq = log.store(*x.from, 0, wire::event{kind, names_of(who)}).seq;
   outbox_added news{
     {room.id, seq, room.conversation->kind, {}}, x.from->session, x.what.number, pending};
-  std::vector<user_id> invited;
   for (auto& [user, name] : who) {
     auto outside = room.members.list_of(user, now);
     auto found = room.members.find(user);
     auto member = found == nullptr ? record::member{} : *found;
     if (enters) {
-      if (outside == wire::member_list::invited)
-        invited.push_back(user);
-      else if (kind == event::joined && found != nullptr)
+      if (outside != wire::member_list::invited && kind == event::joined && found != nullptr)
         count_return(member, now);
       member.name = name;
       member.shown = member.truly = {seq - 1, seq - 1};
       member.vouched = vouched;
       member.before = room.ordinal;
       begin_stay(member, seq);
-      room.members.erase_outsider(user, log.rows());
     } else {
       member.left = seq;
       log.building().removed.push_back(user);
@@ -57,7 +53,8 @@ void change_members(room_state& room, room_log& log, const waiting_request& x,
     news.row.members.back().guest = user != x.from->user && outside != wire::member_list::asking;
   }
   log.put_outbox(std::move(news));
-  end_invitations(room, log, std::move(invited));
+  if (enters)
+    drop_outsiders(room, log, ids_of(who));
 }
 
 void let_go(room_state& room, room_log& log, const waiting_request& x) {
@@ -96,13 +93,23 @@ void end_invitations(room_state& room, room_log& log, std::vector<user_id> users
   log.put_outbox({std::move(row), {}, 0});
 }
 
+void drop_outsiders(room_state& room, room_log& log, std::span<const user_id> users, bool erases) {
+  auto& outsiders = room.members.outsiders();
+  std::vector<user_id> guests;
+  for (auto user : users) {
+    if (auto at = outsiders.find(user); at != outsiders.end() && at->second.invited_by)
+      guests.push_back(user);
+    room.members.erase_outsider(user, log.rows());
+  }
+  end_invitations(room, log, std::move(guests), erases);
+}
+
 void note_strangers(room_state& room, room_log& log, const people& who) {
   if (who.empty() || room.rules.upgrading)
     return;
   record::outbox row{room.id, log.next_version(), {}, {}};
   row.invitation = {.room = room.id, .is_note = true};
-  for (auto& [user, name] : who)
-    row.invited.push_back(user);
+  row.invited = ids_of(who);
   log.put_outbox({std::move(row), {}, 0});
 }
 

@@ -3,6 +3,8 @@
 #include "actors/core/room/people.hpp"
 #include "actors/core/room/room_log.hpp"
 
+#include <span>
+
 namespace parley::core {
 
 // Who belongs to a room changes in three places at once: its timeline, the members' rows, and,
@@ -21,6 +23,11 @@ void invite_people(room_state& room, room_log& log, const origin& from, const pe
 /// The invitation of these users is over in their lists. `erases`: an operator waits for that.
 void end_invitations(room_state& room, room_log& log, std::vector<user_id> users,
                      bool erases = false);
+
+/// Erases the rows of those among `users` who ask, are invited or are banned. An invitation ends
+/// with its row, also one that has run out: the guest's list has the name of the host.
+void drop_outsiders(room_state& room, room_log& log, std::span<const user_id> users,
+                    bool erases = false);
 
 /// The conversation has the names or words of `who`, and is not in their lists. Their inboxes note
 /// it, so that erasing finds it. No device is told.

@@ -24,6 +24,13 @@ inline std::vector<std::string_view> names_of(const people& who) {
   return result;
 }
 
+inline std::vector<user_id> ids_of(const people& who) {
+  std::vector<user_id> result;
+  for (auto& [user, name] : who)
+    result.push_back(user);
+  return result;
+}
+
 /// Adds to `out` who these names are, each user once. `culprit` is one that is no name.
 ec read_names(const std::vector<std::string_view>& names, people& out, std::string_view& culprit);
 

@@ -67,6 +67,8 @@ void wipes::begin(walk& x) {
   auto& what = *x.order.what;
   x.is = room_.conversation ? stage::recalling : stage::ending;
   x.found.assign(what.seqs.rbegin(), what.seqs.rend());
+  if (!room_.conversation && what.forget)
+    forget_asker(room_, log_, what.users.front());
   if (!room_.conversation || !what.seqs.empty())
     return;
   if (what.forget) // First, so that nothing is written behind the walk.

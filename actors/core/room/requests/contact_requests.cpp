@@ -52,9 +52,10 @@ void contact_requests::decide(const waiting_request& x, const wire::change_conta
     return log_.refuse(x, code);
   room_.relation = std::move(next);
   person own{x.from->user, x.from->name};
-  if (body.what == wire::contact_change::request
-      && room_.relation.address_greeting(mine, other.first))
+  if (body.what == wire::contact_change::request && !done.befriended) {
+    room_.relation.address(mine, other.first);
     note_strangers(room_, log_, {own});
+  }
   if (done.befriended && !room_.conversation)
     make_direct(room_, log_, {.user = own.first, .name = own.second}, other);
   tell_contacts(room_, log_, {x, true, checks_.of(own.first).young}, other, before);

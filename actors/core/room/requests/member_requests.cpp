@@ -175,6 +175,7 @@ void member_requests::ask_to_join(const waiting_request& x) {
     if (room_.members.outsiders().size() >= limits::outsiders_per_room)
       return log_.refuse(x, ec::too_many_members);
     auto until = room_.now.trusted() + std::chrono::microseconds{limits::room_log_for}.count();
+    drop_outsiders(room_, log_, {&user, 1});
     room_.members.put_outsider(user, {x.from->name, false, room_.now.wall, until}, log_.rows());
     log_.expect(until);
     trail_.add_in_private(*x.from, {wire::event_kind::asked, {x.from->name}});

@@ -131,16 +131,13 @@ void moderation_requests::ban(const waiting_request& x, const people& who, const
     return log_.refuse(x, ec::too_many_members);
   people inside;
   people outside;
-  std::vector<user_id> invited;
+  drop_outsiders(room_, log_, ids_of(fresh));
   for (auto& [user, name] : fresh) {
-    if (room_.members.list_of(user, room_.now.trusted()) == wire::member_list::invited)
-      invited.push_back(user);
     room_.members.put_outsider(
       user, {name, true, room_.now.wall, how.until, std::string{how.reason}}, log_.rows());
     (room_.members.current(user) ? inside : outside).emplace_back(user, name);
   }
   log_.expect(how.until);
-  end_invitations(room_, log_, std::move(invited));
   note_strangers(room_, log_, outside);
   if (auto& told = room_.rules.upgrading ? outside : fresh; !told.empty())
     trail_.add_in_private(*x.from, {.kind = wire::event_kind::banned,

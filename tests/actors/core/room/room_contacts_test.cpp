@@ -38,6 +38,24 @@ struct fixture : room_on_disk {
     wake();
   }
 
+  /// As the operator does; with `forget`, as the deletion of the account does.
+  void erase(const std::string& who, bool forget = false) {
+    record::wipe what{.by = "service",
+                      .users = {user_of(who)},
+                      .until = wire::for_ever,
+                      .forget = forget,
+                      .all_words = true};
+    step(room_event{wipe_order{{id, 1, {}}, std::make_shared<const record::wipe>(what)}});
+  }
+
+  /// The names that the list of `whose` is given when the account of `gone` is deleted.
+  std::vector<std::string> told_of_deletion(const std::string& whose, const std::string& gone) {
+    wake();
+    outbox.clear();
+    erase(gone, true);
+    return told(whose);
+  }
+
   std::vector<std::string> told(const std::string& whose) const {
     std::vector<std::string> result;
     for (auto& x : outbox)
@@ -78,15 +96,13 @@ BOOST_AUTO_TEST_CASE(to_accept_makes_the_conversation_of_both_and_says_hello_onc
   BOOST_TEST(history("bob").size() == 1u);
 }
 
-BOOST_AUTO_TEST_CASE(a_greeting_is_noted_for_its_author_unless_a_node_would_not_understand) {
+BOOST_AUTO_TEST_CASE(a_request_is_noted_for_its_author_unless_a_node_would_not_understand) {
   rules.upgrading = true;
   does("ada", "bob", how::request, "hi");
   does("ada", "bob", how::withdraw);
+  BOOST_TEST(notes.empty());
   rules.upgrading = false;
   does("ada", "bob", how::request);
-  does("ada", "bob", how::withdraw);
-  BOOST_TEST(notes.empty());
-  does("ada", "bob", how::request, "hi");
   BOOST_REQUIRE(notes.size() == 1u);
   BOOST_TEST((notes[0].invited == std::vector{user_of("ada")}));
 }
@@ -96,9 +112,7 @@ BOOST_AUTO_TEST_CASE(the_greeting_of_a_request_that_ran_out_is_erased_with_its_a
   now.wall += std::chrono::microseconds{2 * limits::contact_request_for}.count();
   restart();
   auto greets_after_erasing = [this](const char* name) {
-    record::wipe what{
-      .by = "service", .users = {user_of(name)}, .until = wire::for_ever, .all_words = true};
-    step(room_event{wipe_order{{id, 1, {}}, std::make_shared<const record::wipe>(what)}});
+    erase(name);
     std::optional<std::string> row;
     BOOST_REQUIRE(read_row(disk, keys::conversation(id), row).ok());
     auto pair = record::decode<record::conversation>(*row)->pair;
@@ -107,6 +121,24 @@ BOOST_AUTO_TEST_CASE(the_greeting_of_a_request_that_ran_out_is_erased_with_its_a
   BOOST_TEST(greets_after_erasing("bob"));
   BOOST_TEST(!greets_after_erasing("ada"));
   BOOST_TEST(outbox.back().erases);
+}
+
+BOOST_AUTO_TEST_CASE(erasing_a_user_leaves_a_request_that_has_no_words) {
+  does("ada", "bob", how::request);
+  erase("ada");
+  BOOST_TEST((does("bob", "ada", how::accept) == ec::none));
+}
+
+BOOST_AUTO_TEST_CASE(a_request_that_was_withdrawn_loses_the_name_of_a_deleted_account) {
+  does("ada", "bob", how::request);
+  does("ada", "bob", how::withdraw);
+  BOOST_TEST((told_of_deletion("bob", "ada") == std::vector{std::string{deleted_name}}));
+}
+
+BOOST_AUTO_TEST_CASE(a_request_that_ran_out_loses_the_name_of_a_deleted_account) {
+  does("ada", "bob", how::request);
+  now.wall += std::chrono::microseconds{2 * limits::contact_request_for}.count();
+  BOOST_TEST((told_of_deletion("bob", "ada") == std::vector{std::string{deleted_name}}));
 }
 
 BOOST_AUTO_TEST_CASE(a_request_outlives_the_room) {

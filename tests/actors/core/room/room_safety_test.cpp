@@ -64,6 +64,19 @@ struct fixture : room_on_disk {
                                    std::make_shared<const record::wipe>(row.wipe)}});
   }
 
+  /// Sue's list keeps the name of who invited her until it is told of the end.
+  void invite_sue() {
+    full.invited_only = true;
+    does("mia", wire::invite{id, {"sue"}});
+    BOOST_REQUIRE(outbox.back().invitation.by == "mia");
+  }
+
+  bool has_ended_invitation() const {
+    return std::ranges::any_of(outbox, [](const record::outbox& x) {
+      return x.invited == std::vector{user_of("sue")} && x.invitation.until == 0;
+    });
+  }
+
   bool is_recalled(seq_t seq) {
     return std::holds_alternative<wire::tombstone>(shown("olga", seq).body);
   }
@@ -213,6 +226,34 @@ BOOST_AUTO_TEST_CASE(a_request_to_join_is_deleted_with_its_entry_in_the_log) {
   step(room_event{tick{}});
   BOOST_TEST(!read_row(disk, keys::outsider(id, user_of("sue"))));
   BOOST_TEST(!read_row(disk, keys::room_log_entry(id, 1)));
+}
+
+BOOST_AUTO_TEST_CASE(an_invitation_that_runs_out_ends_in_the_list_of_the_guest) {
+  invite_sue();
+  pass(limits::invitation_for - 1h);
+  step(room_event{tick{}});
+  BOOST_TEST(!has_ended_invitation());
+  pass(2h);
+  step(room_event{tick{}});
+  BOOST_TEST(has_ended_invitation());
+}
+
+BOOST_AUTO_TEST_CASE(asking_to_join_ends_an_invitation_that_has_run_out) {
+  does("olga", wire::change_room{id, room_change::access, {}, wire::room_access::by_request});
+  invite_sue();
+  pass(limits::invitation_for + 1s);
+  does("sue", wire::join{id});
+  BOOST_TEST(has_ended_invitation());
+}
+
+BOOST_AUTO_TEST_CASE(deleting_a_dissolved_room_ends_its_invitations) {
+  rules.keep.dissolved = 1;
+  invite_sue();
+  does("olga", wire::change_room{id, room_change::dissolve});
+  for (int i = 0; i < 20; ++i, pass(1h))
+    step(room_event{tick{}});
+  BOOST_REQUIRE(!read_row(disk, keys::member(id, user_of("mia"))));
+  BOOST_TEST(has_ended_invitation());
 }
 
 BOOST_AUTO_TEST_CASE(a_dissolved_room_is_deleted_when_the_operator_says) {
