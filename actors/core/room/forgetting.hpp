@@ -17,7 +17,8 @@ void put_without_name(room_log& log, const row& x, user_id user);
 /// direct chat. From then on the user writes nothing here: see room_state::is_hidden_from.
 void forget_member(room_state& room, room_log& log, user_id user);
 
-/// Of two who have no chat: the other one's row of a contact request, also of one that has ended.
+/// Takes the name of `user` out of the contacts of whom they asked, even if the request has ended.
+/// It serves two users who have no chat.
 void forget_asker(room_state& room, room_log& log, user_id user);
 
 /// What the users of a wipe wrote outside the timeline: a greeting, and the title of a room, which

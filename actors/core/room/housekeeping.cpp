@@ -74,11 +74,11 @@ void housekeeping::delete_some(const rows& found) {
       log_.rows().erase(row.key);
   if (log_.is_building())
     return;
-  std::vector<user_id> outside;
-  for (auto& [user, x] : room_.members.outsiders())
-    if (outside.size() < limits::page_rows)
-      outside.push_back(user);
-  drop_outsiders(room_, log_, outside);
+  auto& outsiders = room_.members.outsiders();
+  std::vector<user_id> page;
+  for (auto at = outsiders.begin(); at != outsiders.end() && page.size() < limits::page_rows; ++at)
+    page.push_back(at->first);
+  drop_outsiders(room_, log_, page);
   record::outbox news{room_.id, log_.next_version(), room_.conversation->kind, {}};
   while (news.members.size() < limits::page_rows / 2 && !room_.members.empty()) {
     auto user = room_.members.members().begin()->first;
