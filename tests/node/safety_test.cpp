@@ -126,6 +126,8 @@ BOOST_AUTO_TEST_CASE(names_cannot_be_tried_in_bulk) {
   while (ada.refusal(wire::ask_profile{"nobody"}) != ec::too_fast)
     BOOST_REQUIRE(++tries < 3);
   BOOST_TEST(ada.refusal(wire::ask_profile{"bob"}) == ec::too_fast);
+  BOOST_TEST(ada.refusal(wire::report{.user = "bob"}) == ec::too_fast);
+  BOOST_TEST(ada.ask<wire::reports>(wire::list_reports{})->all.empty());
   BOOST_TEST(bob.refusal(wire::ask_profile{"ada"}) == ec::none);
 }
 

@@ -13,6 +13,11 @@ seq_t case_of(const wire::report& x) {
   return x.seqs.empty() ? 0 : x.seqs.front();
 }
 
+/// The reporter's inbox must not hear of it: its list of reports would show that the name exists.
+bool is_probe(const waiting_request& x, const wire::report& body) {
+  return !body.conversation && x.what.probing;
+}
+
 } // namespace
 
 report_requests::report_requests(room_state& room, room_log& log, lookups& reads,
@@ -24,6 +29,8 @@ report_requests::report_requests(room_state& room, room_log& log, lookups& reads
 /// The case is read last, so that no moderator changes it while the request waits for more.
 bool report_requests::ready(const waiting_request& x, const wire::report& body) {
   auto from = x.from->user;
+  if (is_probe(x, body))
+    return true;
   if (reads_.hold_up())
     return false;
   if (!evidence_) {
@@ -66,7 +73,7 @@ void report_requests::decide(const waiting_request& x, const wire::report& body)
   auto code = check(x, body);
   auto evidence = std::exchange(evidence_, std::nullopt);
   auto known = std::exchange(known_, std::nullopt);
-  if (!body.conversation && x.what.probing && !checks_.admits(x, log_))
+  if (is_probe(x, body) && !checks_.admits(x, log_))
     return;
   if (code != ec::none)
     return log_.refuse(x, code);
