@@ -201,7 +201,7 @@ void cluster_world::let_clients_act() {
   auto& one = *clients_[dice(0, clients_.size() - 1)].who;
   auto of_user = std::find(names().begin(), names().end(), one.user()) - names().begin();
   auto other = names()[(static_cast<uint64_t>(of_user) + dice(1, users - 1)) % users];
-  if (trouble_ && chance(0.3))
+  if (trouble_ && chance(0.37))
     return trouble_->act(one, other);
   if (growth_ && chance(0.25))
     return growth_->act(one, other);

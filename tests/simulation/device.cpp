@@ -13,10 +13,10 @@ namespace parley::simulation {
 
 namespace {
 
-checker::change change_of(uint64_t kind) {
-  return kind < 4    ? checker::change::edit
-         : kind == 4 ? checker::change::recall
-                     : checker::change::reaction;
+checker::change change_of(wire::revision_kind kind) {
+  return kind == wire::revision_kind::edit     ? checker::change::edit
+         : kind == wire::revision_kind::recall ? checker::change::recall
+                                               : checker::change::reaction;
 }
 
 /// What a message is by now; empty if it is none, or hidden.
@@ -150,7 +150,8 @@ void device::send_to(conversation_id id, const std::string& text) {
 }
 
 void device::send_file(conversation_id id, const wire::file& what) {
-  enqueue(id, {{}, {}, std::make_shared<const wire::content_extra>(wire::content_extra{what})});
+  enqueue(id, wire::content{
+                {}, {}, std::make_shared<const wire::content_extra>(wire::content_extra{what})});
 }
 
 void device::enqueue(conversation_id id, const wire::content& what) {
@@ -213,9 +214,31 @@ void device::revise_some(uint64_t n) {
             kind < 8 ? wire::revision_kind::react : wire::revision_kind::unreact,
             {},
             n % 2 == 0 ? "+1" : "-1"};
+  enqueue(id, what);
+}
+
+void device::react(conversation_id id, uint64_t n) {
+  if (auto target = of(id).shown.some(n); target != 0)
+    enqueue(id, wire::revision{target, wire::revision_kind::react, {}, "-1"});
+}
+
+void device::recall_reaction(conversation_id id, uint64_t n) {
+  if (auto records = of(id).shown.reactions(); !records.empty())
+    enqueue(id, wire::revision{records[n % records.size()], wire::revision_kind::recall});
+}
+
+size_t device::reactions_of_others_recalled() const {
+  size_t count = 0;
+  for (auto& [id, x] : conversations_)
+    count += x.shown.reactions_of_others_recalled();
+  return count;
+}
+
+void device::enqueue(conversation_id id, const wire::revision& what) {
+  auto& x = of(id);
   auto counter = x.sends.push(client::special_send(id, what), node_.now().count());
   judge_.revises(id_, id, counter, digest_of(what),
-                 {target, change_of(kind), digest_of(what.content)});
+                 {what.target, change_of(what.kind), digest_of(what.content)});
   x.own[counter] =
     wire::encode_answer(0, wire::message{id, 0, 0, 0, user_of(user_), user_, id_, counter, what});
   flush_sends(id, x);

@@ -129,6 +129,14 @@ public:
   /// `n` says which and how.
   void revise_some(uint64_t n);
 
+  /// To some message; `n` says which.
+  void react(conversation_id id, uint64_t n);
+
+  /// Anybody's; `n` says which.
+  void recall_reaction(conversation_id id, uint64_t n);
+
+  size_t reactions_of_others_recalled() const;
+
   /// Asks for all histories, to compare what they show with what was delivered.
   void audit();
 
@@ -201,6 +209,7 @@ private:
   void ask_audit(conversation_id id, seq_t from);
   void read_to(conversation_id id, seq_t seq);
   void enqueue(conversation_id id, const wire::content& what);
+  void enqueue(conversation_id id, const wire::revision& what);
   void hand_over(std::string_view bytes);
   void hand_over_waiting(conversation& x);
   void flush_sends(conversation_id id, conversation& x);

@@ -19,8 +19,9 @@ void shown::add(const wire::message& x, bool acknowledged) {
     messages_.try_emplace(x.seq, state{x.sender, 0, 0, true, {}});
   } else if (auto what = std::get_if<wire::revision>(&x.body)) {
     wiped_ |= x.counter == 0;
-    changes_.try_emplace(x.seq, change{what->target, what->kind, digest_of(what->content),
-                                       std::string{what->reaction}, what->count, !acknowledged});
+    changes_.try_emplace(x.seq, change{x.sender, what->target, what->kind, digest_of(what->content),
+                                       std::string{what->reaction}, what->count, !acknowledged,
+                                       what->message});
   }
 }
 
@@ -75,7 +76,9 @@ std::string shown::compare(const wire::message& x) const {
   if (digest_of(theirs.content) != mine.digest || theirs.edited != mine.edited)
     return differs("edited at " + std::to_string(theirs.edited) + ", here at "
                    + std::to_string(mine.edited));
-  if (wiped_)
+  if (std::ranges::any_of(theirs.reactions, [this](auto& y) { return is_recalled(y.record); }))
+    return differs("a recalled reaction stands");
+  if (wiped_ || has_lost_reaction(x.seq))
     return {};
   for (auto& y : theirs.reactions) {
     auto at = mine.reactions.find(y.what);
@@ -85,6 +88,40 @@ std::string shown::compare(const wire::message& x) const {
   }
   std::erase_if(mine.reactions, [](auto& y) { return y.second == 0; });
   return mine.reactions.empty() ? std::string{} : differs("a reaction is missing");
+}
+
+const shown::change* shown::reaction_recalled_by(const change& x) const {
+  auto at = changes_.find(x.target);
+  return x.kind == wire::revision_kind::recall && at != changes_.end() ? &at->second : nullptr;
+}
+
+bool shown::is_recalled(seq_t record) const {
+  return std::ranges::any_of(changes_, [record](auto& x) {
+    return x.second.kind == wire::revision_kind::recall && x.second.target == record;
+  });
+}
+
+/// The record does not say how many are left: a client reads the message again.
+bool shown::has_lost_reaction(seq_t message) const {
+  return std::ranges::any_of(changes_, [&](auto& x) {
+    auto reaction = reaction_recalled_by(x.second);
+    return x.second.loser == message || (reaction != nullptr && reaction->target == message);
+  });
+}
+
+std::vector<seq_t> shown::reactions() const {
+  std::vector<seq_t> result;
+  for (auto& [seq, x] : changes_)
+    if (x.kind == wire::revision_kind::react)
+      result.push_back(seq);
+  return result;
+}
+
+size_t shown::reactions_of_others_recalled() const {
+  return std::ranges::count_if(changes_, [this](auto& x) {
+    auto reaction = reaction_recalled_by(x.second);
+    return reaction != nullptr && reaction->by != x.second.by && !x.second.counted;
+  });
 }
 
 seq_t shown::some(uint64_t n) const {

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 namespace parley::simulation {
 
@@ -34,6 +35,12 @@ public:
   /// As above, of those that this device's user wrote.
   seq_t some_of(user_id by, uint64_t n) const;
 
+  /// The records of all reactions, also of those that are gone.
+  std::vector<seq_t> reactions() const;
+
+  /// By this device.
+  size_t reactions_of_others_recalled() const;
+
 private:
   struct state {
     user_id by;
@@ -48,13 +55,20 @@ private:
   std::map<seq_t, state> messages_; ///< As they were delivered.
 
   struct change {
+    user_id by;
     seq_t target = 0;
     wire::revision_kind kind = wire::revision_kind::recall;
     uint64_t digest = 0;
     std::string reaction;
     uint32_t count = 0;
     bool counted = false;
+    seq_t loser = 0; ///< Of the recall of a reaction: the message, if the record names it.
   };
+
+  const change* reaction_recalled_by(const change& x) const;
+  bool is_recalled(seq_t record) const;
+  bool has_lost_reaction(seq_t message) const;
+
   std::map<seq_t, change> changes_; ///< In their places.
   std::set<seq_t> hidden_;
   bool wiped_ = false; ///< Reactions were recalled, too: a client reads their messages again.

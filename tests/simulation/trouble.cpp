@@ -36,7 +36,7 @@ trouble::trouble(scene& where, std::vector<device*> devices)
 
 void trouble::act(device& one, const std::string& other) {
   watch_evidence();
-  auto what = scene_.roll(130);
+  auto what = scene_.roll(160);
   if (what < 25)
     return block(one, other, scene_.roll(2) == 0);
   if (what < 35)
@@ -57,7 +57,11 @@ void trouble::act(device& one, const std::string& other) {
   }
   if (what < 77)
     return report(one);
-  if (what < 87 && !rooms_.empty())
+  if (what < 87)
+    return own_data_.export_all(one);
+  if (what < 107)
+    return taunt(one);
+  if (what < 117 && !rooms_.empty())
     return come_in(one, rooms_[scene_.roll(rooms_.size())]);
   if (!one.rooms().empty())
     quarrel(*std::next(one.rooms().begin(), scene_.roll(one.rooms().size())));
@@ -69,6 +73,17 @@ void trouble::quarrel(conversation_id room) {
   std::erase_if(members, [room](device* x) { return !x->rooms().contains(room); });
   for (auto one : members)
     moderate(*one, room, members[scene_.roll(members.size())]->user());
+}
+
+/// One reacts, and all try to take some reaction away: only authors and admins may.
+void trouble::taunt(device& one) {
+  if (one.rooms().empty())
+    return;
+  auto room = *one.rooms().begin();
+  one.react(room, scene_.roll(UINT32_MAX));
+  for (auto other : devices_)
+    if (other->rooms().contains(room))
+      other->recall_reaction(room, scene_.roll(UINT32_MAX));
 }
 
 void trouble::meet(device& one, const std::string& other, uint64_t n) {
@@ -96,8 +111,8 @@ void trouble::change_privacy(device& one) {
   auto what = static_cast<wire::privacy_change>(scene_.roll(4));
   if (what == wire::privacy_change::write)
     choosy_.insert(one.user());
-  one.ask(
-    wire::set_privacy{what, static_cast<wire::audience>(scene_.roll(3)), scene_.roll(2) == 0});
+  own_data_.change_privacy(
+    one, {what, static_cast<wire::audience>(scene_.roll(3)), scene_.roll(2) == 0});
 }
 
 void trouble::report(device& one) {
@@ -105,7 +120,10 @@ void trouble::report(device& one) {
     return;
   auto id = std::next(one.listed.begin(), scene_.roll(one.listed.size()))->first;
   seq_t seq = 1 + scene_.roll(one.held(id) + 1);
-  one.ask(wire::report{id, {seq}}, [this, id, seq] { reported_.emplace_back(id, seq); });
+  one.ask(wire::report{id, {seq}}, [this, &one, id, seq] {
+    reported_.emplace_back(id, seq);
+    own_data_.reported(one.user(), id, seq);
+  });
 }
 
 void trouble::come_in(device& one, conversation_id room) {
@@ -198,7 +216,7 @@ void trouble::make_peace() {
   for (auto& [users, x] : gates_)
     ++x.changes;
   for (auto one : devices_)
-    one->ask(wire::set_privacy{wire::privacy_change::receipts, {}, true});
+    own_data_.change_privacy(*one, {wire::privacy_change::receipts, {}, true});
 }
 
 // -- judgement ------------------------------------------------------------------------------
@@ -252,10 +270,12 @@ std::string trouble::broken_promises(tally& counted) {
   counted["wiped"] += wiped_.size();
   counted["erased"] += eraser_.searched;
   counted["cases"] += evidence_.size();
+  for (auto one : devices_)
+    counted["reactions of others recalled"] += one->reactions_of_others_recalled();
   for (auto& [what, count] : counted_)
     counted[what] += count;
   return why_ + eraser_.broken_promises() + files_.broken_promises(counted)
-         + departure_.broken_promises(of_departed, counted);
+         + own_data_.broken_promises(counted) + departure_.broken_promises(of_departed, counted);
 }
 
 } // namespace parley::simulation

@@ -5,6 +5,7 @@
 #include "tests/simulation/departure.hpp"
 #include "tests/simulation/device.hpp"
 #include "tests/simulation/eraser.hpp"
+#include "tests/simulation/own_data.hpp"
 #include "tests/simulation/shared_files.hpp"
 
 #include <array>
@@ -23,18 +24,30 @@ namespace parley::simulation {
 /// - Evidence never changes.
 /// - Until midnight nobody reaches one stranger more than the limit allows. Afterwards the limit is
 ///   higher, and every send that was refused succeeds, once.
-/// - What shared_files.hpp and departure.hpp promise.
+/// - A reaction that was recalled is in no history.
+/// - What shared_files.hpp, own_data.hpp and departure.hpp promise.
 class trouble {
 public:
   /// Of accounts that registered by themselves.
   static constexpr stranger_rules strangers{1, 200};
 
   /// What many lives must have been about.
-  static constexpr std::array tallied{
-    "withheld",          "owed",    "wiped",          "erased",
-    "erased one by one", "cases",   "decided",        "locked",
-    "at their limit",    "uploads", "banned uploads", "keepers of erased files",
-    "closed accounts"};
+  static constexpr std::array tallied{"withheld",
+                                      "owed",
+                                      "wiped",
+                                      "erased",
+                                      "erased one by one",
+                                      "cases",
+                                      "decided",
+                                      "locked",
+                                      "at their limit",
+                                      "uploads",
+                                      "banned uploads",
+                                      "keepers of erased files",
+                                      "closed accounts",
+                                      "exported reports",
+                                      "exported settings",
+                                      "reactions of others recalled"};
 
   /// The time at which a life begins: up to three seconds before midnight.
   static time_us beginning(uint64_t seed);
@@ -96,6 +109,7 @@ private:
   void report(device& one);
   void come_in(device& one, conversation_id room);
   void quarrel(conversation_id room);
+  void taunt(device& one);
   void moderate(device& one, conversation_id room, const std::string& other);
 
   // trouble_orders.cpp
@@ -115,6 +129,7 @@ private:
   std::vector<device*> devices_;
   eraser eraser_;
   shared_files files_;
+  own_data own_data_;
   departure departure_;
   std::map<pair, gate> gates_;   ///< Who blocks, and whom.
   std::set<pair> approached_;    ///< The first has written to the second, or asked something.

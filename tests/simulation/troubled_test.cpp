@@ -1,9 +1,10 @@
 #include "tests/simulation/node_life.hpp"
+#include "tests/simulation/snoop.hpp"
 #include "tests/simulation/trouble.hpp"
 
 #include <boost/test/unit_test.hpp>
 
-// Lives of one node with all that trouble.hpp does and judges.
+// Lives of one node with all that trouble.hpp and snoop.hpp do and judge.
 
 BOOST_AUTO_TEST_SUITE(troubled_test)
 
@@ -18,6 +19,8 @@ public:
   troubled_life(uint64_t seed, faults what, tally& counted)
       : node_life(seed, what, trouble::make_new), faults_(what), trouble_(*this, everybody()),
         counted_(counted) {
+    if (roll(4) == 0)
+      snoop_.emplace(node, std::vector{name_of_user(0), name_of_user(1)});
     node.wait(std::chrono::microseconds{trouble::beginning(seed) - node.time().wall});
     meet_in_rooms();
   }
@@ -36,7 +39,9 @@ private:
   }
 
   void act() override {
-    if (!node.chance(300))
+    if (snoop_ && node.chance(4))
+      return snoop_->visit();
+    if (!node.chance(370))
       return node_life::act();
     auto& one = *devices[roll(devices.size())];
     trouble_.act(one, name_of_user(roll(users)));
@@ -58,6 +63,8 @@ private:
   }
 
   void heal() override {
+    if (snoop_)
+      snoop_->visit();
     for (auto& x : devices)
       if (trouble_.has_departed(*x))
         departed_.push_back(std::move(x));
@@ -72,6 +79,8 @@ private:
   std::string broken_promises() override {
     auto why = node_life::broken_promises();
     why += trouble_.broken_promises(counted_);
+    if (snoop_)
+      why += snoop_->broken_promises(counted_);
     return why + delete_dissolved_rooms();
   }
 
@@ -134,6 +143,7 @@ private:
   faults faults_;
   std::vector<std::unique_ptr<device>> departed_;
   trouble trouble_;
+  std::optional<snoop> snoop_;
   tally& counted_;
 };
 
@@ -148,7 +158,8 @@ void live_in_trouble(faults what) {
     BOOST_TEST_MESSAGE(what << ": " << count);
   for (auto what : trouble::tallied)
     BOOST_TEST((lives < 100 || counted[what] != 0), what << ": " << counted[what]);
-  BOOST_TEST((lives < 100 || counted["of dissolved rooms"] != 0));
+  for (auto what : {"of dissolved rooms", "pretences", "names kept secret"})
+    BOOST_TEST((lives < 100 || counted[what] != 0), what << ": " << counted[what]);
 }
 
 } // namespace
