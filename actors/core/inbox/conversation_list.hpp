@@ -27,7 +27,7 @@ struct list_entry {
   bool own_known = false;    ///< Own messages are reflected in the read cursor.
   bool wrote = false;        ///< The user did, as far as is known.
   bool box_dirty = false;    ///< The read cursor moved and is not written.
-  bool renamed = false;      ///< Devices are told once the head is known.
+  bool untold = false;       ///< Devices get the state once the head is known.
   seq_t delivered = 0;       ///< Most that any device acknowledged.
   bool receipt_due = false;  ///< Stands in a list of receipts.
   mention_count mentions;

@@ -138,7 +138,7 @@ private:
 
   // The conversation list (inbox_memberships.cpp).
   void head_known(conversation_id id);
-  void tell_new_title(conversation_id id);
+  void tell_state(conversation_id id);
   void leave_one_of_too_many();
   void forget_past();
   void enters_late(conversation_id id, list_entry& x, ordinal_t before);

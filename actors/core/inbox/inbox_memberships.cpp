@@ -54,12 +54,16 @@ void inbox::on(const membership_change& x) {
     box.read_ordinal = x.what.ordinal;
     known.mentions = {};
     box.guest = x.what.guest;
+  } else if (goes_on) { // The ordinal of the end was made up; that of the cursor is true.
+    known.head = box.read_seq;
+    known.head_ordinal = box.read_ordinal;
   }
   state_.places.count(x.conversation, box);
   leave_one_of_too_many();
   effect change;
   change.put(keys::mailbox(state_.id, x.conversation), record::encode(box));
-  io_.commit(std::move(change), [this, confirm, id = x.conversation, renamed] {
+  auto untold = renamed || (goes_on && !enters);
+  io_.commit(std::move(change), [this, confirm, id = x.conversation, untold] {
     confirm();
     forget_past();
     if (state_.devices.empty())
@@ -71,19 +75,23 @@ void inbox::on(const membership_change& x) {
       for (auto& to : state_.devices)
         delivery_.push_state(to, id, changed);
     }
-    changed.renamed |= renamed;
-    tell_new_title(id);
+    changed.untold |= untold;
+    tell_state(id);
     for (auto& to : state_.devices)
       delivery_.go_on(to, id);
   });
 }
 
-/// With the title goes the unread count, which needs the head.
-void inbox::tell_new_title(conversation_id id) {
+/// The unread count needs the head. It goes behind answers that were made without.
+void inbox::tell_state(conversation_id id) {
   auto& x = state_.list.at(id);
-  if (x.head_known && std::exchange(x.renamed, false) && x.box.left == 0)
-    for (auto& to : state_.devices)
-      delivery_.push_state(to, id, x);
+  if (!x.head_known || !std::exchange(x.untold, false) || x.box.left != 0)
+    return;
+  io_.commit({}, [this, id] {
+    if (auto at = state_.list.find(id); at != state_.list.end())
+      for (auto& to : state_.devices)
+        delivery_.push_state(to, id, at->second);
+  });
 }
 
 /// A later change came before the entry, and what was written in between counted as read. Only
@@ -145,7 +153,7 @@ void inbox::on(const head& x) {
 
 /// What waited for the head goes on.
 void inbox::head_known(conversation_id id) {
-  tell_new_title(id);
+  tell_state(id);
   delivery_.go_on(id);
   if (state_.list.heads_known() || state_.devices.empty())
     conversations_.go_on();

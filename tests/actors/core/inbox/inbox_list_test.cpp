@@ -418,6 +418,28 @@ BOOST_AUTO_TEST_CASE(a_new_title_is_told_when_the_unread_count_is_known) {
       BOOST_TEST(state->unread == 1u);
 }
 
+BOOST_AUTO_TEST_CASE(what_was_unread_before_a_block_is_unread_after_it) {
+  add_room(1);
+  wake();
+  tell(1);
+  tell(1);
+  membership_change change{
+    room_of(1), 2, wire::conversation_kind::room, {ada, "room", 1, 3, 0, {}}};
+  step(inbox_event{change});
+  pushes.clear();
+  holds_commits = true;
+  auto overtaken = say(phone, wire::change_conversation{room_of(1), how::pin, true});
+  change.version = 3;
+  change.what.left = 0;
+  step(inbox_event{change});
+  holds_commits = false;
+  step(committed{held, ec::none});
+  auto answer =
+    std::get<wire::conversation>(wire::decode_server(answers.at({phone, overtaken}))->body);
+  BOOST_TEST(answer.unread == answer.head - answer.read);
+  BOOST_TEST(told().value().unread == 2u);
+}
+
 BOOST_AUTO_TEST_CASE(what_was_written_since_an_entry_is_unread_although_the_entry_comes_late) {
   for (auto i = 0; i != 5; ++i)
     store(1); // And then the room gets another title.
