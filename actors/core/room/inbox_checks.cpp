@@ -9,6 +9,11 @@
 
 namespace parley::core {
 
+void refuse_probe(const waiting_request& x, room_log& log) {
+  constexpr std::chrono::microseconds until_next_miss = limits::name_miss_every;
+  log.postpone(x, until_next_miss.count(), too_many_misses);
+}
+
 bool inbox_checks::know_user(user_id user, user_id host) {
   return know(user, {room_.id, host});
 }
@@ -35,10 +40,9 @@ bool inbox_checks::know(user_id user, check_user question) {
 }
 
 bool inbox_checks::admits(const waiting_request& x, room_log& log) const {
-  constexpr std::chrono::microseconds until_next_miss = limits::name_miss_every;
   auto wait = time_us{of(x.from->user).wait_ms} * 1000;
   if (x.what.probing)
-    log.postpone(x, until_next_miss.count(), too_many_misses);
+    refuse_probe(x, log);
   else if (wait != 0)
     log.postpone(x, wait, "this account reaches no more new people today");
   return !x.what.probing && wait == 0;

@@ -10,6 +10,9 @@
 
 namespace parley::core {
 
+/// For a request that names a user, from somebody who has tried too many names.
+void refuse_probe(const waiting_request& x, room_log& log);
+
 /// What inboxes say of the users and files that the request at the front of a room names. Each
 /// question is repeated until it is answered.
 class inbox_checks {

@@ -70,11 +70,11 @@ ec report_requests::check(const waiting_request& x, const wire::report& body) co
 
 void report_requests::decide(const waiting_request& x, const wire::report& body) {
   constexpr std::chrono::microseconds kept = limits::open_case_for;
+  if (is_probe(x, body))
+    return refuse_probe(x, log_);
   auto code = check(x, body);
   auto evidence = std::exchange(evidence_, std::nullopt);
   auto known = std::exchange(known_, std::nullopt);
-  if (is_probe(x, body) && !checks_.admits(x, log_))
-    return;
   if (code != ec::none)
     return log_.refuse(x, code);
   if (auto wait = checks_.of(x.from->user).wait_ms; wait != 0)
