@@ -82,7 +82,8 @@ void inbox::on(const membership_change& x) {
   });
 }
 
-/// The unread count needs the head. It goes behind answers that were made without.
+/// Waits for the head, which the unread count needs, and then for answers that are being committed:
+/// one with an older count must not come after this push.
 void inbox::tell_state(conversation_id id) {
   auto& x = state_.list.at(id);
   if (!x.head_known || !std::exchange(x.untold, false) || x.box.left != 0)
