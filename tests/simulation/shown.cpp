@@ -105,7 +105,7 @@ bool shown::is_recalled(seq_t record) const {
 bool shown::has_lost_reaction(seq_t message) const {
   return std::ranges::any_of(changes_, [&](auto& x) {
     auto reaction = reaction_recalled_by(x.second);
-    return x.second.loser == message || (reaction != nullptr && reaction->target == message);
+    return x.second.message == message || (reaction != nullptr && reaction->target == message);
   });
 }
 

@@ -62,7 +62,7 @@ private:
     std::string reaction;
     uint32_t count = 0;
     bool counted = false;
-    seq_t loser = 0; ///< Of the recall of a reaction: the message, if the record names it.
+    seq_t message = 0; ///< That loses a reaction by this recall, if the record names it.
   };
 
   const change* reaction_recalled_by(const change& x) const;
