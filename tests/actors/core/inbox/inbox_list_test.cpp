@@ -432,6 +432,7 @@ BOOST_AUTO_TEST_CASE(what_was_unread_before_a_block_is_unread_after_it) {
   change.version = 3;
   change.what.left = 0;
   step(inbox_event{change});
+  step(committed{held, ec::none}); // The room answers while the older count is not yet sent.
   holds_commits = false;
   step(committed{held, ec::none});
   auto answer =
