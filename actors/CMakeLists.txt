@@ -19,7 +19,9 @@ add_library(parley_core STATIC
   core/inbox/daily_limits.cpp
   core/inbox/delivery.cpp
   core/inbox/delivery_rule.cpp
+  core/inbox/erased_words.cpp
   core/inbox/erasing.cpp
+  core/inbox/held_copies.cpp
   core/inbox/inbox.cpp
   core/inbox/inbox_commands.cpp
   core/inbox/inbox_devices.cpp
@@ -49,6 +51,7 @@ add_library(parley_core STATIC
   core/mail/mail_codec.cpp
   core/room/absentees.cpp
   core/room/audience.cpp
+  core/room/backfill.cpp
   core/room/case_book.cpp
   core/room/case_commands.cpp
   core/room/client_ids.cpp
@@ -101,6 +104,7 @@ add_library(parley_core STATIC
   core/session/session.cpp
   core/session/session_end.cpp
   core/session/unfinished_messages.cpp
+  core/shard/contact_sweep.cpp
   core/shard/outbox_relay.cpp
   core/shard/outbox_relay_broadcast.cpp
   core/shard/retention_sweep.cpp

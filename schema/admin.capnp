@@ -134,9 +134,16 @@ struct Command {
     deadLetters @33 :DeadLetters;
     checkKey @34 :Data;
     # To a service: the name and the scopes of the API key with this token.
+    eraseUnlisted @35 :EraseUnlisted;
+    # Only between nodes: the first step of eraseUser, in every shard.
   }
   reason @27 :Text;
   # For the audit log.
+
+  struct EraseUnlisted {
+    user @0 :Client.Id;
+    since @1 :Int64;
+  }
 
   struct ChangeWebhook {
     what @0 :Verb;

@@ -101,6 +101,9 @@ std::optional<decltype(command::what)> read_what(schema::Command::What::Reader x
       return erase_messages{read_numbers(x.getEraseMessages())};
     case which::ERASE_USER:
       return erase_user{x.getEraseUser()};
+    case which::ERASE_UNLISTED:
+      return erase_unlisted{read_id<user_id>(x.getEraseUnlisted().getUser()),
+                            x.getEraseUnlisted().getSince()};
     case which::ERASE_FILE:
       return erase_file{std::string{view(x.getEraseFile())}};
     case which::COUNT_ERASURES:
@@ -330,6 +333,12 @@ struct command_writer {
 
   void operator()(const erase_user& x) {
     out.setEraseUser(x.since);
+  }
+
+  void operator()(const erase_unlisted& x) {
+    auto what = out.initEraseUnlisted();
+    write_id(what.initUser(), x.user);
+    what.setSince(x.since);
   }
 
   void operator()(const erase_file& x) {

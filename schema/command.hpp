@@ -83,6 +83,12 @@ struct erase_user {
   time_us since = 0;
 };
 
+/// To every shard, before that: the same in conversations whose news has not reached the user.
+struct erase_unlisted {
+  user_id user;
+  time_us since = 0;
+};
+
 /// To every shard. The file is banned from then on.
 struct erase_file {
   std::string hash; ///< SHA-256.
@@ -185,7 +191,7 @@ struct command {
                disconnect_devices, dissolve, add_key, remove_key, close_for_good, erase_messages,
                erase_user, erase_file, count_erasures, list_cases, show_case, decide_case,
                keep_case, suspend_account, read_case_file, change_webhook, copy_webhooks,
-               show_webhooks, ask_dispatcher, dead_letters, check_key>
+               show_webhooks, ask_dispatcher, dead_letters, check_key, erase_unlisted>
     what;
 };
 
@@ -213,7 +219,8 @@ inline webhook_id webhook_in(const decltype(command::what)& x) noexcept {
 /// Whether it is sent on to the node that leads. For all others operators ask that node themselves.
 inline bool travels(const decltype(command::what)& x) noexcept {
   return is_any<erase_messages, erase_user, erase_file, count_erasures, list_cases, show_case,
-                decide_case, keep_case, suspend_account, read_case_file, check_key>(x)
+                decide_case, keep_case, suspend_account, read_case_file, check_key, erase_unlisted>(
+           x)
          || is_of_webhooks(x);
 }
 

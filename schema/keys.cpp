@@ -321,6 +321,10 @@ key_range mailboxes(user_id user) {
   return with_prefix(start(user, 'b'));
 }
 
+key_range contacts(shard_id shard) {
+  return with_prefix(key{}.byte(shard.value).byte('k'));
+}
+
 key_range contacts(user_id user) {
   return with_prefix(start(user, 'k'));
 }

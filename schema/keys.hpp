@@ -216,6 +216,7 @@ key_range with_prefix(const key& prefix);
 
 key_range mailboxes(user_id user);
 key_range contacts(user_id user);
+key_range contacts(shard_id shard);
 key_range cursors(user_id user, device_id device);
 key_range online_sessions(user_id user);
 key_range members(conversation_id conversation);

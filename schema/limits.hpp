@@ -599,6 +599,9 @@ inline constexpr auto contact_request_for = 30 * 24h;
 /// still on its way is late by seconds.
 inline constexpr auto contact_forgotten_after = 24h;
 
+/// Shards look for such rows of users who do not come. There are up to two for each conversation.
+inline constexpr auto contact_sweep_every = 24h;
+
 /// First repeat of an outbox row that was not confirmed; doubles up to a minute.
 inline constexpr auto outbox_repeat_after = 2s;
 inline constexpr auto outbox_repeat_max = 60s;

@@ -86,6 +86,7 @@ frame encode(const outbox& x) {
     if (!x.wipe.by.empty()) {
       write_wipe(out.initWipe(), x.wipe);
       write_ids(out.initWiped(count_of(x.wiped)), x.wiped);
+      write_ids(out.initHolders(count_of(x.holders)), x.holders);
     }
     if (x.contacts.empty())
       return;
@@ -121,6 +122,7 @@ std::optional<outbox> decode<outbox>(std::string_view bytes) {
     x.wipe = read_wipe(in.getWipe());
     x.wiped = read_ids<conversation_id>(in.getWiped());
     x.erases = in.getErases();
+    x.holders = read_ids<user_id>(in.getHolders());
     return x;
   });
 }

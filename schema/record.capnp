@@ -131,6 +131,10 @@ struct Conversation {
   titledBy @24 :Id;
   # Who gave the title; nobody: not known.
   titledAt @25 :Int64;
+  titledBefore @26 :List(Id);
+  # Who gave earlier titles, which may still stand in the lists of past members and of guests.
+  noted @27 :Bool;
+  # Of a room: all users whose name or words it has can find it, and who gave its titles is known.
 
   enum Kind {
     direct @0;
@@ -367,6 +371,10 @@ struct Wipe {
   # The account of the one user is deleted: the name is taken out of all that is kept.
   allWords @7 :Bool;
   # Also the title and the greetings that `users` wrote since then.
+  addressee @8 :Id;
+  # Whom the one user has asked to be a contact. Format 9 did not note it in the conversation.
+  titles @9 :Bool;
+  # To holders of copies: a title of the conversation was erased; with allWords, the whole room.
 }
 
 struct ClientId {
@@ -489,6 +497,8 @@ struct Outbox {
   # The conversations that are to do it; none: all of each user whom the wipe names.
   erases @14 :Bool;
   # It takes erased words out of the lists of users: an operator waits for it.
+  holders @15 :List(Id);
+  # Inboxes with copies of what the wipe has taken. They get it after the conversation's other rows.
 
   struct Change {
     user @0 :Id;

@@ -99,6 +99,9 @@ frame encode(const conversation& x) {
     if (x.titled_by)
       write_id(out.initTitledBy(), x.titled_by);
     out.setTitledAt(x.titled_at);
+    if (!x.titled_before.empty())
+      write_ids(out.initTitledBefore(count_of(x.titled_before)), x.titled_before);
+    out.setNoted(x.noted);
   });
 }
 
@@ -133,7 +136,9 @@ std::optional<conversation> decode<conversation>(std::string_view bytes) {
                           in.getDue(),
                           in.getDissolvedAt(),
                           read_id<user_id>(in.getTitledBy()),
-                          in.getTitledAt()};
+                          in.getTitledAt(),
+                          read_ids<user_id>(in.getTitledBefore()),
+                          in.getNoted()};
     });
 }
 

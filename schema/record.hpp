@@ -162,6 +162,8 @@ struct conversation {
   time_us dissolved_at = 0; ///< 0: not known.
   user_id titled_by{};      ///< Who gave the title; nobody: not known.
   time_us titled_at = 0;
+  std::vector<user_id> titled_before{}; ///< Past members and guests may still have their titles.
+  bool noted = false;                   ///< Of a room: it needs no backfill.
 };
 
 /// A membership: from the event that let the user in to the one that let them
@@ -339,6 +341,8 @@ struct wipe {
   std::string file{};     ///< Only those that name the file with this SHA-256.
   bool forget = false;    ///< The one user is deleted: the name is taken out of all that is kept.
   bool all_words = false; ///< Also the title and the greetings that `users` wrote since then.
+  user_id addressee{};    ///< Whom the one user has asked to be a contact.
+  bool titles = false;    ///< To holders of copies: a title of the conversation was erased.
 };
 
 struct client_id {
@@ -522,6 +526,7 @@ struct outbox {
   record::wipe wipe{};
   std::vector<conversation_id> wiped{}; ///< Those that are to do it; none: all of `wipe.users`.
   bool erases = false; ///< Takes erased words out of the lists of users: an operator waits for it.
+  std::vector<user_id> holders{}; ///< Of copies of what `wipe` has taken; they get it last.
 };
 
 struct counter {

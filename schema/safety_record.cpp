@@ -191,6 +191,9 @@ void write_wipe(schema::Wipe::Builder out, const wipe& x) {
   out.setFile(as_data(x.file));
   out.setForget(x.forget);
   out.setAllWords(x.all_words);
+  if (x.addressee)
+    write_id(out.initAddressee(), x.addressee);
+  out.setTitles(x.titles);
 }
 
 wipe read_wipe(schema::Wipe::Reader in) {
@@ -201,7 +204,9 @@ wipe read_wipe(schema::Wipe::Reader in) {
           in.getUntil(),
           string(in.getFile()),
           in.getForget() && in.getUsers().size() == 1,
-          in.getAllWords()};
+          in.getAllWords(),
+          read_id<user_id>(in.getAddressee()),
+          in.getTitles()};
 }
 
 } // namespace parley::record

@@ -215,8 +215,11 @@ void admin_query_state::command(const std::string& user) {
 }
 
 void admin_query_state::command(user_id id) {
-  if (is_led_here(shard_of(id)))
-    send_to_inbox(id, std::get<admin::give_command>(question_).what);
+  auto& what = std::get<admin::give_command>(question_).what;
+  if (auto erase = std::get_if<erase_user>(&what))
+    begin_erasing(id, erase->since);
+  else if (is_led_here(shard_of(id)))
+    send_to_inbox(id, what);
 }
 
 uint64_t admin_query_state::next_ticket() {

@@ -80,6 +80,8 @@ private:
   bool has_safety();
   bool admit(admin::give_command& x);
   void send_to_every_shard(const decltype(parley::command::what)& what);
+  void begin_erasing(user_id user, time_us since);
+  void erase_listed(const admin::give_command& x);
   void show_travelled(const admin::give_command& x);
   void lock_author(time_us until);
 
@@ -128,6 +130,7 @@ private:
 
   facts decided_;                ///< A case whose author is being locked, or what shard 0 has said.
   bool second_round_ = false;    ///< It has, of webhooks.
+  user_id erased_next_;          ///< When all shards have searched their outboxes.
   unsigned empty_counts_ = 0;    ///< In a row, of orders to erase.
   std::vector<node_id> purging_; ///< Nodes that were asked to.
   std::vector<node_id> away_;

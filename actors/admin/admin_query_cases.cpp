@@ -12,6 +12,8 @@ namespace parley {
 namespace {
 
 bool is_for(const admin::addressee& to, const decltype(command::what)& what) {
+  if (is_any<erase_unlisted>(what))
+    return false; // A step of erase_user.
   if (is_any<erase_file, count_erasures, list_cases>(what) || is_of_webhooks(what))
     return std::holds_alternative<admin::every_shard>(to);
   if (is_any<erase_user, suspend_account, check_key>(what))
@@ -92,9 +94,24 @@ void admin_query_state::send_to_every_shard(const decltype(parley::command::what
     send_to_inbox(nobody_in({i}), what);
 }
 
+/// News of a conversation is in an outbox until the user's inbox has it. So the outboxes are
+/// searched first, and no conversation is missed.
+void admin_query_state::begin_erasing(user_id user, time_us since) {
+  erased_next_ = user;
+  send_to_every_shard(erase_unlisted{user, since});
+}
+
+void admin_query_state::erase_listed(const admin::give_command& x) {
+  missing_ = 1;
+  wait(limits::report_within);
+  send_to_inbox(std::exchange(erased_next_, {}), x.what);
+}
+
 void admin_query_state::show_travelled(const admin::give_command& x) {
   if (refusal_ != ec::none)
     return refuse(refusal_, words_for(refusal_, x.what));
+  if (erased_next_)
+    return erase_listed(x);
   if (auto list = std::get_if<list_cases>(&x.what))
     return answer(facts{oldest_cases(std::move(found_), list->limit)});
   if (std::holds_alternative<admin::every_shard>(x.to))

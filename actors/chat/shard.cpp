@@ -87,7 +87,7 @@ void shard_state::handle(const reachable& x) {
 }
 
 void shard_state::handle(const rows& x) {
-  core->take(x, host.dir->keep);
+  core->take(x, rules_of_rooms(*host.dir));
   arm_timer();
 }
 

@@ -31,7 +31,7 @@ parley_test(NAME inbox_test
           core/inbox/inbox_trimmed_test.cpp core/inbox/inbox_watchers_test.cpp
           core/inbox/list_places_test.cpp core/inbox/online_times_test.cpp
           core/inbox/presence_book_test.cpp core/inbox/presence_pace_test.cpp
-          core/inbox/receipt_queue_test.cpp
+          core/inbox/receipt_queue_test.cpp core/inbox/held_copies_test.cpp
           core/inbox/inbox_catch_up_test.cpp core/inbox/inbox_erasing_test.cpp
   LIBS parley_core parley_persistence)
 
@@ -47,7 +47,7 @@ parley_test(NAME core_test
           core/session/request_credit_test.cpp core/session/request_route_test.cpp
           core/session/reserved_names_test.cpp
           core/session/session_test.cpp core/session/turnstile_test.cpp
-          core/shard/outbox_relay_broadcast_test.cpp core/shard/outbox_relay_invitation_test.cpp
+          core/shard/outbox_relay_broadcast_test.cpp core/shard/outbox_relay_order_test.cpp
           core/shard/retention_sweep_test.cpp
           core/shard/shard_test.cpp core/shard/subscriptions_test.cpp core/shard/watchers_test.cpp
           core/telemetry/line_rates_test.cpp core/telemetry/meters_test.cpp
@@ -82,7 +82,8 @@ parley_test(NAME actors_test
 # Apart, for the dispatcher lowers the priority of the thread that it runs in.
 parley_test(NAME webhook_actors_test SOURCES webhook_actors_test.cpp LIBS parley_actors LABELS actors)
 
-parley_test(NAME who_learns_test SOURCES who_learns_test.cpp closed_account_test.cpp privacy_test.cpp
+parley_test(NAME who_learns_test
+  SOURCES who_learns_test.cpp closed_account_test.cpp erasing_format_9_test.cpp privacy_test.cpp
   LIBS parley_actors parley_json LABELS actors)
 target_compile_definitions(who_learns_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 

@@ -1,73 +1,9 @@
-#include "tests/actors/town.hpp"
-
-#include "actors/admin/admin_session.hpp"
-#include "tests/support/read_row.hpp"
+#include "tests/actors/governed_town.hpp"
 
 BOOST_AUTO_TEST_SUITE(closed_account_test)
 
 using namespace parley;
 using namespace parley::testing;
-
-namespace {
-
-/// The kinds of the rows that have this text.
-std::string rows_with(const store& disk, const std::string& text) {
-  std::string kinds;
-  auto note = [&](std::string_view at, std::string_view value) {
-    if (value.find(text + '\0') != std::string_view::npos)
-      kinds += at[1];
-    return true;
-  };
-  BOOST_REQUIRE(disk.scan({key{}.byte(0), key{}.byte(keys::node_range)}, note).ok());
-  return kinds;
-}
-
-/// A town with an operator.
-struct governed_town : town {
-  governed_town() {
-    endpoint->dir = dir;
-    endpoint->set_keys({make_token(), make_token(), make_token()});
-    auto port = static_cast<uint16_t>(++connections);
-    line = caf::io::connection_handle::from_int(port);
-    network.provide_scribe("admin", port, line);
-    auto spawned = system.middleman().spawn_client(admin_session, "admin", port, endpoint);
-    guests.push_back(caf::actor_cast<caf::actor>(*spawned));
-    run();
-    order(admin::hello{admin::protocol_version, "a test", endpoint->keys().full});
-  }
-
-  void order(admin::request_body what) {
-    send_bytes(line, admin::encode(admin::request{++counter, std::move(what)}).bytes());
-    rest();
-  }
-
-  void erase_bob(time_us since = 0) {
-    order(admin::give_command{std::string{"bob"}, erase_user{since}});
-  }
-
-  void close_bob() {
-    say(lines["bob"], 999, wire::close_account{});
-    lines.erase("bob");
-    for (int i = 0; i < 5; ++i)
-      rest();
-  }
-
-  conversation_id bob_makes(std::string_view title, std::vector<std::string_view> members) {
-    return does<wire::change>("bob", wire::create_room{++counter, title, std::move(members)}).room;
-  }
-
-  /// How many frames with this text the user has got.
-  size_t got(const std::string& who, const std::string& text) {
-    auto has = [&text](const std::string& x) { return x.find(text) != std::string::npos; };
-    return static_cast<size_t>(std::ranges::count_if(received[who], has));
-  }
-
-  admin_endpoint_ptr endpoint = std::make_shared<admin_endpoint>();
-  caf::io::connection_handle line;
-  const std::string words = "words of his";
-};
-
-} // namespace
 
 BOOST_FIXTURE_TEST_CASE(erasing_a_user_takes_the_titles_that_they_gave, governed_town) {
   does("stranger", wire::set_privacy{wire::privacy_change::add, wire::audience::nobody});
@@ -204,6 +140,72 @@ BOOST_FIXTURE_TEST_CASE(two_who_are_deleted_at_once_leave_no_names_and_no_orders
   close_bob();
   BOOST_TEST(rows_with(*disk, "ada") + rows_with(*disk, "bob") == "");
   BOOST_TEST(rows_with(*disk, "service").find('o') == std::string::npos);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_user_is_erased_in_a_chat_whose_news_is_on_its_way, governed_town) {
+  auto chat = does<wire::sent>("bob", wire::send{{}, "stranger", ++counter, 0, {{}, words}});
+  let_pass(15min);
+  put(keys::mailbox(user_of("bob"), chat.conversation), {});
+  record::outbox news{chat.conversation, 1, wire::conversation_kind::direct, {}};
+  news.members = {{user_of("bob"), "stranger", 1, 0, 0, {}}};
+  put(keys::outbox(chat.conversation, 1), record::encode(news));
+  erase_bob();
+  BOOST_TEST(rows_with(*disk, words) == "");
+}
+
+BOOST_FIXTURE_TEST_CASE(an_earlier_title_leaves_past_members_and_guests, governed_town) {
+  does("stranger", wire::set_privacy{wire::privacy_change::add, wire::audience::nobody});
+  auto room = bob_makes(words, {"ada", "former", "member", "stranger"});
+  does("former", wire::leave{room});
+  does("bob",
+       wire::change_members{room, {"ada"}, wire::member_change::role, wire::room_role::admin});
+  does("ada", wire::change_room{room, wire::room_change::title, "words of hers"});
+  rest();
+  does("member", wire::leave{room});
+  auto hers = rows_with(*disk, "words of hers");
+  erase_bob();
+  BOOST_TEST(rows_with(*disk, words) == "");
+  BOOST_TEST(rows_with(*disk, "words of hers") == hers);
+}
+
+BOOST_FIXTURE_TEST_CASE(notices_that_nobody_has_confirmed_lose_name_and_title, governed_town) {
+  dir->notices = true;
+  import("sleeper");
+  does("bob", wire::send{{}, "sleeper", ++counter, 0, {{}, "hello"}});
+  write("ada", bob_makes(words, {"ada", "sleeper"}), "hello");
+  rest();
+  auto notices_with = [this](const std::string& text) {
+    return std::ranges::count(rows_with(*disk, text), 'n');
+  };
+  BOOST_REQUIRE(notices_with("bob") == 1 && notices_with(words) == 1);
+  close_bob();
+  BOOST_TEST(rows_with(*disk, "bob") + rows_with(*disk, words) == "");
+  BOOST_TEST(notices_with("sleeper") == 2);
+  BOOST_TEST(notices_with("ada") == 1);
+}
+
+BOOST_FIXTURE_TEST_CASE(notices_of_a_deleted_room_lose_sender_and_title, governed_town) {
+  dir->notices = true;
+  dir->keep.dissolved = 1;
+  import("sleeper");
+  auto room = bob_makes(words, {"sleeper"});
+  write("bob", room, "hello");
+  does("bob", wire::change_room{room, wire::room_change::dissolve});
+  BOOST_REQUIRE(rows_with(*disk, "bob").find('n') != std::string::npos);
+  let_pass(3 * limits::retention_sweep_every);
+  BOOST_TEST(rows_with(*disk, words) == "");
+  BOOST_TEST(rows_with(*disk, "bob").find('n') == std::string::npos);
+}
+
+BOOST_FIXTURE_TEST_CASE(notices_for_a_closed_account_are_deleted, governed_town) {
+  dir->notices = true;
+  import("sleeper");
+  does("ada", wire::send{{}, "sleeper", ++counter, 0, {{}, "hello"}});
+  rest();
+  BOOST_REQUIRE(rows_with(*disk, "ada").find('n') != std::string::npos);
+  order(admin::give_command{std::string{"sleeper"}, close_for_good{}});
+  BOOST_TEST(rows_with(*disk, "sleeper") == "");
+  BOOST_TEST(rows_with(*disk, "ada").find('n') == std::string::npos);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -107,6 +107,27 @@ class Events(Town):
             "user.registered", "device.added", "contact.accepted", "user.away", "user.locked",
             "user.unlocked", "device.revoked", "user.deleted"])
 
+    def test_events_that_wait_lose_the_name_of_a_deleted_account(self) -> None:
+        got = self.hook("--events", "user.*,device.*,contact.*")
+        self.node.ctl("webhook", "off", "1")
+        self.node.ask("POST", "/v1/users", {"name": "mallory", "password": "correct horse"})
+        gone = "mallory~" + self.node.ask("POST", "/v1/sessions", {
+            "name": "mallory", "password": "correct horse", "label": "of mallory"}).json["token"]
+        self.does(gone, "POST", "contacts/@ada/request")
+        self.does(self.ada, "POST", "contacts/@mallory/accept")
+        self.send("hi", "@ada", gone)
+        room = self.does(gone, "POST", "rooms", {"title": "by mallory", "members": ["bob"]})["room"]
+        self.send("hi", room, gone)
+        self.does(gone, "DELETE", "me")
+        wait_for(lambda: self.node.operate("GET", "erasures").json["state"] == "hidden")
+        self.node.ctl("webhook", "on", "1")
+        wait_for(lambda: len(got.events) == 7)
+        self.assertCountEqual([x["type"] for x in got.events if "mallory" in json.dumps(x)],
+                              ["device.revoked", "user.deleted"])
+        self.assertEqual([x["label"] for x in got.of_type("device.revoked")], [""])
+        self.assertCountEqual([(x["user"], x["sender"]) for x in got.of_type("user.away")],
+                              [("ada", "(deleted)"), ("bob", "(deleted)")])
+
     def test_filters_let_through_what_they_name(self) -> None:
         room = self.does(self.ada, "POST", "rooms", {"title": "club"})["room"]
         in_room = self.hook("--room", room, "--events", "message.created")

@@ -331,6 +331,7 @@ std::vector<admin::request> admin_requests() {
           {92, admin::give_command{std::string{"ada"}, erase_user{5}}},
           {93, admin::give_command{conversation_id{1, 2},
                                    decide_case{3, 4, record::case_decision::locked, 5, "why"}}},
+          {94, admin::give_command{user_id{1, 2}, erase_unlisted{{3, 4}, 5}}},
           {30, admin::make_backup{"/backups", 11, 12}}};
 }
 

@@ -2,18 +2,27 @@
 #include "tests/simulation/trouble.hpp"
 
 #include <algorithm>
+#include <memory>
 
 // What operators and moderators do about trouble.
 
 namespace parley::simulation {
 
-/// A chat that is not in the user's list yet counts as written afterwards.
+/// As actors/admin/admin_query_cases.cpp does it.
 void trouble::erase_all_of(device& one) {
-  auto texts = texts_of(one.user(), [&one](conversation_id x) { return one.listed.contains(x); });
-  scene_.order(user_of(one.user()), erase_user{}, [this, texts](const outcome& x) {
+  auto user = user_of(one.user());
+  auto texts = texts_of(one.user(), [](conversation_id) { return true; });
+  auto ordered = [this, texts](const outcome& x) {
     if (x.code == ec::none)
       eraser_.ordered(texts);
-  });
+  };
+  auto shards = scene_.all_shards();
+  auto missing = std::make_shared<size_t>(shards.size());
+  for (auto shard : shards)
+    scene_.order(nobody_in(shard), erase_unlisted{user}, [=, this](const outcome& x) {
+      if (x.code == ec::none && --*missing == 0)
+        scene_.order(user, erase_user{}, ordered);
+    });
 }
 
 void trouble::erase_some_text() {

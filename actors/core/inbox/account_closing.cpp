@@ -74,8 +74,10 @@ void account_closing::execute(uint64_t ticket, const close_for_good&) {
 void account_closing::close(const std::function<void(effect)>& write) {
   auto& account = *state_.account;
   std::vector<device_id> all;
-  for (auto& known : account.devices)
+  for (auto& known : account.devices) {
     all.push_back(known.id);
+    known.label.clear(); // Of the events that follow.
+  }
   account.closed = state_.now.wall;
   account.password_hash.clear();
   account.subject.clear();
@@ -159,6 +161,14 @@ record::wipe account_closing::wipe() const {
           .all_words = true};
 }
 
+/// The notices for the user and the events about them lie in the user's shard.
+record::outbox account_closing::order_for_own_copies() const {
+  record::outbox row;
+  row.wipe = wipe();
+  row.holders = {nobody_in(shard_of(state_.id))};
+  return row;
+}
+
 /// The rooms recall what the user wrote, and forget the name. The account loses it last: a later
 /// life that still finds it begins again.
 void account_closing::finish(const closing_due& x) {
@@ -188,8 +198,12 @@ void account_closing::erase_notes(const closing_due& x) {
 void account_closing::erase_the_rest(const closing_due& x, const rows& found) {
   auto& account = *state_.account;
   effect change;
-  auto tell_farewells =
-    put_outbox(state_, account.name.empty() ? std::vector<record::outbox>{} : farewells(), change);
+  std::vector<record::outbox> last;
+  if (!account.name.empty()) {
+    last = farewells();
+    last.push_back(order_for_own_copies());
+  }
+  auto tell_last = put_outbox(state_, std::move(last), change);
   for (auto& rows : found.results)
     for (auto& row : rows)
       change.erase(row.key);
@@ -203,9 +217,9 @@ void account_closing::erase_the_rest(const closing_due& x, const rows& found) {
   account.reached.clear();
   account.created = account.last_seen = 0;
   change.put(keys::account(state_.id), record::encode(account));
-  io_.commit(std::move(change), [this, x, tell_farewells] {
+  io_.commit(std::move(change), [this, x, tell_last] {
     finishing_ = false;
-    tell_farewells();
+    tell_last();
     state_.out->tell_relay(shard_of(x.conversation),
                            outbox_confirmed{x.conversation, x.version, state_.id});
   });

@@ -38,6 +38,7 @@ private:
   void ask(conversation_id room, const wire::client_body& what) const;
   bool has_ordered_wipes() const noexcept;
   record::wipe wipe() const;
+  record::outbox order_for_own_copies() const;
   record::outbox farewell_to(std::span<const user_id> users) const;
   void wipe_late(const outbox_confirmed& news, std::vector<record::outbox> rows = {});
   std::vector<record::outbox> farewells() const;

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <set>
 
 namespace parley::core {
 
@@ -27,6 +28,19 @@ std::vector<record::outbox> wipes_in(const std::vector<conversation_id>& all,
     row.wiped.assign(some.begin(), some.end());
   }
   return rows;
+}
+
+record::wipe all_words_of(user_id user, time_us since) {
+  return {.by = std::string{service_name},
+          .users = {user},
+          .since = since,
+          .until = wire::for_ever,
+          .all_words = true};
+}
+
+bool is_news_for(const record::outbox& x, user_id user) {
+  return std::ranges::count(x.members, user, &record::membership::user) != 0
+         || std::ranges::count(x.invited, user) != 0;
 }
 
 /// Also a greeting that is still on its way: it may be one that was erased.
@@ -86,26 +100,49 @@ void order_wipes(inbox_state& state, inbox_io& io, const record::wipe& what,
   });
 }
 
-erasing::erasing(inbox_state& state, inbox_io& io, user_contacts& contacts)
-    : state_(state), io_(io), contacts_(contacts) {
+erasing::erasing(inbox_state& state, inbox_io& io, user_contacts& contacts, held_copies& copies)
+    : state_(state), io_(io), contacts_(contacts), copies_(copies) {
   // nop
 }
 
 void erasing::execute(uint64_t ticket, const erase_user& x) {
-  record::wipe what{.by = std::string{service_name},
-                    .users = {state_.id},
-                    .since = x.since,
-                    .until = wire::for_ever,
-                    .all_words = true};
-  auto order = [this, ticket, what] {
+  auto order = [this, ticket, what = all_words_of(state_.id, x.since)] {
+    wipe_greetings(what);
     order_wipes(state_, io_, what, [this, ticket](size_t count) {
       state_.out->outcomes.push_back({ticket, ec::none, {{"conversations", count}}});
     });
   };
   if (x.since != 0)
-    return order();
+    return contacts_.when_known(order);
   state_.account->profile = {};
   io_.commit(state_.account_row(), [this, order] { contacts_.forget_remarks(order); });
+}
+
+/// Format 9 has no notes of them, and their conversations do not know who has asked whom.
+void erasing::wipe_greetings(record::wipe what) {
+  std::vector<record::outbox> rows;
+  contacts_.any([&](const record::contact& x) {
+    if (x.state == wire::contact_state::asking && !x.greeting.empty()) {
+      what.addressee = x.user;
+      rows.push_back(wipes_in({direct_conversation(state_.id, x.user)}, what).front());
+    }
+    return false;
+  });
+  post(state_, io_, std::move(rows));
+}
+
+void erasing::execute(uint64_t ticket, const erase_unlisted& x) {
+  auto order_page = [this, x](const std::vector<row>& page) {
+    std::set<conversation_id> found;
+    for (auto& row : page)
+      if (auto news = record::decode<record::outbox>(row.value.bytes());
+          news && is_news_for(*news, x.user))
+        found.insert(news->conversation);
+    post(state_, io_, wipes_in({found.begin(), found.end()}, all_words_of(x.user, x.since)));
+  };
+  io_.read_pages(keys::outbox(shard_of(state_.id)), order_page, [this, ticket] {
+    io_.commit({}, [this, ticket] { state_.out->outcomes.push_back({ticket, ec::none}); });
+  });
 }
 
 /// The ban is durable before the keepers are read: nobody becomes one in between.
@@ -147,6 +184,8 @@ void erasing::report(uint64_t ticket, std::string_view what, size_t count) {
 
 /// All conversations are searched: a message may name the file that this inbox has not heard of.
 void erasing::on(const wipe_order& x) {
+  if (x.what->file.empty())
+    return copies_.take(x);
   state_.use();
   auto what = *x.what;
   what.users = {state_.id};

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/inbox/held_copies.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/user_contacts.hpp"
 
@@ -29,27 +30,31 @@ void order_wipes(inbox_state& state, inbox_io& io, const record::wipe& what,
 ///
 ///   erase_file --> inbox of nobody --wipe_order--> each keeper's inbox --wipe_order--> rooms
 ///                  bans it in its shard                                     ^
-///   erase_user --> the user's inbox ----------------------------------------+
+///   erase_unlisted --> inbox of nobody, from its shard's outbox -------------+
+///   then erase_user --> the user's inbox ------------------------------------+
 class erasing {
 public:
-  erasing(inbox_state& state, inbox_io& io, user_contacts& contacts);
+  erasing(inbox_state& state, inbox_io& io, user_contacts& contacts, held_copies& copies);
 
   void execute(uint64_t ticket, const erase_user& x);
 
   // Of the inbox of nobody.
+  void execute(uint64_t ticket, const erase_unlisted& x);
   void execute(uint64_t ticket, const erase_file& x);
   void execute(uint64_t ticket, const count_erasures& x);
 
-  /// The user has a file that is banned.
+  /// The user has a file that is banned; or this inbox holds copies.
   void on(const wipe_order& x);
 
 private:
+  void wipe_greetings(record::wipe what);
   void order_keepers(uint64_t ticket, const record::wipe& what, key_range keepers);
   void report(uint64_t ticket, std::string_view what, size_t count);
 
   inbox_state& state_;
   inbox_io& io_;
   user_contacts& contacts_;
+  held_copies& copies_;
 };
 
 } // namespace parley::core

@@ -26,7 +26,8 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       closing_(state_, io_, devices_, contacts_,
                [this](auto& which, ec why) { disconnect(which, why); }),
       listing_(state_, io_), privacy_(state_, io_, presence_, receipts_),
-      limits_(state_, io_, presence_), erasing_(state_, io_, contacts_), webhooks_(state_, io_) {
+      limits_(state_, io_, presence_), copies_(state_, io_),
+      erasing_(state_, io_, contacts_, copies_), webhooks_(state_, io_, copies_) {
   // nop
 }
 
@@ -47,8 +48,11 @@ void inbox::start(moment now, actions& out) {
     for (auto& row : x.results[0])
       state_.account = record::decode<record::account>(row.value.bytes());
     for (auto& row : x.results[2])
-      if (auto contact = record::decode<record::contact>(row.value.bytes()))
+      if (auto contact = record::decode<record::contact>(row.value.bytes())) {
         presence_.on(*contact);
+        if (is_to_forget(*contact, state_.now.trusted()))
+          contacts_.when_known([] {}); // Reading them deletes it.
+      }
     if (reads_webhooks_)
       webhooks_.load(x.results[3]);
     load_list(x.results[1]);
@@ -198,7 +202,8 @@ bool inbox::idle(moment now) const {
 }
 
 std::chrono::microseconds inbox::forgotten_at() const noexcept {
-  return std::max(state_.last_used + limits::inbox_idle, logins_.guesses_forgotten_at());
+  return std::max({state_.last_used + limits::inbox_idle, logins_.guesses_forgotten_at(),
+                   copies_.needed_until()});
 }
 
 void inbox::fail(ec code) {

@@ -175,6 +175,7 @@ private:
   listing listing_;
   privacy privacy_;
   daily_limits limits_;
+  held_copies copies_;
   erasing erasing_;
   webhook_book webhooks_;
 

@@ -48,6 +48,8 @@ void notification_feed::on(const absence_note& x) {
 
 void notification_feed::write(const absence_note& x, uint32_t mentions,
                               std::function<void()> then) {
+  if (!state_.is_open()) // It may have been closed during the read.
+    return io_.commit({}, std::move(then));
   auto& box = state_.list.at(x.conversation).box;
   auto unread = x.what.ordinal - std::min(x.what.ordinal, box.read_ordinal);
   auto by_name = x.what.users.front().mentioned

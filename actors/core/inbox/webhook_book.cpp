@@ -108,7 +108,7 @@ void webhook_book::send_again(const keys::event_key& letter) {
 void webhook_book::on(const dispatcher_rows& x) {
   state_.use();
   if (!state_.failed())
-    io_.commit(x.what,
+    io_.commit(copies_.without_erased(x.what),
                [this, token = x.token] { state_.out->webhooks.emplace_back(rows_written{token}); });
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/inbox/held_copies.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 
 #include <functional>
@@ -13,7 +14,8 @@ namespace parley::core {
 /// It also writes for the dispatcher, which is no writer itself, and passes questions on to it.
 class webhook_book {
 public:
-  webhook_book(inbox_state& state, inbox_io& io) : state_(state), io_(io) {
+  webhook_book(inbox_state& state, inbox_io& io, const held_copies& copies)
+      : state_(state), io_(io), copies_(copies) {
     // nop
   }
 
@@ -35,6 +37,7 @@ private:
 
   inbox_state& state_;
   inbox_io& io_;
+  const held_copies& copies_;
   webhooks_ptr own_; ///< As the shard's row has them, or will.
 };
 

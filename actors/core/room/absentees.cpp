@@ -76,7 +76,8 @@ void absentees::put(std::vector<record::absence::user> users) {
     return;
   outbox_added news{
     {room_.id, log_.next_version(keys::outbox_of_absence), room_.conversation->kind, {}}, {}, 0};
-  news.row.absence = {last_.name, last_.seq, last_.ordinal, last_.time, std::move(users)};
+  news.row.absence = {room_.is_forgotten(last_.by) ? std::string{deleted_name} : last_.name,
+                      last_.seq, last_.ordinal, last_.time, std::move(users)};
   log_.put_outbox(std::move(news));
 }
 

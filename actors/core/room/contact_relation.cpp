@@ -1,5 +1,6 @@
 #include "actors/core/room/contact_relation.hpp"
 
+#include "actors/core/timeline/retention.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>
@@ -34,6 +35,12 @@ void settle_if_old(record::pair::side& x, time_us now) {
 }
 
 } // namespace
+
+void contact_relation::forget_old_greetings(time_us now) {
+  for (auto* x : {&now_.lower, &now_.higher})
+    if (is_old_greeting(*x, now))
+      settle(*x);
+}
 
 contact_relation::outcome contact_relation::change(side who, wire::contact_change what,
                                                    std::string_view greeting, time_us now) {

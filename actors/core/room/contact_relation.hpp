@@ -55,6 +55,9 @@ public:
   /// One side does that; not a remark, which is nobody else's business.
   outcome change(side who, wire::contact_change what, std::string_view greeting, time_us now);
 
+  /// It is no news: each list ends their requests by its own clock.
+  void forget_old_greetings(time_us now);
+
   /// A first message stands for a request, which only the other side is shown. Whether it is news.
   bool knock(side who, std::string_view greeting, time_us now);
 

@@ -7,6 +7,8 @@
 #include "actors/core/timeline/present.hpp"
 #include "schema/message_row.hpp"
 
+#include <set>
+
 namespace parley::core {
 
 namespace {
@@ -40,11 +42,36 @@ bool replace_name(wire::message& x, user_id user) {
   return found;
 }
 
-/// Those of `host`; of all, if that is nobody. They have the title, and the name of who invited.
-void take_back_invitations(room_state& room, room_log& log, user_id host = {}) {
+/// With such a version the row follows all that have names or titles.
+void erase_copies(room_state& room, room_log& log, const record::wipe& what,
+                  const std::vector<user_id>& holders) {
+  for (auto some : parts_of(holders, limits::page_rows)) {
+    record::outbox row{
+      room.id, log.next_version(keys::outbox_of_absence), room.conversation->kind, {}};
+    row.wipe = what;
+    row.holders.assign(some.begin(), some.end());
+    log.put_outbox({std::move(row), {}, 0});
+    log.flush_if_complete();
+  }
+}
+
+std::vector<user_id> holders_of_notices(const room_state& room) {
+  std::set<user_id> all;
+  for (auto& [user, member] : room.members.members())
+    all.insert(nobody_in(shard_of(user)));
+  return {all.begin(), all.end()};
+}
+
+record::wipe erased_title() {
+  return {.by = std::string{service_name}, .titles = true};
+}
+
+/// They have the title, and the name of who invited.
+template <class Is>
+void take_back_invitations(room_state& room, room_log& log, Is is) {
   std::vector<user_id> guests;
   for (auto& [user, x] : room.members.outsiders())
-    if (x.invited_by && (!host || x.invited_by == host))
+    if (x.invited_by && is(x))
       guests.push_back(user);
   for (auto some : parts_of(guests, limits::page_rows)) {
     drop_outsiders(room, log, some, true);
@@ -56,7 +83,7 @@ void take_back_invitations(room_state& room, room_log& log, user_id host = {}) {
 /// its version. The conversation's row comes last: a later life that finds the title begins again.
 void forget_title(room_state& room, room_log& log, const origin& by) {
   const std::string title{deleted_name};
-  take_back_invitations(room, log);
+  take_back_invitations(room, log, [](const record::outsider&) { return true; });
   std::vector<user_id> users;
   for (auto& [user, member] : room.members.members())
     if (!room.is_forgotten(user))
@@ -70,8 +97,23 @@ void forget_title(room_state& room, room_log& log, const origin& by) {
     log.put_outbox({std::move(row), {}, 0});
     log.flush_if_complete();
   }
+  erase_copies(room, log, erased_title(), holders_of_notices(room));
   room.conversation->title = title;
   room.conversation->titled_by = {};
+  room.conversation->titled_before.clear();
+  log.put_conversation();
+}
+
+/// The title has changed since. Who left or was invited before that may still have the user's.
+void forget_earlier_title(room_state& room, room_log& log, user_id by) {
+  auto renamed = room.conversation->titled_at;
+  take_back_invitations(room, log, [renamed](auto& x) { return x.since <= renamed; });
+  auto holders = holders_of_notices(room);
+  for (auto& [user, member] : room.members.members())
+    if (member.left != 0 && member.since <= renamed && !room.is_forgotten(user))
+      holders.push_back(user);
+  erase_copies(room, log, erased_title(), holders);
+  std::erase(room.conversation->titled_before, by);
   log.put_conversation();
 }
 
@@ -118,7 +160,8 @@ void put_without_name(room_log& log, const row& x, user_id user) {
 void forget_member(room_state& room, room_log& log, user_id user) {
   auto& conversation = *room.conversation;
   room.members.erase_outsider(user, log.rows());
-  take_back_invitations(room, log, user);
+  take_back_invitations(room, log,
+                        [user](const record::outsider& x) { return x.invited_by == user; });
   if (!room.is_direct() && room.members.current(user)) { // Let in while the account was closed.
     origin gone{.user = user, .name = std::string{deleted_name}};
     let_go(room, log,
@@ -151,9 +194,26 @@ void forget_words(room_state& room, room_log& log, const record::wipe& what) {
     forget_greeting(room, log, user, what.since);
     if (room.is_direct() && what.since == 0 && room.members.find(user) != nullptr)
       forget_knock(room, log, user); // Its message may have expired.
-    if (auto& x = room.conversation; x && x->titled_by == user && x->titled_at >= what.since)
+    auto& x = room.conversation;
+    if (!x || x->titled_at < what.since)
+      continue;
+    if (x->titled_by == user)
       forget_title(room, log, on_behalf_of(what.by));
+    else if (std::ranges::count(x->titled_before, user) != 0)
+      forget_earlier_title(room, log, user);
   }
+}
+
+void forget_name_in_notices(room_state& room, room_log& log, const record::wipe& what) {
+  if (room.members.find(what.users.front()) != nullptr)
+    erase_copies(room, log, what, holders_of_notices(room));
+}
+
+void forget_room_in_notices(room_state& room, room_log& log) {
+  auto what = erased_title();
+  what.all_words = true;
+  if (!room.rules.upgrading)
+    erase_copies(room, log, what, holders_of_notices(room));
 }
 
 } // namespace parley::core

@@ -25,4 +25,9 @@ void forget_asker(room_state& room, room_log& log, user_id user);
 /// becomes `deleted_name`.
 void forget_words(room_state& room, room_log& log, const record::wipe& what);
 
+// Orders for the shards that may have notices and events of the conversation
+// (core/inbox/held_copies.hpp).
+void forget_name_in_notices(room_state& room, room_log& log, const record::wipe& what);
+void forget_room_in_notices(room_state& room, room_log& log);
+
 } // namespace parley::core

@@ -1,6 +1,7 @@
 #include "actors/core/room/housekeeping.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/room/forgetting.hpp"
 #include "actors/core/room/membership.hpp"
 #include "schema/codec.hpp"
 
@@ -79,6 +80,7 @@ void housekeeping::delete_some(const rows& found) {
   for (auto at = outsiders.begin(); at != outsiders.end() && page.size() < limits::page_rows; ++at)
     page.push_back(at->first);
   drop_outsiders(room_, log_, page);
+  forget_room_in_notices(room_, log_);
   record::outbox news{room_.id, log_.next_version(), room_.conversation->kind, {}};
   while (news.members.size() < limits::page_rows / 2 && !room_.members.empty()) {
     auto user = room_.members.members().begin()->first;
@@ -94,6 +96,7 @@ void housekeeping::delete_some(const rows& found) {
   auto& x = *room_.conversation;
   x.title = x.announcement = x.creator = x.offered_to = {};
   x.titled_by = {};
+  x.titled_before.clear();
   x.access = wire::room_access::closed;
   x.open = false;
   log_.put_conversation();

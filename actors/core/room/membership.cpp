@@ -2,6 +2,8 @@
 
 #include "actors/core/timeline/visibility.hpp"
 
+#include <algorithm>
+
 namespace parley::core {
 
 namespace {
@@ -111,6 +113,16 @@ void note_strangers(room_state& room, room_log& log, const people& who) {
   row.invitation = {.room = room.id, .is_note = true};
   row.invited = ids_of(who);
   log.put_outbox({std::move(row), {}, 0});
+}
+
+void give_title(record::conversation& x, user_id by, time_us at) {
+  note_earlier_title(x, std::exchange(x.titled_by, by));
+  x.titled_at = at;
+}
+
+void note_earlier_title(record::conversation& x, user_id by) {
+  if (by && std::ranges::count(x.titled_before, by) == 0)
+    x.titled_before.push_back(by);
 }
 
 void change_conversation(room_state& room, room_log& log, const waiting_request& x,

@@ -33,6 +33,10 @@ void drop_outsiders(room_state& room, room_log& log, std::span<const user_id> us
 /// it, so that erasing finds it. No device is told.
 void note_strangers(room_state& room, room_log& log, const people& who);
 
+/// The title is that of `by` from now on.
+void give_title(record::conversation& x, user_id by, time_us at);
+void note_earlier_title(record::conversation& x, user_id by);
+
 /// The conversation itself changed: writes its row, tells of it in the timeline, and answers.
 void change_conversation(room_state& room, room_log& log, const waiting_request& x,
                          wire::event what);

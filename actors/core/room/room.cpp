@@ -13,7 +13,7 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
       checks_(state_), results_(state_, log_, reads_), cursors_(state_),
       away_(state_, log_, online_), kept_(state_, log_, reads_),
       trail_(state_, log_, reads_, online_), pace_(state_, log_), cases_(state_, log_, reads_),
-      chores_(state_, log_, reads_, cases_),
+      chores_(state_, log_, reads_, cases_), backfill_(state_, log_, reads_),
       sends_(state_, log_, checks_, results_, away_, online_, pace_),
       growing_(state_, log_, results_, online_, pace_, sends_),
       revisions_(state_, log_, reads_, checks_, results_, pace_, trail_),
@@ -123,6 +123,11 @@ void room::load(const rows& found) {
   for (auto& x : early.places)
     places_.on(x, log_);
   places_.announce(log_);
+  if (has_old_greeting(state_.relation.state(), state_.now.trusted()))
+    log_.append_apart([this] {
+      state_.relation.forget_old_greetings(state_.now.trusted());
+      log_.put_conversation();
+    });
   // An earlier life may have stored something and told nobody.
   for (auto user : online_)
     state_.out->inboxes.push_back(
@@ -255,7 +260,7 @@ std::chrono::microseconds room::patience() const {
 /// A wipe and the requests take turns: one step of it, then all requests that waited meanwhile.
 void room::run() {
   while (loaded_ && kept_.has_looked() && !failed() && !log_.is_busy()) {
-    if (before_wipe_ == 0 && !wipes_.idle()) {
+    if (before_wipe_ == 0 && !wipes_.idle() && !backfill_.is_owed()) {
       if (!wipes_.step())
         break;
       before_wipe_ = backlog_.size();
@@ -267,6 +272,8 @@ void room::run() {
   log_.flush();
   if (state_.due != 0 || (state_.conversation && state_.conversation->dissolved))
     chores_.look(!kept_.owes_reclaiming());
+  if (backfill_.is_owed() && !failed())
+    backfill_.begin();
 }
 
 bool room::decide_next() {

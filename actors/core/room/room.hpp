@@ -3,6 +3,7 @@
 #include "actors/core/base/fifo.hpp"
 #include "actors/core/room/absentees.hpp"
 #include "actors/core/room/audience.hpp"
+#include "actors/core/room/backfill.hpp"
 #include "actors/core/room/case_commands.hpp"
 #include "actors/core/room/exactly_once.hpp"
 #include "actors/core/room/housekeeping.hpp"
@@ -163,6 +164,7 @@ private:
   room_pace pace_;
   case_book cases_;
   housekeeping chores_;
+  backfill backfill_;
 
   send_requests sends_;
   grow_requests growing_;

@@ -67,6 +67,9 @@ void wipes::begin(walk& x) {
   auto& what = *x.order.what;
   x.is = room_.conversation ? stage::recalling : stage::ending;
   x.found.assign(what.seqs.rbegin(), what.seqs.rend());
+  if (what.addressee && !room_.relation.addressee_of(what.users.front()))
+    room_.relation.address(contact_relation::side_of(what.users.front(), what.addressee),
+                           what.addressee);
   if (!room_.conversation && what.forget)
     forget_asker(room_, log_, what.users.front());
   if (!room_.conversation || !what.seqs.empty())
@@ -148,6 +151,8 @@ bool wipes::finish(walk& x) {
   }
   if (x.order.what->all_words)
     forget_words(room_, log_, *x.order.what);
+  if (x.order.what->forget)
+    forget_name_in_notices(room_, log_, *x.order.what);
   log_.building().confirmed.push_back(x.order.confirms);
   walks_.erase(walks_.begin());
   return true;

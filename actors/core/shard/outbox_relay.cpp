@@ -64,7 +64,8 @@ void outbox_relay::on(outbox_added&& x) {
     mine.missing.insert(x.row.invited.begin(), x.row.invited.end());
     for (auto room : x.row.wiped)
       mine.missing.insert(as_confirmer(room));
-    if (x.row.wiped.empty())
+    mine.missing.insert(x.row.holders.begin(), x.row.holders.end());
+    if (x.row.wiped.empty() && x.row.holders.empty())
       mine.missing.insert(x.row.wipe.users.begin(), x.row.wipe.users.end());
     mine.row = std::move(x.row);
   }
@@ -95,6 +96,10 @@ void outbox_relay::on(const outbox_confirmed& x) {
   delivered_[at->first] = 0;
   rows_.erase(at);
   erase_rows();
+  for (at = rows_.lower_bound({x.conversation, x.version});
+       at != rows_.end() && at->first.first == x.conversation; ++at)
+    if (at->second.tries == 0 && !at->second.row.holders.empty())
+      deliver(at->second);
 }
 
 void outbox_relay::erase_rows() {
@@ -139,6 +144,8 @@ void outbox_relay::on(const tick&) {
 void outbox_relay::deliver(delivery& x) {
   if (x.row.walk.service)
     return dispatch_page(x);
+  if (!x.row.holders.empty() && x.tries == 0 && may_be_copied(x.row))
+    return;
   for (auto& member : x.row.members)
     if (x.missing.contains(member.user))
       out_->inboxes.push_back(
@@ -177,6 +184,15 @@ bool outbox_relay::waits_for_earlier(const record::outbox& x, user_id guest) con
   return invites(x)
          && std::any_of(rows_.lower_bound({x.conversation, 0}),
                         rows_.lower_bound({x.conversation, x.version}), is_open);
+}
+
+/// Whether an earlier row is still on its way, from which an inbox may copy what is erased.
+bool outbox_relay::may_be_copied(const record::outbox& x) const {
+  auto is_news = [](const auto& y) {
+    return y.second.row.wipe.by.empty() && !y.second.row.closing;
+  };
+  return std::any_of(rows_.lower_bound({x.conversation, 0}),
+                     rows_.lower_bound({x.conversation, x.version}), is_news);
 }
 
 void outbox_relay::order_wipe(const delivery& x) {

@@ -67,6 +67,7 @@ private:
   void take_up(const rows& found);
   void deliver(delivery& x);
   bool waits_for_earlier(const record::outbox& x, user_id guest) const;
+  bool may_be_copied(const record::outbox& x) const;
   void order_wipe(const delivery& x);
   void repeat_later(delivery& x);
   void next_broadcast(conversation_id of);

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "actors/core/mail/batches.hpp"
+#include "actors/core/room/room_rules.hpp"
+#include "actors/core/shard/contact_sweep.hpp"
 #include "actors/core/shard/residents.hpp"
 #include "actors/core/shard/retention_sweep.hpp"
 #include "actors/core/shard/shard_route.hpp"
@@ -44,7 +46,8 @@ public:
   using rooms = residents<conversation_id, typename Host::room, room_event>;
   using inboxes = residents<user_id, typename Host::inbox, inbox_event>;
 
-  shard(shard_id id, node_id self, Host& host) : id_(id), host_(host), route_(self), sweep_(id) {
+  shard(shard_id id, node_id self, Host& host)
+      : id_(id), host_(host), route_(self), sweep_(id), contacts_(id) {
     // nop
   }
 
@@ -60,6 +63,7 @@ public:
     if (change.begins) {
       relay_ = host_.begin_relay(life{host_.next_writer(), epoch});
       sweep_.lead(host_.now());
+      contacts_.lead(host_.now());
     }
     if (change.unsure)
       resync_all();
@@ -178,11 +182,17 @@ public:
     hand_over();
   }
 
-  void take(const rows& x, const retention_rules& general) {
+  void take(const rows& x, const room_rules& rules) {
+    if (contact_sweep::asked(x.token)) {
+      for (auto user : contacts_.answered(x, host_.now()))
+        if (!inboxes_.find(user))
+          give(user, tick{});
+      return;
+    }
     actions out;
     std::vector<conversation_id> found;
     if (retention_sweep::asked(x.token))
-      found = sweep_.answered(x, general, host_.now(), out);
+      found = sweep_.answered(x, rules, host_.now(), out);
     else
       subscriptions_.answered(x, out);
     for (auto id : found)
@@ -260,9 +270,10 @@ public:
     auto now = host_.now();
     if (now.steady >= drop_at_)
       drop_what_waited();
-    if (now.steady >= sweep_.next_deadline()) {
+    if (now.steady >= next_sweep()) {
       actions out;
       sweep_.tick(now, out);
+      contacts_.tick(now, out);
       host_.carry(std::move(out));
     }
     while (auto id = rooms_.take_due(now.steady))
@@ -272,7 +283,7 @@ public:
   }
 
   std::chrono::microseconds next_deadline() const {
-    return std::min({rooms_.next_timer(), inboxes_.next_timer(), drop_at_, sweep_.next_deadline()});
+    return std::min({rooms_.next_timer(), inboxes_.next_timer(), drop_at_, next_sweep()});
   }
 
   // -- being looked at ----------------------------------------------------------------------
@@ -307,6 +318,10 @@ public:
 private:
   using mail_batch = std::variant<room_mails, inbox_mails, relay_mail, tell, arrived_mails>;
 
+  std::chrono::microseconds next_sweep() const noexcept {
+    return std::min(sweep_.next_deadline(), contacts_.next_deadline());
+  }
+
   void end_residents() {
     auto end = [this](const auto&, const auto& x) {
       if (!x.fencing) // Else it is gone.
@@ -321,6 +336,7 @@ private:
     subscriptions_.clear();
     watchers_.clear();
     sweep_.rest();
+    contacts_.rest();
   }
 
   void resync_all() {
@@ -498,6 +514,7 @@ private:
   subscriptions subscriptions_;
   watchers watchers_;
   retention_sweep sweep_;
+  contact_sweep contacts_;
 };
 
 } // namespace parley::core

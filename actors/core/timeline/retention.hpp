@@ -1,5 +1,6 @@
 #pragma once
 
+#include "schema/limits.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>
@@ -15,6 +16,21 @@ struct retention_rules : wire::retention {
 inline bool is_to_delete(const record::conversation& x, uint64_t seconds, time_us now) noexcept {
   return x.dissolved && !x.title.empty() && seconds != 0
          && now - x.dissolved_at >= static_cast<time_us>(seconds) * 1'000'000;
+}
+
+/// Whether it is a room of format 9 that has not caught up (core/room/backfill.hpp).
+inline bool needs_backfill(const record::conversation& x) noexcept {
+  return x.kind != wire::conversation_kind::direct && !x.noted;
+}
+
+/// Whether it is a contact request of format 9 that has run out. Erasing cannot find its greeting.
+inline bool is_old_greeting(const record::pair::side& x, time_us now) noexcept {
+  constexpr std::chrono::microseconds patience = limits::contact_request_for;
+  return !x.greeting.empty() && !x.addressee && !x.unspoken && now >= x.asked + patience.count();
+}
+
+inline bool has_old_greeting(const record::pair& x, time_us now) noexcept {
+  return is_old_greeting(x.lower, now) || is_old_greeting(x.higher, now);
 }
 
 /// Whether something has ended that a conversation keeps for a time.

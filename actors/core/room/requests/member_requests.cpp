@@ -42,8 +42,8 @@ void member_requests::decide(const waiting_request& x, const wire::create_room& 
     record::conversation{kind, std::string{body.title}, body.entrance() == wire::room_access::open,
                          room_.now.wall, body.entrance()};
   room_.conversation->creator = x.from->name;
-  room_.conversation->titled_by = x.from->user;
-  room_.conversation->titled_at = room_.now.wall;
+  room_.conversation->noted = !room_.rules.upgrading;
+  give_title(*room_.conversation, x.from->user, room_.now.wall);
   if (x.from->quiet)
     room_.conversation->request = digest;
   log_.put_conversation();

@@ -100,8 +100,7 @@ void settings_requests::rename(const waiting_request& x, std::string_view title)
                          + std::to_string(limits::renamed_members) + " members");
   auto& now = *room_.conversation;
   now.title = title;
-  now.titled_by = x.from->user;
-  now.titled_at = room_.now.wall;
+  give_title(now, x.from->user, room_.now.wall);
   log_.put_conversation();
   auto seq = log_.store(*x.from, 0, wire::event{wire::event_kind::renamed, {}, title}).seq;
   outbox_added news{{room_.id, seq, now.kind, {}}, x.from->session, x.what.number};

@@ -173,4 +173,14 @@ BOOST_AUTO_TEST_CASE(nobody_is_noted_where_nobody_asks_for_it) {
 }
 
 BOOST_AUTO_TEST_SUITE_END()
+BOOST_FIXTURE_TEST_CASE(who_goes_late_is_not_told_the_name_of_a_deleted_account, fixture) {
+  comes("bob");
+  write("eve", "hello");
+  record::wipe what{"service", {}, {user_of("eve")}, 0, wire::for_ever, {}, true, true};
+  step(room_event{wipe_order{{{3, 4}, 1, {}}, std::make_shared<const record::wipe>(what)}});
+  outbox.clear();
+  goes("bob");
+  BOOST_TEST(outbox.at(0).absence.sender == deleted_name);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

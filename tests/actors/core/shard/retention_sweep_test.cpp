@@ -24,7 +24,7 @@ struct fixture {
   memory_store disk;
   moment now{1'700'000'000 * second, std::chrono::hours{5}};
   core::retention_sweep sweep{shard};
-  core::retention_rules general;
+  room_rules rules;
 
   fixture() {
     sweep.lead(now);
@@ -49,6 +49,7 @@ struct fixture {
     record::conversation x;
     x.kind = wire::conversation_kind::room;
     x.created = now.wall - ago * second;
+    x.noted = true;
     return x;
   }
 
@@ -71,7 +72,7 @@ struct fixture {
           rows found{x.token, ec::none, {}};
           for (auto& query : x.queries)
             BOOST_REQUIRE(run_query(disk, query, found.results.emplace_back()).ok());
-          for (auto id : sweep.answered(found, general, now, out))
+          for (auto id : sweep.answered(found, rules, now, out))
             result.push_back(id.low);
         }
       }
@@ -87,8 +88,19 @@ using ids = std::vector<uint64_t>;
 
 BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
+BOOST_AUTO_TEST_CASE(rooms_of_format_9_are_woken_when_all_nodes_are_upgraded) {
+  auto old = made(10);
+  old.noted = false;
+  add(1, old, 1);
+  add(2, made(10), 1);
+  rules.upgrading = true;
+  BOOST_TEST(woken().empty());
+  rules.upgrading = false;
+  BOOST_TEST(woken() == ids{1});
+}
+
 BOOST_AUTO_TEST_CASE(conversations_with_old_messages_are_woken) {
-  general = {{60, 0}};
+  rules.keep = {{60, 0}};
   add(1, made(100), 5);
   add(2, made(30), 5);
   auto cut = made(100);
@@ -102,7 +114,7 @@ BOOST_AUTO_TEST_CASE(conversations_with_old_messages_are_woken) {
 }
 
 BOOST_AUTO_TEST_CASE(nobody_is_woken_for_a_clock_that_leaps) {
-  general = {{60, 0}};
+  rules.keep = {{60, 0}};
   add(1, made(30), 5);
   now.wall += 3600 * second;
   now.leap = 3600 * second;
@@ -112,7 +124,7 @@ BOOST_AUTO_TEST_CASE(nobody_is_woken_for_a_clock_that_leaps) {
 }
 
 BOOST_AUTO_TEST_CASE(conversations_with_too_many_messages_are_woken) {
-  general = {{0, 10}};
+  rules.keep = {{0, 10}};
   add(1, made(1), 11);
   add(2, made(1), 10);
   auto cut = made(1);
@@ -139,7 +151,7 @@ BOOST_AUTO_TEST_CASE(conversations_with_something_to_reclaim_are_woken) {
 }
 
 BOOST_AUTO_TEST_CASE(where_nothing_is_left_nothing_is_over) {
-  general = {{60, 0}};
+  rules.keep = {{60, 0}};
   auto empty = made(100);
   empty.first = 6;
   empty.first_time = core::nothing_left;
@@ -151,7 +163,7 @@ BOOST_AUTO_TEST_CASE(where_nothing_is_left_nothing_is_over) {
 }
 
 BOOST_AUTO_TEST_CASE(the_largest_number_is_no_limit) {
-  general = {{0, UINT64_MAX}};
+  rules.keep = {{0, UINT64_MAX}};
   add(1, made(1), 11);
   BOOST_TEST(woken().empty());
 }
@@ -165,7 +177,7 @@ BOOST_AUTO_TEST_CASE(a_room_has_rules_of_its_own) {
 }
 
 BOOST_AUTO_TEST_CASE(all_pages_are_read_and_then_it_rests) {
-  general = {{60, 0}};
+  rules.keep = {{60, 0}};
   for (uint64_t i = 1; i <= 3 * limits::retention_page; ++i)
     add(i, made(100), 0);
   BOOST_TEST(woken().size() == 3 * limits::retention_page);
@@ -178,7 +190,7 @@ BOOST_AUTO_TEST_CASE(who_does_not_lead_looks_at_nothing) {
 }
 
 BOOST_AUTO_TEST_CASE(an_answer_that_is_late_counts_no_more) {
-  general = {{60, 0}};
+  rules.keep = {{60, 0}};
   add(1, made(100), 5);
   now.steady = sweep.next_deadline();
   actions out;
@@ -188,7 +200,7 @@ BOOST_AUTO_TEST_CASE(an_answer_that_is_late_counts_no_more) {
   BOOST_REQUIRE(run_query(disk, out.loads[0].queries[0], found.results[0]).ok());
   sweep.rest();
   sweep.lead(now);
-  BOOST_TEST(sweep.answered(found, general, now, out).empty());
+  BOOST_TEST(sweep.answered(found, rules, now, out).empty());
 }
 
 BOOST_AUTO_TEST_SUITE_END()
