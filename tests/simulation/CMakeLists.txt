@@ -22,6 +22,6 @@ parley_test(NAME cluster_simulation_test
   SOURCES cluster_test.cpp cluster_node.cpp cluster_node_peers.cpp cluster_node_rows.cpp
           cluster_world.cpp cluster_cables.cpp cluster_judge.cpp cluster_scene.cpp
           device.cpp shown.cpp trouble.cpp trouble_orders.cpp eraser.cpp departure.cpp
-          shared_files.cpp own_data.cpp growth.cpp
+          shared_files.cpp own_data.cpp snoop.cpp growth.cpp
   LIBS parley_actors parley_client parley_checker parley_allocator PkgConfig::SODIUM
   TIMEOUT 1500 HOT)

@@ -134,6 +134,8 @@ std::string cluster_world::judge() {
   run_until(now.steady + 20s, [&] { return std::ranges::all_of(nodes_, purged); });
   if (!std::ranges::all_of(nodes_, purged))
     why += "a node never says `erased`\n";
+  if (snoop_)
+    why += snoop_->broken_promises(counts.of);
   return why + trouble_->broken_promises(counts.of);
 }
 

@@ -66,9 +66,12 @@ void live_many(const cluster_setting& setting, uint64_t usual_lives = 250) {
     BOOST_REQUIRE_MESSAGE(why.empty(), "PARLEY_SEED=" << seed << ": " << why);
   }
   BOOST_TEST_MESSAGE(lives << " lives: " << in_words(counts));
-  if (setting.troubled && lives >= 100)
+  if (setting.troubled && lives >= 100) {
     for (auto what : trouble::tallied)
       BOOST_TEST(counts.of[what] != 0, what);
+    for (auto what : snoop::tallied)
+      BOOST_TEST(counts.of[what] != 0, what);
+  }
   if (setting.growing && lives >= 50)
     for (auto what : {"finished", "interrupted", "late", "begun again", "caught up", "read along"})
       BOOST_TEST(counts.of[what] != 0, what);

@@ -21,6 +21,9 @@ const std::vector<shard_id> shards_in_use{{11}, {44}};
 constexpr unsigned users = 3;
 constexpr unsigned devices_of_first = 2;
 
+/// Its visits cost as much as all else in a life. Odd, so that it meets each trouble::beginning.
+constexpr unsigned lives_per_snoop = 9;
+
 template <class Id>
 bool in_use(Id x) {
   return std::count(shards_in_use.begin(), shards_in_use.end(), shard_of(x)) != 0;
@@ -142,6 +145,8 @@ cluster_world::cluster_world(uint64_t seed, const cluster_setting& setting)
     everybody.push_back(x.who.get());
   if (setting.troubled)
     trouble_.emplace(static_cast<scene&>(*this), everybody);
+  if (setting.troubled && seed % lives_per_snoop == 0)
+    add_snoop();
   if (setting.growing)
     growth_.emplace(*clients_.front().way, judge_, everybody, seed);
   std::vector<parley::cluster_node> founders;
@@ -154,6 +159,14 @@ cluster_world::cluster_world(uint64_t seed, const cluster_setting& setting)
 }
 
 cluster_world::~cluster_world() = default;
+
+void cluster_world::add_snoop() {
+  static const auto cast = snoop::cast_in(shards_in_use, {names()[0], names()[1]});
+  record::account account{cast.own, record::role::person, {}, {}, now.wall};
+  account.devices.push_back({snoop::own_device, hash_token(snoop::token), now.wall, true});
+  accounts_.emplace_back().put(keys::account(user_of(cast.own)), record::encode(account));
+  snoop_.emplace(way_of_snoop_, static_cast<scene&>(*this), cast);
+}
 
 const std::vector<shard_id>& cluster_world::shards() const {
   return shards_in_use;
@@ -231,6 +244,13 @@ void cluster_world::let_clients_act() {
     one.change(room, other, false);
   else if (what < 96)
     one.leave(room);
+}
+
+/// Each time at the next node, and once more when nothing breaks.
+void cluster_world::let_snoop_visit() {
+  if (!quiet_)
+    at(microseconds{dice(1'500'000, 3'500'000)}, [this] { let_snoop_visit(); });
+  snoop_->visit();
 }
 
 std::string cluster_world::next_text(const device& from, const std::string& to) {
@@ -366,6 +386,8 @@ void cluster_world::look_after_clients() {
   }
   if (trouble_)
     trouble_->look_after();
+  if (snoop_)
+    snoop_->look_after();
   if (growth_)
     growth_->look_after();
 }
@@ -400,6 +422,8 @@ std::string cluster_world::live() {
   at(1ms, [this] { look_after_clients(); });
   at(300ms, [this] { let_clients_act(); });
   at(500ms, [this] { let_something_break(); });
+  if (snoop_)
+    at(microseconds{dice(300'000, 3'000'000)}, [this] { let_snoop_visit(); });
   if (setting.comers != 0)
     at(700ms, [this] { let_operator_act(); });
   try {

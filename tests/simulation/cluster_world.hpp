@@ -7,6 +7,7 @@
 #include "tests/simulation/agenda.hpp"
 #include "tests/simulation/device.hpp"
 #include "tests/simulation/growth.hpp"
+#include "tests/simulation/snoop.hpp"
 #include "tests/simulation/trouble.hpp"
 #include "tools/checker/checker.hpp"
 
@@ -40,7 +41,7 @@ struct cluster_setting {
   unsigned nodes = 3;
   unsigned comers = 0; ///< Nodes that may join or replace others; then some also leave.
   bool full_disks = false;
-  bool troubled = false;    ///< With all that trouble.hpp does and judges.
+  bool troubled = false;    ///< With all that trouble.hpp and snoop.hpp do and judge.
   bool growing = false;     ///< The same for growth.hpp.
   unsigned life_ms = 5'000; ///< Of faults; healing comes on top.
   unsigned snapshot_threshold = 60;
@@ -180,6 +181,8 @@ private:
   const cluster_map& newest_map() const;
   bool is_settled();
   bool is_gone(node_id x) const;
+  void add_snoop();
+  void let_snoop_visit();
   void begin_accounts();
   void let_clients_act();
   std::string next_text(const device& from, const std::string& to);
@@ -211,6 +214,8 @@ private:
   std::vector<client> departed_; ///< Their account is closed.
   uint64_t texts_ = 0;
   std::optional<trouble> trouble_;
+  entrance way_of_snoop_{*this, 0};
+  std::optional<snoop> snoop_;
   std::optional<growth> growth_;
   std::vector<on_outcome> orders_; ///< By ticket.
 };

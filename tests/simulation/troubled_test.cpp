@@ -20,13 +20,26 @@ public:
       : node_life(seed, what, trouble::make_new), faults_(what), trouble_(*this, everybody()),
         counted_(counted) {
     if (roll(4) == 0)
-      snoop_.emplace(node, std::vector{name_of_user(0), name_of_user(1)});
+      add_snoop();
     node.wait(std::chrono::microseconds{trouble::beginning(seed) - node.time().wall});
     meet_in_rooms();
   }
 
 private:
   // -- the life -----------------------------------------------------------------------------
+
+  void add_snoop() {
+    auto names = snoop::cast_in(all_shards(), {name_of_user(0), name_of_user(1)});
+    node.add_account({names.own, record::role::person, {}, {}, wall()}, snoop::own_device,
+                     std::string{snoop::token});
+    snoop_.emplace(node, static_cast<scene&>(*this), std::move(names));
+  }
+
+  /// Nobody else does anything meanwhile: the life is too short for a whole visit.
+  void let_snoop_visit() {
+    for (snoop_->visit(); snoop_->is_here(); snoop_->look_after())
+      node.step(never);
+  }
 
   /// The life is too short for rooms to come about by chance.
   void meet_in_rooms() {
@@ -40,7 +53,7 @@ private:
 
   void act() override {
     if (snoop_ && node.chance(4))
-      return snoop_->visit();
+      return let_snoop_visit();
     if (!node.chance(370))
       return node_life::act();
     auto& one = *devices[roll(devices.size())];
@@ -64,7 +77,7 @@ private:
 
   void heal() override {
     if (snoop_)
-      snoop_->visit();
+      let_snoop_visit();
     for (auto& x : devices)
       if (trouble_.has_departed(*x))
         departed_.push_back(std::move(x));
@@ -158,7 +171,8 @@ void live_in_trouble(faults what) {
     BOOST_TEST_MESSAGE(what << ": " << count);
   for (auto what : trouble::tallied)
     BOOST_TEST((lives < 100 || counted[what] != 0), what << ": " << counted[what]);
-  for (auto what : {"of dissolved rooms", "pretences", "names kept secret"})
+  BOOST_TEST((lives < 100 || counted["of dissolved rooms"] != 0));
+  for (auto what : snoop::tallied)
     BOOST_TEST((lives < 100 || counted[what] != 0), what << ": " << counted[what]);
 }
 
