@@ -136,7 +136,8 @@ std::string cluster_world::judge() {
     why += "a node never says `erased`\n";
   if (snoop_)
     why += snoop_->broken_promises(counts.of);
-  return why + trouble_->broken_promises(counts.of);
+  why += trouble_->broken_promises(counts.of);
+  return why + trouble_->delete_dissolved_rooms(counts.of);
 }
 
 /// Who was removed is told so, also a machine that was given up and comes back.

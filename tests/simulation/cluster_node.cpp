@@ -75,6 +75,7 @@ void cluster_node::start() {
   };
   for (auto of : world_.shards()) {
     auto& at = shards_.try_emplace(of, *this, of, id).first->second;
+    at.rules = world_.rules;
     at.reader = own(of);
     begin_group(of);
   }
@@ -132,6 +133,11 @@ void cluster_node::fill_disk(microseconds for_time) {
     if (world_.now.steady >= full_until_)
       disk_.drain();
   });
+}
+
+void cluster_node::look_at_clock() {
+  for (auto& [of, x] : shards_)
+    hand(name_of(of), name_of(of), [this, of = of] { shards_.at(of).ring(); });
 }
 
 bool cluster_node::leads(group_id x) const {
@@ -228,7 +234,8 @@ void cluster_node::answer(writer_id to, std::variant<rows, committed> what) {
     constexpr auto are_rows = std::is_same_v<std::decay_t<decltype(x)>, rows>;
     if constexpr (std::is_same_v<who_type, shard_id>) {
       if constexpr (are_rows)
-        shards_.at(who).step([&x](auto& shard) { shard.take(x, {}); });
+        shards_.at(who).step(
+          [&x, keep = shards_.at(who).rules.keep](auto& shard) { shard.take(x, keep); });
     } else if constexpr (std::is_same_v<who_type, remote_read>) {
       if constexpr (are_rows) {
         owners_.erase(to);

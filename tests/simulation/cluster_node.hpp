@@ -32,6 +32,9 @@ public:
   void pause(microseconds for_time);
   void fill_disk(microseconds for_time);
 
+  /// Time was skipped.
+  void look_at_clock();
+
   bool up() const noexcept {
     return up_;
   }
@@ -125,7 +128,7 @@ public:
   }
 
   moment time() const noexcept {
-    return world_.now;
+    return {world_.now.wall + world_.skipped.count(), world_.now.steady + world_.skipped};
   }
 
 private:

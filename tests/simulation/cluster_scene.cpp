@@ -5,6 +5,8 @@
 
 namespace parley::simulation {
 
+using namespace std::chrono_literals;
+
 uint32_t cluster_world::roll(size_t sides) {
   return static_cast<uint32_t>(dice(0, sides - 1));
 }
@@ -40,6 +42,43 @@ void cluster_world::look_at_disks(const on_disk& look) {
 void cluster_world::purge(on_disk erased) {
   for (auto& x : nodes_)
     x->purge(acknowledged, erased);
+}
+
+void cluster_world::sweep_with(const room_rules& changed) {
+  constexpr microseconds sweep = limits::retention_sweep_every;
+  constexpr unsigned parts = 4;
+  rules = changed;
+  for (auto& x : nodes_) {
+    x->crash();
+    x->start();
+  }
+  quiet_ = false;
+  let_something_break();
+  for (unsigned i = 0; i < parts; ++i) {
+    let_pass(microseconds{dice(100'000, 900'000)});
+    skip(sweep / parts);
+  }
+  let_pass(microseconds{dice(0, 100'000)});
+  quiet_ = true;
+  heal();
+  let_pass(3s); // All nodes are back, and the leaders stay.
+  for (unsigned i = 0; i < 2; ++i) {
+    skip(sweep);
+    let_pass(1s);
+  }
+  for (auto& x : nodes_)
+    x->disk().compact();
+}
+
+void cluster_world::let_pass(microseconds time) {
+  run_until(now.steady + time, [] { return false; });
+}
+
+/// An hour of heartbeats costs as much as a hundred lives, so Raft and the links do not see it.
+void cluster_world::skip(microseconds time) {
+  skipped += time;
+  for (auto& x : nodes_)
+    x->look_at_clock();
 }
 
 } // namespace parley::simulation

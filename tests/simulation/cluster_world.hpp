@@ -113,6 +113,8 @@ public:
 
   const cluster_setting setting;
   moment now{};
+  microseconds skipped{}; ///< By so much shards and sessions are ahead of `now`.
+  room_rules rules;       ///< Of nodes that start.
   cluster_counts counts;
   std::ostream* trace = nullptr;
 
@@ -170,6 +172,9 @@ private:
   void order(addressee to, order_body what, on_outcome then) override;
   void look_at_disks(const on_disk& look) override;
   void purge(on_disk erased) override;
+  void sweep_with(const room_rules& changed) override;
+  void let_pass(microseconds time);
+  void skip(microseconds time);
 
   cable cable_of(node_id from, node_id to) const;
   void arrive(node_id from, node_id to, uint64_t number);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/room/room_rules.hpp"
 #include "persistence/store.hpp"
 #include "schema/command.hpp"
 #include "schema/keys.hpp"
@@ -38,6 +39,10 @@ public:
 
   /// Each node calls `erased` when it would say so; one that is away, after its return.
   virtual void purge(on_disk erased) = 0;
+
+  /// Restarts all nodes with these rules. Things break for one retention sweep, and for two more
+  /// nothing does. Then all disks are compacted.
+  virtual void sweep_with(const room_rules& rules) = 0;
 };
 
 /// How many things each promise was about: a promise about none proves nothing.

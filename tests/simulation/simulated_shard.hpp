@@ -129,6 +129,12 @@ public:
     arm();
   }
 
+  /// As its timer does.
+  void ring() {
+    armed_ = never;
+    step([](auto& shard) { shard.step(tick{}); });
+  }
+
   /// What the journal or history answers.
   template <class Ptr, class Event>
   void answer(const Ptr& x, Event&& what) {
@@ -300,10 +306,8 @@ private:
     armed_ = next;
     std::chrono::microseconds grain = limits::timer_grain;
     node_.after(std::max(next - node_.time().steady, grain), [this, next] {
-      if (armed_ != next)
-        return; // A sooner one came.
-      armed_ = never;
-      step([](auto& shard) { shard.step(tick{}); });
+      if (armed_ == next) // Or a sooner one came.
+        ring();
     });
   }
 

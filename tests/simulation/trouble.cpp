@@ -185,14 +185,6 @@ std::vector<std::string> trouble::texts_of(const std::string& user,
   return result;
 }
 
-std::set<std::string> trouble::texts_of_dissolved_rooms() const {
-  std::set<std::string> result;
-  for (auto& [text, x] : texts_)
-    if (dissolved_.contains(x.stored.conversation))
-      result.insert(text);
-  return result;
-}
-
 void trouble::writes(const device& from, const std::string& to, const std::string& text) {
   texts_[text] = {from.user(), to, gates_[{to, from.user()}]};
   approached_.insert({from.user(), to});
@@ -276,6 +268,22 @@ std::string trouble::broken_promises(tally& counted) {
     counted[what] += count;
   return why_ + eraser_.broken_promises() + files_.broken_promises(counted)
          + own_data_.broken_promises(counted) + departure_.broken_promises(of_departed, counted);
+}
+
+std::string trouble::delete_dissolved_rooms(tally& counted) {
+  std::set<std::string> texts;
+  for (auto& [text, x] : texts_)
+    if (dissolved_.contains(x.stored.conversation))
+      texts.insert(text);
+  if (texts.empty())
+    return {};
+  counted["of dissolved rooms"] += texts.size();
+  room_rules rules;
+  rules.keep.dissolved = 1;
+  scene_.sweep_with(rules);
+  std::string why;
+  scene_.look_at_disks([&](const store& disk) { why += traces_of(texts, disk, false); });
+  return why.empty() ? why : "of a dissolved room: " + why;
 }
 
 } // namespace parley::simulation

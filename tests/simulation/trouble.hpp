@@ -25,6 +25,7 @@ namespace parley::simulation {
 /// - Until midnight nobody reaches one stranger more than the limit allows. Afterwards the limit is
 ///   higher, and every send that was refused succeeds, once.
 /// - A reaction that was recalled is in no history.
+/// - The messages of a dissolved room leave all disks when its period is over.
 /// - What shared_files.hpp, own_data.hpp and departure.hpp promise.
 class trouble {
 public:
@@ -40,6 +41,7 @@ public:
                                       "cases",
                                       "decided",
                                       "locked",
+                                      "of dissolved rooms",
                                       "at their limit",
                                       "uploads",
                                       "banned uploads",
@@ -83,7 +85,8 @@ public:
   /// When everything has healed.
   std::string broken_promises(tally& counted);
 
-  std::set<std::string> texts_of_dissolved_rooms() const;
+  /// The last thing in a life: the operator sets a period for them.
+  std::string delete_dissolved_rooms(tally& counted);
 
 private:
   using pair = std::pair<std::string, std::string>;

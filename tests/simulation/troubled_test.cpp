@@ -94,23 +94,7 @@ private:
     why += trouble_.broken_promises(counted_);
     if (snoop_)
       why += snoop_->broken_promises(counted_);
-    return why + delete_dissolved_rooms();
-  }
-
-  /// The operator sets a period for them. Things break for one sweep; then two are enough.
-  std::string delete_dissolved_rooms() {
-    auto texts = trouble_.texts_of_dissolved_rooms();
-    if (texts.empty())
-      return {};
-    counted_["of dissolved rooms"] += texts.size();
-    room_rules rules;
-    rules.keep.dissolved = 1;
-    node.restart(rules, faults_);
-    let_pass(limits::retention_sweep_every);
-    node.no_more_faults();
-    let_pass(2 * limits::retention_sweep_every);
-    node.compact();
-    return traces_of(texts, node.disk(), false);
+    return why + trouble_.delete_dissolved_rooms(counted_);
   }
 
   void let_pass(std::chrono::microseconds time) {
@@ -153,6 +137,14 @@ private:
     erased(node.disk());
   }
 
+  void sweep_with(const room_rules& rules) override {
+    node.restart(rules, faults_);
+    let_pass(limits::retention_sweep_every);
+    node.no_more_faults();
+    let_pass(2 * limits::retention_sweep_every);
+    node.compact();
+  }
+
   faults faults_;
   std::vector<std::unique_ptr<device>> departed_;
   trouble trouble_;
@@ -171,7 +163,6 @@ void live_in_trouble(faults what) {
     BOOST_TEST_MESSAGE(what << ": " << count);
   for (auto what : trouble::tallied)
     BOOST_TEST((lives < 100 || counted[what] != 0), what << ": " << counted[what]);
-  BOOST_TEST((lives < 100 || counted["of dissolved rooms"] != 0));
   for (auto what : snoop::tallied)
     BOOST_TEST((lives < 100 || counted[what] != 0), what << ": " << counted[what]);
 }
