@@ -130,6 +130,8 @@ std::string cluster_world::judge() {
     why += growth_->broken_promises(counts.of);
   if (!trouble_)
     return why;
+  trouble_->fetch_all_files();
+  run_until(now.steady + 20s, [this] { return trouble_->are_all_files_fetched(); });
   auto purged = [](auto& x) { return !x->up() || !x->is_purging(); };
   run_until(now.steady + 20s, [&] { return std::ranges::all_of(nodes_, purged); });
   if (!std::ranges::all_of(nodes_, purged))

@@ -25,6 +25,8 @@ cluster_node::cluster_node(cluster_world& world, node_id id, const cluster_map& 
   effect first;
   first.put(keys::known_map(), encode(map));
   (void)disk_.write({&first, 1});
+  if (world.setting.troubled)
+    files_.emplace(*this);
 }
 
 // -- life -----------------------------------------------------------------------------
@@ -80,6 +82,8 @@ void cluster_node::start() {
     begin_group(of);
   }
   begin_group(map_group);
+  if (files_)
+    start_files();
   run(microseconds{world_.dice(1, 50'000)}, [this] { tick(); });
 }
 
@@ -310,6 +314,8 @@ void cluster_node::carry(name from, writer_id as, actions&& what) {
         say(to, std::move(one));
       });
     }
+  for (auto& x : what.files)
+    files_->take(from, std::move(x));
   for (auto& x : what.outcomes)
     world_.take(x);
   for (auto& x : what.tells)
@@ -332,6 +338,11 @@ void cluster_node::fence(shard_id shard, writer_id writer) {
 void cluster_node::send_on(shard_id shard, node_id leader, node_mails&& what) {
   hand(name_of(shard), {'P', leader.value, 0},
        [this, leader, x = std::move(what.items)]() mutable { say(leader, std::move(x)); });
+}
+
+void cluster_node::send_on(name from, node_id to, node_message&& what) {
+  hand(from, {'P', to.value, 0},
+       [this, to, x = std::move(what)]() mutable { say(to, std::move(x)); });
 }
 
 void cluster_node::resync(shard_id about, const unsure& what) {

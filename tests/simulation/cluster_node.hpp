@@ -6,6 +6,7 @@
 #include "actors/core/cluster/replica.hpp"
 #include "persistence/memory_store.hpp"
 #include "tests/simulation/cluster_world.hpp"
+#include "tests/simulation/simulated_files.hpp"
 #include "tests/simulation/simulated_sessions.hpp"
 #include "tests/simulation/simulated_shard.hpp"
 
@@ -73,12 +74,12 @@ public:
   /// An operator's, which travels to the node that leads.
   void order(scene::addressee to, command what);
 
-  /// Cuts the logs before these entries and calls `erased`, as actors/storage/purger.cpp does. The
+  /// Cuts the logs before these entries and calls `finish`, as actors/storage/purger.cpp does. The
   /// operator asks again after a restart.
-  void purge(const std::map<group_id, uint64_t>& before, scene::on_disk erased);
+  void purge(const std::map<group_id, uint64_t>& before, scene::on_purge finish);
 
   bool is_purging() const noexcept {
-    return static_cast<bool>(erased_);
+    return static_cast<bool>(finish_purge_);
   }
 
   /// Rows that are there before the first client is.
@@ -95,6 +96,7 @@ public:
   void carry(name from, writer_id as, actions&& what);
   void fence(shard_id shard, writer_id writer);
   void send_on(shard_id shard, node_id leader, node_mails&& what);
+  void send_on(name from, node_id to, node_message&& what);
   void resync(shard_id about, const unsure& what);
 
   /// What actors/cluster/replica.cpp reads for the fetcher of another node.
@@ -196,6 +198,7 @@ private:
   void write_batch();
   ec write_journal();
   void go_on_purging();
+  void start_files();
 
   // Who is in the cluster, and what is elsewhere.
   void carry_out(core::controller_actions&& out);
@@ -245,6 +248,7 @@ private:
   std::map<group_id, group> groups_;
   std::map<node_id, peer> peers_;
   simulated_sessions<cluster_node> sessions_{*this};
+  std::optional<simulated_files<cluster_node>> files_; ///< Only troubled lives have any.
   std::map<writer_id, owner> owners_;
   std::optional<core::controller> controller_;
   writer_id keeper_;
@@ -255,7 +259,7 @@ private:
   core::fetch_ticket fetches_made_ = 0;
   std::vector<append> journal_;
   std::map<group_id, uint64_t> purged_before_;
-  scene::on_disk erased_;
+  scene::on_purge finish_purge_;
   bool writing_ = false;
   bool refused_ = false; ///< The disk has refused a write: that may end the node.
   uint64_t writers_ = 0;

@@ -117,6 +117,8 @@ void cluster_node::hear(node_id from, const frame& bytes) {
             fetcher_->add(*std::move(found), out);
           carry_out(std::move(out));
         });
+      else if (message.kind == node_message_kind::file)
+        files_->hear(self, from, message);
       else if (message.kind == node_message_kind::read_request)
         hand_to_replica(self, std::move(message), [this, from](const node_message& x) {
           auto asked = *decode_read_request(x.bytes.bytes());

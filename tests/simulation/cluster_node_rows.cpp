@@ -4,7 +4,7 @@
 #include "tests/simulation/cluster_node.hpp"
 #include "tests/support/read_row.hpp"
 
-// What actors/cluster/replica.cpp and actors/storage do: replicas, the journal, and reads.
+// What actors/cluster/replica.cpp and actors/storage do: replicas, the journal, reads, and files.
 
 namespace parley::simulation {
 
@@ -223,18 +223,20 @@ ec cluster_node::write_journal() {
   return disk_.write(batch).code;
 }
 
-void cluster_node::purge(const std::map<group_id, uint64_t>& before, scene::on_disk erased) {
+void cluster_node::purge(const std::map<group_id, uint64_t>& before, scene::on_purge finish) {
   if (!world_.setting.mutations.keep_erased_log)
     for (auto of : world_.shards())
       purged_before_[of] = before.at(of);
-  erased_ = std::move(erased);
+  finish_purge_ = std::move(finish);
 }
 
 void cluster_node::go_on_purging() {
-  if (!erased_)
+  if (!finish_purge_)
     return;
   auto all = true;
   for (auto of : world_.shards()) {
+    if (!holds(of))
+      return; // The purger does not wait for this, and file_replicator::erase then misses cases.
     all = all && raft::is_cut_before(disk_, of, purged_before_[of]);
     if (raft::waits_for_flush(disk_, of, purged_before_[of]))
       disk_.flush(of);
@@ -242,8 +244,26 @@ void cluster_node::go_on_purging() {
   if (!all)
     return;
   disk_.compact();
+  if (!finish_purge_(files_->beside(disk_)))
+    return;
   world_.note(id, [] { return "says erased"; });
-  std::exchange(erased_, {})(disk_);
+  finish_purge_ = {};
+}
+
+void cluster_node::start_files() {
+  core::file_places places;
+  places.self = id;
+  places.holds = [this](shard_id x) { return holds(x); };
+  places.leader = [this](shard_id x) { return groups_.at(x).core->role().leader; };
+  places.copies = [this](shard_id x) { return map().groups[x.value].size() / 2 + 1; };
+  places.others = [this] {
+    std::vector<node_id> nodes;
+    nodes.reserve(peers_.size());
+    for (auto& [node, x] : peers_)
+      nodes.push_back(node);
+    return nodes;
+  };
+  files_->start(disk_, std::move(places));
 }
 
 void cluster_node::read(writer_id to, load&& x) {

@@ -39,9 +39,9 @@ void cluster_world::look_at_disks(const on_disk& look) {
       look(x->disk());
 }
 
-void cluster_world::purge(on_disk erased) {
+void cluster_world::purge(on_purge finish) {
   for (auto& x : nodes_)
-    x->purge(acknowledged, erased);
+    x->purge(acknowledged, finish);
 }
 
 void cluster_world::sweep_with(const room_rules& changed) {

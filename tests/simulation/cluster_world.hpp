@@ -171,7 +171,7 @@ private:
   std::vector<shard_id> all_shards() const override;
   void order(addressee to, order_body what, on_outcome then) override;
   void look_at_disks(const on_disk& look) override;
-  void purge(on_disk erased) override;
+  void purge(on_purge finish) override;
   void sweep_with(const room_rules& changed) override;
   void let_pass(microseconds time);
   void skip(microseconds time);

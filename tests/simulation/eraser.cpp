@@ -46,10 +46,13 @@ void eraser::count_orders(unsigned empty_counts) {
 
 void eraser::purge() {
   hidden_ = counting_;
-  scene_.purge([this, texts = hidden_](const store& disk) {
+  scene_.purge([this, texts = hidden_](const scene::purging_node& node) {
+    if (!delete_files_(texts, node))
+      return false;
     searched += texts.size();
-    if (auto found = traces_of(texts, disk, true); !found.empty())
+    if (auto found = traces_of(texts, node.disk, true); !found.empty())
       why_ += "after `erased`: " + found;
+    return true;
   });
 }
 

@@ -3,6 +3,7 @@
 #include "tests/simulation/scene.hpp"
 
 #include <set>
+#include <utility>
 
 namespace parley::simulation {
 
@@ -16,12 +17,21 @@ std::string traces_of(const std::set<std::string>& texts, const store& disk, boo
 ///   ordered --no shard has an order, twice--> hidden --a node has purged--> erased there
 class eraser {
 public:
-  explicit eraser(scene& where) : scene_(where) {
+  /// Has a node delete the files with these names. False if it has to try again.
+  using file_deleter =
+    std::function<bool(const std::set<std::string>&, const scene::purging_node&)>;
+
+  eraser(scene& where, file_deleter delete_files)
+      : scene_(where), delete_files_(std::move(delete_files)) {
     // nop
   }
 
   /// An order to erase these was answered.
   void ordered(const std::vector<std::string>& texts);
+
+  bool is_hidden(const std::string& text) const {
+    return hidden_.contains(text);
+  }
 
   /// Asks again, if it is time.
   void look_after();
@@ -37,6 +47,7 @@ private:
   void purge();
 
   scene& scene_;
+  file_deleter delete_files_;
   std::set<std::string> ordered_;
   std::set<std::string> counting_; ///< Ordered before the counts began that are under way.
   std::set<std::string> hidden_;

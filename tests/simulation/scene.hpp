@@ -1,11 +1,13 @@
 #pragma once
 
+#include "actors/core/files/file_replicator.hpp"
 #include "actors/core/room/room_rules.hpp"
 #include "persistence/store.hpp"
 #include "schema/command.hpp"
 #include "schema/keys.hpp"
 
 #include <chrono>
+#include <filesystem>
 #include <functional>
 #include <map>
 #include <string>
@@ -23,6 +25,16 @@ public:
   using on_outcome = std::function<void(const outcome&)>;
   using on_disk = std::function<void(const store&)>;
 
+  /// A node that has cut its logs.
+  struct purging_node {
+    const store& disk;
+    core::file_replicator& files;
+    const std::filesystem::path& directory; ///< Of the files.
+  };
+
+  /// False: the node is not done, and calls again.
+  using on_purge = std::function<bool(const purging_node&)>;
+
   virtual ~scene() = default;
 
   /// From 0 to one less than `sides`.
@@ -37,8 +49,8 @@ public:
   /// Of the nodes that are up.
   virtual void look_at_disks(const on_disk& look) = 0;
 
-  /// Each node calls `erased` when it would say so; one that is away, after its return.
-  virtual void purge(on_disk erased) = 0;
+  /// Each node calls `finish` before it says `erased`; one that is away, after its return.
+  virtual void purge(on_purge finish) = 0;
 
   /// Restarts all nodes with these rules. Things break for one retention sweep, and for two more
   /// nothing does. Then all disks are compacted.

@@ -56,7 +56,19 @@ void simulated_node::start_node() {
     own(at.reader, id);
     at.step([this](auto& shard) { shard.follow(self, epoch_); });
   }
+  if (files_)
+    start_files();
   tick_sessions();
+}
+
+void simulated_node::keep_files() {
+  files_.emplace(*this);
+  start_files();
+}
+
+void simulated_node::start_files() {
+  files_->start(disk_, {self, [](shard_id) { return true; }, [](shard_id) { return self; },
+                        [](shard_id) { return size_t{1}; }, [] { return std::vector<node_id>{}; }});
 }
 
 void simulated_node::crash_node() {
@@ -79,6 +91,7 @@ void simulated_node::crash_node() {
 void simulated_node::restart(const room_rules& rules, faults what) {
   rules_ = rules;
   faults_ = what;
+  files_.reset();
   crash_node();
 }
 
@@ -108,6 +121,8 @@ void simulated_node::carry(name from, writer_id as, actions&& what) {
   for (auto& x : what.parcels)
     hand(from, {'G', 0, 0},
          [this, x = std::move(x)]() mutable { sessions_.deliver(std::move(x)); });
+  for (auto& x : what.files)
+    files_->take(from, std::move(x));
   for (auto& x : what.outcomes)
     hand(from, {'A', 0, 0}, [this, x] { std::exchange(orders_.at(x.ticket), {})(x); });
   // What somebody repeats may be lost.

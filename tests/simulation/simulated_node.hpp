@@ -3,12 +3,14 @@
 #include "persistence/memory_store.hpp"
 #include "tests/simulation/scene.hpp"
 #include "tests/simulation/server.hpp"
+#include "tests/simulation/simulated_files.hpp"
 #include "tests/simulation/simulated_sessions.hpp"
 #include "tests/simulation/simulated_shard.hpp"
 
 #include <deque>
 #include <functional>
 #include <map>
+#include <optional>
 #include <random>
 #include <set>
 #include <string>
@@ -52,7 +54,14 @@ public:
 
   void no_more_faults();
 
-  /// As an operator who has changed options.
+  /// Nobody may use files before this.
+  void keep_files();
+
+  scene::purging_node for_purge() {
+    return files_->beside(disk_);
+  }
+
+  /// As an operator who has changed options. The files go: sweeping them for hours is costly.
   void restart(const room_rules& rules, faults what);
 
   std::chrono::microseconds now() const noexcept override {
@@ -87,6 +96,9 @@ public:
   void send_on(shard_id, node_id, node_mails&&) {
     // There is no other node.
   }
+  void send_on(name, node_id, node_message&&) {
+    // As above.
+  }
   void resync(shard_id, const unsure&) {
     // No leader comes after the first one.
   }
@@ -119,6 +131,7 @@ private:
   using shard = simulated_shard<simulated_node>;
 
   void start_node();
+  void start_files();
   void crash_node();
   void tick_sessions();
 
@@ -153,6 +166,7 @@ private:
   std::map<shard_id, shard> shards_;
   std::map<writer_id, owner> owners_;
   simulated_sessions<simulated_node> sessions_{*this};
+  std::optional<simulated_files<simulated_node>> files_;
   std::vector<scene::on_outcome> orders_; ///< By ticket.
   std::vector<append> journal_;
   std::set<writer_id> refused_;

@@ -39,14 +39,6 @@ inline actions mail_of(scene::addressee to, command what) {
   return out;
 }
 
-/// In place of the file replicator, which keeps the bytes: each upload is whole and safe at once.
-inline void hold_files(actions& out) {
-  for (auto& job : std::exchange(out.files, {})) {
-    auto& piece = std::get<put_piece>(job);
-    out.inboxes.push_back({piece.user, file_held{piece.from, piece.file}});
-  }
-}
-
 /// A room or inbox, with what actors/chat/resident.hpp does around it.
 template <class Core, class Id>
 struct simulated_resident {
@@ -266,7 +258,6 @@ private:
   void carry_out(const Ptr& x, actions&& out) {
     if (x->core.failed())
       tell_shard(x, [writer = x->writer](auto& shard) { shard.failed(writer); });
-    hold_files(out);
     node_.carry(name_of(x->writer), x->writer, std::move(out));
     auto next = x->core.next_deadline();
     if (x->core.failed() || x->core.idle(node_.time())) {

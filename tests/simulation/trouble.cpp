@@ -25,10 +25,11 @@ void trouble::make_new(record::account& x) {
 }
 
 trouble::trouble(scene& where, std::vector<device*> devices)
-    : scene_(where), devices_(std::move(devices)), eraser_(where), files_(where, eraser_),
-      departure_(where) {
+    : scene_(where), devices_(std::move(devices)),
+      eraser_(where, [this](auto& names, auto& node) { return files_.delete_bytes(names, node); }),
+      files_(where, eraser_), departure_(where) {
   for (auto one : devices_)
-    one->watch({[this, user = one->user()](std::string_view x) { received_[user] += x; },
+    one->watch({[this, one](std::string_view x) { received(*one, x); },
                 [this](std::string_view text, const wire::sent& x) { stored(text, x); }});
 }
 
@@ -36,6 +37,8 @@ trouble::trouble(scene& where, std::vector<device*> devices)
 
 void trouble::act(device& one, const std::string& other) {
   watch_evidence();
+  if (scene_.roll(8) == 0)
+    open_some_file();
   auto what = scene_.roll(160);
   if (what < 25)
     return block(one, other, scene_.roll(2) == 0);
@@ -119,7 +122,19 @@ void trouble::report(device& one) {
   if (one.listed.empty())
     return;
   auto id = std::next(one.listed.begin(), scene_.roll(one.listed.size()))->first;
-  seq_t seq = 1 + scene_.roll(one.held(id) + 1);
+  report(one, id, 1 + scene_.roll(one.held(id) + 1));
+}
+
+void trouble::open_some_file() {
+  auto x = files_.some_copy();
+  if (x == nullptr)
+    return;
+  files_.fetch(*x);
+  if (scene_.roll(2) == 0)
+    report(*x->at, x->request.conversation, x->request.seq);
+}
+
+void trouble::report(device& one, conversation_id id, seq_t seq) {
   one.ask(wire::report{id, {seq}}, [this, &one, id, seq] {
     reported_.emplace_back(id, seq);
     own_data_.reported(one.user(), id, seq);
@@ -188,6 +203,11 @@ std::vector<std::string> trouble::texts_of(const std::string& user,
 void trouble::writes(const device& from, const std::string& to, const std::string& text) {
   texts_[text] = {from.user(), to, gates_[{to, from.user()}]};
   approached_.insert({from.user(), to});
+}
+
+void trouble::received(device& by, std::string_view bytes) {
+  received_[by.user()] += bytes;
+  files_.received(by, bytes);
 }
 
 void trouble::stored(std::string_view text, const wire::sent& at) {

@@ -46,6 +46,10 @@ public:
                                       "uploads",
                                       "banned uploads",
                                       "keepers of erased files",
+                                      "files deleted",
+                                      "files kept for cases",
+                                      "hidden files refused",
+                                      "files fetched in the end",
                                       "closed accounts",
                                       "exported reports",
                                       "exported settings",
@@ -82,6 +86,15 @@ public:
   /// Before all blocks are lifted.
   void make_peace();
 
+  /// When nothing changes any more. The nodes must run afterwards.
+  void fetch_all_files() {
+    files_.fetch_all();
+  }
+
+  bool are_all_files_fetched() const noexcept {
+    return files_.are_all_fetched();
+  }
+
   /// When everything has healed.
   std::string broken_promises(tally& counted);
 
@@ -110,6 +123,8 @@ private:
   void block(device& one, const std::string& other, bool yes);
   void change_privacy(device& one);
   void report(device& one);
+  void open_some_file();
+  void report(device& one, conversation_id id, seq_t seq);
   void come_in(device& one, conversation_id room);
   void quarrel(conversation_id room);
   void taunt(device& one);
@@ -123,6 +138,7 @@ private:
 
   std::vector<std::string> texts_of(const std::string& user,
                                     const std::function<bool(conversation_id)>& in) const;
+  void received(device& by, std::string_view bytes);
   void stored(std::string_view text, const wire::sent& at);
   void watch_evidence();
   void judge_block(const std::string& text, const written& x, tally& counted);

@@ -19,6 +19,7 @@ public:
   troubled_life(uint64_t seed, faults what, tally& counted)
       : node_life(seed, what, trouble::make_new), faults_(what), trouble_(*this, everybody()),
         counted_(counted) {
+    node.keep_files();
     if (roll(4) == 0)
       add_snoop();
     node.wait(std::chrono::microseconds{trouble::beginning(seed) - node.time().wall});
@@ -73,6 +74,7 @@ private:
   void look_after() override {
     node_life::look_after();
     trouble_.look_after();
+    go_on_purging();
   }
 
   void heal() override {
@@ -91,6 +93,10 @@ private:
 
   std::string broken_promises() override {
     auto why = node_life::broken_promises();
+    if (finish_purge_)
+      why += "the node never says `erased`\n";
+    trouble_.fetch_all_files();
+    let_pass(1s);
     why += trouble_.broken_promises(counted_);
     if (snoop_)
       why += snoop_->broken_promises(counted_);
@@ -133,8 +139,14 @@ private:
   }
 
   /// One node has no log.
-  void purge(on_disk erased) override {
-    erased(node.disk());
+  void purge(on_purge finish) override {
+    finish_purge_ = std::move(finish);
+    go_on_purging();
+  }
+
+  void go_on_purging() {
+    if (finish_purge_ && finish_purge_(node.for_purge()))
+      finish_purge_ = {};
   }
 
   void sweep_with(const room_rules& rules) override {
@@ -146,6 +158,7 @@ private:
   }
 
   faults faults_;
+  on_purge finish_purge_;
   std::vector<std::unique_ptr<device>> departed_;
   trouble trouble_;
   std::optional<snoop> snoop_;
