@@ -7,7 +7,7 @@ parley_test(NAME simulation_test
   SOURCES simulation_test.cpp troubled_test.cpp node_life.cpp simulated_node.cpp device.cpp shown.cpp
           trouble.cpp trouble_orders.cpp eraser.cpp departure.cpp
           shared_files.cpp own_data.cpp snoop.cpp growing_test.cpp growth.cpp
-  LIBS parley_actors parley_client parley_checker parley_allocator
+  LIBS parley_actors parley_client parley_checker parley_allocator PkgConfig::SODIUM
   TIMEOUT 600 HOT)
 
 # One Raft group under the same regime. PARLEY_FIRST_SEED=N begins elsewhere.

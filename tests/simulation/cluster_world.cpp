@@ -5,10 +5,10 @@
 #include "schema/record.hpp"
 #include "tests/simulation/cluster_node.hpp"
 #include "tests/simulation/contacts_agree.hpp"
+#include "tests/simulation/seed_engine.hpp"
 #include "tests/support/read_row.hpp"
 
 #include <algorithm>
-#include <sodium.h>
 
 namespace parley::simulation {
 
@@ -59,27 +59,6 @@ join_node joining(node_id x) {
 
 parley::cluster_node in_map(node_id x) {
   return {x, joining(x).at, {}, 0, false};
-}
-
-/// What the engine draws at random comes from the seed, so that lives replay.
-std::mt19937_64 random_of_engine;
-
-void draw(void* out, size_t size) {
-  for (auto at = static_cast<unsigned char*>(out); size != 0; --size)
-    *at++ = static_cast<unsigned char>(random_of_engine() >> 32);
-}
-
-void seed_engine(uint64_t seed) {
-  static randombytes_implementation drawn{
-    [] { return "seeded"; },
-    [] { return static_cast<uint32_t>(random_of_engine()); },
-    nullptr,
-    nullptr,
-    [](void* out, size_t size) { draw(out, size); },
-    nullptr,
-  };
-  randombytes_set_implementation(&drawn);
-  random_of_engine.seed(seed);
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "tests/simulation/seed_engine.hpp"
 #include "tests/support/early_rows.hpp"
 #include "tests/support/read_row.hpp"
 
@@ -20,6 +21,7 @@ const name history{'H', 0, 0};
 } // namespace
 
 simulated_node::simulated_node(uint64_t seed, faults what) : faults_(what), dice_(seed) {
+  seed_engine(seed);
   now_.wall = 1'700'000'000'000'000;
   now_.steady = std::chrono::hours{1};
   start_node();
