@@ -89,8 +89,15 @@ std::string departure::broken_promises(const std::set<std::string>& texts, tally
   for (auto one : devices_)
     if (one->online() || !one->is_shut_out())
       why += "a device of " + user_ + (one->online() ? " stays connected\n" : " is not refused\n");
-  scene_.look_at_disks(
-    [&](const store& disk) { why += traces_of(texts, disk, false) + traces_of_user(disk); });
+  auto count_notice = [&counted](auto, std::string_view value) {
+    counted["notices without a name"] += has_text(value, std::string{deleted_name});
+    return true;
+  };
+  scene_.look_at_disks([&](const store& disk) {
+    why += traces_of(texts, disk, false) + traces_of_user(disk);
+    for (auto shard : scene_.all_shards())
+      (void)disk.scan(keys::notices(shard), count_notice);
+  });
   return why;
 }
 

@@ -153,6 +153,7 @@ public:
   inbox wake(user_id x, life as) {
     auto result = begin<inbox>(x, as);
     result->core.limit_strangers(trouble::strangers);
+    result->core.keep_notices(rules.notices);
     return result;
   }
 

@@ -51,6 +51,7 @@ public:
                                       "hidden files refused",
                                       "files fetched in the end",
                                       "closed accounts",
+                                      "notices without a name",
                                       "exported reports",
                                       "exported settings",
                                       "reactions of others recalled"};

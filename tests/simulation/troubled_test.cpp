@@ -19,6 +19,7 @@ public:
   troubled_life(uint64_t seed, faults what, tally& counted)
       : node_life(seed, what, trouble::make_new), faults_(what), trouble_(*this, everybody()),
         counted_(counted) {
+    node.restart({.notices = true}, what);
     node.keep_files();
     if (roll(4) == 0)
       add_snoop();
