@@ -72,7 +72,8 @@ struct directory : core::session_commons {
 
   /// What replicas know, for those who read.
   struct group_view {
-    std::atomic<bool> held{false}; ///< The rows are here, if not quite the latest.
+    std::atomic<bool> held{false};   ///< The rows are here, if not quite the latest.
+    std::atomic<bool> awaited{true}; ///< They are not, and may be wanted here.
     std::atomic<uint64_t> leader{0};
     std::atomic<uint64_t> purged_before{0}; ///< The purger wants earlier entries out of the log.
   };

@@ -88,6 +88,9 @@ inline constexpr auto file_grace = std::chrono::hours{24};
 /// is looked at, and after which what came of one goes to the disk.
 inline constexpr size_t file_step_bytes = 1 << 20;
 
+/// The sweep leaves a banned file for so long: a report's name for it may be in an outbox.
+inline constexpr auto banned_file_grace = std::chrono::minutes{10};
+
 /// How often a node looks after its files; whoever should have a copy is told
 /// again, and a piece that another node was asked for is asked for again.
 inline constexpr auto file_tick = 1s;

@@ -159,6 +159,7 @@ void replica_state::carry_out(core::replica_actions&& out) {
   if (out.cut != 0)
     log::debug("event=log-cut shard={} upto={}", id_.value, out.cut);
   dir_->groups[id_.value].held = core_->holds_rows();
+  dir_->groups[id_.value].awaited = core_->awaits_rows();
   if (out.role)
     tell_role(*out.role);
 }

@@ -235,8 +235,6 @@ void cluster_node::go_on_purging() {
     return;
   auto all = true;
   for (auto of : world_.shards()) {
-    if (!holds(of))
-      return; // The purger does not wait for this, and file_replicator::erase then misses cases.
     all = all && raft::is_cut_before(disk_, of, purged_before_[of]);
     if (raft::waits_for_flush(disk_, of, purged_before_[of]))
       disk_.flush(of);
@@ -254,6 +252,9 @@ void cluster_node::start_files() {
   core::file_places places;
   places.self = id;
   places.holds = [this](shard_id x) { return holds(x); };
+  places.awaits = [this](shard_id x) {
+    return groups_.contains(x) && groups_.at(x).core->awaits_rows();
+  };
   places.leader = [this](shard_id x) { return groups_.at(x).core->role().leader; };
   places.copies = [this](shard_id x) { return map().groups[x.value].size() / 2 + 1; };
   places.others = [this] {

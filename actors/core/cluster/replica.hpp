@@ -123,6 +123,10 @@ public:
     return group_ && !copy_ && group_->votes();
   }
 
+  bool awaits_rows() const {
+    return !holds_rows() && is_wanted(options_.group.self);
+  }
+
   /// Nothing while the rows are being replaced.
   const raft::group* group() const noexcept {
     return group_ ? &*group_ : nullptr;

@@ -10,6 +10,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -23,6 +24,9 @@ struct file_places {
   std::function<node_id(shard_id)> leader;
   std::function<size_t(shard_id)> copies; ///< Nodes that must have a file before it is stored.
   std::function<std::vector<node_id>()> others;
+
+  /// Whether the shard's rows are to be here, and are not yet.
+  std::function<bool(shard_id)> awaits = [](shard_id) { return false; };
 };
 
 /// What follows from steps. The host carries it out.
@@ -68,7 +72,7 @@ public:
   void tick(moment now, file_replicator_actions& out);
 
   /// Deletes a banned file without the grace. `unchanged`: a case names it, and it stays. `retry`:
-  /// it is in use for a moment.
+  /// it is in use, or a shard is missing, for a moment.
   status erase(std::string_view hash);
 
   /// Checks a part of a complete upload.
@@ -161,7 +165,8 @@ private:
   // What should be here (file_replicator_sweep.cpp).
   void sweep();
   void mend(const file_ref& file, shard_id shard);
-  bool is_banned(std::string_view hash, shard_id in) const;
+  std::optional<time_us> banned_since(std::string_view hash, shard_id in) const;
+  bool is_long_banned(std::string_view hash, shard_id in) const;
 
   file_store& files_;
   const row_view& rows_;

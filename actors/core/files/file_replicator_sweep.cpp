@@ -10,7 +10,7 @@
 
 // Rows say which files this node should have; the disk, which it has. They are compared
 // a 256th at a time: what is missing is fetched, what nobody wants goes after the grace,
-// and inboxes are told of files that no message names. A banned file has no grace.
+// and inboxes are told of files that no message names. A banned file has a short grace.
 //
 // A node that has just started, or gets rows anew, does not know all that is wanted. So
 // what is wanted is marked so (want) at least twice in a grace, and nothing is deleted
@@ -57,10 +57,9 @@ void file_replicator::sweep() {
     if (!read.ok())
       return; // What cannot be read is no reason to delete.
     for (auto& [user, kept] : unnamed) {
-      auto banned = is_banned(kept.file.hash_bytes(), shard);
-      if (!banned)
+      if (!is_long_banned(kept.file.hash_bytes(), shard))
         wanted.try_emplace(std::string{kept.file.hash_bytes()}, kept.file, shard);
-      if (leads && (banned || now_.trusted() >= kept.since + rules_.grace.count()))
+      if (leads && now_.trusted() >= kept.since + rules_.grace.count())
         out_->inboxes.push_back({user, unneeded_file{kept.file.id()}});
     }
   }
@@ -74,7 +73,7 @@ void file_replicator::sweep() {
       want(at->second.first);
     if (at != wanted.end())
       wanted.erase(at);
-    else if (held != 0 && is_banned(hash, {static_cast<uint8_t>(std::countr_zero(held))}))
+    else if (held != 0 && is_long_banned(hash, {static_cast<uint8_t>(std::countr_zero(held))}))
       banned.emplace_back(hash);
     else if (since < long_ago && now_.steady >= began_at_ + rules_.grace / 2)
       unwanted.emplace_back(hash);
@@ -94,10 +93,17 @@ void file_replicator::sweep() {
   held_ = held;
 }
 
-bool file_replicator::is_banned(std::string_view hash, shard_id in) const {
+std::optional<time_us> file_replicator::banned_since(std::string_view hash, shard_id in) const {
   std::optional<std::string> row;
   auto file = file_ref::of(hash, 0);
-  return file && read_row(rows_, keys::banned_file(in, file->id()), row).ok() && row;
+  if (!file || !read_row(rows_, keys::banned_file(in, file->id()), row).ok() || !row)
+    return std::nullopt;
+  return record::decode<record::counter>(*row).value_or(record::counter{}).value;
+}
+
+bool file_replicator::is_long_banned(std::string_view hash, shard_id in) const {
+  auto since = banned_since(hash, in);
+  return since && now_.trusted() >= *since + time{limits::banned_file_grace}.count();
 }
 
 status file_replicator::erase(std::string_view hash) {
@@ -107,9 +113,11 @@ status file_replicator::erase(std::string_view hash) {
   auto named = false;
   auto banned = true;
   for (uint8_t i = 0; i < shard_count; ++i) {
+    if (places_.awaits({i}))
+      return {ec::retry, "a shard is on its way here, and a case in it may name the file"};
     if (!places_.holds({i}))
       continue;
-    banned = banned && is_banned(hash, {i});
+    banned = banned && banned_since(hash, {i});
     auto read = rows_.scan(keys::keepers({i}, file->id()), [&named](auto, std::string_view value) {
       auto kept = record::decode<record::kept_file>(value);
       named = named || !kept || kept->names != 0;

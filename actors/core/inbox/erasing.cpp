@@ -43,14 +43,17 @@ bool is_news_for(const record::outbox& x, user_id user) {
          || std::ranges::count(x.invited, user) != 0;
 }
 
-/// Also a greeting that is still on its way: it may be one that was erased.
+/// Also a greeting that is still on its way: it may be one that was erased. And a case's name for a
+/// file, without which a purge would delete the evidence.
 bool is_erasure(const row& x) {
   auto order = record::decode<record::outbox>(x.value.bytes());
-  auto frees_file = [](const record::named_file& y) { return !y.named; };
+  auto decides_on_file = [](const record::named_file& y) {
+    return !y.named || (y.seq & keys::outbox_of_files) != 0;
+  };
   auto greets = [](const auto& y) { return !y.what.greeting.empty(); };
   return order
          && (order->wipe.by == service_name || order->closing || order->erases
-             || std::ranges::any_of(order->namings, frees_file)
+             || std::ranges::any_of(order->namings, decides_on_file)
              || std::ranges::any_of(order->contacts, greets));
 }
 

@@ -200,6 +200,7 @@ effect owned_files::renamed(const naming_change& x, const rows& found) const {
   return change;
 }
 
+/// Also the row of a banned file has its grace: erasing finds messages by it.
 void owned_files::on(const unneeded_file& x) {
   state_.use();
   change_rows(rows_of(x.file), [this, x](const rows& found) -> decision {
@@ -210,7 +211,7 @@ void owned_files::on(const unneeded_file& x) {
       kept->since = state_.now.trusted();
       change.put(keys::kept_file(state_.id, x.file), record::encode(*kept));
     } else if (kept && kept->names == 0
-               && (banned || state_.now.trusted() >= kept->since + rules_.grace.count())) {
+               && state_.now.trusted() >= kept->since + rules_.grace.count()) {
       erase(*kept, found, change);
     }
     return {std::move(change), [] {}};

@@ -420,25 +420,29 @@ BOOST_AUTO_TEST_CASE(what_no_row_names_goes_after_the_grace_and_not_before) {
     BOOST_TEST(!x.files->has(ref_of(text)));
 }
 
-BOOST_AUTO_TEST_CASE(a_banned_file_has_no_grace_once_nothing_names_it) {
+BOOST_AUTO_TEST_CASE(a_banned_file_has_a_short_grace_once_nothing_names_it) {
   auto text = text_of(piece);
   auto file = ref_of(text);
   put_all(text);
   write_row(file, 1);
   BOOST_TEST((at(1).file_replicator->erase(file.hash_bytes()).code == ec::forbidden));
-  effect ban;
-  for (uint8_t i = 0; i < shard_count; ++i)
-    ban.put(keys::banned_file({i}, file.id()), record::encode(record::counter{1}));
-  for (auto& x : nodes)
-    BOOST_REQUIRE(x.rows.write({&ban, 1}, store::space::free).ok());
-  sweep();
+  auto ban_since = [&](uint64_t time) {
+    effect ban;
+    for (uint8_t i = 0; i < shard_count; ++i)
+      ban.put(keys::banned_file({i}, file.id()), record::encode(record::counter{time}));
+    for (auto& x : nodes)
+      BOOST_REQUIRE(x.rows.write({&ban, 1}, store::space::free).ok());
+    sweep();
+  };
+  ban_since(1);
   BOOST_TEST((at(1).file_replicator->erase(file.hash_bytes()).code == ec::unchanged));
   BOOST_TEST(at(1).files->has(file));
   write_row(file, 0);
-  sweep();
+  ban_since(static_cast<uint64_t>(now.wall));
+  BOOST_TEST(at(1).files->has(file));
+  ban_since(1);
   for (auto& x : nodes)
     BOOST_TEST((!x.files->has(file) && !x.files->length({ada, file})));
-  BOOST_TEST(unneeded_mails() != 0u);
 }
 
 BOOST_AUTO_TEST_CASE(a_clock_that_leaps_deletes_nothing) {

@@ -150,4 +150,13 @@ BOOST_FIXTURE_TEST_CASE(orders_to_erase_are_counted_in_pages, erased_inbox) {
   BOOST_TEST(largest_read <= limits::conversations_at_once);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_purge_waits_for_the_names_of_cases_and_not_of_messages, erased_inbox) {
+  for (seq_t seq : {seq_t{1}, keys::outbox_of_files | 1}) {
+    record::outbox x{room(1), seq, wire::conversation_kind::room, {}, ada, {{seq, {}, true}}};
+    put(keys::outbox(x.conversation, x.version), record::encode(x));
+  }
+  begin();
+  BOOST_TEST(std::get<int64_t>(execute(count_erasures{}).value) == 1);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -220,6 +220,15 @@ BOOST_AUTO_TEST_CASE(a_file_goes_when_nothing_names_it_for_the_grace) {
   BOOST_TEST(used().files == 0u);
 }
 
+BOOST_AUTO_TEST_CASE(a_banned_file_counts_a_name_that_comes_late) {
+  store(plan);
+  inbox_on_disk::put(keys::banned_file(shard_of(ada), plan.id()),
+                     record::encode(record::counter{1}));
+  step(inbox_event{unneeded_file{plan.id()}});
+  name(plan, 5, true, 5);
+  BOOST_TEST(kept(plan).value().names == 1u);
+}
+
 BOOST_AUTO_TEST_CASE(who_is_about_to_name_a_file_has_half_a_grace_to_do_it) {
   store(plan);
   now.wall += std::chrono::microseconds{59min}.count();
