@@ -87,7 +87,8 @@ void shard_state::handle(const reachable& x) {
 }
 
 void shard_state::handle(const rows& x) {
-  core->take(x, rules_of_rooms(*host.dir));
+  auto rules = rules_of_rooms(*host.dir);
+  core->take(x, rules.keep, rules.upgrading);
   arm_timer();
 }
 

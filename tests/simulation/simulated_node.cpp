@@ -224,7 +224,7 @@ void simulated_node::answer(name from, writer_id to, Event&& what) {
         if constexpr (!std::is_same_v<decltype(who), shard_id>)
           shards_.at(home_of(*who)).answer(who, std::move(what));
         else if constexpr (std::is_same_v<std::decay_t<Event>, rows>)
-          shards_.at(who).step([this, &what](auto& x) { x.take(what, rules_); });
+          shards_.at(who).step([this, &what](auto& x) { x.take(what, rules_.keep, false); });
       },
       at->second);
   });

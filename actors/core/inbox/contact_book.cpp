@@ -155,12 +155,6 @@ wire::contacts_page contact_book::page(const wire::list_contacts& x) const {
   return result;
 }
 
-bool is_to_forget(const record::contact& x, time_us now) {
-  constexpr std::chrono::microseconds patience = limits::contact_forgotten_after;
-  auto ended = is_open(x) ? x.since + request_for : x.since;
-  return x.state != state::contact && !x.blocked && now >= ended + patience.count();
-}
-
 wire::contact show_contact(const record::contact& x) {
   return {x.user, x.name, x.state, x.since, x.greeting, x.remark, x.blocked};
 }

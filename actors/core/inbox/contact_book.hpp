@@ -72,7 +72,4 @@ private:
 /// As its devices are shown it; points into `x`.
 wire::contact show_contact(const record::contact& x);
 
-/// Whether a book that reads this row now deletes it.
-bool is_to_forget(const record::contact& x, time_us now);
-
 } // namespace parley::core

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/inbox.hpp"
 
+#include "actors/core/base/ended_request.hpp"
 #include "actors/core/base/handlers.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"

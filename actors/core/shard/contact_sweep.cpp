@@ -1,6 +1,6 @@
 #include "actors/core/shard/contact_sweep.hpp"
 
-#include "actors/core/inbox/contact_book.hpp"
+#include "actors/core/base/ended_request.hpp"
 #include "schema/limits.hpp"
 
 namespace parley::core {

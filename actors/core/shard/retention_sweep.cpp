@@ -28,19 +28,19 @@ void retention_sweep::tick(moment now, actions& out) {
     {shard_, ++token_, {{keys::conversations(shard_, after_), limits::retention_page}}});
 }
 
-std::vector<conversation_id> retention_sweep::answered(const rows& found, const room_rules& rules,
-                                                       moment now, actions& out) {
+std::vector<conversation_id> retention_sweep::answered(const rows& found,
+                                                       const retention_rules& general,
+                                                       bool upgrading, moment now, actions& out) {
   if (found.token != token_ || found.code != ec::none)
     return {};
-  return page_.empty() ? look_at(found.results.front(), rules, now, out)
-                       : look_closer(found, rules.keep, now);
+  return page_.empty() ? look_at(found.results.front(), general, upgrading, now, out)
+                       : look_closer(found, general, now);
 }
 
 /// At a page of conversations.
 std::vector<conversation_id> retention_sweep::look_at(const std::vector<row>& rows,
-                                                      const room_rules& rules, moment now,
-                                                      actions& out) {
-  auto& general = rules.keep;
+                                                      const retention_rules& general,
+                                                      bool upgrading, moment now, actions& out) {
   auto last = rows.size() < limits::retention_page;
   last_of_page_ = last ? conversation_id{} : keys::conversation_at_end(rows.back().key.bytes());
   std::chrono::microseconds pause = limits::retention_page_every;
@@ -56,8 +56,7 @@ std::vector<conversation_id> retention_sweep::look_at(const std::vector<row>& ro
     auto made = what->created != 0;
     if ((made && is_over(oldest_of(*what), keep, now.trusted())) || is_due(what->due, now.trusted())
         || is_to_delete(*what, general.dissolved, now.trusted())
-        || has_old_greeting(what->pair, now.trusted())
-        || (needs_backfill(*what) && !rules.upgrading)) {
+        || has_old_greeting(what->pair, now.trusted()) || (needs_backfill(*what) && !upgrading)) {
       over.push_back(id);
     } else if (made && (keep.messages != 0 || what->first > 1)) {
       queries.push_back({.range = keys::messages(id, 0, UINT64_MAX), .last = true});

@@ -1,16 +1,16 @@
 #pragma once
 
 #include "actors/core/mail/actions.hpp"
-#include "actors/core/room/room_rules.hpp"
+#include "actors/core/timeline/retention.hpp"
 
 #include <vector>
 
 namespace parley::core {
 
 /// Finds the conversations of one shard with messages that are over, so that rooms which
-/// sleep are woken to let them go (core/room/retention_line.hpp), and those with other
-/// work: housekeeping or a backfill. Goes through all of them, a page
-/// at a time, once in limits::retention_sweep_every.
+/// sleep are woken to let them go (core/room/retention_line.hpp), and those that have
+/// housekeeping or a backfill to do. Goes through all of them, a page at a time, once in
+/// limits::retention_sweep_every.
 ///
 ///   tick -> load: conversations -> load: how far they go -> `found`
 class retention_sweep {
@@ -26,9 +26,10 @@ public:
   /// Reads the next page, if it is time.
   void tick(moment now, actions& out);
 
-  /// Those of a page that are to be woken.
-  std::vector<conversation_id> answered(const rows& found, const room_rules& rules, moment now,
-                                        actions& out);
+  /// Those of a page that are to be woken. `general`: what the deployment keeps.
+  /// `upgrading`: backfills have to wait.
+  std::vector<conversation_id> answered(const rows& found, const retention_rules& general,
+                                        bool upgrading, moment now, actions& out);
 
   /// Whether this answers the sweep.
   static bool asked(uint64_t token) noexcept {
@@ -40,8 +41,8 @@ public:
   }
 
 private:
-  std::vector<conversation_id> look_at(const std::vector<row>& rows, const room_rules& rules,
-                                       moment now, actions& out);
+  std::vector<conversation_id> look_at(const std::vector<row>& rows, const retention_rules& general,
+                                       bool upgrading, moment now, actions& out);
   std::vector<conversation_id> look_closer(const rows& found, const retention_rules& general,
                                            moment now);
 

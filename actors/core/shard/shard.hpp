@@ -1,7 +1,6 @@
 #pragma once
 
 #include "actors/core/mail/batches.hpp"
-#include "actors/core/room/room_rules.hpp"
 #include "actors/core/shard/contact_sweep.hpp"
 #include "actors/core/shard/residents.hpp"
 #include "actors/core/shard/retention_sweep.hpp"
@@ -182,7 +181,7 @@ public:
     hand_over();
   }
 
-  void take(const rows& x, const room_rules& rules) {
+  void take(const rows& x, const retention_rules& general, bool upgrading) {
     if (contact_sweep::asked(x.token)) {
       for (auto user : contacts_.answered(x, host_.now()))
         if (!inboxes_.find(user))
@@ -192,7 +191,7 @@ public:
     actions out;
     std::vector<conversation_id> found;
     if (retention_sweep::asked(x.token))
-      found = sweep_.answered(x, rules, host_.now(), out);
+      found = sweep_.answered(x, general, upgrading, host_.now(), out);
     else
       subscriptions_.answered(x, out);
     for (auto id : found)

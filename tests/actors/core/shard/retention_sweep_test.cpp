@@ -24,7 +24,8 @@ struct fixture {
   memory_store disk;
   moment now{1'700'000'000 * second, std::chrono::hours{5}};
   core::retention_sweep sweep{shard};
-  room_rules rules;
+  core::retention_rules general;
+  bool upgrading = false;
 
   fixture() {
     sweep.lead(now);
@@ -72,7 +73,7 @@ struct fixture {
           rows found{x.token, ec::none, {}};
           for (auto& query : x.queries)
             BOOST_REQUIRE(run_query(disk, query, found.results.emplace_back()).ok());
-          for (auto id : sweep.answered(found, rules, now, out))
+          for (auto id : sweep.answered(found, general, upgrading, now, out))
             result.push_back(id.low);
         }
       }
@@ -93,14 +94,14 @@ BOOST_AUTO_TEST_CASE(rooms_of_format_9_are_woken_when_all_nodes_are_upgraded) {
   old.noted = false;
   add(1, old, 1);
   add(2, made(10), 1);
-  rules.upgrading = true;
+  upgrading = true;
   BOOST_TEST(woken().empty());
-  rules.upgrading = false;
+  upgrading = false;
   BOOST_TEST(woken() == ids{1});
 }
 
 BOOST_AUTO_TEST_CASE(conversations_with_old_messages_are_woken) {
-  rules.keep = {{60, 0}};
+  general = {{60, 0}};
   add(1, made(100), 5);
   add(2, made(30), 5);
   auto cut = made(100);
@@ -114,7 +115,7 @@ BOOST_AUTO_TEST_CASE(conversations_with_old_messages_are_woken) {
 }
 
 BOOST_AUTO_TEST_CASE(nobody_is_woken_for_a_clock_that_leaps) {
-  rules.keep = {{60, 0}};
+  general = {{60, 0}};
   add(1, made(30), 5);
   now.wall += 3600 * second;
   now.leap = 3600 * second;
@@ -124,7 +125,7 @@ BOOST_AUTO_TEST_CASE(nobody_is_woken_for_a_clock_that_leaps) {
 }
 
 BOOST_AUTO_TEST_CASE(conversations_with_too_many_messages_are_woken) {
-  rules.keep = {{0, 10}};
+  general = {{0, 10}};
   add(1, made(1), 11);
   add(2, made(1), 10);
   auto cut = made(1);
@@ -151,7 +152,7 @@ BOOST_AUTO_TEST_CASE(conversations_with_something_to_reclaim_are_woken) {
 }
 
 BOOST_AUTO_TEST_CASE(where_nothing_is_left_nothing_is_over) {
-  rules.keep = {{60, 0}};
+  general = {{60, 0}};
   auto empty = made(100);
   empty.first = 6;
   empty.first_time = core::nothing_left;
@@ -163,7 +164,7 @@ BOOST_AUTO_TEST_CASE(where_nothing_is_left_nothing_is_over) {
 }
 
 BOOST_AUTO_TEST_CASE(the_largest_number_is_no_limit) {
-  rules.keep = {{0, UINT64_MAX}};
+  general = {{0, UINT64_MAX}};
   add(1, made(1), 11);
   BOOST_TEST(woken().empty());
 }
@@ -177,7 +178,7 @@ BOOST_AUTO_TEST_CASE(a_room_has_rules_of_its_own) {
 }
 
 BOOST_AUTO_TEST_CASE(all_pages_are_read_and_then_it_rests) {
-  rules.keep = {{60, 0}};
+  general = {{60, 0}};
   for (uint64_t i = 1; i <= 3 * limits::retention_page; ++i)
     add(i, made(100), 0);
   BOOST_TEST(woken().size() == 3 * limits::retention_page);
@@ -190,7 +191,7 @@ BOOST_AUTO_TEST_CASE(who_does_not_lead_looks_at_nothing) {
 }
 
 BOOST_AUTO_TEST_CASE(an_answer_that_is_late_counts_no_more) {
-  rules.keep = {{60, 0}};
+  general = {{60, 0}};
   add(1, made(100), 5);
   now.steady = sweep.next_deadline();
   actions out;
@@ -200,7 +201,7 @@ BOOST_AUTO_TEST_CASE(an_answer_that_is_late_counts_no_more) {
   BOOST_REQUIRE(run_query(disk, out.loads[0].queries[0], found.results[0]).ok());
   sweep.rest();
   sweep.lead(now);
-  BOOST_TEST(sweep.answered(found, rules, now, out).empty());
+  BOOST_TEST(sweep.answered(found, general, upgrading, now, out).empty());
 }
 
 BOOST_AUTO_TEST_SUITE_END()
