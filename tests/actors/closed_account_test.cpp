@@ -192,6 +192,10 @@ BOOST_FIXTURE_TEST_CASE(notices_of_a_deleted_room_lose_sender_and_title, governe
   write("bob", room, "hello");
   does("bob", wire::change_room{room, wire::room_change::dissolve});
   BOOST_REQUIRE(rows_with(*disk, "bob").find('n') != std::string::npos);
+  let_pass(15min);
+  auto dissolved = record::decode<record::conversation>(*read_row(*disk, keys::conversation(room)));
+  dissolved->dissolved_at = 1; // The wall clock is real.
+  put(keys::conversation(room), record::encode(*dissolved));
   let_pass(3 * limits::retention_sweep_every);
   BOOST_TEST(rows_with(*disk, words) == "");
   BOOST_TEST(rows_with(*disk, "bob").find('n') == std::string::npos);

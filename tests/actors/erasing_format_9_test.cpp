@@ -63,7 +63,7 @@ BOOST_FIXTURE_TEST_CASE(rooms_that_the_user_was_never_in_lose_the_name, old_town
   does("admin", wire::change_members{make_room(4, {}), {"bob"}, wire::member_change::ban});
   upgrade();
   delete_bob();
-  BOOST_REQUIRE(rows_with(*disk, "bob") != "");
+  BOOST_REQUIRE(!rows_with(*disk, "bob").empty());
   let_pass(all_sweeps);
   BOOST_TEST(rows_with(*disk, "bob") == "");
 }
