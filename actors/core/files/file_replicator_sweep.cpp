@@ -57,7 +57,7 @@ void file_replicator::sweep() {
     if (!read.ok())
       return; // What cannot be read is no reason to delete.
     for (auto& [user, kept] : unnamed) {
-      if (!is_long_banned(kept.file.hash_bytes(), shard))
+      if (!banned_since(kept.file.hash_bytes(), shard))
         wanted.try_emplace(std::string{kept.file.hash_bytes()}, kept.file, shard);
       if (leads && now_.trusted() >= kept.since + rules_.grace.count())
         out_->inboxes.push_back({user, unneeded_file{kept.file.id()}});

@@ -440,6 +440,9 @@ BOOST_AUTO_TEST_CASE(a_banned_file_has_a_short_grace_once_nothing_names_it) {
   write_row(file, 0);
   ban_since(static_cast<uint64_t>(now.wall));
   BOOST_TEST(at(1).files->has(file));
+  BOOST_REQUIRE(at(1).file_replicator->erase(file.hash_bytes()).ok());
+  sweep();
+  BOOST_TEST((!at(1).files->has(file) && at(2).files->has(file))); // It is not fetched back.
   ban_since(1);
   for (auto& x : nodes)
     BOOST_TEST((!x.files->has(file) && !x.files->length({ada, file})));
