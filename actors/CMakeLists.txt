@@ -109,6 +109,7 @@ add_library(parley_core STATIC
   core/shard/outbox_relay_broadcast.cpp
   core/shard/retention_sweep.cpp
   core/shard/subscriptions.cpp
+  core/shard/sweep_pager.cpp
   core/shard/watchers.cpp
   core/telemetry/meters.cpp
   core/telemetry/tracer.cpp

@@ -49,6 +49,7 @@ parley_test(NAME core_test
           core/session/session_test.cpp core/session/turnstile_test.cpp
           core/shard/outbox_relay_broadcast_test.cpp core/shard/outbox_relay_order_test.cpp
           core/shard/retention_sweep_test.cpp
+          core/shard/sweep_pager_test.cpp
           core/shard/shard_test.cpp core/shard/subscriptions_test.cpp core/shard/watchers_test.cpp
           core/telemetry/line_rates_test.cpp core/telemetry/meters_test.cpp
           core/telemetry/tracer_test.cpp core/timeline/visibility_test.cpp

@@ -1,8 +1,7 @@
 #pragma once
 
-#include "actors/core/mail/actions.hpp"
+#include "actors/core/shard/sweep_pager.hpp"
 
-#include <optional>
 #include <vector>
 
 namespace parley::core {
@@ -13,16 +12,19 @@ namespace parley::core {
 /// limits::contact_sweep_every.
 class contact_sweep {
 public:
-  explicit contact_sweep(shard_id shard) : shard_(shard) {
-    // nop
-  }
+  explicit contact_sweep(shard_id shard);
 
   /// This node leads the shard from now on, or does not.
   void lead(moment now);
-  void rest();
+
+  void rest() {
+    pager_.rest();
+  }
 
   /// Reads the next page, if it is time.
-  void tick(moment now, actions& out);
+  void tick(moment now, actions& out) {
+    pager_.tick(now, out);
+  }
 
   /// Those of a page who are to be woken.
   std::vector<user_id> answered(const rows& found, moment now);
@@ -33,17 +35,14 @@ public:
   }
 
   std::chrono::microseconds next_deadline() const noexcept {
-    return next_at_;
+    return pager_.next_deadline();
   }
 
 private:
   /// Beyond those of the retention sweep.
   static constexpr uint64_t first_token = uint64_t{3} << 62;
 
-  shard_id shard_;
-  std::chrono::microseconds next_at_ = never;
-  std::optional<key_range> rest_; ///< Nothing: the next page is the first.
-  uint64_t token_ = first_token;
+  sweep_pager pager_;
 };
 
 } // namespace parley::core

@@ -3,35 +3,22 @@
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
 
-#include <algorithm>
-
 namespace parley::core {
 
-void retention_sweep::lead(moment now) {
-  constexpr std::chrono::microseconds whole = limits::retention_sweep_every;
-  after_ = {};
-  next_at_ = now.steady + whole * (shard_.value + 1) / shard_count;
-}
-
-void retention_sweep::rest() {
-  next_at_ = never;
-  page_.clear();
-  ++token_;
+retention_sweep::retention_sweep(shard_id shard)
+    : pager_(shard, keys::conversations(shard, {}), limits::retention_sweep_every, first_token) {
+  // nop
 }
 
 void retention_sweep::tick(moment now, actions& out) {
-  if (now.steady < next_at_)
-    return;
-  page_.clear();
-  next_at_ = now.steady + limits::ask_again_after; // If no answer comes.
-  out.loads.push_back(
-    {shard_, ++token_, {{keys::conversations(shard_, after_), limits::retention_page}}});
+  if (pager_.tick(now, out))
+    page_.clear();
 }
 
 std::vector<conversation_id> retention_sweep::answered(const rows& found,
                                                        const retention_rules& general,
                                                        bool upgrading, moment now, actions& out) {
-  if (found.token != token_ || found.code != ec::none)
+  if (!pager_.awaits(found))
     return {};
   return page_.empty() ? look_at(found.results.front(), general, upgrading, now, out)
                        : look_closer(found, general, now);
@@ -41,10 +28,7 @@ std::vector<conversation_id> retention_sweep::answered(const rows& found,
 std::vector<conversation_id> retention_sweep::look_at(const std::vector<row>& rows,
                                                       const retention_rules& general,
                                                       bool upgrading, moment now, actions& out) {
-  auto last = rows.size() < limits::retention_page;
-  last_of_page_ = last ? conversation_id{} : keys::conversation_at_end(rows.back().key.bytes());
-  std::chrono::microseconds pause = limits::retention_page_every;
-  next_at_ = now.steady + (last ? limits::retention_sweep_every : pause);
+  pager_.take(rows);
   std::vector<conversation_id> over;
   std::vector<query> queries;
   for (auto& row : rows) {
@@ -64,13 +48,10 @@ std::vector<conversation_id> retention_sweep::look_at(const std::vector<row>& ro
       page_.push_back({id, *std::move(what)});
     }
   }
-  if (queries.empty()) {
-    after_ = last_of_page_;
-  } else {
-    then_ = next_at_;
-    next_at_ = now.steady + limits::ask_again_after; // If no answer comes, the page again.
-    out.loads.push_back({shard_, ++token_, std::move(queries)});
-  }
+  if (queries.empty())
+    pager_.turn(now);
+  else
+    pager_.ask(std::move(queries), now, out);
   return over;
 }
 
@@ -78,8 +59,7 @@ std::vector<conversation_id> retention_sweep::look_at(const std::vector<row>& ro
 std::vector<conversation_id>
 retention_sweep::look_closer(const rows& found, const retention_rules& general, moment now) {
   std::vector<conversation_id> over;
-  next_at_ = std::max(then_, now.steady);
-  after_ = last_of_page_;
+  pager_.turn(now);
   for (size_t i = 0; i < page_.size() && 2 * i + 1 < found.results.size(); ++i) {
     auto& [id, what] = page_[i];
     auto& last = found.results[2 * i];

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/core/mail/actions.hpp"
+#include "actors/core/shard/sweep_pager.hpp"
 #include "actors/core/timeline/retention.hpp"
 
 #include <vector>
@@ -15,13 +15,16 @@ namespace parley::core {
 ///   tick -> load: conversations -> load: how far they go -> `found`
 class retention_sweep {
 public:
-  explicit retention_sweep(shard_id shard) : shard_(shard) {
-    // nop
+  explicit retention_sweep(shard_id shard);
+
+  /// This node leads the shard from now on, or does not.
+  void lead(moment now) {
+    pager_.lead(now);
   }
 
-  /// This node leads the shard from now on, or does not. Shards begin one after another.
-  void lead(moment now);
-  void rest();
+  void rest() {
+    pager_.rest();
+  }
 
   /// Reads the next page, if it is time.
   void tick(moment now, actions& out);
@@ -37,7 +40,7 @@ public:
   }
 
   std::chrono::microseconds next_deadline() const noexcept {
-    return next_at_;
+    return pager_.next_deadline();
   }
 
 private:
@@ -54,13 +57,8 @@ private:
     record::conversation what;
   };
 
-  shard_id shard_;
-  std::chrono::microseconds next_at_ = never;
-  conversation_id after_;
-  std::vector<candidate> page_;      ///< Of which it is asked how far they go ...
-  std::chrono::microseconds then_{}; ///< ... before the next one, which comes then ...
-  conversation_id last_of_page_;     ///< ... and begins behind this one.
-  uint64_t token_ = first_token;
+  sweep_pager pager_;
+  std::vector<candidate> page_; ///< Of which it is asked how far they go.
 };
 
 } // namespace parley::core
