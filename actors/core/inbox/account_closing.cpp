@@ -154,11 +154,9 @@ std::vector<record::outbox> account_closing::farewells() const {
 }
 
 record::wipe account_closing::wipe() const {
-  return {.by = std::string{service_name},
-          .users = {state_.id},
-          .until = wire::for_ever,
-          .forget = true,
-          .all_words = true};
+  auto order = all_words_of(state_.id, 0);
+  order.forget = true;
+  return order;
 }
 
 /// The notices for the user and the events about them lie in the user's shard.

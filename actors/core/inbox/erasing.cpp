@@ -30,14 +30,6 @@ std::vector<record::outbox> wipes_in(const std::vector<conversation_id>& all,
   return rows;
 }
 
-record::wipe all_words_of(user_id user, time_us since) {
-  return {.by = std::string{service_name},
-          .users = {user},
-          .since = since,
-          .until = wire::for_ever,
-          .all_words = true};
-}
-
 bool is_news_for(const record::outbox& x, user_id user) {
   return std::ranges::count(x.members, user, &record::membership::user) != 0
          || std::ranges::count(x.invited, user) != 0;
@@ -58,6 +50,14 @@ bool is_erasure(const row& x) {
 }
 
 } // namespace
+
+record::wipe all_words_of(user_id user, time_us since) {
+  return {.by = std::string{service_name},
+          .users = {user},
+          .since = since,
+          .until = wire::for_ever,
+          .all_words = true};
+}
 
 std::function<void()> put_outbox(inbox_state& state, std::vector<record::outbox> rows,
                                  effect& change) {

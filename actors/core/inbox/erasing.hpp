@@ -9,6 +9,9 @@
 
 namespace parley::core {
 
+/// The order to erase all that a user has written since then.
+record::wipe all_words_of(user_id user, time_us since);
+
 /// Numbers outbox rows of this inbox, and puts them into `change`. They stand in the user's shard,
 /// under the user's id, which no conversation has. What is given tells the relay of them; call it
 /// once they are durable.

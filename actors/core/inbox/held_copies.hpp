@@ -45,7 +45,7 @@ private:
   inbox_state& state_;
   inbox_io& io_;
   std::vector<order> orders_;
-  erased_words erased_; ///< By those.
+  erased_words erased_; ///< What `orders_` erase, together.
   bool searching_ = false;
 };
 

@@ -29,8 +29,7 @@ bool is_heard(const record::pair::side& x) {
 }
 
 void settle_if_old(record::pair::side& x, time_us now) {
-  constexpr std::chrono::microseconds patience = limits::contact_request_for;
-  if (x.asked != 0 && now >= x.asked + patience.count())
+  if (has_run_out(x, now))
     settle(x);
 }
 

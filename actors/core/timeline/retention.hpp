@@ -23,10 +23,15 @@ inline bool needs_backfill(const record::conversation& x) noexcept {
   return x.kind != wire::conversation_kind::direct && !x.noted;
 }
 
+/// Whether this side has asked to be a contact, and the time for an answer is over.
+inline bool has_run_out(const record::pair::side& x, time_us now) noexcept {
+  constexpr std::chrono::microseconds patience = limits::contact_request_for;
+  return x.asked != 0 && now >= x.asked + patience.count();
+}
+
 /// Whether it is a contact request of format 9 that has run out. Erasing cannot find its greeting.
 inline bool is_old_greeting(const record::pair::side& x, time_us now) noexcept {
-  constexpr std::chrono::microseconds patience = limits::contact_request_for;
-  return !x.greeting.empty() && !x.addressee && !x.unspoken && now >= x.asked + patience.count();
+  return has_run_out(x, now) && !x.greeting.empty() && !x.addressee && !x.unspoken;
 }
 
 inline bool has_old_greeting(const record::pair& x, time_us now) noexcept {
