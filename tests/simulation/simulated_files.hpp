@@ -2,8 +2,8 @@
 
 #include "actors/core/files/file_replicator.hpp"
 #include "tests/simulation/scene.hpp"
-#include "tests/simulation/scratch_dir.hpp"
 #include "tests/simulation/simulated_shard.hpp"
+#include "tests/support/temp_dir.hpp"
 
 #include <memory>
 #include <optional>
@@ -83,7 +83,7 @@ private:
   }
 
   Node& node_;
-  scratch_dir directory_;
+  testing::temp_dir directory_{testing::fastest_temp_path()};
   std::unique_ptr<file_store> store_;
   std::optional<core::file_replicator> core_;
 };

@@ -4,14 +4,24 @@
 #include <filesystem>
 #include <stdexcept>
 #include <string>
+#include <unistd.h>
 
 namespace parley::testing {
+
+/// A parent for directories, in memory if possible: syncs are free there.
+inline std::filesystem::path fastest_temp_path() {
+  return ::access("/dev/shm", W_OK) == 0 ? "/dev/shm" : std::filesystem::temp_directory_path();
+}
 
 /// A fresh directory that goes with everything in it.
 class temp_dir {
 public:
-  temp_dir() {
-    auto pattern = (std::filesystem::temp_directory_path() / "parley-node-XXXXXX").string();
+  temp_dir() : temp_dir(std::filesystem::temp_directory_path()) {
+    // nop
+  }
+
+  explicit temp_dir(const std::filesystem::path& parent) {
+    auto pattern = (parent / "parley-node-XXXXXX").string();
     if (::mkdtemp(pattern.data()) == nullptr)
       throw std::runtime_error("no temporary directory");
     path_ = pattern;
