@@ -47,7 +47,7 @@ suite("the list", fixture.stop, () => {
     const ada = await fixture.signedIn("ada");
     const rows = ada.page.locator(".row");
     await becomes(() => ada.page.title(), "(1) Parley");
-    assert.equal(await rows.count(), 30);
+    assert.equal(await rows.count(), 20);
     await ada.button("showMore").scrollIntoViewIfNeeded();
     await rows.nth(35).waitFor();
     await ada.field("filterChats").fill("BO");

@@ -4,8 +4,11 @@ import { preferences, setPreference } from "../state/preferences.js";
 import { pageError } from "../texts/index.js";
 import { icons } from "../ui/icon.js";
 
-export function showUnread(count: number): void {
+export function showUnreadInTitle(count: number): void {
   document.title = count > 0 ? `(${count}) Parley` : "Parley";
+}
+
+export function showUnreadInIcon(count: number): void {
   const badge = '<circle cx="15" cy="9" r="9" fill="#d12f2f"/><text x="15" y="13.5" fill="#fff" font-size="13" '
     + `font-family="sans-serif" font-weight="700" text-anchor="middle">${count > 9 ? "9+" : count}</text>`;
   const svg = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24">'

@@ -83,7 +83,8 @@ export function More({ count, load }: { count: number; load: () => void }) {
   return <button ref={button} class="link" onClick={load}>{t("showMore")}</button>;
 }
 
-const rowsAtOnce = 30;
+/** So many chats fill a window of 1,200 pixels. */
+const rowsAtOnce = 20;
 
 /** A list that renders its rows as the user scrolls. `loadMore` is given while the node has more items. */
 export function LongList<Item>({ items, row, loadMore }:
