@@ -33,6 +33,11 @@ bool feed::is_paused() const noexcept {
   return hook_.off || io_.now.steady < receiver_.try_at();
 }
 
+/// One ticket is enough to find out whether a receiver still fails.
+bool feed::has_room_for_announcement() const noexcept {
+  return tickets_.size() < (receiver_.fails() ? 1 : limits::webhook_sources);
+}
+
 void feed::add(events_wait x) {
   auto is_stale = x.asked && x.in && !backlog_.settle(x.source);
   if (is_stale || count_of(x) == 0)
@@ -45,8 +50,7 @@ void feed::add(events_wait x) {
       queued_events_ += count_of(x) - count_of(known.what);
       known.what = std::move(x);
     }
-  } else if (is_paused()
-             || (!x.asked && x.letter == 0 && tickets_.size() >= limits::webhook_sources)) {
+  } else if (is_paused() || (!x.asked && x.letter == 0 && !has_room_for_announcement())) {
     backlog_.mark(shard_of(x.source));
   } else {
     tickets_.emplace(id, ticket{std::move(x)});

@@ -19,7 +19,7 @@ namespace parley::core {
 ///
 /// A conversation or person has one ticket, so their events are never in two requests at a time.
 /// After a page it goes to the end of the queue. Rows are read just before a request leaves, and a
-/// receiver that fails has no tickets at all: what waits for it is on the disk alone.
+/// receiver that fails has tickets only for its next try: what waits for it is on the disk.
 class feed {
 public:
   feed(const webhook& hook, dispatcher_io& io);
@@ -84,6 +84,7 @@ private:
   using request_ptr = std::shared_ptr<request>;
 
   bool is_paused() const noexcept;
+  bool has_room_for_announcement() const noexcept;
   bool may_begin() const noexcept;
   void enqueue(const ticket_id& id, bool first = false);
   void drop(const ticket_id& id);

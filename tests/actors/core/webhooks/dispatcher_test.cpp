@@ -105,6 +105,24 @@ BOOST_FIXTURE_TEST_CASE(an_hour_without_the_receiver_costs_no_memory_and_no_even
   BOOST_TEST(taken.size() == chats + 1);
 }
 
+BOOST_FIXTURE_TEST_CASE(events_stay_on_the_disk_while_a_failed_receiver_is_tried_again, world) {
+  constexpr size_t chats = 2 * limits::webhook_page_rows;
+  add_webhook();
+  answer_with(503);
+  write(0);
+  pass(500ms);
+  BOOST_REQUIRE(tries.size() == 1u);
+  now.steady += 2 * limits::webhook_pauses.front();
+  for (size_t i = 0; i < chats; ++i)
+    write(i);
+  run();
+  BOOST_TEST(most_open <= limits::webhook_page_rows);
+  answer_with(204);
+  pass(10s);
+  BOOST_TEST(judge() == 0u);
+  BOOST_TEST(taken.size() == chats + 1);
+}
+
 BOOST_FIXTURE_TEST_CASE(more_conversations_than_it_holds_all_get_their_turn, world) {
   add_webhook();
   for (size_t i = 0; i < limits::webhook_sources + 300; ++i)
