@@ -33,9 +33,9 @@ bool feed::is_paused() const noexcept {
   return hook_.off || io_.now.steady < receiver_.try_at();
 }
 
-/// One ticket is enough to find out whether a receiver still fails.
-bool feed::has_room_for_announcement() const noexcept {
-  return tickets_.size() < (receiver_.fails() ? 1 : limits::webhook_sources);
+/// Of tickets or requests. One is enough to find out whether a receiver still fails.
+size_t feed::limit(size_t usual) const noexcept {
+  return receiver_.fails() ? 1 : usual;
 }
 
 void feed::add(events_wait x) {
@@ -50,7 +50,8 @@ void feed::add(events_wait x) {
       queued_events_ += count_of(x) - count_of(known.what);
       known.what = std::move(x);
     }
-  } else if (is_paused() || (!x.asked && x.letter == 0 && !has_room_for_announcement())) {
+  } else if (is_paused()
+             || (!x.asked && x.letter == 0 && tickets_.size() >= limit(limits::webhook_sources))) {
     backlog_.mark(shard_of(x.source));
   } else {
     tickets_.emplace(id, ticket{std::move(x)});
@@ -82,7 +83,7 @@ void feed::drop_queue() {
 /// The nodes share the requests as they share the shards.
 bool feed::may_begin() const noexcept {
   auto share = std::max<size_t>(limits::webhook_requests * io_.led.count() / shard_count, 1);
-  return !queue_.empty() && requests_ < (receiver_.fails() ? 1 : share);
+  return !queue_.empty() && requests_ < limit(share);
 }
 
 std::chrono::microseconds feed::deadline() const {
@@ -100,8 +101,7 @@ std::chrono::microseconds feed::deadline() const {
 void feed::go_on() {
   while (deadline() <= io_.now.steady)
     begin();
-  auto most = receiver_.fails() ? 1 : limits::webhook_sources + 1;
-  if (!is_paused() && tickets_.size() < most)
+  if (!is_paused() && tickets_.size() < limit(limits::webhook_sources + 1))
     backlog_.go_on();
 }
 

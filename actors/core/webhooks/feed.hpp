@@ -84,7 +84,7 @@ private:
   using request_ptr = std::shared_ptr<request>;
 
   bool is_paused() const noexcept;
-  bool has_room_for_announcement() const noexcept;
+  size_t limit(size_t usual) const noexcept;
   bool may_begin() const noexcept;
   void enqueue(const ticket_id& id, bool first = false);
   void drop(const ticket_id& id);
