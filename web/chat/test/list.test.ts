@@ -50,6 +50,8 @@ suite("the list", fixture.stop, () => {
     assert.equal(await rows.count(), 20);
     await ada.button("showMore").scrollIntoViewIfNeeded();
     await rows.nth(35).waitFor();
+    await ada.button("showMore").scrollIntoViewIfNeeded();
+    await rows.nth(45).waitFor(); // The node's first page has 40.
     await ada.field("filterChats").fill("BO");
     await becomes(() => rows.locator("small").allTextContents(), ["the oldest"]);
   });
