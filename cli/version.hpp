@@ -2,7 +2,8 @@
 
 namespace parley {
 
-/// Of all programs. CMakeLists.txt and debian/changelog have it too.
-inline constexpr auto version = "0.1.0";
+/// The version of all programs, with the commit that they were built from: "0.3.0+632a4425".
+/// A build that knows no commit has the number alone. cli/version.cmake writes the definition.
+extern const char* const version;
 
 } // namespace parley
