@@ -116,7 +116,7 @@ http_answer head_of(const wire::file& x) {
           {{"Content-Type", is_shown ? std::string{x.type} : "application/octet-stream"},
            {"Content-Disposition", (is_shown ? "inline; " : "attachment; ") + name_field(x.name)},
            {"Content-Security-Policy", "sandbox; default-src 'none'"},
-           {"Cache-Control", "private, max-age=600"},
+           {"Cache-Control", "no-store"}, // A cache would outlast the logout, and the user.
            {"Referrer-Policy", "no-referrer"},
            {"Accept-Ranges", "bytes"},
            {"ETag", "\"" + to_hex(x.hash) + "\""}}};
