@@ -135,8 +135,10 @@ inline constexpr size_t edited_per_page = 16;
 /// Messages that one request hides; each costs a row.
 inline constexpr size_t hidden_per_request = 256;
 
-/// Different terms of a message that are indexed; each costs a row.
-inline constexpr size_t terms_per_message = 256;
+/// Different words of a message that are indexed; each costs a row. A text of full length has
+/// fewer, unless folding expands its letters. So many terms share one append.
+inline constexpr size_t terms_per_message = 6000;
+inline constexpr size_t terms_per_append = 512;
 
 /// Of a search: bytes of its text, its terms, messages in an answer, and postings of a
 /// term that one request looks at.
@@ -475,6 +477,14 @@ inline constexpr size_t conversations_per_user = 10'000;
 /// no copy of what let the user in can be on its way.
 inline constexpr auto left_known_for = 1min;
 
+/// Conversations outside a user's list that have the user's name; each is a row that erasing reads.
+/// Beyond that only contacts and services can name the user in another one.
+inline constexpr size_t unlisted_per_user = 50'000;
+
+/// Users of whom a room remembers that they gave it a title before. Beyond that, erasing anybody
+/// erases the earlier titles.
+inline constexpr size_t earlier_titles = 256;
+
 /// Conversations that a user pins: who has more on top finds none of them.
 inline constexpr size_t pins_per_user = 100;
 
@@ -620,6 +630,10 @@ inline constexpr auto inbox_idle = 10s;
 /// for so long, unless what it waits for comes sooner: others need not wait for it.
 inline constexpr size_t conversations_at_once = 500;
 inline constexpr auto conversations_pause = 100ms;
+
+/// For a client without a connection, further pages of the list keep the order of the first one for
+/// so long. Finding the order asks every conversation.
+inline constexpr auto list_order_kept = 60s;
 
 /// Receipts of one member of a direct chat are sent at most this often ...
 inline constexpr auto receipt_every = 100ms;
@@ -875,6 +889,17 @@ inline constexpr auto moderator_lock_max = 30 * 24h;
 /// Wipes that a room has in memory; others are ordered again.
 inline constexpr size_t wipes_per_room = 64;
 
+/// Messages that a wipe recalls together, with one sync; requests wait meanwhile.
+inline constexpr size_t recalls_at_once = 32;
+
+/// Conversations that one outbox relay has ordered to wipe, and waits for; each is awake. Further
+/// orders stay on the disk. Orders for a single conversation have as many places again.
+inline constexpr size_t wipes_per_relay = 1024;
+
+/// Orders to erase copies that the holder in a shard has in memory, some 200 bytes each. The relay
+/// repeats the others.
+inline constexpr size_t copy_orders = 16'384;
+
 // -- passwords --------------------------------------------------------------------
 
 /// Argon2id, OWASP's first choice for servers (Password Storage Cheat Sheet):
@@ -952,10 +977,11 @@ inline constexpr size_t webhook_users = 8;
 inline constexpr size_t webhook_kinds = 8;
 inline constexpr size_t webhook_patterns = 24;
 
-/// One request: what web frameworks take without being told. Those of `parleyctl webhook listen`
-/// come from all nodes in one frame.
+/// One request: Express takes 100 KB unless it is told more. After a 413 the bytes are halved, down
+/// to the least. Requests of `parleyctl webhook listen` come from all nodes in one frame.
 inline constexpr size_t webhook_batch_events = 100;
-inline constexpr size_t webhook_batch_bytes = 256 << 10;
+inline constexpr size_t webhook_batch_bytes = 96 << 10;
+inline constexpr size_t webhook_batch_bytes_least = 2 << 10;
 inline constexpr size_t listener_batch_bytes = 32 << 10;
 
 /// Events wait so long for others. One may just miss its turn, so none waits more than twice that.
@@ -967,6 +993,10 @@ inline constexpr size_t webhook_requests = 8;
 /// A receiver has so long, and so much of its answer is read.
 inline constexpr auto webhook_answer_within = 15s;
 inline constexpr size_t webhook_answer_bytes = 64 << 10;
+
+/// A receiver that refuses so many single events in a row is at fault itself: a wrong secret gets
+/// the same status as a bad event.
+inline constexpr size_t webhook_refusals = 10;
 
 /// Pauses after failures, give or take a fifth; the last one repeats. `Retry-After` may ask for
 /// more, but not for ever.
