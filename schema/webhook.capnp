@@ -12,6 +12,8 @@ struct Webhooks {
   version @0 :UInt64;
   lastId @1 :UInt64;
   all @2 :List(Webhook);
+  restored @3 :Int64;
+  # When the oldest backup was made that this data came back from; 0: none. Later events have their time in their id.
 }
 
 struct Webhook {

@@ -57,12 +57,14 @@ bool webhooks::wants(event_type x) const noexcept {
   return std::ranges::any_of(all, [x](const webhook& each) { return each.wants(x); });
 }
 
-std::string event_id(event_source of, uint64_t number) {
+std::string event_id(event_source of, uint64_t number, time_us time, time_us restored) {
   auto kind = (number & event_of_log) != 0      ? "/log/"
               : (number & event_of_person) != 0 ? "/user/"
               : (number & event_of_loss) != 0   ? "/lost/"
                                                 : "/";
-  return in_hex(of) + kind + std::to_string(number % event_of_loss);
+  auto id = in_hex(of) + kind + std::to_string(number % event_of_loss);
+  auto may_repeat = restored != 0 && time > restored && (number & event_of_person) == 0;
+  return may_repeat ? id + "/" + std::to_string(time) : id;
 }
 
 } // namespace parley

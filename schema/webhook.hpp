@@ -71,6 +71,7 @@ struct webhooks {
   uint64_t version = 0; ///< Rises with each change.
   webhook_id last_id{};
   std::vector<webhook> all{};
+  time_us restored = 0; ///< When the oldest backup was made that this data came back from; 0: none.
 
   const webhook* find(webhook_id id) const noexcept;
 
@@ -127,7 +128,8 @@ inline constexpr uint64_t event_of_person = uint64_t{1} << 62; ///< A time.
 inline constexpr uint64_t event_of_loss = uint64_t{1} << 61;   ///< The first seq that was lost.
 
 /// As receivers see it: SOURCE/SEQ, SOURCE/log/ENTRY, SOURCE/user/TIME or SOURCE/lost/SEQ.
-std::string event_id(event_source of, uint64_t number);
+/// A restore gives numbers out a second time, so an event after `restored` has /TIME behind that.
+std::string event_id(event_source of, uint64_t number, time_us time, time_us restored);
 
 frame encode(const webhooks& x);
 frame encode(const std::vector<webhook_place>& xs);

@@ -81,6 +81,7 @@ frame encode(const webhooks& x) {
   return build<webhook_schema::Webhooks>([&x](auto root) {
     root.setVersion(x.version);
     root.setLastId(x.last_id.value);
+    root.setRestored(x.restored);
     auto all = root.initAll(count_of(x.all));
     for (capnp::uint i = 0; i < all.size(); ++i)
       write_webhook(all[i], x.all[i]);
@@ -89,7 +90,7 @@ frame encode(const webhooks& x) {
 
 webhooks_ptr decode_webhooks(std::string_view bytes) {
   auto read = with_root<webhook_schema::Webhooks>(bytes, [](auto root) -> std::optional<webhooks> {
-    webhooks result{root.getVersion(), {root.getLastId()}};
+    webhooks result{root.getVersion(), {root.getLastId()}, {}, root.getRestored()};
     for (auto x : root.getAll())
       result.all.push_back(read_webhook(x));
     return result;

@@ -77,7 +77,7 @@ void webhook_book::execute(uint64_t ticket, const dead_letters& x) {
       if (!letter)
         continue;
       letters->push_back({"id",
-                          event_id(at.source, at.number),
+                          event_id(at.source, at.number, letter->time, own_->restored),
                           {{"refused", fact::moment{letter->refused}},
                            {"type", name_of(letter->type)},
                            {"status", letter->status}}});

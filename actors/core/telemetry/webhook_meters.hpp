@@ -13,7 +13,7 @@ struct webhook_figures {
   uint64_t delivered = 0;
   uint64_t retried = 0; ///< Were in a request that failed.
   uint64_t refused = 0; ///< Became dead letters.
-  uint64_t lost = 0;    ///< Were deleted before their turn.
+  uint64_t lost = 0;    ///< Were deleted before their turn, or as dead letters.
   durations requests{};
 
   uint64_t waiting = 0; ///< Conversations, and events about people.

@@ -109,7 +109,7 @@ void census::take_event(const row& x, bool is_letter) {
   if (is_letter)
     time = decode_stored_event(x.value.bytes()).value_or(stored_event{}).refused;
   auto is_over = time + kept.count() <= io_.now.trusted();
-  if (is_over && !is_letter)
+  if (is_over && !hooks_->was_removed(named.webhook))
     io_.meters.add(&webhook_figures::lost);
   if (is_over || hooks_->was_removed(named.webhook))
     litter_.erase(x.key);
@@ -131,8 +131,10 @@ void census::note_waiting(webhook_id id, time_us since) {
 void census::end_shard() {
   for (auto& [id, all] : std::exchange(letters_, {})) {
     std::ranges::sort(all, std::greater{});
-    for (; all.size() > limits::dead_letters_kept; all.pop_back())
+    for (; all.size() > limits::dead_letters_kept; all.pop_back()) {
       litter_.erase(all.back().second);
+      io_.meters.add(&webhook_figures::lost);
+    }
     counts_[id].failed += all.size();
   }
 }

@@ -118,6 +118,7 @@ void dispatcher::on(const shard_led& x) {
 void dispatcher::on(const webhooks_ptr& x) {
   if (!take_newer(hooks_, x))
     return;
+  io_.restored = hooks_->restored;
   std::erase_if(feeds_, [this](const auto& known) {
     auto is_gone = hooks_->find(known.first) == nullptr;
     if (is_gone)

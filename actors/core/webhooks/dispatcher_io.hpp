@@ -27,7 +27,8 @@ public:
   moment now;
   webhook_actions* out = nullptr;
 
-  shard_set led; ///< By this node.
+  shard_set led;        ///< By this node.
+  time_us restored = 0; ///< As webhooks::restored.
   webhook_meters& meters;
 
   /// Of a shard that this node leads.

@@ -11,9 +11,9 @@ constexpr std::string_view batch_end = "]}";
 
 } // namespace
 
-event_batch::event_batch(time_us now, size_t most_events, size_t most_bytes)
+event_batch::event_batch(time_us now, size_t most_events, size_t most_bytes, time_us restored)
     : body_(R"({"type":"batch","timestamp":")" + wire::to_timestamp(now) + R"(","data":[)"),
-      most_events_(most_events), most_bytes_(most_bytes) {
+      most_events_(most_events), most_bytes_(most_bytes), restored_(restored) {
   // nop
 }
 
@@ -22,10 +22,10 @@ size_t event_batch::begin(const heading& x) {
   body_ += size_ == 0 ? R"({"id":")" : R"(,{"id":")";
   if (size_ == 0 || x.source != last_.source)
     source_in_hex_ = in_hex(x.source);
-  if (x.number < event_of_loss)
+  if (x.number < event_of_loss && restored_ == 0)
     wire::append_number(body_.append(source_in_hex_) += '/', x.number);
   else
-    body_ += event_id(x.source, x.number);
+    body_ += event_id(x.source, x.number, x.time, restored_);
   body_.append(R"(","type":")").append(name_of(x.type));
   wire::append_number(body_ += R"(","time":)", static_cast<uint64_t>(x.time));
   body_ += R"(,"data":{)";

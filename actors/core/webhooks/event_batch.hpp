@@ -17,8 +17,8 @@ public:
     time_us time = 0;
   };
 
-  /// One event fits whatever its size.
-  event_batch(time_us now, size_t most_events, size_t most_bytes);
+  /// One event fits whatever its size. `restored` is webhooks::restored.
+  event_batch(time_us now, size_t most_events, size_t most_bytes, time_us restored = 0);
 
   /// `data` appends the members of its data to a text. False if the event does not fit; no later
   /// one does then.
@@ -48,6 +48,7 @@ private:
   std::string body_;
   size_t most_events_;
   size_t most_bytes_;
+  time_us restored_;
   size_t size_ = 0;
   bool full_ = false;
   heading last_;

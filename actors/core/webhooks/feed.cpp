@@ -18,6 +18,7 @@ void feed::follow(const webhook& hook) {
     return;
   hook_ = hook;
   receiver_ = {}; // The change may be the cure.
+  batch_bytes_ = limits::webhook_batch_bytes;
   if (hook_.off)
     drop_queue();
 }
@@ -152,8 +153,8 @@ void feed::load(const request_ptr& x, const std::vector<size_t>& parts) {
 void feed::send(const request_ptr& x) {
   auto alone = tickets_.at(x->parts.front().id).alone;
   event_batch batch{io_.now.wall, alone ? 1 : limits::webhook_batch_events,
-                    hook_.url == listener_url ? limits::listener_batch_bytes
-                                              : limits::webhook_batch_bytes};
+                    hook_.url == listener_url ? limits::listener_batch_bytes : batch_bytes_,
+                    io_.restored};
   std::vector<part> read;
   for (auto& each : x->parts) {
     if (each.found.empty() || is_paused()) {
@@ -171,7 +172,9 @@ void feed::send(const request_ptr& x) {
     --requests_;
     return settle(*x, 0);
   }
-  io_.post(hook_, batch.finish(), [this, x](const http_result& result) { answered(*x, result); });
+  auto body = batch.finish();
+  x->bytes = body.size();
+  io_.post(hook_, std::move(body), [this, x](const http_result& result) { answered(*x, result); });
 }
 
 void feed::answered(const request& x, const http_result& result) {
@@ -180,30 +183,49 @@ void feed::answered(const request& x, const http_result& result) {
   auto whose = blame_for(result.status);
   if (whose == blame::receiver)
     return fail(x, result);
+  if (whose == blame::event)
+    return x.events == 1 ? give_up(x, result.status) : split(x, result.status);
   recover();
-  if (whose == blame::nobody) {
-    io_.meters.add(&webhook_figures::delivered, x.events);
-    return settle(x, 0);
-  }
-  if (x.events == 1) {
-    io_.meters.add(&webhook_figures::refused);
-    return settle(x, result.status);
-  }
+  io_.meters.add(&webhook_figures::delivered, x.events);
+  settle(x, 0);
+}
+
+/// Sends the events again: in smaller batches if the size was refused, else one by one.
+void feed::split(const request& x, uint16_t status) {
+  constexpr uint16_t too_large = 413;
+  auto halves = status == too_large && x.bytes / 2 >= limits::webhook_batch_bytes_least;
+  if (halves)
+    batch_bytes_ = std::min(batch_bytes_, x.bytes / 2);
   for (auto& each : x.parts) {
-    tickets_.at(each.id).alone = true;
+    tickets_.at(each.id).alone = !halves;
     enqueue(each.id, true);
   }
+}
+
+/// Makes a dead letter of the one event. A letter that is refused again says nothing new about the
+/// receiver.
+void feed::give_up(const request& x, uint16_t status) {
+  io_.meters.add(&webhook_figures::refused);
+  auto is_letter = [](const part& y) { return y.id.second != 0; };
+  if (std::ranges::none_of(x.parts, is_letter) && receiver_.refuses_everything())
+    pause({.trouble = "status " + std::to_string(status)
+                      + " for every event; check the receiver's secret and clock"});
+  settle(x, status);
+}
+
+void feed::pause(const http_result& why) {
+  if (!receiver_.fails())
+    io_.out->news.push_back({hook_.id, why.in_words()});
+  receiver_.failed(why, io_.now.steady, random_number());
+  drop_queue();
 }
 
 void feed::fail(const request& x, const http_result& result) {
   constexpr uint16_t gone = 410;
   io_.meters.add(&webhook_figures::retried, x.events);
-  if (!receiver_.fails())
-    io_.out->news.push_back({hook_.id, result.in_words()});
-  receiver_.failed(result, io_.now.steady, random_number());
   for (auto& each : x.parts)
     drop(each.id);
-  drop_queue();
+  pause(result);
   if (result.status == gone)
     io_.command({0}, change_webhook{change_webhook::verb::change,
                                     {.id = hook_.id, .off = true},

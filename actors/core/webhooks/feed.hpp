@@ -17,6 +17,9 @@ namespace parley::core {
 ///        |            +--400: one by one--+--400, alone: dead letter
 ///     backlog <---------------------------+  any other failure
 ///
+/// Many dead letters in a row count as a failure, too. Each later try then makes at most one more,
+/// so a wrong secret costs few events, and events that are really bad hold nothing up for ever.
+///
 /// A conversation or person has one ticket, so their events are never in two requests at a time.
 /// After a page it goes to the end of the queue. Rows are read just before a request leaves, and a
 /// receiver that fails has tickets only for its next try: what waits for it is on the disk.
@@ -44,7 +47,7 @@ public:
     backlog_.mark(x);
   }
 
-  /// The receiver has answered, whatever it was asked.
+  /// The receiver has accepted a request, or an operator wants it to be tried now.
   void recover();
 
   /// Does what can be done.
@@ -78,6 +81,7 @@ private:
     std::vector<part> parts;
     size_t loads = 0;
     size_t events = 0;
+    size_t bytes = 0;
     event_batch::heading last;
   };
 
@@ -94,7 +98,10 @@ private:
   void load(const request_ptr& x, const std::vector<size_t>& parts);
   void send(const request_ptr& x);
   void answered(const request& x, const http_result& result);
+  void split(const request& x, uint16_t status);
+  void give_up(const request& x, uint16_t status);
   void fail(const request& x, const http_result& result);
+  void pause(const http_result& why);
   void settle(const request& x, uint16_t refused);
   effect rows_after(const part& x, const request& of, uint16_t refused) const;
   void finish(const ticket_id& id, const events_taken& taken);
@@ -105,6 +112,7 @@ private:
   receiver_state receiver_;
   std::map<ticket_id, ticket> tickets_;
   std::deque<ticket_id> queue_;
+  size_t batch_bytes_ = limits::webhook_batch_bytes; ///< Less after a 413.
   size_t queued_events_ = 0;
   size_t requests_ = 0; ///< Under way.
 };

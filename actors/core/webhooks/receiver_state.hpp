@@ -37,6 +37,12 @@ public:
     return trouble_;
   }
 
+  /// Counts an event that was refused alone. Returns whether there were too many in a row for the
+  /// events to be the cause.
+  bool refuses_everything() noexcept {
+    return ++refusals_ >= limits::webhook_refusals;
+  }
+
   /// Requests that were under way together count once. `drawn`: any number, at random.
   void failed(const http_result& x, time now, uint64_t drawn) {
     trouble_ = x.in_words();
@@ -51,6 +57,7 @@ public:
 
 private:
   size_t failures_ = 0;
+  size_t refusals_ = 0;
   time try_at_{};
   std::string trouble_;
 };

@@ -30,6 +30,14 @@ struct world : webhook_world {
       return http_result{.status = status, .retry_after = retry_after};
     };
   }
+
+  void refuse_text(const std::string& text) {
+    answer = [text](const nlohmann::json& events) {
+      auto has_it = [&text](const nlohmann::json& x) { return x["data"]["text"] == text; };
+      auto refused = std::any_of(events.begin(), events.end(), has_it);
+      return http_result{.status = refused ? uint16_t{422} : uint16_t{204}};
+    };
+  }
 };
 
 BOOST_FIXTURE_TEST_CASE(without_a_webhook_no_row_is_written_for_one, world) {
@@ -187,16 +195,63 @@ BOOST_FIXTURE_TEST_CASE(what_retention_has_deleted_is_reported_as_lost, world) {
   BOOST_TEST(meters.read().lost == 3u);
 }
 
-BOOST_FIXTURE_TEST_CASE(dead_letters_are_limited_in_number_and_age, world) {
+BOOST_FIXTURE_TEST_CASE(dead_letters_are_limited_in_number_and_age_and_count_as_lost, world) {
+  constexpr auto bad = limits::dead_letters_kept + 5;
   add_webhook();
-  answer_with(422);
-  for (size_t i = 0; i < limits::dead_letters_kept + 5; ++i)
-    write(1);
+  refuse_text("bad");
+  for (size_t i = 1; i <= bad; ++i)
+    if (write(1, "bad"); i % (limits::webhook_refusals - 1) == 0)
+      write(1);
   pass(15s);
-  BOOST_TEST(meters.read().refused == limits::dead_letters_kept + 5);
+  BOOST_TEST(meters.read().refused == bad);
   BOOST_TEST(count_rows(keys::dead_letters) == limits::dead_letters_kept);
+  BOOST_TEST(meters.read().lost == 5u);
   pass(limits::webhook_events_kept + 48h, 24h);
   BOOST_TEST(count_rows(keys::dead_letters) == 0u);
+  BOOST_TEST(meters.read().lost == bad);
+}
+
+BOOST_FIXTURE_TEST_CASE(events_wait_while_a_wrong_secret_has_every_one_refused, world) {
+  constexpr size_t count = 200;
+  add_webhook();
+  answer_with(400);
+  for (size_t i = 0; i < count; ++i)
+    write(1);
+  pass(3min, 1s);
+  BOOST_TEST(meters.read().refused < 2 * limits::webhook_refusals);
+  BOOST_REQUIRE(troubles.size() == 1u);
+  BOOST_TEST(troubles[0].find("secret") != std::string::npos);
+  answer_with(204);
+  give(nobody_in(shard_of(acknowledged.begin()->first)),
+       inbox_event{command{1, dead_letters{{1}, true}}});
+  pass(5s);
+  BOOST_TEST(taken.size() == count);
+  BOOST_TEST(meters.read().lost + count_rows(keys::dead_letters) == 0u);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_long_run_of_bad_events_holds_nothing_up_for_ever, world) {
+  add_webhook();
+  refuse_text("bad");
+  for (size_t i = 0; i < limits::webhook_refusals + 5; ++i)
+    write(1, "bad");
+  write(1);
+  pass(10min, 2s);
+  BOOST_TEST(taken.size() == 1u);
+  BOOST_TEST(troubles.back() == "");
+}
+
+BOOST_FIXTURE_TEST_CASE(batches_shrink_for_a_receiver_that_takes_little, world) {
+  constexpr size_t count = 300;
+  add_webhook();
+  answer = [](const nlohmann::json& events) {
+    return http_result{.status = events.dump().size() > 30'000 ? uint16_t{413} : uint16_t{204}};
+  };
+  for (size_t i = 0; i < count; ++i)
+    write(1, std::string(1000, 'x'));
+  pass(10s);
+  BOOST_TEST(judge() == 0u);
+  BOOST_TEST(largest_body <= 100'000u); // What Express takes.
+  BOOST_TEST(tries.size() < count / 5);
 }
 
 BOOST_FIXTURE_TEST_CASE(a_replay_goes_on_after_a_crash_and_is_not_done_twice, world) {

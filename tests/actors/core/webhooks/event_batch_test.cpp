@@ -33,4 +33,13 @@ BOOST_AUTO_TEST_CASE(one_event_fits_whatever_its_size_and_nothing_behind_one_tha
                 R"("time":4,"data":{}}]})");
 }
 
+BOOST_AUTO_TEST_CASE(only_events_after_a_restore_have_their_time_in_their_id) {
+  core::event_batch batch{0, 100, 1000, 50};
+  for (time_us time : {50, 51})
+    batch.add({{1, 2}, 7, event_type::message_created, time}, [](std::string&) {});
+  auto events = nlohmann::json::parse(batch.finish())["data"];
+  BOOST_TEST(events[0]["id"] == "00000000000000010000000000000002/7");
+  BOOST_TEST(events[1]["id"] == "00000000000000010000000000000002/7/51");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

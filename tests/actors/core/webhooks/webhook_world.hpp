@@ -52,6 +52,7 @@ struct webhook_world {
   };
   std::vector<std::chrono::microseconds> tries;
   std::vector<nlohmann::json> taken; ///< Events.
+  std::vector<std::string> troubles; ///< As they are logged; empty: recovered.
   size_t largest_body = 0;
   size_t most_requests = 0; ///< At a time.
   size_t most_open = 0;     ///< Of the dispatcher.
@@ -74,6 +75,8 @@ struct webhook_world {
       webhook_actions out;
       live->dispatcher.step(x, now, out);
       most_open = std::max(most_open, live->dispatcher.open());
+      for (auto& news : out.news)
+        troubles.push_back(news.trouble);
       for (auto& post : out.posts)
         live->receiver.emplace_back([this, post] { receive(post); });
       most_requests = std::max(most_requests, live->receiver.size());
