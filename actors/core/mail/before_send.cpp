@@ -16,6 +16,8 @@ struct question_in {
   }
 
   result operator()(const wire::revise& x) const {
+    if (x.what.kind == wire::revision_kind::react)
+      return of_text("reaction", x.what.reaction);
     return x.what.kind == wire::revision_kind::edit ? question{"edit", x.what.content} : result{};
   }
 

@@ -12,7 +12,7 @@
 namespace parley {
 
 struct question {
-  std::string_view about; ///< message, edit, greeting, title, announcement or display_name.
+  std::string_view about; ///< As docs/before-send.md lists them.
   wire::content what;
 };
 

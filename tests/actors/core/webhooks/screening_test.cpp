@@ -176,4 +176,14 @@ BOOST_AUTO_TEST_CASE(only_allow_true_or_false_is_a_verdict) {
   BOOST_TEST(read(R"({"allow":false,"text":")" + words + "雪\"}").text == words);
 }
 
+BOOST_FIXTURE_TEST_CASE(the_hook_is_asked_about_the_text_of_a_reaction, gate) {
+  say("eve", wire::revise{room, 1, 0, {2, wire::revision_kind::unreact, {}, "buy now"}});
+  say("eve", wire::revise{room, 2, 0, {2, wire::revision_kind::react, {}, "buy now"}});
+  BOOST_REQUIRE(out.posts.size() == 1u);
+  for (auto part : {R"("about":"reaction")", R"("text":"buy now")", R"("target":2)"})
+    BOOST_TEST(out.posts[0].body.find(part) != std::string::npos, out.posts[0].body);
+  answer(0, R"({"allow": false})");
+  BOOST_TEST(passed() == "1 2-");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
