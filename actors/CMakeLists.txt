@@ -42,6 +42,7 @@ add_library(parley_core STATIC
   core/inbox/profile.cpp
   core/inbox/quiet_logins.cpp
   core/inbox/receipt_queue.cpp
+  core/inbox/unlisted_limit.cpp
   core/inbox/user_contacts.cpp
   core/inbox/webhook_book.cpp
   core/inbox/webhook_changes.cpp
@@ -107,6 +108,7 @@ add_library(parley_core STATIC
   core/shard/contact_sweep.cpp
   core/shard/outbox_relay.cpp
   core/shard/outbox_relay_broadcast.cpp
+  core/shard/outbox_relay_wipes.cpp
   core/shard/retention_sweep.cpp
   core/shard/subscriptions.cpp
   core/shard/sweep_pager.cpp

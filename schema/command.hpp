@@ -94,8 +94,11 @@ struct erase_file {
   std::string hash; ///< SHA-256.
 };
 
-/// To every shard: how many orders to erase are not carried out yet.
-struct count_erasures {};
+/// To every shard: how many orders to erase are not carried out yet. Nodes of 0.2.0 count all.
+struct count_erasures {
+  conversation_id conversation{}; ///< If there is one: only orders of that conversation.
+  user_id user{};                 ///< If there is one: no orders that are about others.
+};
 
 // -- reports: to the conversation that has the case -------------------------------------------
 

@@ -125,6 +125,7 @@ struct UserChecked {
   write @11 :Client.Audience;
   waitMs @12 :UInt32;
   counted @13 :UInt64;
+  unlistedFull @14 :Bool;
 }
 
 struct ToInbox {

@@ -100,28 +100,47 @@ void account_closing::on(const closing_due& x) {
   state_.use();
   if (state_.is_open()) // The row came before the account's, which is not there.
     return;
-  contacts_.when_known([this, x] {
-    leave_some();
-    auto in_room = std::any_of(state_.list.begin(), state_.list.end(), [](const auto& known) {
-      return known.second.box.kind != wire::conversation_kind::direct && known.second.box.left == 0;
-    });
-    if (!in_room && !contacts_.any([](const record::contact& y) { return end_of(y).has_value(); }))
-      finish(x);
+  contacts_.when_known([this, x] { leave_all(x); });
+}
+
+/// Begins anew with what is left, so a request that was lost is made again.
+void account_closing::leave_all(closing_due x) {
+  departure left{x};
+  for (auto& [id, known] : state_.list)
+    if (known.box.kind != wire::conversation_kind::direct && known.box.left == 0)
+      left.to_ask.emplace(id, std::nullopt);
+  contacts_.any([&](const record::contact& y) {
+    if (auto what = end_of(y))
+      left.to_ask.emplace(direct_conversation(state_.id, y.user), contact_end{y.name, *what});
+    return false;
   });
+  departure_.reset();
+  if (left.to_ask.empty())
+    return finish(x);
+  departure_ = std::make_unique<departure>(std::move(left));
+  leave_more();
 }
 
 /// The answers come as changes of the list, and of the contacts.
-void account_closing::leave_some() {
-  size_t asked = 0;
-  for (auto& [id, known] : state_.list)
-    if (known.box.kind != wire::conversation_kind::direct && known.box.left == 0
-        && asked++ < limits::left_at_once)
-      ask(id, wire::leave{id});
-  contacts_.any([&](const record::contact& x) {
-    if (auto what = end_of(x); what && asked++ < limits::left_at_once)
-      ask(direct_conversation(state_.id, x.user), wire::change_contact{x.name, *what});
-    return false;
-  });
+void account_closing::leave_more() {
+  auto& [due, to_ask, asked] = *departure_;
+  while (!to_ask.empty() && asked.size() < limits::left_at_once) {
+    auto next = to_ask.extract(to_ask.begin());
+    asked.insert(next.key());
+    if (auto& contact = next.mapped())
+      ask(next.key(), wire::change_contact{contact->name, contact->what});
+    else
+      ask(next.key(), wire::leave{next.key()});
+  }
+}
+
+void account_closing::go_on(conversation_id changed) {
+  if (!departure_ || departure_->asked.erase(changed) + departure_->to_ask.erase(changed) == 0)
+    return;
+  if (departure_->asked.empty() && departure_->to_ask.empty())
+    leave_all(departure_->due);
+  else
+    leave_more();
 }
 
 void account_closing::ask(conversation_id room, const wire::client_body& what) const {

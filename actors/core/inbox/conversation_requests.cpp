@@ -249,7 +249,7 @@ void conversation_requests::count_mentions(std::vector<conversation_id> in,
 
 void conversation_requests::decide(const waiting_request& x, const wire::list_conversations& body) {
   if (must_ask())
-    heads_.ask_once(state_.list.ids());
+    ask_for_page(body);
   if (!state_.list.heads_known()) {
     waiting_.push_back(x);
     return;
@@ -257,6 +257,15 @@ void conversation_requests::decide(const waiting_request& x, const wire::list_co
   auto what = select(body);
   auto counted = what.sums ? shown_and_not_counted() : what.ids;
   count_mentions(std::move(counted), [this, x, what = std::move(what)] { show_page(x, what); });
+}
+
+/// The first page needs all heads, for the order and the sums. Further pages ask only for their
+/// own.
+void conversation_requests::ask_for_page(const wire::list_conversations& what) {
+  if (what.after && state_.list.heads_known() && state_.now.steady < order_kept_until_)
+    return heads_.ask_once(select(what).ids);
+  order_kept_until_ = state_.now.steady + limits::list_order_kept;
+  heads_.ask_once(state_.list.ids());
 }
 
 std::vector<conversation_id> conversation_requests::shown_and_not_counted() const {

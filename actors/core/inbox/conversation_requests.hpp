@@ -51,6 +51,7 @@ private:
   query mentions_of(conversation_id id, const list_entry& x) const;
   void count_mentions(std::vector<conversation_id> in, const std::function<void()>& then);
 
+  void ask_for_page(const wire::list_conversations& what);
   selection select(const wire::list_conversations& what) const;
   std::vector<conversation_id> shown_and_not_counted() const;
   void show_page(const waiting_request& x, const selection& what);
@@ -62,6 +63,7 @@ private:
   receipt_queue& receipts_;
   presence& people_;
   std::vector<waiting_request> waiting_;
+  std::chrono::microseconds order_kept_until_{};
   bool going_on_ = false;
 };
 

@@ -37,6 +37,15 @@ void erased_words::add(const wipe_order& x) {
     senders_.insert(x.confirms.conversation);
 }
 
+void erased_words::remove(const wipe_order& x) {
+  if (x.what->forget)
+    users_.extract(x.what->users.front());
+  if (x.what->titles)
+    titles_.extract(x.confirms.conversation);
+  if (x.what->titles && x.what->all_words)
+    senders_.extract(x.confirms.conversation);
+}
+
 bool erased_words::has_name(std::string_view x) const {
   return users_.contains(user_of(x));
 }

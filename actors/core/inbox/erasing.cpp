@@ -37,16 +37,28 @@ bool is_news_for(const record::outbox& x, user_id user) {
 
 /// Also a greeting that is still on its way: it may be one that was erased. And a case's name for a
 /// file, without which a purge would delete the evidence.
-bool is_erasure(const row& x) {
-  auto order = record::decode<record::outbox>(x.value.bytes());
+bool is_erasure(const record::outbox& x) {
   auto decides_on_file = [](const record::named_file& y) {
     return !y.named || (y.seq & keys::outbox_of_files) != 0;
   };
   auto greets = [](const auto& y) { return !y.what.greeting.empty(); };
-  return order
-         && (order->wipe.by == service_name || order->closing || order->erases
-             || std::ranges::any_of(order->namings, decides_on_file)
-             || std::ranges::any_of(order->contacts, greets));
+  return x.wipe.by == service_name || x.closing || x.erases
+         || std::ranges::any_of(x.namings, decides_on_file)
+         || std::ranges::any_of(x.contacts, greets);
+}
+
+/// A row that does not say whom it is about may be about anybody.
+bool may_be_about(const record::outbox& x, user_id user) {
+  auto& named = x.wipe.users;
+  return (!x.closing || x.closing == user) && x.wipe.seqs.empty()
+         && (named.empty() || std::ranges::count(named, user) != 0);
+}
+
+bool counts(const row& x, const count_erasures& which) {
+  auto order = record::decode<record::outbox>(x.value.bytes());
+  return order && is_erasure(*order)
+         && (!which.conversation || order->conversation == which.conversation)
+         && (!which.user || may_be_about(*order, which.user));
 }
 
 } // namespace
@@ -73,9 +85,11 @@ std::function<void()> put_outbox(inbox_state& state, std::vector<record::outbox>
   };
 }
 
-void note_unlisted(const inbox_state& state, conversation_id id, effect& change) {
-  if (state.is_open())
-    change.put(keys::unlisted(state.id, id), record::encode(record::counter{1}));
+void note_unlisted(inbox_state& state, conversation_id id, effect& change) {
+  if (!state.is_open())
+    return;
+  change.put(keys::unlisted(state.id, id), record::encode(record::counter{1}));
+  ++state.notes_added;
 }
 
 /// The notes are read when all earlier writes are durable, so nothing that drops out is missed.
@@ -202,10 +216,11 @@ void erasing::on(const wipe_order& x) {
   });
 }
 
-void erasing::execute(uint64_t ticket, const count_erasures&) {
+void erasing::execute(uint64_t ticket, const count_erasures& x) {
   auto count = std::make_shared<size_t>(0);
-  auto count_page = [count](const std::vector<row>& page) {
-    *count += static_cast<size_t>(std::ranges::count_if(page, is_erasure));
+  auto count_page = [count, x](const std::vector<row>& page) {
+    for (auto& row : page)
+      *count += counts(row, x);
   };
   io_.read_pages(keys::outbox(shard_of(state_.id)), count_page,
                  [this, ticket, count] { report(ticket, "erasures", *count); });

@@ -21,7 +21,7 @@ std::function<void()> put_outbox(inbox_state& state, std::vector<record::outbox>
 /// Notes a conversation that may have the name or the words of the user, and is not in the list:
 /// it dropped out, the user only asked, was invited, kept out or banned, or is about to send a file
 /// there. Nothing is noted once the account is closed, so its deletion finds all notes on the disk.
-void note_unlisted(const inbox_state& state, conversation_id id, effect& change);
+void note_unlisted(inbox_state& state, conversation_id id, effect& change);
 
 /// Orders a wipe (core/room/wipes.hpp) in all conversations of the user, listed and unlisted. When
 /// the orders are durable, `then` gets their number.

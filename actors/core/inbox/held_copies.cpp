@@ -23,15 +23,22 @@ void held_copies::take(const wipe_order& x) {
   state_.use();
   if (state_.id != nobody_in(shard_of(state_.id)))
     return erase_title(x);
-  auto waits = [&x](const order& y) {
-    return !y.done && y.confirms.conversation == x.confirms.conversation
-           && y.confirms.version == x.confirms.version;
-  };
-  if (std::ranges::none_of(orders_, waits))
-    orders_.push_back({x, state_.now.steady + under_way_for});
+  forget_old_orders();
+  if (orders_.size() >= limits::copy_orders
+      || !unconfirmed_.emplace(x.confirms.conversation, x.confirms.version).second)
+    return;
+  orders_.push_back({x, state_.now.steady + under_way_for});
   erased_.add(x);
   if (!searching_)
     begin_pass();
+}
+
+void held_copies::forget_old_orders() {
+  while (orders_.size() > unconfirmed_.size()
+         && state_.now.steady >= orders_.front().needed_until) {
+    erased_.remove(orders_.front());
+    orders_.pop_front();
+  }
 }
 
 void held_copies::erase_title(const wipe_order& x) {
@@ -49,18 +56,14 @@ void held_copies::erase_title(const wipe_order& x) {
 /// An event that becomes a dead letter during the pass goes through without_erased.
 void held_copies::begin_pass() {
   searching_ = true;
-  std::erase_if(orders_,
-                [this](const order& x) { return x.done && state_.now.steady >= x.needed_until; });
-  erased_ = {};
-  for (auto& x : orders_)
-    erased_.add(x);
   auto shard = shard_of(state_.id);
-  search(keys::notices(shard), &erased_words::of_notice, [this, shard, served = orders_.size()] {
-    search(keys::person_events(shard), &erased_words::of_event, [this, shard, served] {
-      search(keys::dead_letters(shard), &erased_words::of_event,
-             [this, served] { end_pass(served); });
-    });
-  });
+  search(keys::notices(shard), &erased_words::of_notice,
+         [this, shard, served = unconfirmed_.size()] {
+           search(keys::person_events(shard), &erased_words::of_event, [this, shard, served] {
+             search(keys::dead_letters(shard), &erased_words::of_event,
+                    [this, served] { end_pass(served); });
+           });
+         });
 }
 
 void held_copies::search(key_range rows, eraser erase, std::function<void()> then) {
@@ -77,12 +80,13 @@ void held_copies::search(key_range rows, eraser erase, std::function<void()> the
 
 void held_copies::end_pass(size_t served) {
   searching_ = false;
-  for (auto& x : std::span{orders_}.first(served))
-    if (!std::exchange(x.done, true)) {
-      x.needed_until = state_.now.steady + under_way_for;
-      state_.out->tell_relay(shard_of(x.confirms.conversation), x.confirms);
-    }
-  if (served != orders_.size())
+  auto oldest = orders_.end() - static_cast<ptrdiff_t>(unconfirmed_.size());
+  for (auto& x : std::span{oldest, served}) {
+    x.needed_until = state_.now.steady + under_way_for;
+    unconfirmed_.erase({x.confirms.conversation, x.confirms.version});
+    state_.out->tell_relay(shard_of(x.confirms.conversation), x.confirms);
+  }
+  if (!unconfirmed_.empty())
     begin_pass();
 }
 

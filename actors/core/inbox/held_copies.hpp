@@ -1,10 +1,13 @@
 #pragma once
 
+#include "actors/core/base/fifo.hpp"
 #include "actors/core/inbox/erased_words.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 
 #include <functional>
 #include <optional>
+#include <set>
+#include <utility>
 #include <vector>
 
 namespace parley::core {
@@ -16,7 +19,7 @@ namespace parley::core {
 ///                     +--> inbox of nobody: notices, events and dead letters of its shard
 ///
 /// Notices and events are not ordered by whom they name, so all are read. Orders that come
-/// meanwhile share the next pass.
+/// meanwhile share the next pass. Orders beyond limits::copy_orders are dropped, and come again.
 class held_copies {
 public:
   held_copies(inbox_state& state, inbox_io& io);
@@ -32,20 +35,21 @@ public:
 private:
   struct order : wipe_order {
     std::chrono::microseconds needed_until{};
-    bool done = false;
   };
 
   using eraser = std::optional<frame> (erased_words::*)(const row&) const;
 
   void erase_title(const wipe_order& x);
+  void forget_old_orders();
   void begin_pass();
   void search(key_range rows, eraser erase, std::function<void()> then);
   void end_pass(size_t served);
 
   inbox_state& state_;
   inbox_io& io_;
-  std::vector<order> orders_;
-  erased_words erased_; ///< What `orders_` erase, together.
+  fifo<order> orders_;                                         ///< The unconfirmed ones are last.
+  std::set<std::pair<conversation_id, uint64_t>> unconfirmed_; ///< By their outbox rows.
+  erased_words erased_;                                        ///< What `orders_` erase, together.
   bool searching_ = false;
 };
 

@@ -27,7 +27,7 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       closing_(state_, io_, devices_, contacts_,
                [this](auto& which, ec why) { disconnect(which, why); }),
       listing_(state_, io_), privacy_(state_, io_, presence_, receipts_),
-      limits_(state_, io_, presence_), copies_(state_, io_),
+      limits_(state_, io_, presence_), unlisted_(state_, io_), copies_(state_, io_),
       erasing_(state_, io_, contacts_, copies_), webhooks_(state_, io_, copies_) {
   // nop
 }
@@ -164,7 +164,13 @@ void inbox::on(const check_user& x) {
     what.young =
       state_.account && state_.now.trusted() < state_.account->created + young_for.count();
     what.write = state_.privacy().write;
-    limits_.count(x, what);
+    auto is_person = what.exists && state_.account->role == record::role::person;
+    if (!is_person || x.host == state_.id || presence_.is_among(x.host, wire::audience::contacts))
+      return limits_.count(x, what);
+    unlisted_.check([this, x, what](bool reached) mutable {
+      what.unlisted_full = reached;
+      limits_.count(x, what);
+    });
   });
 }
 
@@ -175,6 +181,7 @@ void inbox::on(const contact_news& x) {
     if (block_changed)
       receipts_.add_all(true);
     state_.list.forget_mentions();
+    closing_.go_on(id);
   });
 }
 

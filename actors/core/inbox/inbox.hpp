@@ -19,6 +19,7 @@
 #include "actors/core/inbox/privacy.hpp"
 #include "actors/core/inbox/profile.hpp"
 #include "actors/core/inbox/receipt_queue.hpp"
+#include "actors/core/inbox/unlisted_limit.hpp"
 #include "actors/core/inbox/user_contacts.hpp"
 #include "actors/core/inbox/webhook_book.hpp"
 
@@ -175,6 +176,7 @@ private:
   listing listing_;
   privacy privacy_;
   daily_limits limits_;
+  unlisted_limit unlisted_;
   held_copies copies_;
   erasing erasing_;
   webhook_book webhooks_;

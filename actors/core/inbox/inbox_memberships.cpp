@@ -65,6 +65,7 @@ void inbox::on(const membership_change& x) {
   auto untold = renamed || (goes_on && !enters);
   io_.commit(std::move(change), [this, confirm, id = x.conversation, untold] {
     confirm();
+    closing_.go_on(id);
     forget_past();
     if (state_.devices.empty())
       return;

@@ -29,6 +29,7 @@ struct inbox_state {
   std::optional<record::account> account;
   time_us ordered_at = 0; ///< The last time that numbered an outbox row of this inbox.
   std::chrono::microseconds last_used{}; ///< When somebody needed the inbox.
+  uint32_t notes_added = 0; ///< By note_unlisted, since unlisted_limit has counted them.
 
   bool failed() const noexcept {
     return failure != ec::none;

@@ -154,6 +154,7 @@ struct user_checked {
   wire::audience write = wire::audience::everybody;
   uint32_t wait_ms = 0; ///< What was asked for is over a limit of the day, for so long.
   uint64_t counted = 0; ///< Digest of what was counted against such a limit; 0: there is none.
+  bool unlisted_full = false; ///< No stranger may name the user in another conversation.
 };
 
 /// Answers check_file.

@@ -53,6 +53,7 @@ struct room_writer {
     to.setWrite(static_cast<wire::schema::Audience>(x.write));
     to.setWaitMs(x.wait_ms);
     to.setCounted(x.counted);
+    to.setUnlistedFull(x.unlisted_full);
   }
 
   void operator()(const file_checked& x) {
@@ -116,7 +117,8 @@ room_event read_room_event(schema::ToRoom::Reader x) {
                           checked.getYoung(),
                           static_cast<wire::audience>(checked.getWrite()),
                           checked.getWaitMs(),
-                          checked.getCounted()};
+                          checked.getCounted(),
+                          checked.getUnlistedFull()};
     }
     case schema::ToRoom::FILE_CHECKED: {
       auto checked = x.getFileChecked();

@@ -128,8 +128,7 @@ void exactly_once::remember_live(const origin& from, uint64_t counter, uint64_t 
   forget_oldest(senders_, limits::client_id_devices, log_.durable());
 }
 
-void exactly_once::forget_digests(const std::vector<seq_t>& messages,
-                                  const std::vector<row>& results) {
+void exactly_once::forget_digests(const std::vector<seq_t>& messages, std::span<row> results) {
   auto forget = [&messages](record::client_id& x) {
     auto gone = std::count(messages.begin(), messages.end(), x.seq) != 0;
     if (gone)
@@ -138,8 +137,10 @@ void exactly_once::forget_digests(const std::vector<seq_t>& messages,
   };
   for (auto& row : results) {
     auto found = record::decode_client_ids(row.value.bytes());
-    if (std::count_if(found.begin(), found.end(), forget) != 0)
-      log_.rows().put(row.key, record::encode(found));
+    if (std::count_if(found.begin(), found.end(), forget) == 0)
+      continue;
+    row.value = record::encode(found);
+    log_.put_again(row.key, row.value);
   }
   for (auto& [who, x] : senders_)
     x.ids.for_each(forget);

@@ -8,6 +8,7 @@
 
 #include <map>
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace parley::core {
@@ -48,7 +49,7 @@ public:
 
   /// A digest gives a short text back to whoever tries them all. Without one a repeat gets its
   /// first answer, whatever it says. `results` are the rows that may have those of `messages`.
-  void forget_digests(const std::vector<seq_t>& messages, const std::vector<row>& results);
+  void forget_digests(const std::vector<seq_t>& messages, std::span<row> results);
 
   /// Where the device's message with this id is; 0 if it is not among the last results in memory.
   seq_t find(device_id device, uint64_t counter) const;

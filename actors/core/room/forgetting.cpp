@@ -105,7 +105,8 @@ void forget_title(room_state& room, room_log& log, const origin& by) {
 }
 
 /// The title has changed since. Who left or was invited before that may still have the user's.
-void forget_earlier_title(room_state& room, room_log& log, user_id by) {
+/// Nobody knows which title they have, so all earlier ones go.
+void forget_earlier_titles(room_state& room, room_log& log) {
   auto renamed = room.conversation->titled_at;
   take_back_invitations(room, log, [renamed](auto& x) { return x.since <= renamed; });
   auto holders = holders_of_notices(room);
@@ -113,7 +114,7 @@ void forget_earlier_title(room_state& room, room_log& log, user_id by) {
     if (member.left != 0 && member.since <= renamed && !room.is_forgotten(user))
       holders.push_back(user);
   erase_copies(room, log, erased_title(), holders);
-  std::erase(room.conversation->titled_before, by);
+  room.conversation->titled_before.clear();
   log.put_conversation();
 }
 
@@ -199,8 +200,8 @@ void forget_words(room_state& room, room_log& log, const record::wipe& what) {
       continue;
     if (x->titled_by == user)
       forget_title(room, log, on_behalf_of(what.by));
-    else if (std::ranges::count(x->titled_before, user) != 0)
-      forget_earlier_title(room, log, user);
+    else if (may_have_titled(*x, user))
+      forget_earlier_titles(room, log);
   }
 }
 

@@ -48,6 +48,16 @@ bool inbox_checks::admits(const waiting_request& x, room_log& log) const {
   return !x.what.probing && wait == 0;
 }
 
+bool inbox_checks::may_name_users(const waiting_request& x, room_log& log) const {
+  auto is_full = [](const auto& y) { return y.second.unlisted_full; };
+  if (x.from->is_service() || std::ranges::none_of(users_, is_full))
+    return true;
+  log.refuse(x, ec::too_many_conversations,
+             "only contacts can name a user whom " + std::to_string(limits::unlisted_per_user)
+               + " conversations outside their list have named");
+  return false;
+}
+
 bool inbox_checks::know_users(const std::vector<std::string_view>& names, user_id host) {
   auto all = true;
   for (auto given : names)

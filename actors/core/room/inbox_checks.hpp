@@ -33,6 +33,10 @@ public:
   /// Whether a request that names other users is within the limits of who asks. Refuses it if not.
   bool admits(const waiting_request& x, room_log& log) const;
 
+  /// Whether each user whose inbox was asked can be named in another conversation. Refuses the
+  /// request if not.
+  bool may_name_users(const waiting_request& x, room_log& log) const;
+
   /// Whether the user's inbox has said if they have the file that `x` names, if it names one.
   bool know_file(user_id user, const wire::content& x);
 

@@ -121,8 +121,13 @@ void give_title(record::conversation& x, user_id by, time_us at) {
 }
 
 void note_earlier_title(record::conversation& x, user_id by) {
-  if (by && std::ranges::count(x.titled_before, by) == 0)
+  if (by && !may_have_titled(x, by))
     x.titled_before.push_back(by);
+}
+
+bool may_have_titled(const record::conversation& x, user_id user) {
+  return x.titled_before.size() >= limits::earlier_titles
+         || std::ranges::count(x.titled_before, user) != 0;
 }
 
 void change_conversation(room_state& room, room_log& log, const waiting_request& x,

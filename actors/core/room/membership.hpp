@@ -37,6 +37,9 @@ void note_strangers(room_state& room, room_log& log, const people& who);
 void give_title(record::conversation& x, user_id by, time_us at);
 void note_earlier_title(record::conversation& x, user_id by);
 
+/// Whether an earlier title may be the user's. True for everybody if too many have given one.
+bool may_have_titled(const record::conversation& x, user_id user);
+
 /// The conversation itself changed: writes its row, tells of it in the timeline, and answers.
 void change_conversation(room_state& room, room_log& log, const waiting_request& x,
                          wire::event what);

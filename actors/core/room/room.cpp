@@ -22,8 +22,8 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
       lists_(state_, log_, reads_), history_(state_, log_, reads_), search_(state_, log_, reads_),
       files_(state_, log_, reads_), links_(state_, log_, reads_, checks_, members_, trail_),
       reports_(state_, log_, reads_, checks_, cases_), verdicts_(state_, log_, reads_, cases_),
-      wipes_(state_, log_, reads_, [this](const origin& by, seq_t target) {
-        return revisions_.recall_by_order(by, target);
+      wipes_(state_, log_, reads_, [this](const origin& by, std::span<const seq_t> targets) {
+        return revisions_.recall_by_order(by, targets);
       }) {
   // nop
 }

@@ -42,6 +42,15 @@ stored_message& room_log::store(const origin& from, uint64_t counter,
     seq, room_.ordinal, room_.last_time, from.user, from.sender(), counter, std::move(bytes)});
 }
 
+void room_log::put_again(const key& at, frame value) {
+  auto& what = rows();
+  if (auto before = std::ranges::find(what.rows, at, &row::key); before != what.rows.end()) {
+    what.bytes -= before->value.size_bytes();
+    what.rows.erase(before);
+  }
+  what.put(at, std::move(value));
+}
+
 void room_log::put_conversation() {
   auto row = room_.conversation.value_or(record::conversation{});
   row.pair = room_.relation.state();

@@ -62,6 +62,9 @@ public:
   /// Numbers a message or event and adds it.
   stored_message& store(const origin& from, uint64_t counter, decltype(wire::message::body) body);
 
+  /// Puts a row that the append may have already; only the last value is written.
+  void put_again(const key& at, frame value);
+
   /// The conversation's own row.
   void put_conversation();
 

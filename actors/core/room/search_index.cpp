@@ -32,9 +32,12 @@ std::string searched_text(const wire::message& x) {
 void put_terms(const room_state& room, room_log& log, seq_t seq, const wire::content& x) {
   if (!room.rules.search)
     return;
-  for (auto& term : terms_of(text_of(x), limits::terms_per_message))
+  for (size_t count = 0; auto& term : terms_of(text_of(x), limits::terms_per_message)) {
+    if (++count % limits::terms_per_append == 0)
+      log.flush();
     log.rows().put(keys::posting(room.id, number_of_term(term), seq),
                    record::encode(record::counter{1}));
+  }
 }
 
 void erase_terms(const room_state& room, room_log& log, seq_t seq,

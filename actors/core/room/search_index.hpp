@@ -14,7 +14,9 @@ namespace parley::core {
 /// What a search looks at; empty if clients have a kind of their own for it.
 std::string searched_text(const wire::message& x);
 
-/// The terms of a message, or of an edit of it.
+/// The terms of a message, or of an edit of it. Those of a long text begin in appends of their own,
+/// so this comes before all other rows of the message. A crash between leaves terms that find
+/// nothing, because each hit is compared with the text.
 void put_terms(const room_state& room, room_log& log, seq_t seq, const wire::content& x);
 
 /// Of a message that is recalled. All of it is one append unless its edits were many and long;

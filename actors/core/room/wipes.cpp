@@ -16,8 +16,8 @@ void order_wipe(room_state& room, room_log& log, record::wipe what) {
   log.put_outbox({std::move(row), {}, 0});
 }
 
-wipes::wipes(room_state& room, room_log& log, lookups& reads, recall one)
-    : room_(room), log_(log), reads_(reads), recall_(std::move(one)) {
+wipes::wipes(room_state& room, room_log& log, lookups& reads, recall some)
+    : room_(room), log_(log), reads_(reads), recall_(std::move(some)) {
   // nop
 }
 
@@ -34,15 +34,8 @@ bool wipes::step() {
   if (reads_.hold_up())
     return false;
   auto& x = *walks_.front();
-  if (x.is == stage::recalling && !x.found.empty()) {
-    auto by = on_behalf_of(x.order.what->by);
-    if (room_.is_forgotten(by.user))
-      by.name = deleted_name;
-    auto done = recall_(by, x.found.back());
-    if (done)
-      x.found.pop_back();
-    return done;
-  }
+  if (x.is == stage::recalling && !x.found.empty())
+    return recall_next(x);
   if (x.is == stage::renaming && !x.found.empty())
     return rename_next(x);
   if (x.is == stage::ending)
@@ -115,6 +108,17 @@ void wipes::look_at(walk& x, const wire::message& record) const {
   auto change = std::get_if<wire::revision>(&record.body);
   auto is_edit = change != nullptr && change->kind == wire::revision_kind::edit;
   x.found.push_back(is_edit ? change->target : record.seq);
+}
+
+bool wipes::recall_next(walk& x) {
+  auto by = on_behalf_of(x.order.what->by);
+  if (room_.is_forgotten(by.user))
+    by.name = deleted_name;
+  auto last = std::span{x.found}.last(std::min(x.found.size(), limits::recalls_at_once));
+  auto done = recall_(by, std::vector<seq_t>{last.rbegin(), last.rend()});
+  if (done)
+    x.found.resize(x.found.size() - last.size());
+  return done;
 }
 
 /// A row has several messages, and is written as a whole.

@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <memory>
+#include <span>
 #include <vector>
 
 namespace parley::core {
@@ -15,7 +16,7 @@ void order_wipe(room_state& room, room_log& log, record::wipe what);
 /// Recalls many messages: what banned members wrote, what an operator erases, all of an account
 /// that is deleted. Each is a recall like any other, so all clients understand it.
 ///
-///   outbox row --> relay --wipe_order--> read a page --> recall each, in turns with requests --+
+///   outbox row --> relay --wipe_order--> read a page --> recall some, in turns with requests --+
 ///                    ^                        ^------------------------------------------------+
 ///                    +---- confirmed, at the end
 ///
@@ -23,10 +24,10 @@ void order_wipe(room_state& room, room_log& log, record::wipe what);
 /// passes over the tombstones that it finds.
 class wipes {
 public:
-  /// Recalls one record; false while that waits for rows.
-  using recall = std::function<bool(const origin& by, seq_t target)>;
+  /// Recalls some records; false while that waits for rows.
+  using recall = std::function<bool(const origin& by, std::span<const seq_t> targets)>;
 
-  wipes(room_state& room, room_log& log, lookups& reads, recall one);
+  wipes(room_state& room, room_log& log, lookups& reads, recall some);
 
   void take(const wipe_order& x);
 
@@ -52,6 +53,7 @@ private:
   void begin(walk& x);
   void read_page(walk& x);
   void look_at(walk& x, const wire::message& record) const;
+  bool recall_next(walk& x);
   bool rename_next(walk& x);
   bool finish(walk& x);
 

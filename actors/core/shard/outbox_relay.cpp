@@ -48,9 +48,12 @@ void outbox_relay::take_up(const rows& found) {
 
 void outbox_relay::on(outbox_added&& x) {
   row_key key{x.row.conversation, x.row.version};
+  if (!x.row.wiped.empty() && !has_space_for(x.row) && !rows_.contains(key))
+    return leave_on_disk(keys::outbox(key.first, key.second));
   auto [at, added] = rows_.try_emplace(key);
   auto& mine = at->second;
   if (added) {
+    wiping_ += x.row.wiped.size();
     for (auto& member : x.row.members)
       mine.missing.insert(member.user);
     if (x.row.keeper)
@@ -94,8 +97,10 @@ void outbox_relay::on(const outbox_confirmed& x) {
     return page_done(row);
   answer(row, row.pending);
   delivered_[at->first] = 0;
+  wiping_ -= row.row.wiped.size();
   rows_.erase(at);
   erase_rows();
+  read_wipes();
   for (at = rows_.lower_bound({x.conversation, x.version});
        at != rows_.end() && at->first.first == x.conversation; ++at)
     if (at->second.tries == 0 && !at->second.row.holders.empty())
@@ -139,6 +144,8 @@ void outbox_relay::on(const tick&) {
   }
   if (now_.steady >= erase_at_)
     erase_rows();
+  if (now_.steady >= read_wipes_at_)
+    read_wipes();
 }
 
 void outbox_relay::deliver(delivery& x) {
@@ -195,17 +202,6 @@ bool outbox_relay::may_be_copied(const record::outbox& x) const {
                      rows_.lower_bound({x.conversation, x.version}), is_news);
 }
 
-void outbox_relay::order_wipe(const delivery& x) {
-  auto what = std::make_shared<const record::wipe>(x.row.wipe);
-  for (auto who : x.missing) {
-    wipe_order order{{x.row.conversation, x.row.version, who}, what};
-    if (x.row.wiped.empty())
-      out_->inboxes.push_back({who, std::move(order)});
-    else
-      out_->rooms.push_back({{who.high, who.low}, std::move(order)});
-  }
-}
-
 void outbox_relay::repeat_later(delivery& x) {
   x.repeat_at = now_.steady
                 + backoff(limits::outbox_repeat_after, x.tries++, limits::outbox_repeat_max,
@@ -221,7 +217,7 @@ void outbox_relay::answer(delivery& x, bool pending) {
 }
 
 std::chrono::microseconds outbox_relay::next_deadline() const {
-  auto next = erase_at_;
+  auto next = std::min(erase_at_, read_wipes_at_);
   for (auto& [key, row] : rows_)
     next = std::min({next, row.answer_at, row.repeat_at, row.next_page_at});
   return next;

@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 
 namespace parley::core {
@@ -17,6 +18,9 @@ namespace parley::core {
 ///
 /// A broadcast is one row, too: it names nobody, and says how far it has come through the
 /// accounts of all shards (outbox_relay_broadcast.cpp).
+///
+/// Orders to wipe wake rooms, so only some are under way. The others stay on the disk until there
+/// is space (outbox_relay_wipes.cpp).
 ///
 /// At start it takes up what an earlier life left behind; later, what an inbox did that has failed.
 class outbox_relay {
@@ -35,9 +39,9 @@ public:
   /// When the next tick is due.
   std::chrono::microseconds next_deadline() const;
 
-  /// Rows that some member has not confirmed.
+  /// Rows that some member has not confirmed. All that stay on the disk count as one.
   size_t undelivered() const noexcept {
-    return rows_.size();
+    return rows_.size() + (wipes_from_ || reading_wipes_);
   }
 
 private:
@@ -69,6 +73,10 @@ private:
   bool waits_for_earlier(const record::outbox& x, user_id guest) const;
   bool may_be_copied(const record::outbox& x) const;
   void order_wipe(const delivery& x);
+  bool has_space_for(const record::outbox& wipe) const noexcept;
+  void leave_on_disk(const key& at);
+  void read_wipes();
+  void take_up_wipes(const key_range& unread, const rows& found);
   void repeat_later(delivery& x);
   void next_broadcast(conversation_id of);
   void read_page(const row_key& of);
@@ -89,6 +97,10 @@ private:
   std::map<uint64_t, std::function<void(const rows&)>> loads_;
   uint64_t tokens_ = 0;
   std::chrono::microseconds erase_at_ = never;
+  size_t wiping_ = 0;             ///< Conversations that the rows in memory order to wipe.
+  std::optional<key> wipes_from_; ///< The first order to wipe that stays on the disk.
+  bool reading_wipes_ = false;
+  std::chrono::microseconds read_wipes_at_ = never; ///< After a read has failed.
   moment now_;
   actions* out_ = nullptr;
 };

@@ -85,7 +85,7 @@ bool member_requests::sort_guests(const waiting_request& x,
   std::erase_if(named, [&](const person& y) {
     return y.first == x.from->user || room_.members.current(y.first);
   });
-  if (!named.empty() && !checks_.admits(x, log_))
+  if (!named.empty() && (!checks_.admits(x, log_) || !checks_.may_name_users(x, log_)))
     return false;
   for (auto& one : named) {
     auto& checked = checks_.of(one.first);

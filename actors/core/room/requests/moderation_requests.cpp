@@ -2,6 +2,7 @@
 
 #include "actors/core/room/membership.hpp"
 #include "actors/core/room/wipes.hpp"
+#include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
 namespace parley::core {
@@ -33,8 +34,25 @@ moderation_requests::moderation_requests(room_state& room, room_log& log, inbox_
 }
 
 bool moderation_requests::ready(const waiting_request& x, const wire::change_members& body) {
+  if (body.what == wire::member_change::ban)
+    return know_strangers(x, body.members);
   return body.what != wire::member_change::approve
          || checks_.know_users(body.members, x.from->user);
+}
+
+bool moderation_requests::ready(const waiting_request& x, const wire::expel& body) {
+  return know_strangers(x, body.members);
+}
+
+/// Asks the inboxes of those whom the room does not know: a ban would add a note to each.
+bool moderation_requests::know_strangers(const waiting_request& x,
+                                         std::vector<std::string_view> names) {
+  std::erase_if(names, [this](std::string_view given) {
+    auto user = user_of(normalize_name(given).value_or(""));
+    return room_.members.find(user) != nullptr || room_.members.outsiders().contains(user);
+  });
+  return room_.allows(*x.from, permission::ban) != ec::none
+         || checks_.know_users(names, x.from->user);
 }
 
 void moderation_requests::decide(const waiting_request& x, const wire::change_members& body) {
@@ -129,6 +147,8 @@ void moderation_requests::ban(const waiting_request& x, const people& who, const
   }
   if (outsiders.size() + fresh.size() > limits::outsiders_per_room)
     return log_.refuse(x, ec::too_many_members);
+  if (!checks_.may_name_users(x, log_))
+    return;
   people inside;
   people outside;
   drop_outsiders(room_, log_, ids_of(fresh));

@@ -13,9 +13,11 @@ public:
 
   bool ready(const waiting_request& x, const wire::change_members& body);
   void decide(const waiting_request& x, const wire::change_members& body);
+  bool ready(const waiting_request& x, const wire::expel& body);
   void decide(const waiting_request& x, const wire::expel& body);
 
 private:
+  bool know_strangers(const waiting_request& x, std::vector<std::string_view> names);
   void change_each(const waiting_request& x, const wire::change_members& body, const people& who);
   void ban(const waiting_request& x, const people& who, const wire::expel& how);
   void forgive(user_id user);

@@ -7,6 +7,7 @@
 #include "actors/core/timeline/present.hpp"
 #include "schema/body_digest.hpp"
 #include "schema/codec.hpp"
+#include "schema/identity.hpp"
 #include "schema/message_row.hpp"
 
 #include <algorithm>
@@ -30,6 +31,15 @@ void add_named_result(conversation_id room, const wire::message& x, std::vector<
       keys::named_result(room, x.sender, static_cast<day_t>(day + beside), x.counter))});
 }
 
+void note_mentions(const wire::message& x, std::vector<key>& out) {
+  auto content = std::get_if<wire::content>(&x.body);
+  if (content == nullptr || !content->extra)
+    return;
+  for (auto given : content->extra->mentions)
+    if (auto name = normalize_name(given))
+      out.push_back(keys::mention(x.conversation, user_of(*name), x.seq));
+}
+
 } // namespace
 
 revision_requests::revision_requests(room_state& room, room_log& log, lookups& reads,
@@ -46,36 +56,46 @@ bool revision_requests::ready(const waiting_request& x, const wire::revise& body
   if (!results_.know(*x.from, body.counter))
     return false;
   if (body.what.kind == wire::revision_kind::recall)
-    return know_recall(body.what.target);
-  return know_subject(body.what.target, is_reaction(body.what.kind) ? x.from->user : user_id{})
-         && checks_.know_file(x.from->user, body.what.content);
+    return know_recalls({&body.what.target, 1});
+  reactor_key who{body.what.target, is_reaction(body.what.kind) ? x.from->user : user_id{}};
+  return know_subjects({&who, 1}) && checks_.know_file(x.from->user, body.what.content);
 }
 
-/// The message, and how `reactor` has reacted to it, if that is somebody.
-bool revision_requests::know_subject(seq_t target, user_id reactor) {
-  if (target < room_.first() || target > room_.head)
-    return true; // To be refused.
-  if (target > room_.committed_head || reads_.hold_up())
-    return false;
-  auto who = std::pair{target, reactor};
-  auto known = subjects_.find(target);
-  if (known != subjects_.end() && (!reactor || reactions_.contains(who))) {
-    known->second.last_used = room_.now.steady;
-    return true;
+/// Each message, and how the user has reacted to it, if that is somebody.
+bool revision_requests::know_subjects(std::span<const reactor_key> wanted) {
+  std::vector<reactor_key> missing;
+  std::vector<query> queries;
+  for (auto& who : wanted) {
+    auto [target, reactor] = who;
+    if (target < room_.first() || target > room_.head)
+      continue; // To be refused.
+    if (target > room_.committed_head || reads_.hold_up())
+      return false;
+    auto known = subjects_.find(target);
+    if (known != subjects_.end() && (!reactor || reactions_.contains(who))) {
+      known->second.last_used = room_.now.steady;
+      continue;
+    }
+    missing.push_back(who);
+    queries.push_back({keys::messages(room_.id, target, target)});
+    queries.push_back({keys::revised(room_.id, target, target)});
+    queries.push_back({keys::with_prefix(keys::reacted(room_.id, target, reactor))});
   }
-  std::vector<query> queries{{keys::messages(room_.id, target, target)},
-                             {keys::revised(room_.id, target, target)},
-                             {keys::with_prefix(keys::reacted(room_.id, target, reactor))}};
-  reads_.load(std::move(queries), [this, who](const rows& found) { learn(who, found); });
+  if (missing.empty())
+    return true;
+  reads_.load(std::move(queries), [this, missing = std::move(missing)](const rows& found) {
+    for (size_t i = 0; i < missing.size(); ++i)
+      learn(missing[i], std::span{found.results}.subspan(3 * i, 3));
+  });
   return false;
 }
 
-void revision_requests::learn(const reactor_key& who, const rows& found) {
+void revision_requests::learn(const reactor_key& who, std::span<const std::vector<row>> found) {
   cached<subject> fresh;
-  for (auto& row : found.results[0])
+  for (auto& row : found[0])
     if (auto stored = wire::decode_server(row.value))
       static_cast<subject&>(fresh) = subject_of(std::get<wire::message>(stored->body));
-  for (auto& row : found.results[1])
+  for (auto& row : found[1])
     if (auto now = record::decode<record::revised>(row.value.bytes()))
       fresh.now = *std::move(now);
   // What is remembered may be newer.
@@ -86,7 +106,7 @@ void revision_requests::learn(const reactor_key& who, const rows& found) {
   auto& known = reactions_[who];
   known.last_used = now;
   if (known.last_append == 0)
-    for (auto& row : found.results[2])
+    for (auto& row : found[2])
       if (auto reacted = record::decode<record::reacted>(row.value.bytes()))
         known.now = *std::move(reacted);
 }
@@ -108,23 +128,34 @@ revision_requests::subject revision_requests::subject_of(const wire::message& x)
   return result;
 }
 
-bool revision_requests::know_recall(seq_t target) {
-  if (!know_subject(target, {}))
-    return false;
+bool revision_requests::can_recall(seq_t target) const {
   auto at = subjects_.find(target);
-  if (at == subjects_.end() || at->second.is == subject::nothing)
-    return true; // To be refused.
-  auto reacted_to = at->second.stands_at;
-  return (reacted_to == 0 || know_subject(reacted_to, at->second.by)) && know_redacted(target);
+  return at != subjects_.end() && at->second.is != subject::nothing;
 }
 
-/// The rows to change when `target` is recalled, as they are once all that was stored is durable:
+bool revision_requests::know_recalls(std::span<const seq_t> targets) {
+  std::vector<reactor_key> wanted;
+  for (auto target : targets)
+    wanted.emplace_back(target, user_id{});
+  if (!know_subjects(std::exchange(wanted, {})))
+    return false;
+  std::vector<seq_t> standing;
+  for (auto target : targets)
+    if (can_recall(target)) {
+      standing.push_back(target);
+      if (auto& of = subjects_.at(target); of.stands_at != 0)
+        wanted.emplace_back(of.stands_at, of.by);
+    }
+  return standing.empty() || (know_subjects(wanted) && know_redacted(standing));
+}
+
+/// The rows to change when `targets` are recalled, as they are once all that was stored is durable:
 /// nothing is stored while a request waits for what it needs.
-bool revision_requests::know_redacted(seq_t target) {
+bool revision_requests::know_redacted(const std::vector<seq_t>& targets) {
   if (redacted_)
     return true;
   if (log_.is_settled())
-    load_redacted(with_edits(target));
+    load_redacted(targets);
   return false;
 }
 
@@ -135,37 +166,50 @@ std::vector<seq_t> revision_requests::with_edits(seq_t target) const {
   return result;
 }
 
-void revision_requests::load_redacted(std::vector<seq_t> all) {
+void revision_requests::load_redacted(const std::vector<seq_t>& targets) {
+  std::set<seq_t> all;
   std::vector<query> queries;
-  queries.reserve(all.size());
+  for (auto target : targets) {
+    queries.push_back({keys::reacted(room_.id, target)});
+    std::ranges::copy(with_edits(target), std::inserter(all, all.end()));
+  }
   for (auto seq : all)
     queries.push_back({.range = keys::messages(room_.id, seq, seq), .whole = true});
-  reads_.load(std::move(queries), [this, all = std::move(all)](const rows& found) {
+  reads_.load(std::move(queries), [this, targets, all = std::move(all)](const rows& found) {
     redacted_rows rows;
-    std::set<sender_key> senders;
-    std::vector<query> results;
-    for (auto& x : found.results)
-      for (auto& row : x) {
-        rows.messages.push_back(row);
-        for (auto& bytes : messages_of(row.value)) {
-          auto stored = wire::decode_server(bytes);
-          auto& message = std::get<wire::message>(stored->body);
-          if (std::count(all.begin(), all.end(), message.seq) != 0)
-            if (senders.emplace(message.sender, message.device); message.counter != 0)
-              add_named_result(room_.id, message, results);
-        }
-      }
-    for (auto& [user, device] : senders)
-      results.push_back({keys::client_ids(room_.id, user, device)});
-    results.push_back({keys::reacted(room_.id, all.front())});
-    reads_.load(std::move(results),
-                [this, rows = std::move(rows)](const parley::rows& more) mutable {
-                  for (auto& x : std::span{more.results}.first(more.results.size() - 1))
-                    rows.results.insert(rows.results.end(), x.begin(), x.end());
-                  rows.reacted = more.results.back();
-                  redacted_ = std::move(rows);
-                });
+    for (size_t i = 0; i < targets.size(); ++i)
+      rows.reacted[targets[i]] = found.results[i];
+    for (auto& x : std::span{found.results}.subspan(targets.size()))
+      for (auto& row : x)
+        rows.messages.emplace(row.key, row.value);
+    load_results(all, std::move(rows));
   });
+}
+
+/// The results of the sends of these messages have digests of them.
+void revision_requests::load_results(const std::set<seq_t>& messages, redacted_rows rows) {
+  std::set<sender_key> senders;
+  std::vector<query> queries;
+  for (auto& [at, row] : rows.messages)
+    for (auto& bytes : messages_of(row)) {
+      auto stored = wire::decode_server(bytes);
+      auto& message = std::get<wire::message>(stored->body);
+      if (messages.contains(message.seq))
+        if (senders.emplace(message.sender, message.device); message.counter != 0)
+          add_named_result(room_.id, message, queries);
+    }
+  for (auto& [user, device] : senders)
+    queries.push_back({keys::client_ids(room_.id, user, device)});
+  if (queries.empty()) {
+    redacted_ = std::move(rows);
+    return;
+  }
+  reads_.load(std::move(queries),
+              [this, rows = std::move(rows)](const parley::rows& found) mutable {
+                for (auto& x : found.results)
+                  rows.results.insert(rows.results.end(), x.begin(), x.end());
+                redacted_ = std::move(rows);
+              });
 }
 
 // -- decisions ------------------------------------------------------------------------------
@@ -182,7 +226,7 @@ void revision_requests::forget_some() {
 }
 
 void revision_requests::revise(const waiting_request& x, const wire::revise& body,
-                               const std::optional<redacted_rows>& rows) {
+                               std::optional<redacted_rows> rows) {
   auto& from = *x.from;
   auto digest = digest_of(body.what);
   if (!results_.is_new(x, body.counter, body.previous, digest))
@@ -206,26 +250,33 @@ void revision_requests::revise(const waiting_request& x, const wire::revise& bod
     return refuse(code != ec::none ? code : ec::retry);
   if (auto other = room_.other_than(from.user); room_.relation.blocked() && other != from.user)
     follow_block(room_, log_, other, {from.user, from.name}); // If it is of format 9.
-  if (takes_back)
+  if (takes_back) {
+    log_.flush();
     what = recall(from, what.target, *rows);
-  else if (auto code = is_reaction(what.kind) ? react(from, what, of) : edit(from, what, of);
-           code != ec::none)
+  } else if (auto code = is_reaction(what.kind) ? react(from, what, of) : edit(from, what, of);
+             code != ec::none) {
     return refuse(code);
-  else
+  } else {
     write(what.target, of);
+  }
   results_.store(x, body.counter, digest, std::move(what), room_.members.current(from.user));
   if (takes_back)
     log_.flush(); // What is redacted weighs enough for an append.
 }
 
-bool revision_requests::recall_by_order(const origin& by, seq_t target) {
-  if (!know_recall(target))
+bool revision_requests::recall_by_order(const origin& by, std::span<const seq_t> targets) {
+  if (!know_recalls(targets))
     return false;
   auto rows = std::exchange(redacted_, std::nullopt);
-  if (rows && target >= room_.first()) {
+  for (auto target : targets) {
+    if (!rows || target < room_.first() || !can_recall(target))
+      continue;
+    if (!subjects_.at(target).now.edits.empty())
+      log_.flush(); // The rows of its edits may weigh enough for an append.
     log_.store(by, 0, recall(by, target, *rows));
-    log_.flush();
+    log_.flush_if_complete();
   }
+  log_.flush();
   forget_some();
   return true;
 }
@@ -247,8 +298,8 @@ ec revision_requests::edit(const origin& from, wire::revision& what, subject& of
     return ec::unknown_message;
   if (auto code = checks_.may_name(from.user, what.content); code != ec::none)
     return code;
-  put_naming(room_, log_, from.user, what.content);
   put_terms(room_, log_, what.target, what.content);
+  put_naming(room_, log_, from.user, what.content);
   what.content = with_checked_author(from, what.content);
   of.now.edits.push_back(room_.head + 1);
   return ec::none;
@@ -264,12 +315,10 @@ ec revision_requests::may_recall(const origin& from, const subject& of) const {
 }
 
 /// Gives the record that tells of it, which has to be stored next.
-wire::revision revision_requests::recall(const origin& from, seq_t target,
-                                         const redacted_rows& rows) {
+wire::revision revision_requests::recall(const origin& from, seq_t target, redacted_rows& rows) {
   auto& of = subjects_.at(target);
   auto by = room_.head + 1;
   wire::revision result{target};
-  log_.flush();
   redact(target, by, rows);
   if (of.is == subject::message) {
     of.now = {{}, by, {}};
@@ -306,35 +355,42 @@ bool revision_requests::take_away(seq_t record, const subject& reaction) {
   return true;
 }
 
-/// Makes tombstones of the message and its edits, and removes what tells what they said.
-void revision_requests::redact(seq_t target, seq_t by, const redacted_rows& rows) {
+/// Makes tombstones of the message and its edits, and removes what tells what they said. `rows`
+/// follow, for the next recall may change the same ones.
+void revision_requests::redact(seq_t target, seq_t by, redacted_rows& rows) {
   auto all = with_edits(target);
-  std::map<key, frame> changed;
+  std::set<key> changed;
+  std::vector<key> mentions;
   std::vector<record::named_file> files;
   std::vector<std::string> texts;
-  for (auto& row : rows.messages) {
-    if (changed.contains(row.key))
+  for (auto seq : all) {
+    auto behind = rows.messages.upper_bound(keys::message(room_.id, seq));
+    if (behind == rows.messages.begin())
       continue;
-    auto messages = messages_of(row.value); // Of a damaged row, those before the damage.
-    for (auto& bytes : messages) {
-      auto stored = wire::decode_server(bytes);
-      auto& message = std::get<wire::message>(stored->body);
-      if (std::count(all.begin(), all.end(), message.seq) == 0)
-        continue;
-      note_file(message, files);
-      texts.push_back(searched_text(message));
-      message.body = wire::tombstone{wire::tombstone_kind::recalled, by};
-      bytes = wire::encode_answer(0, message);
-    }
-    changed[row.key] = join_messages(messages);
+    auto& [at, row] = *std::prev(behind);
+    auto messages = messages_of(row); // Of a damaged row, those before the damage.
+    auto index = seq - keys::seq_at_end(at.bytes());
+    if (index >= messages.size())
+      continue;
+    auto stored = wire::decode_server(messages[index]);
+    auto& message = std::get<wire::message>(stored->body);
+    note_file(message, files);
+    note_mentions(message, mentions);
+    texts.push_back(searched_text(message));
+    message.body = wire::tombstone{wire::tombstone_kind::recalled, by};
+    messages[index] = wire::encode_answer(0, message);
+    row = join_messages(messages);
+    changed.insert(at);
   }
   erase_terms(room_, log_, target, texts);
-  for (auto& row : rows.reacted) {
+  for (auto& row : rows.reacted[target]) {
     log_.rows().erase(row.key);
     log_.flush_if_complete();
   }
-  for (auto& [at, row] : changed)
-    log_.rows().put(at, std::move(row));
+  for (auto& at : mentions)
+    log_.rows().erase(at);
+  for (auto& at : changed)
+    log_.put_again(at, rows.messages.at(at));
   if (room_.rules.forget_digests)
     results_.forget_digests(all, rows.results);
   put_namings(room_, log_, subjects_.at(target).by, by, std::move(files));

@@ -8,6 +8,8 @@
 
 #include <map>
 #include <optional>
+#include <set>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -31,9 +33,9 @@ public:
   void decide(const waiting_request& x, const wire::revise& body);
   void decide(const waiting_request& x, const wire::hide& body);
 
-  /// Recalls whatever stands there, without asking who may (wipes.hpp). False while it waits for
-  /// rows; no request may be decided until it has returned true.
-  bool recall_by_order(const origin& by, seq_t target);
+  /// Recalls whatever stands at these places, without asking who may (wipes.hpp). False while it
+  /// waits for rows; no request may be decided until it has returned true.
+  bool recall_by_order(const origin& by, std::span<const seq_t> targets);
 
   /// Messages in memory.
   size_t size() const noexcept {
@@ -64,32 +66,34 @@ private:
     record::reacted now;
   };
 
-  /// The rows with a message that is recalled and its edits, and those with digests of them.
+  /// The rows with messages that are recalled and their edits, and those with digests of them.
   struct redacted_rows {
-    std::vector<row> messages;
+    std::map<key, frame> messages;
     std::vector<row> results;
-    std::vector<row> reacted;
+    std::map<seq_t, std::vector<row>> reacted;
   };
 
   static subject subject_of(const wire::message& x);
 
-  bool know_subject(seq_t target, user_id reactor);
-  void learn(const reactor_key& who, const rows& found);
+  bool know_subjects(std::span<const reactor_key> wanted);
+  void learn(const reactor_key& who, std::span<const std::vector<row>> found);
   void forget_some();
-  bool know_recall(seq_t target);
-  bool know_redacted(seq_t target);
-  void load_redacted(std::vector<seq_t> all);
+  bool can_recall(seq_t target) const;
+  bool know_recalls(std::span<const seq_t> targets);
+  bool know_redacted(const std::vector<seq_t>& targets);
+  void load_redacted(const std::vector<seq_t>& targets);
+  void load_results(const std::set<seq_t>& messages, redacted_rows rows);
   std::vector<seq_t> with_edits(seq_t target) const;
 
   void revise(const waiting_request& x, const wire::revise& body,
-              const std::optional<redacted_rows>& rows);
+              std::optional<redacted_rows> rows);
   void write(seq_t target, cached<subject>& of);
   ec edit(const origin& from, wire::revision& what, subject& of);
   ec may_recall(const origin& from, const subject& of) const;
-  wire::revision recall(const origin& from, seq_t target, const redacted_rows& rows);
+  wire::revision recall(const origin& from, seq_t target, redacted_rows& rows);
   bool take_away(seq_t record, const subject& reaction);
   ec react(const origin& from, wire::revision& what, subject& of);
-  void redact(seq_t target, seq_t by, const redacted_rows& rows);
+  void redact(seq_t target, seq_t by, redacted_rows& rows);
 
   room_state& room_;
   room_log& log_;

@@ -58,13 +58,13 @@ void send_requests::decide(const waiting_request& x, const wire::send& body, boo
     return;
   if (room_.is_live())
     return say_live(x, body, digest);
+  put_terms(room_, log_, room_.head + 1, body.content);
   if (has_shut_view() || room_.relation.blocked())
     look_after_views(x, body.content);
   if (extra != nullptr) {
     put_mentions(*x.from, *extra);
     put_naming(room_, log_, x.from->user, body.content);
   }
-  put_terms(room_, log_, room_.head + 1, body.content);
   away_.note(*x.from, body.content);
   results_.store(x, body.counter, digest, with_checked_author(*x.from, body.content));
 }
@@ -80,7 +80,7 @@ bool send_requests::create_direct(const waiting_request& x, const wire::send& bo
     return refuse(ec::bad_name);
   person to{user_of(*name), *name};
   person own{from.user, from.name};
-  if (!checks_.admits(x, log_))
+  if (!checks_.admits(x, log_) || !checks_.may_name_users(x, log_))
     return false;
   if (!checks_.of(to.first).exists)
     return refuse(ec::unknown_user);

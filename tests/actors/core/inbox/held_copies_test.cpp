@@ -85,4 +85,19 @@ BOOST_FIXTURE_TEST_CASE(orders_that_come_during_a_pass_share_the_next_one, holde
   BOOST_TEST(queries_made - before == 2u * 3u); // Notices, events, dead letters.
 }
 
+BOOST_FIXTURE_TEST_CASE(orders_beyond_the_limit_are_taken_when_older_ones_are_over, holder) {
+  holds_commits = true;
+  for (size_t i = 0; i < limits::copy_orders + 3; ++i)
+    order("bob");
+  holds_commits = false;
+  step(committed{held, ec::none});
+  order("eve");
+  BOOST_TEST(confirmed == limits::copy_orders);
+  now.steady += std::chrono::minutes{1};
+  put(letter(1), event_about("bob"));
+  order("eve");
+  BOOST_TEST(confirmed == limits::copy_orders + 1);
+  BOOST_TEST(is_about(letter(1), "bob"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

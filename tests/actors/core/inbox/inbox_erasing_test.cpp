@@ -19,6 +19,11 @@ struct erased_inbox : inbox_on_disk {
   void carry(actions&& out) override {
     for (auto& x : out.outcomes)
       answer = x;
+    for (auto& x : out.rooms)
+      if (auto checked = std::get_if<user_checked>(&x.what))
+        last_check = *checked;
+      else if (std::holds_alternative<requests>(x.what))
+        asked.push_back(x.to);
     for (auto& load : out.loads)
       for (auto& query : load.queries) {
         std::vector<row> found;
@@ -71,6 +76,8 @@ struct erased_inbox : inbox_on_disk {
   }
 
   outcome answer;
+  user_checked last_check;
+  std::vector<conversation_id> asked; ///< By requests in the name of Ada.
   size_t largest_read = 0;
 };
 
@@ -119,6 +126,54 @@ BOOST_FIXTURE_TEST_CASE(an_account_is_deleted_in_rooms_that_dropped_out_of_the_l
     BOOST_TEST(rooms_ordered() == limits::conversations_per_user + many);
   }
   BOOST_TEST(disk.rows() == outbox().size() + 1); // The account.
+}
+
+BOOST_FIXTURE_TEST_CASE(a_closed_account_leaves_the_next_room_when_one_has_answered, erased_inbox) {
+  constexpr auto rooms = 5 * limits::left_at_once;
+  record::mailbox box{wire::conversation_kind::room, "tea", 1, 1, 0, 0, 0, {}};
+  for (uint64_t i = 1; i <= rooms; ++i)
+    put(keys::mailbox(ada, room(i)), record::encode(box));
+  begin();
+  step(inbox_event{command{1, close_for_good{}}});
+  auto closing = outbox().at(0);
+  step(inbox_event{closing_due{closing.conversation, closing.version}});
+  for (size_t answered = 0; answered < asked.size(); ++answered) {
+    BOOST_REQUIRE(asked.size() - answered <= limits::left_at_once);
+    step(inbox_event{membership_change{asked[answered], 2, box.kind, {ada, "tea", 1, 2, 0, {}}}});
+  }
+  BOOST_TEST(asked.size() == rooms);
+  BOOST_TEST(rooms_ordered() == rooms);
+}
+
+BOOST_FIXTURE_TEST_CASE(rooms_learn_when_strangers_have_caused_too_many_notes, erased_inbox) {
+  for (uint64_t i = 1; i < limits::unlisted_per_user; ++i)
+    put(keys::unlisted(ada, room(i)), record::encode(record::counter{1}));
+  begin();
+  auto is_full_for = [this](user_id host) {
+    step(inbox_event{check_user{room(0), host}});
+    return last_check.unlisted_full;
+  };
+  BOOST_TEST(!is_full_for(user_of("eve")));
+  step(inbox_event{invitation_news{1, {.room = room(0), .is_note = true}}});
+  BOOST_TEST(is_full_for(user_of("eve")));
+  BOOST_TEST(!is_full_for(ada));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_count_can_leave_out_orders_about_others, erased_inbox) {
+  std::vector<record::outbox> all(4);
+  all[0].wipe = {.by = std::string{service_name}, .seqs = {1}};
+  all[1].wipe = core::all_words_of(user_of("bob"), 0);
+  all[2].wipe = core::all_words_of(user_of("eve"), 0);
+  all[3].closing = user_of("eve");
+  for (uint64_t i = 0; i < all.size(); ++i) {
+    all[i].conversation = room(i + 1);
+    put(keys::outbox(all[i].conversation, 1), record::encode(all[i]));
+  }
+  begin();
+  auto count = [this](count_erasures x) { return std::get<int64_t>(execute(x).value); };
+  BOOST_TEST(count({}) == 4);
+  BOOST_TEST(count({.conversation = room(1)}) == 1);
+  BOOST_TEST(count({.user = user_of("bob")}) == 1);
 }
 
 BOOST_FIXTURE_TEST_CASE(cases_are_read_in_pages_and_the_oldest_are_listed, erased_inbox) {

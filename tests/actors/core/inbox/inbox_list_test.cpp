@@ -38,6 +38,7 @@ struct fixture : inbox_on_disk {
   std::map<session_id, std::vector<frame>> pushes;
   std::map<session_id, device_id> devices{{phone, {7}}, {laptop, {8}}};
   bool asks_own = false;
+  size_t heads_asked = 0;
 
   fixture() {
     record::account account{"ada", record::role::person, {}, {}, 1};
@@ -111,6 +112,7 @@ struct fixture : inbox_on_disk {
     for (auto& x : out.rooms)
       if (auto asked = std::get_if<subscribe>(&x.what)) {
         asks_own = asked->want_own;
+        ++heads_asked;
         auto& known = rooms[x.to];
         head answer{x.to, known.head, known.ordinal, known.time};
         answer.has_own = asked->want_own;
@@ -165,6 +167,30 @@ using order = std::vector<uint64_t>;
 } // namespace
 
 BOOST_FIXTURE_TEST_SUITE(claims, fixture)
+
+BOOST_AUTO_TEST_CASE(without_a_device_a_further_page_asks_only_its_own_rooms) {
+  for (uint64_t i = 1; i <= 30; ++i)
+    add_room(i);
+  begin();
+  auto quiet = std::make_shared<const origin>(origin{phone, ada, {7}, {}, "ada", true});
+  auto page_after = [&](const wire::conversation& last) {
+    heads_asked = 0;
+    wire::list_conversations what{last.id, 5, list::shown};
+    what.active = rooms[last.id].time;
+    step(inbox_event{requests{quiet, {{++numbers, what, {}}}}});
+    auto said = wire::decode_server(answers.at({phone, numbers}));
+    return std::get<wire::conversations_page>(said->body).conversations;
+  };
+  auto first = page_after({});
+  BOOST_TEST(heads_asked == 30u);
+  store(24); // It moves to the first page.
+  auto second = page_after(first.back());
+  BOOST_TEST(heads_asked == 5u);
+  BOOST_TEST(index_of(second.at(1).id) == 23u);
+  now.steady += limits::list_order_kept;
+  page_after(second.back());
+  BOOST_TEST(heads_asked == 30u);
+}
 
 BOOST_AUTO_TEST_CASE(the_list_of_all_ends_whatever_a_client_says_of_the_last_page) {
   for (uint64_t i = 1; i <= 7; ++i)

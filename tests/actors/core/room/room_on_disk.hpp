@@ -41,6 +41,7 @@ struct room_on_disk {
   std::vector<record::outbox> notes; ///< Outbox rows that only say where users are named.
   std::vector<outbox_confirmed> confirmed;
   std::vector<file_job> files;
+  size_t appends = 0;
   size_t droppable = 0;      ///< Appends.
   size_t largest_append = 0; ///< As an entry of a log.
   uint64_t lives = 0;
@@ -97,6 +98,7 @@ struct room_on_disk {
       files.push_back(std::move(x));
     for (auto& x : out.appends) {
       largest_append = std::max(largest_append, encode_effects({&x.what, 1}).size_bytes());
+      ++appends;
       droppable += x.droppable;
       if (!x.what.empty())
         BOOST_REQUIRE(disk.write({&x.what, 1}).ok());

@@ -416,7 +416,7 @@ BOOST_AUTO_TEST_CASE(answers_are_to_what_one_can_see) {
   BOOST_TEST(answer(seq + 2) == ec::unknown_message);
 }
 
-BOOST_AUTO_TEST_CASE(mentions_of_other_members_have_rows) {
+BOOST_AUTO_TEST_CASE(mentions_of_other_members_have_rows_until_the_recall) {
   auto x = text("ada", "hear");
   x.content.extra = std::make_shared<const wire::content_extra>(
     wire::content_extra{{}, 0, {"bob", "BOB", "ada", "eve"}, {}});
@@ -427,6 +427,36 @@ BOOST_AUTO_TEST_CASE(mentions_of_other_members_have_rows) {
   BOOST_TEST(mentioned("bob"));
   BOOST_TEST(!mentioned("ada"));
   BOOST_TEST(!mentioned("eve"));
+  recall("ada", seq);
+  BOOST_TEST(!mentioned("bob"));
+}
+
+// -- wipes --------------------------------------------------------------------------
+
+BOOST_AUTO_TEST_CASE(a_wipe_recalls_many_messages_in_one_append_and_leaves_no_trace) {
+  constexpr size_t count = 4 * limits::recalls_at_once;
+  rules.search = rules.forget_digests = true;
+  auto kept = write("ada", "stays");
+  std::vector<wire::client_body> burst;
+  burst.reserve(count);
+  for (size_t i = 0; i < count; ++i)
+    burst.emplace_back(text("bob", "spam"));
+  auto last = seq_of(answer_to(say_at_once("bob", burst).back())); // They share rows.
+  edit("bob", last, "more spam");
+  react("bob", kept, "spam");
+  auto before = appends;
+  record::wipe what{.by = "service", .users = {user_of("bob")}, .until = wire::for_ever};
+  step(room_event{wipe_order{{id, 1, {}}, std::make_shared<const record::wipe>(what)}});
+  BOOST_TEST(confirmed.size() == 1u);
+  BOOST_TEST(appends - before < count / 8);
+  BOOST_TEST(!on_disk("spam"));
+  BOOST_TEST(on_disk("stays"));
+  std::vector<row> results;
+  BOOST_REQUIRE(run_query(disk, {keys::client_ids(id, user_of("bob"))}, results).ok());
+  BOOST_REQUIRE(!results.empty());
+  for (auto& row : results)
+    for (auto& x : record::decode_client_ids(row.value.bytes()))
+      BOOST_TEST(x.digest == 0u);
 }
 
 // -- who is out ---------------------------------------------------------------------

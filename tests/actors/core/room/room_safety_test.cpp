@@ -1,5 +1,6 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
+#include "actors/core/room/membership.hpp"
 #include "schema/limits.hpp"
 #include "tests/support/read_row.hpp"
 
@@ -292,6 +293,26 @@ BOOST_AUTO_TEST_CASE(a_member_whose_account_is_deleted_leaves_and_writes_no_more
   auto row = read_row(disk, keys::member(id, user_of("mia")));
   BOOST_TEST(record::decode<record::member>(row.value())->left != 0u);
   BOOST_TEST(tries("mia", wire::join{id}) == ec::unknown_conversation);
+}
+
+BOOST_AUTO_TEST_CASE(a_user_with_too_many_notes_is_not_invited_or_banned_from_outside) {
+  full.unlisted_full = full.invited_only = true;
+  BOOST_TEST(tries("mia", wire::invite{id, {"sue"}}) == ec::too_many_conversations);
+  auto refused = std::get<wire::error>(ask("olga", wire::expel{id, {"sue"}}));
+  BOOST_TEST(refused.text.find(std::to_string(limits::unlisted_per_user)) != refused.text.npos);
+  BOOST_TEST(notes.empty());
+  BOOST_TEST(tries("olga", wire::expel{id, {"mia"}}) == ec::none);
+}
+
+BOOST_AUTO_TEST_CASE(a_room_remembers_so_many_authors_of_titles_and_then_suspects_all) {
+  record::conversation x;
+  for (uint64_t i = 1; i <= limits::earlier_titles; ++i)
+    core::give_title(x, {1, i}, 1);
+  BOOST_TEST(!core::may_have_titled(x, {2, 2}));
+  for (uint64_t i = 1; i <= 5; ++i)
+    core::give_title(x, {2, i}, 1);
+  BOOST_TEST(x.titled_before.size() == limits::earlier_titles);
+  BOOST_TEST(core::may_have_titled(x, {2, 2}));
 }
 
 BOOST_AUTO_TEST_CASE(an_offer_changes_nothing_until_it_is_claimed_in_time) {

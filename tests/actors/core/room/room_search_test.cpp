@@ -61,6 +61,18 @@ BOOST_AUTO_TEST_CASE(finds_where_there_are_no_spaces) {
   BOOST_TEST(found("bob", "東京都") == seqs{a});
 }
 
+BOOST_AUTO_TEST_CASE(finds_the_end_of_the_longest_text_and_no_append_is_too_large) {
+  std::string text;
+  for (char32_t x = 0x5000; text.size() + 9 <= limits::text_bytes; ++x)
+    text += {static_cast<char>(0xe0 | x >> 12), static_cast<char>(0x80 | (x >> 6 & 0x3f)),
+             static_cast<char>(0x80 | (x & 0x3f))};
+  auto seq = write("ada", text + "开会");
+  BOOST_TEST(found("bob", "开会") == seqs{seq});
+  BOOST_TEST(refusal("ada", change("ada", {seq, wire::revision_kind::recall})) == ec::none);
+  BOOST_TEST(disk.rows() < 50u);
+  BOOST_TEST(largest_append <= limits::raft_entry_bytes);
+}
+
 BOOST_AUTO_TEST_CASE(pages_go_on_where_the_last_one_ended) {
   seqs all;
   for (int i = 0; i < 23; ++i)

@@ -1,8 +1,12 @@
 #include "actors/core/shard/outbox_relay.hpp"
+#include "persistence/memory_store.hpp"
+#include "persistence/query.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
 #include <boost/test/unit_test.hpp>
+
+#include <deque>
 
 BOOST_AUTO_TEST_SUITE(outbox_relay_order_test)
 
@@ -53,6 +57,60 @@ BOOST_AUTO_TEST_CASE(holders_erase_their_copies_when_the_last_one_is_made) {
   wipes_after(outbox_added{note, {}, 0});
   BOOST_TEST(wipes_after(outbox_added{order, {}, 0}) == 0);
   BOOST_TEST(wipes_after(outbox_confirmed{room, note.version, away}) == 1);
+}
+
+/// A relay over rows in memory, whose orders to rooms wait for the test.
+struct wiping_relay {
+  static constexpr conversation_id owner{1, 2};
+
+  memory_store disk;
+  core::outbox_relay relay{shard_of(owner), writer_id{1}, 1};
+  std::deque<outbox_confirmed> ordered;
+  uint64_t numbers = 0;
+
+  template <class Event>
+  void step(const Event& x) {
+    actions out;
+    relay.step(x, {}, out);
+    for (auto& y : out.rooms)
+      ordered.push_back(std::get<wipe_order>(y.what).confirms);
+    for (auto& y : out.appends)
+      BOOST_REQUIRE(disk.write({&y.what, 1}).ok());
+    for (auto& y : out.loads) {
+      rows found{y.token, ec::none, {}};
+      BOOST_REQUIRE(run_query(disk, y.queries.at(0), found.results.emplace_back()).ok());
+      step(found);
+    }
+  }
+
+  void add(size_t conversations) {
+    record::outbox row{owner, ++numbers, wire::conversation_kind::room, {}};
+    row.wipe.by = "service";
+    while (row.wiped.size() < conversations)
+      row.wiped.push_back({3, ++numbers});
+    effect change;
+    change.put(keys::outbox(owner, row.version), record::encode(row));
+    BOOST_REQUIRE(disk.write({&change, 1}).ok());
+    step(relay_event{outbox_added{row, {}, 0}});
+  }
+};
+
+BOOST_FIXTURE_TEST_CASE(orders_to_wipe_wait_on_the_disk_and_each_gets_its_turn, wiping_relay) {
+  for (int i = 0; i < 50; ++i)
+    add(limits::page_rows);
+  BOOST_TEST(ordered.size() == limits::wipes_per_relay);
+  for (size_t i = 0; i < limits::wipes_per_relay + 100; ++i)
+    add(1);
+  BOOST_TEST(ordered.size() == 2 * limits::wipes_per_relay);
+  size_t done = 0;
+  for (; !ordered.empty(); ++done) {
+    BOOST_REQUIRE(ordered.size() <= 2 * limits::wipes_per_relay);
+    auto next = ordered.front();
+    ordered.pop_front();
+    step(relay_event{next});
+  }
+  BOOST_TEST(done == 50 * limits::page_rows + limits::wipes_per_relay + 100);
+  BOOST_TEST(relay.undelivered() + disk.rows() == 0u);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
