@@ -3,6 +3,7 @@
 #include "actors/core/web/network.hpp"
 #include "actors/log.hpp"
 #include "cli/generate.hpp"
+#include "cli/numbers.hpp"
 #include "node/options_environment.hpp"
 #include "node/options_file.hpp"
 #include "node/options_manual.hpp"
@@ -12,7 +13,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <iostream>
 
 namespace parley {
@@ -34,7 +34,7 @@ environment.)";
 
 /// The file of options unless --config names one; empty if there is none.
 std::string standard_config(bool of_system) {
-  if (auto named = std::getenv("PARLEY_CONFIG_FILE"); named != nullptr && *named != '\0')
+  if (auto named = path_in_variable("PARLEY_CONFIG_FILE"); !named.empty())
     return named;
   std::error_code unreadable; // That must not pass for no options.
   for (auto file : {"/etc/parley.toml", "/etc/parley/parley.toml"})
@@ -151,11 +151,9 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     ->description("Is the service of this machine: data in /var/lib/parley, options from "
                   "/etc/parley.toml if that exists, else from /etc/parley/parley.toml")
     ->configurable(false);
-  auto standard = standard_config(of_system);
-  auto config = app.set_config("--config", standard, "Read options from FILE (TOML); flags win",
-                               !standard.empty());
+  auto config = app.set_config("--config", "", "Read options from FILE (TOML); flags win");
   config->type_name("FILE");
-  auto file = std::make_shared<options_file>(*config);
+  auto file = std::make_shared<options_file>(app, *config);
   app.config_formatter(file);
   app.allow_config_extras(CLI::config_extras_mode::error);
   auto data_dir = of_system ? "/var/lib/parley" : out.data_dir.string();
@@ -291,8 +289,9 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     ->check(CLI::IsMember(
       {"HS256", "HS384", "HS512", "RS256", "RS384", "RS512", "ES256", "ES384", "ES512"}));
   app.add_option("--jwt-issuer", out.jwt.issuer, "Who must have issued them; by default anybody");
-  app.add_option("--jwt-audience", out.jwt.audience,
-                 "For whom they must be; by default for anybody");
+  app.add_option(
+    "--jwt-audience", out.jwt.audience,
+    "The audience (aud) that they must name; without it, tokens that name one are refused");
   app
     .add_option("--sign-in-url", out.sign_in_url,
                 "The page of your app that signs people in to the web chat")
@@ -393,7 +392,10 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     ->type_name("FILE");
   app.add_option("--node-cert-key", out.between_nodes.key, "Key of that certificate (PEM)")
     ->type_name("FILE");
+  cli::refuse_octal_numbers(app);
   try {
+    if (auto standard = standard_config(of_system); !standard.empty())
+      config->default_str(standard)->required();
     app.parse(argc, argv);
     read_environment(app);
     if (!out.sign_in_url.empty() && jwt_key.empty())

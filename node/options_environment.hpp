@@ -13,4 +13,8 @@ std::string variable_of(const CLI::Option& x);
 /// CLI::ParseError. CLI11 2.4 would skip a wrong value, and a node would start without its key.
 void read_environment(CLI::App& app);
 
+/// The path in a variable, without the quotes and blanks around it, unless only the name with them
+/// exists: version 0.2.0 took them literally. Throws CLI::ValidationError if both exist.
+std::string path_in_variable(const std::string& name);
+
 } // namespace parley

@@ -6,6 +6,7 @@
 #include <array>
 #include <charconv>
 #include <iterator>
+#include <optional>
 #include <sstream>
 #include <string_view>
 #include <utility>
@@ -38,12 +39,16 @@ public:
     return result;
   }
 
-  void put_back(std::string& x) const {
+  /// False if something stands beside the string.
+  bool put_back(std::string& x) const {
+    if (x.find(mark) == x.npos)
+      return true;
     size_t number = 0;
-    if (x.size() < 3 || x.front() != mark || x.back() != mark)
-      return;
-    std::from_chars(x.data() + 1, x.data() + x.size() - 1, number);
+    auto end = std::from_chars(x.data() + 1, x.data() + x.size(), number).ptr;
+    if (x.front() != mark || end != &x.back() || number >= strings_.size())
+      return false;
     x = strings_[number];
+    return true;
   }
 
 private:
@@ -116,6 +121,22 @@ private:
   std::vector<std::string> strings_;
 };
 
+/// The option that begins with `line`. A list takes the following lines up to its end, and loses a
+/// comma behind its last item. Nothing if the list has no end.
+std::optional<std::string> whole_option(std::string line, std::istream& lines, size_t& number) {
+  auto value = line.find_first_not_of(" \t=", line.find('='));
+  if (value == line.npos || line[value] != '[')
+    return line;
+  for (std::string more; line.find(']', value) == line.npos; ++number) {
+    if (!std::getline(lines, more) || more.find(" = ") != more.npos)
+      return std::nullopt;
+    line += " " + CLI::detail::trim_copy(more);
+  }
+  if (!CLI::detail::trim(line).ends_with(']')) // An address of IPv6, as in [::1]:7710.
+    return line.insert(value, 1, '"') + '"';
+  return line.substr(0, line.find_last_not_of(" \t,", line.size() - 2) + 1) + "]";
+}
+
 /// As release 0.1.0 read an option, with CLI11 2.1: up to a #, also between quotes.
 std::string earlier_reading(const std::string& text, const std::string& name) {
   using CLI::detail::trim_copy;
@@ -145,22 +166,48 @@ std::vector<CLI::ConfigItem> options_file::from_config(std::istream& in) const {
     throw CLI::ConfigError{read.text};
   text_ = text;
   quoted_strings strings{name};
-  auto plain = strings.take_out(text);
-  std::istringstream lines{plain};
+  std::istringstream lines{strings.take_out(text)};
+  now_.clear();
   size_t number = 0;
   for (std::string line; std::getline(lines, line);) {
-    auto option = CLI::detail::trim_copy(line.substr(0, line.find('=')));
-    strings.put_back(option);
-    lines_.emplace(option, ++number);
+    auto first = ++number;
+    auto refuse = [&name, first](const std::string& why) {
+      throw CLI::ConfigError{wrong_line(name, first, why).text};
+    };
+    if (CLI::detail::trim(line).starts_with('[')) {
+      if (line != "[parleyd]" && CLI::detail::to_lower(line) != "[default]")
+        refuse("there is no section " + line + "; options need none, or stand under [parleyd]");
+      continue;
+    }
+    auto option = whole_option(line, lines, number);
+    if (!option)
+      refuse("a list ([) is not closed");
+    std::istringstream one{*option};
+    for (auto& item : ConfigBase::from_config(one)) {
+      auto put_back = [&strings](std::string& x) { return strings.put_back(x); };
+      if (!put_back(item.name) || !std::ranges::all_of(item.inputs, put_back))
+        refuse("something stands beside a string in quotes; the items of a list need commas");
+      if (auto wrong = add(std::move(item), first); !wrong.empty())
+        refuse(wrong);
+    }
   }
-  std::istringstream all{plain};
-  auto result = ConfigBase::from_config(all);
-  for (auto& item : result) {
-    strings.put_back(item.name);
-    for (auto& value : item.inputs)
-      strings.put_back(value);
-  }
-  return now_ = result;
+  return now_;
+}
+
+std::string options_file::add(CLI::ConfigItem item, size_t line) const {
+  auto name = item.fullname();
+  auto first_line = lines_.emplace(name, line).first->second;
+  auto known = std::ranges::find(now_, name, &CLI::ConfigItem::fullname);
+  auto option = app_.get_option_no_throw("--" + name);
+  if (known == now_.end())
+    now_.push_back(std::move(item));
+  else if (option == nullptr || option->get_expected_max() > 1)
+    known->inputs.insert(known->inputs.end(), item.inputs.begin(), item.inputs.end());
+  else if (known->inputs != item.inputs)
+    return name + " is " + CLI::detail::join(item.inputs) + " here and "
+           + CLI::detail::join(known->inputs) + " in line " + std::to_string(first_line)
+           + "; remove one of them";
+  return "";
 }
 
 std::string options_file::place_of(const std::string& name) const {

@@ -15,8 +15,8 @@ namespace parley {
 /// without quotes. CLI11 alone takes a # between quotes for a comment.
 class options_file final : public CLI::ConfigBase {
 public:
-  /// `chosen` is the option that names the file.
-  explicit options_file(const CLI::Option& chosen) : chosen_(chosen) {
+  /// `chosen` is the option of `app` that names the file.
+  options_file(const CLI::App& app, const CLI::Option& chosen) : app_(app), chosen_(chosen) {
     // nop
   }
 
@@ -38,6 +38,10 @@ public:
   readings value_of(const std::string& name) const;
 
 private:
+  /// A list that is there twice counts twice. Returns why another option cannot, or nothing.
+  std::string add(CLI::ConfigItem item, size_t line) const;
+
+  const CLI::App& app_;
   const CLI::Option& chosen_;
   mutable std::map<std::string, size_t> lines_; ///< By option.
   mutable std::string text_;

@@ -1,9 +1,10 @@
 #include "node/options_safety.hpp"
 
 #include "schema/identity.hpp"
+#include "schema/text_file.hpp"
 
-#include <fstream>
 #include <map>
+#include <sstream>
 
 namespace parley {
 
@@ -11,7 +12,10 @@ namespace {
 
 /// Names stand apart by spaces or lines; # begins a comment.
 void read_reserved_names(const std::string& file, std::vector<std::string>& out) {
-  std::ifstream in{file};
+  text_file names;
+  if (auto read = read_text_file(file, names); !read.ok())
+    throw CLI::ValidationError{"--reserve-names", read.text};
+  std::istringstream in{names.text};
   for (std::string word; in >> word;)
     if (word.starts_with('#'))
       std::getline(in, word);
@@ -19,8 +23,15 @@ void read_reserved_names(const std::string& file, std::vector<std::string>& out)
       out.push_back(*std::move(name));
     else
       throw CLI::ValidationError{"--reserve-names", word.append(" is no name, in ").append(file)};
-  if (!in.eof())
-    throw CLI::ValidationError{"--reserve-names", "cannot read " + file};
+}
+
+std::string check_not_months(const std::string& given) {
+  auto text = CLI::detail::trim_copy(given);
+  if (!text.ends_with('M'))
+    return "";
+  auto count = CLI::detail::trim_copy(text.substr(0, text.size() - 1));
+  return text + " may mean minutes or months; write " + count
+         + "m for minutes, and months in days, as in 30d";
 }
 
 } // namespace
@@ -32,6 +43,7 @@ void add_period(CLI::App& app, const char* name, uint64_t& seconds, const char* 
       std::map<std::string, uint64_t>{{"s", 1}, {"m", 60}, {"h", 3600}, {"d", 86400}},
       CLI::AsNumberWithUnit::Options(CLI::AsNumberWithUnit::CASE_INSENSITIVE
                                      | CLI::AsNumberWithUnit::UNIT_REQUIRED)))
+    ->transform(CLI::Validator{check_not_months, ""}) // The last transform runs first.
     ->check(CLI::Range(uint64_t{1}, limits::retention_seconds_max));
 }
 

@@ -91,6 +91,31 @@ BOOST_AUTO_TEST_CASE(several_values_are_a_list) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_list_may_have_an_item_on_each_line_or_stand_twice) {
+  for (auto text : {"trusted-proxy = [\n  \"10.0.0.1\", # one\n\n  \"::1\",\n]\nsearch = true\n",
+                    "trusted-proxy = \"10.0.0.1\"\nsearch = true\ntrusted-proxy = \"::1\"\n",
+                    "[parleyd]\nsearch = true\ntrusted-proxy = [10.0.0.1, ::1,]\nsearch = true"}) {
+    BOOST_TEST(!parse(text), said);
+    BOOST_TEST(read.trusted_proxies == (std::vector<std::string>{"10.0.0.1", "::1"}));
+    BOOST_TEST(read.search);
+  }
+  BOOST_TEST(!parse("listen = [::1]:7000\nsearch = true"), said);
+  BOOST_TEST((read.port == 7000 && read.search));
+  refuses("\ntrusted-proxy = [\n\"::1\",\nsearch = true\n", "2", "not closed");
+  refuses("trusted-proxy = [\n\"::1\"\n\"10.0.0.1\"\n]\n", "1", "commas");
+  refuses("trusted-proxy = [\n\"::1\"\n]\n[node]\n", "4", "no section [node]");
+}
+
+BOOST_AUTO_TEST_CASE(a_value_that_may_mean_two_things_is_refused_with_both) {
+  for (std::string name : {"keep-for", "keep-reports", "keep-dissolved"})
+    refuses(name + " = \"1M\"", "1", "minutes or months");
+  refuses("keep-for = 030d", "1", "30d or, in octal, 24d");
+  refuses("keep-messages = 0100", "1", "100 or, in octal, 64");
+  refuses("keep-for = 1d\nsearch = true\nkeep-for = 90d", "3", "90d here and 1d in line 1");
+  BOOST_TEST(!parse("keep-for = 2D\nkeep-reports = 5m\nkeep-messages = 0"), said);
+  BOOST_TEST((read.keep.seconds == 2 * 86'400 && read.keep_reports == 300));
+}
+
 BOOST_AUTO_TEST_CASE(it_does_not_matter_which_editor_wrote_it) {
   std::string text = "data-dir = \"chat\"\r\nkeep-for = \"90d\"\r\n";
   BOOST_TEST(data_dir("\xef\xbb\xbf" + text) == "chat");
@@ -148,6 +173,22 @@ BOOST_FIXTURE_TEST_CASE(variables_have_flags_lists_and_units, with_environment) 
   BOOST_TEST((read.search && !read.allow_plaintext));
   BOOST_TEST(read.trusted_proxies == (std::vector<std::string>{"10.0.0.0/8", "::1"}));
   BOOST_TEST(read.keep.seconds == 7200u);
+}
+
+BOOST_FIXTURE_TEST_CASE(quotes_and_carriage_returns_of_an_env_file_are_taken_off,
+                        with_environment) {
+  std::filesystem::current_path(path());
+  set("PARLEY_DATA_DIR", "\"chat\"\r");
+  set("PARLEY_KEEP_FOR", "'2h'");
+  set("PARLEY_TRUSTED_PROXY", R"("10.0.0.0/8", "::1")");
+  BOOST_TEST(data_dir("") == "chat");
+  BOOST_TEST(read.keep.seconds == 7200u);
+  BOOST_TEST(read.trusted_proxies == (std::vector<std::string>{"10.0.0.0/8", "::1"}));
+  std::filesystem::create_directory("\"chat\"\r"); // As an earlier version made it.
+  BOOST_TEST(data_dir("") == "\"chat\"\r");
+  std::filesystem::create_directory("chat");
+  BOOST_TEST((parse("") == std::optional{2}));
+  BOOST_TEST(said.starts_with("parleyd: PARLEY_DATA_DIR: both chat and"), said);
 }
 
 BOOST_FIXTURE_TEST_CASE(a_wrong_variable_is_named_and_never_skipped, with_environment) {

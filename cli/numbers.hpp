@@ -1,0 +1,11 @@
+#pragma once
+
+#include <CLI/CLI.hpp>
+
+namespace parley::cli {
+
+/// Makes all numbers and periods of `app` and its commands refuse a value such as 010, which CLI11
+/// reads as 8. Call it after the last option is added.
+void refuse_octal_numbers(CLI::App& app);
+
+} // namespace parley::cli
