@@ -1,6 +1,7 @@
 #include "tools/swarm/options.hpp"
 
 #include "cli/generate.hpp"
+#include "cli/numbers.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
@@ -39,6 +40,8 @@ constexpr auto footer = R"(Scenarios:
 
 Accounts are imported with the token of the service account, which parleyd
 leaves in DATA-DIR/service.token; without it they register with a password.
+Unless --service-token names the file, the node must prove that it knows the
+token before it is sent.
 
 Exit status: 0 all promises kept, 1 one was not: the report says which, 2 the run
 could not start.)";
@@ -91,8 +94,10 @@ options parse_options(int argc, char** argv) {
   app.add_flag("--in-json", result.in_json, "Bots speak JSON, over ws:// or wss://");
   app.add_option("--json", result.json, "Writes the result here; - is standard output");
   app.add_option("--html", result.html, "Writes the result as a page with plots here, likewise");
+  cli::refuse_octal_numbers(app);
   try {
     app.parse(argc, argv);
+    result.service_token_named = app.count("--service-token") != 0;
   } catch (const CLI::ParseError& e) {
     std::exit(app.exit(e) == 0 ? 0 : setup_error);
   }

@@ -29,6 +29,7 @@ struct options {
   double drain_seconds = 60;
   std::string tag; ///< Of this run, in all names.
   std::filesystem::path service_token = "parley-data/service.token";
+  bool service_token_named = false; ///< Else it goes only to a node that proves to know it.
   std::filesystem::path json;
   std::filesystem::path html;
 };

@@ -24,18 +24,50 @@ std::string name_of_user(const options& how, size_t index) {
   return "bot." + how.tag + "." + std::to_string(index);
 }
 
+/// The token of the service account. A token that the user has not named may be that of another
+/// node, so it is offered only to a node that proves to know it.
+class service_token final : public client::token_source {
+public:
+  explicit service_token(offer token) : token_(std::move(token)) {
+    // nop
+  }
+
+  std::vector<offer> tokens_for(const client::node_identity&) override {
+    return {token_};
+  }
+
+  void named(const client::node_identity&) override {
+    // nop
+  }
+
+  void accepted(const client::node_identity&, std::string_view) override {
+    // nop
+  }
+
+  void refused(const client::node_identity&, std::string_view) override {
+    // nop
+  }
+
+private:
+  offer token_;
+};
+
+client::options as_service(const options& how, std::string token) {
+  service_token::offer offered{std::move(token), how.service_token_named};
+  return {.nodes = how.nodes,
+          .tls = how.tls,
+          .name = service_name,
+          .tokens = std::make_shared<service_token>(std::move(offered)),
+          .websocket = how.websocket,
+          .json = how.in_json};
+}
+
 /// Imports accounts in order, a window of requests at a time.
 class importer final : private client::events {
 public:
   importer(world& where, std::string token, std::vector<std::string> names)
-      : names_(std::move(names)), tokens_(names_.size()), client_(where.context,
-                                                                  {.nodes = where.how.nodes,
-                                                                   .tls = where.how.tls,
-                                                                   .name = service_name,
-                                                                   .token = std::move(token),
-                                                                   .websocket = where.how.websocket,
-                                                                   .json = where.how.in_json},
-                                                                  *this) {
+      : names_(std::move(names)), tokens_(names_.size()), token_file_(where.how.service_token),
+        client_(where.context, as_service(where.how, std::move(token)), *this) {
     client_.start();
   }
 
@@ -58,7 +90,9 @@ private:
   }
 
   void on_refused(const wire::error& why) override {
-    failure_ = {why.code, "the service account is refused: " + std::string{why.text}};
+    failure_ = {why.code, "the service account is refused: " + std::string{why.text}
+                            + "; the token is that of " + token_file_
+                            + ", and --service-token names the node's own"};
   }
 
   void import(size_t index) {
@@ -83,6 +117,7 @@ private:
 
   std::vector<std::string> names_;
   std::vector<std::string> tokens_;
+  std::string token_file_;
   size_t next_ = 0;
   size_t imported_ = 0;
   status failure_;
