@@ -85,7 +85,9 @@ def write_layout(layout: pathlib.Path, package: str, files: bytes) -> None:
     manifest = add_blob(layout, "manifest.v1+json", {
         "schemaVersion": 2, "mediaType": MEDIA + "manifest.v1+json", "config": config,
         "layers": [layer]})
-    manifest["annotations"] = {"org.opencontainers.image.ref.name": f"parley:{tag}"}
+    # Docker with containerd's store ignores manifest.json, and looks for the full name.
+    manifest["annotations"] = {"org.opencontainers.image.ref.name": f"parley:{tag}",
+                               "io.containerd.image.name": f"docker.io/library/parley:{tag}"}
     for_docker = {"Config": path_of(config), "Layers": [path_of(layer)],
                   "RepoTags": [f"parley:{tag}"]}
     for name, content in (("oci-layout", {"imageLayoutVersion": "1.0.0"}),

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <memory>
 
 #include <netdb.h>
@@ -69,6 +70,18 @@ long in_ms(steady_clock::duration x) {
   return std::max<long>(ceil<milliseconds>(x).count(), 1); // 0 would be for ever.
 }
 
+/// The libcurl of the tarball looks where Debian has them. Returns null if they are there.
+const char* authorities_of_other_systems() {
+  std::error_code ignored;
+  if (std::filesystem::exists("/etc/ssl/certs/ca-certificates.crt", ignored))
+    return nullptr;
+  for (auto file :
+       {"/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"})
+    if (std::filesystem::exists(file, ignored))
+      return file;
+  return nullptr;
+}
+
 } // namespace
 
 http_transfer::http_transfer(const http_client::options& how)
@@ -80,8 +93,9 @@ http_transfer::http_transfer(const http_client::options& how)
   curl_easy_setopt(curl_, CURLOPT_USERAGENT, "parleyd");
   curl_easy_setopt(curl_, CURLOPT_HEADERFUNCTION, &answer::take_header);
   curl_easy_setopt(curl_, CURLOPT_WRITEFUNCTION, &answer::take_body);
-  if (!how.authorities.empty()) {
-    curl_easy_setopt(curl_, CURLOPT_CAINFO, how.authorities.c_str());
+  static const auto of_system = authorities_of_other_systems();
+  if (auto file = how.authorities.empty() ? of_system : how.authorities.c_str()) {
+    curl_easy_setopt(curl_, CURLOPT_CAINFO, file);
     curl_easy_setopt(curl_, CURLOPT_CAPATH, nullptr);
   }
 }

@@ -58,6 +58,15 @@ class ImageTest(unittest.TestCase):
         output_of(*self.runtime, "kill", "it", "TERM")
         self.assertEqual(node.wait(10), 0)
 
+    def test_it_has_the_name_that_containerd_looks_for(self) -> None:
+        index = json.loads(output_of("tar", "-xOf", IMAGE, "index.json"))
+        self.assertRegex(index["manifests"][0]["annotations"]["io.containerd.image.name"],
+                         r"^docker\.io/library/parley:\d")
+
+    def test_it_has_the_authorities_that_webhooks_need(self) -> None:
+        authorities = self.bundle / "rootfs/etc/ssl/certs/ca-certificates.crt"
+        self.assertIn("BEGIN CERTIFICATE", authorities.read_text())
+
     def test_plain_text_needs_consent(self) -> None:
         self.assertIn("PARLEY_ALLOW_PLAINTEXT=yes", self.start(USER).communicate(timeout=30)[1])
 
