@@ -25,9 +25,9 @@ as_nobody sh -ec 'mkdir ~; cd; tar xf /packages/*.tar.gz; PATH=$(echo ~/parley-*
   parleyd & timeout 30 sh -c "until parleyctl health --ready; do sleep 0.1; done"
   parley --user ada register; parley-swarm --users 4 --seconds 1 --rate 100; kill $!; wait $!'
 
-echo '== Two people chat, by the README'
+echo '== Two people chat, by the manual'
 SECONDS=0
-eval "$(sed -n '/^sudo apt install/,/^```/p' README.md | head -n -1)"
+eval "$(sed -n '/^sudo apt install/,/^```/p' install.md | head -n -1)"
 has_the_message
 echo "That took $SECONDS s"
 grep -e 'newly installed' -e 'additional disk' -e 'chat is at' apt.log

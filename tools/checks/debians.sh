@@ -14,9 +14,13 @@ shift
 for suite; do
   # shellcheck disable=SC2016  # The shell of that system expands them.
   "$(dirname "$0")/bare.sh" "$suite" "$folder/$suite" HEAD bash -ec '
-    coproc node { exec ./run --data-dir "$(mktemp -d)"; }
+    log=$(mktemp)
+    ./run --data-dir "$(mktemp -d)" >"$log" 2>&1 &
     trap "kill $!" EXIT
-    grep -q "listens for clients" <&"${node[0]}"
+    for line in "listens for clients" "^run: "; do
+      until grep "$line" "$log"; do kill -0 $! || { cat "$log" && false; }; sleep 1; done
+      echo "after $SECONDS s"
+    done
     PARLEY_PASSWORD="correct horse" build/bin/parley --user ada register
     trap - EXIT
     kill $!

@@ -11,6 +11,6 @@ mypy --no-error-summary packaging tools web/examples/webhooks || status=1
 web/test/check.sh || status=1
 shellcheck debian/*.config debian/*.post* || status=1
 find packaging tests tools web -name node_modules -prune -o -name '*.sh' \
-  -exec shellcheck check run .ci/run tools/install-packages {} + || status=1
+  -exec shellcheck check run .ci/run tools/build tools/install-packages {} + || status=1
 [ $status = 0 ] && echo "scripts: nothing found"
 exit $status
