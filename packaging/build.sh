@@ -10,6 +10,9 @@ mkdir -p "$out/source"
 find "$out" "$out/source" -mindepth 1 -maxdepth 1 ! -name source ! -name 'obj-*' -exec rm -r {} +
 git ls-files -z | tar --create --null --files-from - | tar --extract --directory "$out/source"
 
+PARLEY_COMMIT=$(git rev-parse --short=8 HEAD) # The copy has no history.
+export PARLEY_COMMIT
+
 # A later commit is an upgrade, and so is a later Debian.
 when=$(TZ=UTC git log -1 --format=%cd --date=format-local:%Y%m%d%H%M)
 sed -i "1s/)/+$when~deb$(cut -d . -f 1 /etc/debian_version))/" "$out/source/debian/changelog"

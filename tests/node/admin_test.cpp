@@ -152,7 +152,7 @@ BOOST_AUTO_TEST_CASE(status_tells_how_the_node_is) {
   ada.text_stored("bob", "hello");
   auto x = ctl_json(node, {"status"});
   BOOST_TEST(x["node"] == 1);
-  BOOST_TEST(x["version"] == "0.1.0");
+  BOOST_TEST(x["version"].get<std::string>().starts_with("0.3.0"));
   BOOST_TEST(x["starts"] == 2);
   BOOST_TEST(x["uptime_ms"] > 0);
   BOOST_TEST(x["draining"] == false);
@@ -170,7 +170,9 @@ BOOST_AUTO_TEST_CASE(status_tells_how_the_node_is) {
   }
   auto words = ctl(node, {"status"});
   BOOST_TEST(words.status == 0);
-  BOOST_TEST(words.out.find("node      1 (parleyd 0.1.0)\n") != std::string::npos, words.out);
+  BOOST_TEST(words.out.find("node      1 (parleyd " + x["version"].get<std::string>() + ")\n")
+               != std::string::npos,
+             words.out);
   BOOST_TEST(words.out.find("shards    64 led here, 0 elsewhere, 0 by nobody\n")
              != std::string::npos);
 }

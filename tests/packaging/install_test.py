@@ -81,7 +81,8 @@ class InstallTest(Installed):
         version = output_of("pkg-config", "--modversion", "parley-client",
                             PKG_CONFIG_PATH=str(self.prefix / "lib/pkgconfig")).strip()
         for name in PROGRAMS:
-            self.assertEqual(output_of(BIN / name, "--version"), f"{name} {version}\n")
+            self.assertRegex(output_of(BIN / name, "--version"),
+                             rf"^{name} {re.escape(version)}(\+[0-9a-f]{{8,}})?\n$")
         self.assertIn(f"({version})", (SOURCE / "debian/changelog").read_text().splitlines()[0])
         images = {tag for x in (SOURCE / "packaging").rglob("*.yaml")
                   for tag in re.findall(r"image: \S+:(\S+)", x.read_text())}
