@@ -120,6 +120,47 @@ suite("tabs", () => Promise.all([browser.close(), node.remove()]), () => {
     await becomes(() => bob.textsWith(ada), ["one", "two", "three"]);
   });
 
+  for (const end of ["is reloaded", "closes its chat"])
+    it(`a tab that ${end} while it catches up gets the messages that it still lacks`, async () => {
+      const { ada, bob, open, first } = await setUp();
+      const second = await open();
+      await first.run(() => {
+        dispatchEvent(new Event("pagehide"));
+        const { prototype } = WebSocket;
+        prototype.send = new globalThis.Proxy(prototype.send, { // It catches up by history, which gets no answer now.
+          apply: (send, socket: WebSocket, [text]: [string]) =>
+            send.call(socket, JSON.stringify((JSON.parse(text) as object[]).filter(x => !("history" in x)))),
+        });
+      });
+      await bob.send(ada, "one");
+      await becomes(() => second.run(async bot => (await bot.chat.store.read("cursors"))[0]?.[1]), 1);
+      await second.close();
+      await first.run(() => dispatchEvent(new Event("pageshow")));
+      await bob.send(ada, "two");
+      await becomes(() => first.run(async bot => (await bot.chat.store.read("cursors"))[0]?.[1]), 2);
+      assert.deepEqual(await first.received(), []);
+      if (end === "closes its chat")
+        await first.run(bot => bot.chat.close());
+      await first.page.reload();
+      await bob.send(ada, "three");
+      await until(async () => (await first.received()).includes("three"));
+      assert.deepEqual(await first.received(), ["one", "two", "three"]);
+    });
+
+  it("a page does not get again what another tab handed over after the last page ended", async () => {
+    const { ada, bob, open, first } = await setUp();
+    const second = await open();
+    await bob.send(ada, "one");
+    await becomes(() => Promise.all([first.received(), second.received()]), [["one"], ["one"]]);
+    await second.close();
+    await bob.send(ada, "two");
+    await becomes(() => first.run(async bot => (await bot.chat.store.read("cursors"))[0]?.[1]), 2);
+    await becomes(() => first.received(), ["one", "two"]);
+    const third = await open();
+    await bob.send(ada, "three");
+    await becomes(() => third.received(), ["three"]);
+  });
+
   it("a hidden page is away, and acknowledges without timers", async () => {
     const { ada, bob, first } = await setUp("setTimeout = setInterval = () => 0");
     await first.setVisible(false);

@@ -10,28 +10,35 @@ import type { Tabs } from "./tabs.js";
 
 type Deliver = (message: Message, own: boolean) => void;
 
+/** The last seq that a tab has, by conversation. */
+type Positions = Record<string, number>;
+
 export class Feed {
   #name: string | undefined;
   #store: Store;
   #tabs: Tabs;
   #deliver: Deliver;
-  /** The last seq that this tab has, by conversation. */
-  #held: Record<string, number> = {};
+  #held: Positions = {};
   /** The seq up to which a replay is running. */
   #wanted = new Map<string, number>();
 
   /**
-   * With a name, the positions outlive the page. A cursor is saved after its message was handed over, and the page
-   * may end in between. Only localStorage can still be written then.
+   * With a name, the next page goes on where this one ended. The device's cursors cannot tell it where that is: they
+   * are ahead while a replay is running, and behind while they are being saved. Only localStorage can still be written
+   * when a page ends. The saved positions hold until any tab hands over another message.
    */
   constructor(name: string | undefined, store: Store, tabs: Tabs, closed: AbortSignal, deliver: Deliver) {
     this.#name = name;
     this.#store = store;
     this.#tabs = tabs;
     this.#deliver = deliver;
-    this.#persist(name => this.#held = JSON.parse(localStorage[name] as string ?? "{}") as Record<string, number>);
-    onPage("pagehide", () => this.#persist(name => localStorage[name] = JSON.stringify(this.#held)), closed);
-    const loaded = store.read("cursors").then(cursors => cursors.forEach(([id, held]) => this.#advance(id, held)));
+    let saved: Positions | null = null;
+    this.#persist(name => saved = JSON.parse(localStorage.getItem(name) ?? "null") as Positions | null);
+    const loaded = store.read("cursors").then(cursors => {
+      this.#held = saved ?? Object.fromEntries(cursors.map(([id, held]) => [id, held]));
+      onPage("pagehide", () => this.#save(), closed);
+      closed.addEventListener("abort", () => this.#save());
+    });
     tabs.on("message", event => void loaded.then(() => this.#add(event)));
     tabs.on("reset", () => this.clear());
   }
@@ -44,7 +51,16 @@ export class Feed {
 
   clear(): void {
     this.#held = {};
-    this.#persist(name => delete localStorage[name]);
+    this.#dropSaved();
+  }
+
+  #save(): void {
+    if (this.#wanted.size || Object.keys(this.#held).length)
+      this.#persist(name => localStorage.setItem(name, JSON.stringify(this.#held)));
+  }
+
+  #dropSaved(): void {
+    this.#persist(name => localStorage.removeItem(name));
   }
 
   #lacks(id: string, seq: number): boolean {
@@ -57,10 +73,12 @@ export class Feed {
 
   #add([message, own, previous = 0]: DeviceEvents["message"]): void {
     const { conversation, seq } = message;
-    if (this.#lacks(conversation, previous))
+    if (this.#lacks(conversation, previous)) {
       void this.#replay(conversation, seq);
-    else if (!seq || this.#advance(conversation, seq)) // Messages of live rooms have no seq.
+    } else if (!seq || this.#advance(conversation, seq)) { // Messages of live rooms have no seq.
+      this.#dropSaved();
       this.#deliver(message, own);
+    }
   }
 
   async #replay(id: string, seq: number): Promise<void> {
