@@ -32,7 +32,8 @@ std::vector<cursor> read_cursors(capnp::List<schema::Cursor>::Reader xs) {
   return result;
 }
 
-std::optional<client_body> read_body(schema::ClientFrame::Reader x) {
+/// A request with a kind of content that is not known here is as unknown as a new request.
+client_body read_body(schema::ClientFrame::Reader x) {
   using which = schema::ClientFrame;
   switch (x.which()) {
     case which::HELLO: {
@@ -60,7 +61,7 @@ std::optional<client_body> read_body(schema::ClientFrame::Reader x) {
       auto y = x.getSend();
       auto body = read_content(y.getContent());
       if (!body)
-        return std::nullopt;
+        break;
       send result{{}, {}, y.getCounter(), y.getPrevious(), *body};
       if (y.getTo().isUser())
         result.user = view(y.getTo().getUser());
@@ -139,7 +140,7 @@ std::optional<client_body> read_body(schema::ClientFrame::Reader x) {
     case which::BROADCAST: {
       auto found = read_broadcast(x.getBroadcast());
       if (!found)
-        return std::nullopt;
+        break;
       return *std::move(found);
     }
     case which::NOTICES:
@@ -181,7 +182,7 @@ std::optional<client_body> read_body(schema::ClientFrame::Reader x) {
       auto y = x.getRevise();
       auto what = read_revision(y.getWhat());
       if (!what)
-        return std::nullopt;
+        break;
       return revise{read_id<conversation_id>(y.getConversation()), y.getCounter(), y.getPrevious(),
                     *std::move(what)};
     }
@@ -248,13 +249,10 @@ std::optional<client_body> read_body(schema::ClientFrame::Reader x) {
 } // namespace
 
 std::optional<client_frame> decode_client(const frame& bytes) {
-  return with_root<schema::ClientFrame>(
-    bytes.bytes(), [](auto root) -> std::optional<client_frame> {
-      auto body = read_body(root);
-      if (!body)
-        return std::nullopt;
-      return client_frame{root.getRequestId(), *std::move(body)};
-    });
+  return with_root<schema::ClientFrame>(bytes.bytes(),
+                                        [](auto root) -> std::optional<client_frame> {
+                                          return client_frame{root.getRequestId(), read_body(root)};
+                                        });
 }
 
 std::optional<uint64_t> peek_send(const frame& bytes) {

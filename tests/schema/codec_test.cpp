@@ -398,6 +398,21 @@ BOOST_AUTO_TEST_CASE(a_newer_request_is_unknown_and_keeps_its_id) {
   BOOST_TEST(std::get<wire::unknown>(y->body).which == 99u);
 }
 
+BOOST_AUTO_TEST_CASE(a_request_with_a_newer_kind_of_content_is_unknown_and_keeps_its_id) {
+  wire::content text{{}, "hello"};
+  for (auto& body : std::initializer_list<wire::client_body>{
+         wire::send{{1, 2}, {}, 1, 0, text}, wire::broadcast{1, 0, text},
+         wire::revise{{1, 2}, 1, 0, {1, wire::revision_kind::edit, text}}}) {
+    std::string bytes{wire::encode(wire::client_frame{7, body}).bytes()};
+    bytes[bytes.find("hello") - 2 * frame::word] = 99; // The tag, then the pointer to the text.
+    frame request{bytes};
+    auto x = wire::decode_client(request);
+    BOOST_REQUIRE(x);
+    BOOST_TEST(x->request == 7u);
+    BOOST_TEST(std::holds_alternative<wire::unknown>(x->body));
+  }
+}
+
 // DO NOT CHANGE: clients and disks hold these bytes.
 BOOST_AUTO_TEST_CASE(golden_bytes_of_a_stored_message) {
   BOOST_TEST(
