@@ -2,6 +2,7 @@
 
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "schema/limits_edge.hpp"
 
 #include <jwt.h>
 
@@ -54,17 +55,25 @@ bool needs_extension(jwt_t* x) {
   return text != nullptr;
 }
 
-/// The claims of a token that is signed so; null otherwise.
-json claims_of(const std::string& token, const jwt_rules& rules) {
+/// Returns the token if the key of the rules has signed it, and null otherwise.
+std::unique_ptr<jwt_t, freed> decode_signed(const std::string& token, const jwt_rules& rules) {
   jwt_t* decoded = nullptr;
   if (jwt_decode(&decoded, token.c_str(), key_of(rules), static_cast<int>(rules.key.size())) != 0)
-    return {};
-  std::unique_ptr<jwt_t, freed> owned{decoded};
-  // Or a public key would serve as the secret of another algorithm (RFC 8725, 2.1).
-  if (jwt_get_alg(decoded) != algorithm_of(rules) || needs_extension(decoded))
-    return {};
-  std::unique_ptr<char, freed> text{jwt_get_grants_json(decoded, nullptr)};
-  return text ? json::parse(text.get(), nullptr, false) : json{};
+    return nullptr;
+  return std::unique_ptr<jwt_t, freed>{decoded};
+}
+
+json claims_of(jwt_t* x) {
+  std::unique_ptr<char, freed> text{jwt_get_grants_json(x, nullptr)};
+  auto claims = text ? json::parse(text.get(), nullptr, false) : json{};
+  return claims.is_object() ? claims : json::object();
+}
+
+/// Returns the start of a claim, for the log.
+std::string quoted_claim(const json& claims, const char* name) {
+  if (!claims.contains(name))
+    return "missing";
+  return claims[name].dump(-1, ' ', true).substr(0, limits::quoted_value_bytes);
 }
 
 /// Of a public key in PEM: EVP_PKEY_RSA or another one; EVP_PKEY_NONE if it is none.
@@ -100,6 +109,48 @@ std::string advice_for(const json& claims, const std::string& audience) {
          + (one.is_string() ? one.get<std::string>() : "and one of " + one.dump());
 }
 
+// These three return why a token is refused, or an empty text.
+
+std::string fault_of_header(jwt_t* x, const jwt_rules& rules) {
+  // Or a public key would serve as the secret of another algorithm (RFC 8725, 2.1).
+  if (jwt_get_alg(x) != algorithm_of(rules))
+    return "the token's algorithm (alg) is not " + rules.algorithm
+           + ", which --jwt-algorithm names";
+  return needs_extension(x) ? "the token needs an extension (crit), and this node knows none" : "";
+}
+
+std::string fault_of_times(const json& claims, time_us now) {
+  auto leeway = static_cast<double>(limits::jwt_leeway.count());
+  auto today = static_cast<double>(now) / 1e6;
+  auto end = claims.value("exp", json{});
+  auto begin = claims.value("nbf", json(today));
+  auto clock = ", and this node's clock says " + std::to_string(now / 1'000'000);
+  if (!end.is_number())
+    return "the token's end (exp) must be a number, and is " + quoted_claim(claims, "exp");
+  if (!begin.is_number())
+    return "the token's start (nbf) must be a number, and is " + quoted_claim(claims, "nbf");
+  if (today > end.get<double>() + leeway)
+    return "the token has expired: its end (exp) is " + quoted_claim(claims, "exp") + clock;
+  if (today < begin.get<double>() - leeway)
+    return "the token is not valid yet: its start (nbf) is " + quoted_claim(claims, "nbf") + clock;
+  return {};
+}
+
+std::string fault_of_names(const json& claims, const jwt_rules& rules, std::string_view bearer) {
+  if (!rules.issuer.empty() && !is(claims, "iss", rules.issuer))
+    return "the token's issuer (iss) is " + quoted_claim(claims, "iss")
+           + ", and --jwt-issuer wants " + rules.issuer;
+  auto subject = claims.value("sub", json{});
+  auto name = subject.is_string() ? normalize_name(subject.get<std::string>()) : std::nullopt;
+  if (!name)
+    return "the token's subject (sub) must be 1 to 64 of a-z 0-9 . _ -, and is "
+           + quoted_claim(claims, "sub");
+  if (*name != bearer)
+    return "the token's subject (sub) is " + *name + ", and the login is for "
+           + std::string{bearer};
+  return is_for(claims, rules.audience) ? "" : advice_for(claims, rules.audience);
+}
+
 } // namespace
 
 std::string what_is_wrong_with(const jwt_rules& rules) {
@@ -122,30 +173,15 @@ jwt_verdict check_jwt(const std::string& token, const jwt_rules& rules, std::str
                       time_us now) {
   if (rules.algorithm.empty())
     return {};
-  auto claims = claims_of(token, rules);
-  if (!claims.is_object())
+  auto decoded = decode_signed(token, rules);
+  if (!decoded)
     return {};
-  auto seconds = [&claims](const char* name) {
-    auto at = claims.find(name);
-    return at != claims.end() && at->is_number() ? std::optional{at->get<double>()} : std::nullopt;
-  };
-  auto leeway = static_cast<double>(limits::jwt_leeway.count());
-  auto today = static_cast<double>(now) / 1e6;
-  auto end = seconds("exp");
-  auto begin = claims.contains("nbf") ? seconds("nbf") : today;
-  if (!end || !begin || today > *end + leeway || today < *begin - leeway)
-    return {};
-  if (!rules.issuer.empty() && !is(claims, "iss", rules.issuer))
-    return {};
-  auto subject = claims.find("sub");
-  if (subject == claims.end() || !subject->is_string())
-    return {};
-  auto name = subject->get<std::string>();
-  if (normalize_name(name) != std::string{bearer})
-    return {};
-  if (!is_for(claims, rules.audience))
-    return {false, {}, advice_for(claims, rules.audience)};
-  return {true, std::move(name), {}};
+  auto claims = claims_of(decoded.get());
+  for (auto& fault : {fault_of_header(decoded.get(), rules), fault_of_times(claims, now),
+                      fault_of_names(claims, rules, bearer)})
+    if (!fault.empty())
+      return {false, {}, fault};
+  return {true, claims["sub"].get<std::string>(), {}};
 }
 
 } // namespace parley

@@ -22,7 +22,7 @@ std::string what_is_wrong_with(const jwt_rules& rules);
 struct jwt_verdict {
   bool passes = false;
   std::string subject; ///< As its issuer spells the name, if it passes.
-  std::string advice;  ///< For an operator, if another rule would let it pass.
+  std::string advice;  ///< For an operator: why a token with a good signature is refused.
 };
 
 /// Whether `bearer` is the subject of this token, it is signed as the rules say, and it

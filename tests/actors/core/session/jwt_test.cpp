@@ -127,7 +127,26 @@ BOOST_AUTO_TEST_CASE(a_token_for_somebody_else_is_refused_with_advice) {
   BOOST_TEST(lets_in_ada(token, {"HS256", secret, {}, "mail"}));
   BOOST_TEST(!passes(of("ada", R"(, "aud": [])")));
   BOOST_TEST(!passes(of("ada", R"(, "aud": null)")));
-  BOOST_TEST(check_jwt(token, by_secret, "eve", now).advice == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_refusal_has_a_reason_if_the_signature_is_good) {
+  jwt_rules rules{"HS256", secret, "me", {}};
+  auto advice = [&rules](const std::string& token) {
+    return check_jwt(token, rules, "ada", now).advice;
+  };
+  auto mine = R"(, "iss": "me")";
+  for (auto& [claims, reason] : std::initializer_list<std::pair<std::string, std::string>>{
+         {of("ada", R"(, "iss": "me/")"), R"((iss) is "me/")"},
+         {of("auth0|7", mine), R"("auth0|7")"},
+         {of("eve", mine), "the login is for ada"},
+         {of("ada", R"(, "nbf": 1800000000)"), "not valid yet"},
+         {R"({"sub": "ada", "exp": 1})", "expired"},
+         {R"({"sub": "ada"})", "(exp)"}}) {
+    BOOST_TEST(advice(sign_jwt(claims, secret)).find(reason) != std::string::npos, claims);
+    BOOST_TEST(advice(sign_jwt(claims, std::string(secret.size(), 't'))) == "");
+  }
+  BOOST_TEST(advice(sign_jwt(of("ada", mine), secret, JWT_ALG_HS512)).find("(alg)")
+             != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(a_token_with_an_extension_that_must_be_known_is_refused) {
