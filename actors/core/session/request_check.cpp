@@ -4,15 +4,48 @@
 #include "actors/core/session/reserved_names.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "schema/limits_edge.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>
+#include <array>
+#include <charconv>
+#include <cmath>
 #include <string_view>
 #include <vector>
 
 namespace parley::core {
 
 namespace {
+
+/// Names a field, what it must be, and what it is.
+template <class Number>
+complaint out_of_range(std::string_view field, const std::string& right, Number value) {
+  std::array<char, 32> digits{};
+  auto end = std::to_chars(digits.begin(), digits.end(), value).ptr;
+  return {ec::malformed, "'" + std::string{field} + "' must be " + right + ", not "
+                           + std::string{digits.begin(), end}};
+}
+
+complaint check_time(std::string_view field, time_us x) {
+  return x >= 0 ? ec::none : out_of_range(field, "a time from 1970 on", x);
+}
+
+complaint check_filled(std::string_view field, std::string_view text) {
+  if (!text.empty() && is_utf8(text))
+    return ec::none;
+  return {ec::bad_text, "'" + std::string{field} + "' must be UTF-8 and not empty"};
+}
+
+complaint no_counter() {
+  return {ec::malformed, "'counter' must not be 0"};
+}
+
+complaint check_hash(std::string_view x) {
+  if (x.size() == limits::file_hash_bytes)
+    return ec::none;
+  return out_of_range("sha256", "32 bytes long (64 hexadecimal digits)", x.size());
+}
 
 complaint check_names(const std::vector<std::string_view>& names) {
   if (names.size() > limits::names_per_request)
@@ -31,13 +64,13 @@ struct thing_check {
   complaint operator()(const wire::file& x) const {
     if (x.name.size() > limits::file_name_bytes)
       return over(limits::file_name_bytes, "bytes in the name of a file");
-    if (x.type.size() > limits::kind_bytes)
-      return over(limits::kind_bytes, "bytes in the type of a file");
+    if (x.type.size() > limits::file_type_bytes)
+      return over(limits::file_type_bytes, "bytes in the type of a file");
     if (x.preview.size() > limits::preview_bytes)
       return over(limits::preview_bytes, "bytes in the preview of a picture");
-    if (x.name.empty() || !is_utf8(x.name) || !is_utf8(x.type))
-      return ec::bad_text;
-    return x.hash.size() == limits::file_hash_bytes ? ec::none : ec::malformed;
+    if (auto wrong = check_filled("name", x.name); wrong != ec::none)
+      return wrong;
+    return is_utf8(x.type) ? check_hash(x.hash) : ec::bad_text;
   }
 
   complaint operator()(const wire::location& x) const {
@@ -46,9 +79,11 @@ struct thing_check {
     if (!is_utf8(x.label))
       return ec::bad_text;
     // Of a number that is none, no comparison holds.
-    auto on_earth =
-      x.latitude >= -90 && x.latitude <= 90 && x.longitude >= -180 && x.longitude <= 180;
-    return on_earth ? ec::none : ec::malformed;
+    if (!(std::abs(x.latitude) <= 90))
+      return out_of_range("latitude", "from -90 to 90", x.latitude);
+    if (!(std::abs(x.longitude) <= 180))
+      return out_of_range("longitude", "from -180 to 180", x.longitude);
+    return ec::none;
   }
 };
 
@@ -96,7 +131,7 @@ complaint check_revision(const wire::revision& x) {
     return ec::none;
   if (x.reaction.size() > limits::reaction_bytes)
     return over(limits::reaction_bytes, "bytes in a reaction");
-  return !x.reaction.empty() && is_utf8(x.reaction) ? ec::none : ec::bad_text;
+  return check_filled("reaction", x.reaction);
 }
 
 /// Whether a body is within its limits, whoever sent it.
@@ -124,7 +159,12 @@ struct body_check {
       return over(limits::device_label_bytes, "bytes in the word for a device");
     if (x.jwt.size() > limits::jwt_bytes)
       return over(limits::jwt_bytes, "bytes in a JSON Web Token");
-    return normalize_name(x.name) ? ec::none : ec::wrong_credentials;
+    if (normalize_name(x.name))
+      return ec::none;
+    if (x.jwt.empty())
+      return ec::wrong_credentials;
+    return {ec::wrong_credentials,
+            "the name, and so the token's subject (sub), must be 1 to 64 of a-z 0-9 . _ -"};
   }
 
   complaint operator()(const wire::quiet_login& x) const {
@@ -146,7 +186,9 @@ struct body_check {
   complaint operator()(const wire::prove& x) const {
     if (!normalize_name(x.name))
       return ec::bad_name;
-    return x.challenge.size() == limits::challenge_bytes ? ec::none : ec::malformed;
+    if (x.challenge.size() != limits::challenge_bytes)
+      return out_of_range("challenge", "32 bytes long", x.challenge.size());
+    return ec::none;
   }
 
   complaint operator()(const wire::revoke& x) const {
@@ -184,7 +226,9 @@ struct body_check {
   complaint operator()(const wire::read_online_times& x) const {
     if (!x.name.empty() && !normalize_name(x.name))
       return ec::bad_name;
-    return x.since < 0 || (x.until != 0 && x.until < x.since) ? ec::malformed : ec::none;
+    if (x.until != 0 && x.until < x.since)
+      return {ec::malformed, "'until' must not be before 'since'"};
+    return check_time("since", x.since);
   }
 
   complaint operator()(const wire::change_password& x) const {
@@ -198,13 +242,15 @@ struct body_check {
   complaint operator()(const wire::send& x) const {
     if (!x.user.empty() && !normalize_name(x.user))
       return ec::bad_name;
-    return x.counter == 0 ? ec::malformed : check_content(x.content);
+    return x.counter == 0 ? no_counter() : check_content(x.content);
   }
 
   complaint operator()(const wire::grow& x) const {
     if (!x.user.empty() && !normalize_name(x.user))
       return ec::bad_name;
-    if (x.counter == 0 || x.step > wire::grow_step::interrupt)
+    if (x.counter == 0)
+      return no_counter();
+    if (x.step > wire::grow_step::interrupt)
       return ec::malformed;
     if (!x.content.is_text())
       return {ec::malformed, "only a text can grow"};
@@ -213,12 +259,14 @@ struct body_check {
 
   complaint operator()(const wire::broadcast& x) const {
     if (x.counter == 0)
-      return ec::malformed;
+      return no_counter();
     auto extra = x.content.extra.get();
     auto plain = extra == nullptr
                  || (extra->reply_to == 0 && extra->mentions.empty()
                      && !std::holds_alternative<wire::file>(extra->thing));
-    return plain ? check_content(x.content) : ec::unsupported;
+    if (!plain)
+      return {ec::unsupported, "a broadcast cannot have 'file', 'reply_to' or 'mentions'"};
+    return check_content(x.content);
   }
 
   complaint operator()(const wire::read_notices& x) const {
@@ -231,12 +279,15 @@ struct body_check {
     auto same = [&x](const wire::notice_place& y) {
       return shard_of(y.user) == shard_of(x.notices.front().user);
     };
-    return std::all_of(x.notices.begin(), x.notices.end(), same) ? ec::none : ec::malformed;
+    if (!std::all_of(x.notices.begin(), x.notices.end(), same))
+      return {ec::malformed, "all 'notices' of a request must be from one feed"};
+    return ec::none;
   }
 
   complaint operator()(const wire::revise& x) const {
-    return x.counter == 0 || x.what.count != 0 || x.what.message != 0 ? ec::malformed
-                                                                      : check_revision(x.what);
+    if (x.counter == 0)
+      return no_counter();
+    return x.what.count != 0 || x.what.message != 0 ? ec::malformed : check_revision(x.what);
   }
 
   complaint operator()(const wire::hide& x) const {
@@ -250,15 +301,17 @@ struct body_check {
       return ec::malformed;
     if (x.title.size() > limits::title_bytes)
       return over(limits::title_bytes, "bytes in the title of a room");
-    if (x.title.empty() || !is_utf8(x.title))
-      return ec::bad_text;
+    if (auto wrong = check_filled("title", x.title); wrong != ec::none)
+      return wrong;
     return check_names(x.members);
   }
 
   complaint operator()(const wire::change_room& x) const {
-    if (x.access > wire::room_access::by_request || x.keep.seconds > limits::retention_seconds_max
-        || x.inviters > wire::room_role::owner)
+    if (x.access > wire::room_access::by_request || x.inviters > wire::room_role::owner)
       return ec::malformed;
+    if (x.keep.seconds > limits::retention_seconds_max)
+      return out_of_range(
+        "keep.seconds", "at most " + std::to_string(limits::retention_seconds_max), x.keep.seconds);
     if (x.seconds > limits::room_wait_seconds_max)
       return over(limits::room_wait_seconds_max, "seconds of waiting");
     if (x.what == wire::room_change::transfer)
@@ -268,12 +321,15 @@ struct body_check {
       return over(limits::title_bytes, "bytes in the title of a room");
     if (x.text.size() > limits::announcement_bytes)
       return over(limits::announcement_bytes, "bytes in an announcement");
-    return is_utf8(x.text) && !(is_title && x.text.empty()) ? ec::none : ec::bad_text;
+    if (is_title)
+      return check_filled("title", x.text);
+    return is_utf8(x.text) ? ec::none : ec::bad_text;
   }
 
   complaint operator()(const wire::change_members& x) const {
-    auto wrong = x.role > wire::room_role::admin || x.until < 0;
-    return wrong ? ec::malformed : check_names(x.members);
+    if (x.role > wire::room_role::admin)
+      return {ec::malformed, "'role' must be member or admin: a room is offered to its next owner"};
+    return x.until < 0 ? check_time("until", x.until) : check_names(x.members);
   }
 
   complaint operator()(const wire::change_contact& x) const {
@@ -303,11 +359,11 @@ struct body_check {
   }
 
   complaint operator()(const wire::read_history& x) const {
-    return x.since >= 0 && x.until >= 0 ? ec::none : ec::malformed;
+    return x.since < 0 ? check_time("since", x.since) : check_time("until", x.until);
   }
 
   complaint operator()(const wire::change_conversation& x) const {
-    return x.until >= 0 ? ec::none : ec::malformed;
+    return check_time("until", x.until);
   }
 
   complaint operator()(const wire::list_members& x) const {
@@ -319,11 +375,12 @@ struct body_check {
       return over(limits::file_bytes_max, "bytes in a file");
     if (x.data.size() > limits::file_piece_bytes)
       return over(limits::file_piece_bytes, "bytes in a piece of a file");
-    auto fits = x.offset <= x.size && x.data.size() <= x.size - x.offset;
-    auto ends = x.found.empty()
-                || (x.unnamed && x.found.size() == limits::file_hash_bytes
-                    && x.offset + x.data.size() == x.size);
-    return fits && ends && x.hash.size() == limits::file_hash_bytes ? ec::none : ec::malformed;
+    if (x.offset > x.size || x.data.size() > x.size - x.offset)
+      return out_of_range("size", "the length of the whole file, which includes this part", x.size);
+    auto may_end = x.offset + x.data.size() == x.size || x.size == limits::file_bytes_max;
+    auto ends =
+      x.found.empty() || (x.unnamed && x.found.size() == limits::file_hash_bytes && may_end);
+    return ends ? check_hash(x.hash) : ec::malformed;
   }
 
   complaint operator()(const wire::invite& x) const {
@@ -343,12 +400,12 @@ struct body_check {
       return over(limits::ban_reason_bytes, "bytes in the reason of a ban");
     if (!is_utf8(x.reason))
       return ec::bad_text;
-    return x.until < 0 ? ec::malformed : check_names(x.members);
+    return x.until < 0 ? check_time("until", x.until) : check_names(x.members);
   }
 
   complaint operator()(const wire::change_links& x) const {
     if (x.what == wire::link_change::make && x.code.size() != limits::link_code_bytes)
-      return {ec::malformed, "the code of a link has 16 bytes"};
+      return out_of_range("code", "16 bytes long (32 hexadecimal digits)", x.code.size());
     return ec::none;
   }
 
@@ -357,9 +414,13 @@ struct body_check {
       return over(limits::messages_per_report, "messages in a report");
     if (x.text.size() > limits::report_text_bytes)
       return over(limits::report_text_bytes, "bytes in the text of a report");
-    if (x.reason > wire::report_reason::other || (!x.conversation && !x.seqs.empty()))
+    if (x.reason > wire::report_reason::other)
       return ec::malformed;
-    if ((!x.conversation || !x.user.empty()) && !normalize_name(x.user))
+    if (!x.conversation && !x.seqs.empty())
+      return {ec::malformed, "'seqs' needs the 'conversation' of these messages"};
+    if (!x.conversation && x.user.empty())
+      return {ec::bad_name, "a report needs a 'conversation' or a 'user'"};
+    if (!x.user.empty() && !normalize_name(x.user))
       return ec::bad_name;
     return is_utf8(x.text) ? ec::none : ec::bad_text;
   }
