@@ -143,10 +143,12 @@ add_library(parley_web STATIC
   core/web/url.cpp
   core/web/web_connection.cpp
   core/web/web_page.cpp
-  core/web/web_rules.cpp)
+  core/web/web_rules.cpp
+  core/web/change_calls.cpp
+  core/web/list_calls.cpp)
 target_link_libraries(parley_web
   PUBLIC parley_websocket parley_json
-  PRIVATE Boost::headers OpenSSL::Crypto)
+  PRIVATE parley_core Boost::headers OpenSSL::Crypto)
 
 # What leaves a node for other programs.
 add_library(parley_webhooks STATIC

@@ -26,7 +26,7 @@ target_link_options(parley_schema_sanitized PUBLIC ${SANITIZERS})
 
 # For people's programs, over HTTP and from the command line.
 add_library(parley_json STATIC
-  json/answer.cpp json/client_answer.cpp json/client_request.cpp json/content.cpp json/facts.cpp json/fields.cpp json/growing.cpp json/message.cpp json/people.cpp json/request.cpp json/safety.cpp json/text.cpp json/words.cpp)
+  json/answer.cpp json/client_answer.cpp json/client_request.cpp json/content.cpp json/facts.cpp json/fields.cpp json/growing.cpp json/message.cpp json/people.cpp json/request.cpp json/safety.cpp json/text.cpp json/words.cpp json/parse.cpp json/times.cpp)
 target_link_libraries(parley_json PUBLIC parley_schema nlohmann_json::nlohmann_json)
 
 # For nodes, and for who listens to them.

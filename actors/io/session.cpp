@@ -129,10 +129,15 @@ void session_state::go_on_soon() {
   self->delayed_send(self, patience_, tick{});
 }
 
+/// The web connection may have more to ask once the core has answered.
+void session_state::follow_answers() {
+  if (web_ && web_->follows_answers() && unsent_ != nullptr)
+    serve_web(true, {});
+}
+
 void session_state::deliver(parcel& x) {
   core->deliver(x);
-  if (speaks_http() && unsent_ != nullptr)
-    serve_web(true, {});
+  follow_answers();
 }
 
 void session_state::step(tick x) {
@@ -141,8 +146,12 @@ void session_state::step(tick x) {
   if (web_)
     flush();
   core->step(x);
-  if (speaks_http() && unsent_ != nullptr)
-    serve_web(true, {});
+  follow_answers();
+}
+
+void session_state::step(const unsure& x) {
+  core->step(x);
+  follow_answers();
 }
 
 /// A request over HTTP that is on its way is answered first.
@@ -330,7 +339,7 @@ session_actor::behavior_type session(broker_of<session_actor, session_state> sel
     [self](const caf::io::connection_closed_msg&) { self->state.end(); },
     [self](parcel& x) { self->state.deliver(x); },
     [self](tick x) { self->state.step(x); },
-    [self](const unsure& x) { self->state.core->step(x); },
+    [self](const unsure& x) { self->state.step(x); },
     [self](drain) { self->state.finish(); },
   };
 }

@@ -33,6 +33,7 @@ struct session_state : parcel_sink, core::session_host {
   void receive(std::string_view bytes);
   void deliver(parcel& x);
   void step(tick x);
+  void step(const unsure& x);
   void finish();
   void end();
 
@@ -76,6 +77,7 @@ struct session_state : parcel_sink, core::session_host {
 private:
   void hand_to_screener(actions& what);
   void serve_web(bool goes_on, std::vector<char> frames);
+  void follow_answers();
   void go_on_soon();
   void come_from(const std::string& address);
   void refuse(time after);

@@ -23,7 +23,7 @@ using names = std::vector<std::string_view>;
 /// What views of an answer point to, besides its JSON.
 struct answer_context {
   json_asker nobody{};
-  json_context json{nobody};
+  json_context json{.by = nobody, .doubts_times = false};
   std::deque<frame> frames{}; ///< Of messages in it.
 };
 

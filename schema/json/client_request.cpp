@@ -3,6 +3,7 @@
 #include "schema/json/client_side.hpp"
 #include "schema/json/growing.hpp"
 #include "schema/json/safety.hpp"
+#include "schema/json/times.hpp"
 #include "schema/json/words.hpp"
 
 #include <array>
@@ -116,7 +117,9 @@ struct request_json {
   }
 
   named_json operator()(const read_online_times& x) const {
-    return {"online_times", {{"name", x.name}, {"since", x.since}, {"until", x.until}}};
+    return {
+      "online_times",
+      {{"name", x.name}, {"since", time_in_request(x.since)}, {"until", time_in_request(x.until)}}};
   }
 
   named_json operator()(const read_notices& x) const {
@@ -178,8 +181,7 @@ struct request_json {
   }
 
   named_json operator()(const list_conversations& x) const {
-    constexpr std::array<std::string_view, 3> lists{"all", "shown", "hidden"};
-    nlohmann::json result{{"which", word(lists, x.which)}, {"limit", x.limit}};
+    nlohmann::json result{{"which", name_of(x.which)}, {"limit", x.limit}};
     if (x.after)
       result["page"] = in_hex(x.after) + "." + std::to_string(x.active) + (x.pinned ? ".1" : ".0");
     return {"conversations", std::move(result)};
@@ -188,7 +190,7 @@ struct request_json {
   named_json operator()(const change_conversation& x) const {
     nlohmann::json result{{"conversation", in_hex(x.id)}};
     if (x.what == conversation_change::mute)
-      result["muted_until"] = end_of_mute(x.until);
+      result["muted_until"] = time_in_request(x.until);
     else
       result[x.what == conversation_change::pin ? "pinned" : "hidden"] = x.yes;
     return {"change_conversation", std::move(result)};
@@ -201,8 +203,8 @@ struct request_json {
              {"to", x.to},
              {"limit", x.limit},
              {"back", x.back},
-             {"since", x.since},
-             {"until", x.until}}};
+             {"since", time_in_request(x.since)},
+             {"until", time_in_request(x.until)}}};
   }
 
   named_json operator()(const search& x) const {
@@ -304,7 +306,7 @@ struct request_json {
     if (x.what == member_change::role)
       result["role"] = name_of(x.role);
     else if (x.what == member_change::mute)
-      result["muted_until"] = end_of_mute(x.until);
+      result["muted_until"] = time_in_request(x.until);
     else
       result["change"] = word(changes, x.what);
     return {"change_members", std::move(result)};
@@ -341,9 +343,8 @@ struct request_json {
   }
 
   named_json operator()(const list_contacts& x) const {
-    constexpr std::array<std::string_view, 4> lists{"contacts", "asking", "asked", "blocked"};
     auto result = page_json(x.after, x.limit);
-    result["which"] = word(lists, x.which);
+    result["which"] = name_of(x.which);
     return {"contacts", std::move(result)};
   }
 
@@ -354,8 +355,7 @@ struct request_json {
   }
 
   named_json operator()(const ask_presence& x) const {
-    constexpr std::array<std::string_view, 3> wishes{"ask", "watch", "unwatch"};
-    return {"ask_presence", {{"names", x.names}, {"wish", word(wishes, x.wish)}}};
+    return {"ask_presence", {{"names", x.names}, {"wish", name_of(x.wish)}}};
   }
 
   named_json operator()(const list_devices&) const {

@@ -2,66 +2,94 @@
 
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/json/times.hpp"
+#include "schema/limits_edge.hpp"
 
 #include <algorithm>
 #include <charconv>
-#include <cstdio>
-#include <ctime>
+#include <cmath>
+#include <limits>
 
 namespace parley::wire {
 
 namespace {
 
-[[noreturn]] void complain(std::string_view name, std::string_view what) {
-  throw bad_json{"'" + std::string{name} + "' is " + std::string{what}};
-}
-
-/// As in 2026-11-30T14:05:30Z, or with an offset such as +01:00 (RFC 3339); or a day of UTC.
-std::optional<time_us> read_date(std::string text) {
-  if (text.size() == std::string_view{"2026-11-30"}.size())
-    text += "T00:00:00Z";
-  std::tm parts{};
-  int end = 0;
-  constexpr int first_year = 1900;
-  if (std::sscanf(text.c_str(), "%4d-%2d-%2dT%2d:%2d:%2d%n", &parts.tm_year, &parts.tm_mon,
-                  &parts.tm_mday, &parts.tm_hour, &parts.tm_min, &parts.tm_sec, &end)
-      != 6)
-    return std::nullopt;
-  parts.tm_year -= first_year;
-  --parts.tm_mon;
-  auto rest = std::string_view{text}.substr(static_cast<size_t>(end));
-  if (rest.starts_with('.'))
-    rest.remove_prefix(std::min(rest.find_first_not_of("0123456789", 1), rest.size()));
-  int hours = 0;
-  int minutes = 0;
-  if (rest != "Z" && rest != "z") {
-    if (rest.size() != 6 || std::sscanf(rest.data() + 1, "%2d:%2d", &hours, &minutes) != 2
-        || (rest[0] != '+' && rest[0] != '-'))
-      return std::nullopt;
-    auto sign = rest[0] == '+' ? 1 : -1;
-    hours *= sign;
-    minutes *= sign;
-  }
-  constexpr time_us second = 1'000'000;
-  std::chrono::seconds ahead = std::chrono::hours{hours} + std::chrono::minutes{minutes};
-  return (timegm(&parts) - ahead.count()) * second;
+/// Returns the start of `x` in JSON, in whole characters.
+std::string quoted_value(const nlohmann::json& x) {
+  auto text = x.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  if (text.size() <= limits::quoted_value_bytes)
+    return text;
+  text.resize(limits::quoted_value_bytes);
+  while (!is_utf8(text))
+    text.pop_back();
+  return text + "...";
 }
 
 template <class T>
-bool read_number(const nlohmann::json& x, T& out) {
-  if (x.is_string()) {
-    auto& text = x.get_ref<const std::string&>();
-    auto [end, wrong] = std::from_chars(text.data(), text.data() + text.size(), out);
-    return !text.empty() && wrong == std::errc{} && end == text.data() + text.size();
-  }
-  if (!x.is_number_integer() || (x.is_number_unsigned() ? false : x.get<int64_t>() < 0))
-    return false;
-  auto number = x.get<uint64_t>();
-  out = static_cast<T>(number);
-  return static_cast<uint64_t>(out) == number;
+std::optional<T> number_in_text(const std::string& text) {
+  T result{};
+  auto [end, wrong] = std::from_chars(text.data(), text.data() + text.size(), result);
+  auto whole = wrong == std::errc{} && end == text.data() + text.size();
+  return whole ? std::optional{result} : std::nullopt;
+}
+
+/// Returns the number that `x` is or spells, if it is at least 0 and no float has rounded it.
+std::optional<double> exact_float(const nlohmann::json& x) {
+  constexpr double exact_below = uint64_t{1} << std::numeric_limits<double>::digits;
+  auto number = x.is_number()   ? x.get<double>()
+                : x.is_string() ? number_in_text<double>(x.get<std::string>()).value_or(-1)
+                                : -1;
+  return number >= 0 && number < exact_below ? std::optional{number} : std::nullopt;
+}
+
+/// 1024, "1024" and 1024.0 are the same number, as in JSON Schema.
+std::optional<uint64_t> whole_number(const nlohmann::json& x) {
+  if (x.is_number_unsigned() || (x.is_number_integer() && x.get<int64_t>() >= 0))
+    return x.get<uint64_t>();
+  if (x.is_string())
+    if (auto number = number_in_text<uint64_t>(x.get_ref<const std::string&>()))
+      return number;
+  auto number = exact_float(x);
+  if (!number || std::trunc(*number) != *number)
+    return std::nullopt;
+  return static_cast<uint64_t>(*number);
+}
+
+template <class T>
+T read_number(std::string_view name, const nlohmann::json& x) {
+  constexpr auto most = std::numeric_limits<T>::max();
+  auto number = whole_number(x);
+  if (!number || *number > most)
+    refuse_value(name, "a whole number from 0 to " + std::to_string(most), x);
+  return static_cast<T>(*number);
+}
+
+std::optional<written_time> date_in(const nlohmann::json& x) {
+  return x.is_string() ? read_date(x.get_ref<const std::string&>()) : std::nullopt;
+}
+
+[[noreturn]] void refuse_ambiguous(std::string_view name, const nlohmann::json& x,
+                                   std::string_view readings) {
+  throw bad_json{"'" + std::string{name} + "' is " + quoted_value(x) + ", which may mean "
+                 + std::string{readings}};
+}
+
+time_us checked_date(std::string_view name, const nlohmann::json& x, const written_time& date) {
+  if (!date.exists)
+    refuse_value(name, "a date that exists, in the order year, month, day", x);
+  if (!date.has_zone)
+    refuse_ambiguous(name, x, "UTC or your local time: add Z, or an offset such as +01:00");
+  if (date.time < 0)
+    refuse_value(name, "a time from 1970 on, or be left out", x);
+  return date.time;
 }
 
 } // namespace
+
+void refuse_value(std::string_view name, std::string_view right, const nlohmann::json& value) {
+  throw bad_json{"'" + std::string{name} + "' must be " + std::string{right} + ", not "
+                 + quoted_value(value)};
+}
 
 fields::fields(const nlohmann::json& from, json_context& context) : from_(from), context_(context) {
   if (!from.is_object())
@@ -81,8 +109,23 @@ const nlohmann::json* fields::find(std::string_view name) {
 
 void fields::end() const {
   for (auto& [name, value] : from_.items())
-    if (!read_.contains(name))
+    if (!value.is_null() && !read_.contains(name))
       throw bad_json{"'" + name + "' is not known here"};
+}
+
+bool fields::is_blank(std::string_view name) {
+  auto value = find(name);
+  return value == nullptr || *value == "";
+}
+
+time_us fields::get_end(std::string_view name) {
+  auto time = get<time_us>(name);
+  auto date = has(name) ? date_in(*find(name)) : std::nullopt;
+  return date && date->is_day ? time + one_day - 1 : time;
+}
+
+void fields::refuse(std::string_view name, std::string_view right) {
+  refuse_value(name, right, from_.value(std::string{name}, nlohmann::json{}));
 }
 
 fields fields::inner(std::string_view name) {
@@ -92,15 +135,17 @@ fields fields::inner(std::string_view name) {
 const nlohmann::json& fields::object(std::string_view name) {
   auto value = find(name);
   if (value == nullptr || !value->is_object())
-    complain(name, "an object");
+    refuse(name, "an object");
   return *value;
 }
 
 std::vector<fields> fields::list(std::string_view name) {
   std::vector<fields> result;
   auto value = find(name);
-  if (value != nullptr && !value->is_array())
-    complain(name, "a list");
+  auto is_object = [](const nlohmann::json& x) { return x.is_object(); };
+  if (value != nullptr
+      && !(value->is_array() && std::all_of(value->begin(), value->end(), is_object)))
+    refuse(name, "a list of objects");
   if (value != nullptr)
     for (auto& x : *value)
       result.emplace_back(x, context_);
@@ -128,37 +173,35 @@ std::string_view fields::get_bytes(std::string_view name) {
   auto text = get<std::string_view>(name);
   auto bytes = parley::from_hex(text);
   if (!bytes)
-    complain(name, "in hexadecimal digits");
+    refuse(name, "bytes in hexadecimal digits");
   return context_.kept.emplace_back(*std::move(bytes));
 }
 
 void fields::read(std::string_view name, const nlohmann::json& x, std::string_view& out) {
   if (!x.is_string())
-    complain(name, "a text");
+    refuse_value(name, "a text", x);
   out = x.get_ref<const std::string&>();
 }
 
 void fields::read(std::string_view name, const nlohmann::json& x, bool& out) {
   auto is_true = x == true || x == "true";
   if (!is_true && x != false && x != "false")
-    complain(name, "true or false");
+    refuse_value(name, "true or false", x);
   out = is_true;
 }
 
 void fields::read(std::string_view name, const nlohmann::json& x, double& out) {
   if (!x.is_number())
-    complain(name, "a number");
+    refuse_value(name, "a number", x);
   out = x.get<double>();
 }
 
 void fields::read(std::string_view name, const nlohmann::json& x, uint64_t& out) {
-  if (!read_number(x, out))
-    complain(name, "a number, from 0 on");
+  out = read_number<uint64_t>(name, x);
 }
 
 void fields::read(std::string_view name, const nlohmann::json& x, uint32_t& out) {
-  if (!read_number(x, out))
-    complain(name, "a number, from 0 on");
+  out = read_number<uint32_t>(name, x);
 }
 
 void fields::read(std::string_view name, const nlohmann::json& x, time_us& out) {
@@ -166,11 +209,17 @@ void fields::read(std::string_view name, const nlohmann::json& x, time_us& out) 
     out = for_ever;
     return;
   }
-  auto date = x.is_string() ? read_date(x.get<std::string>()) : std::nullopt;
-  if (date)
-    out = *date;
-  else if (!read_number(x, out))
-    complain(name, "a time: microseconds since 1970, or as in 2026-11-30T14:05:30Z");
+  if (auto date = date_in(x)) {
+    out = checked_date(name, x, *date);
+    return;
+  }
+  auto whole = whole_number(x);
+  auto number = whole ? static_cast<double>(*whole) : exact_float(x);
+  if (!number || whole > uint64_t{for_ever})
+    refuse_value(name, "a time: microseconds since 1970, or as in 2026-11-30T14:05:30Z", x);
+  if (auto doubt = context_.doubts_times ? doubt_about_time(*number) : ""; !doubt.empty())
+    refuse_ambiguous(name, x, doubt);
+  out = whole ? static_cast<time_us>(*whole) : static_cast<time_us>(*number);
 }
 
 /// "@bob" is the chat with bob, which need not exist.
@@ -180,10 +229,10 @@ void fields::read(std::string_view name, const nlohmann::json& x, conversation_i
   if (text.starts_with('@')) {
     auto other = normalize_name(text.substr(1));
     if (!other)
-      complain(name, "@ and a name, or 32 hexadecimal digits");
+      refuse_value(name, "@ and a name, or 32 hexadecimal digits", x);
     out = direct_conversation(context_.by.self, user_of(*other));
   } else if (!from_hex(text, out)) {
-    complain(name, "@ and a name, or 32 hexadecimal digits");
+    refuse_value(name, "@ and a name, or 32 hexadecimal digits", x);
   }
 }
 
@@ -191,14 +240,14 @@ void fields::read(std::string_view name, const nlohmann::json& x, user_id& out) 
   std::string_view text;
   read(name, x, text);
   if (!from_hex(text, out))
-    complain(name, "32 hexadecimal digits");
+    refuse_value(name, "32 hexadecimal digits", x);
 }
 
 void fields::read(std::string_view name, const nlohmann::json& x, device_id& out) {
   std::string_view text;
   read(name, x, text);
   if (!from_hex(text, out))
-    complain(name, "16 hexadecimal digits");
+    refuse_value(name, "16 hexadecimal digits", x);
 }
 
 /// In the query of a URL they are one text, with commas.
@@ -214,7 +263,7 @@ void fields::read(std::string_view name, const nlohmann::json& x,
     for (auto& item : x)
       read(name, item, out.emplace_back());
   else
-    complain(name, "a list");
+    refuse_value(name, "a list", x);
   for (auto& item : out)
     if (item.starts_with('@'))
       item.remove_prefix(1);
@@ -222,7 +271,7 @@ void fields::read(std::string_view name, const nlohmann::json& x,
 
 void fields::read(std::string_view name, const nlohmann::json& x, std::vector<uint64_t>& out) {
   if (!x.is_array())
-    complain(name, "a list");
+    refuse_value(name, "a list", x);
   for (auto& item : x)
     read(name, item, out.emplace_back());
 }
@@ -231,7 +280,7 @@ void fields::read(std::string_view name, const nlohmann::json& x, std::vector<de
   if (x.is_string())
     return read(name, x, out.emplace_back());
   if (!x.is_array())
-    complain(name, "a list");
+    refuse_value(name, "a list", x);
   for (auto& item : x)
     read(name, item, out.emplace_back());
 }

@@ -16,10 +16,16 @@ namespace parley::wire {
 struct json_context {
   const json_asker& by;
   std::deque<std::string> kept{}; ///< What was made of texts, for views to point to.
+  bool doubts_times = true;       ///< False for answers, whose times are surely microseconds.
 };
 
+/// Throws bad_json with the name of a field, what it must be, and what it is.
+[[noreturn]] void refuse_value(std::string_view name, std::string_view right,
+                               const nlohmann::json& value);
+
 /// The fields of one object, read by name. Numbers and truths may be strings, as they are in the
-/// query of a URL. Views point into the object, or into what the context keeps.
+/// query of a URL. A field that is null counts as not given. Views point into the object, or into
+/// what the context keeps.
 class fields {
 public:
   fields(const nlohmann::json& from, json_context& context);
@@ -45,6 +51,16 @@ public:
       throw bad_json{"'" + std::string{name} + "' is missing"};
     return result;
   }
+
+  /// Returns whether the field is missing or an empty text, as in `?page=`. A blank one counts as
+  /// read.
+  bool is_blank(std::string_view name);
+
+  /// Returns the time at which a range ends, or 0. A day alone stands for its last microsecond.
+  time_us get_end(std::string_view name);
+
+  /// Calls refuse_value() for a field that was given.
+  [[noreturn]] void refuse(std::string_view name, std::string_view right);
 
   /// Bytes in hexadecimal digits.
   std::string_view get_bytes(std::string_view name);
@@ -94,8 +110,12 @@ private:
   void read(std::string_view name, const nlohmann::json& x, Enum& out) {
     std::string_view word;
     read(name, x, word);
-    if (!read_word(word, out))
-      throw bad_json{"'" + std::string{name} + "' cannot be '" + std::string{word} + "'"};
+    if (read_word(word, out))
+      return;
+    std::string all;
+    for (int i = 0; name_of(static_cast<Enum>(i)) != "unknown"; ++i)
+      all.append(i == 0 ? "one of " : ", ").append(name_of(static_cast<Enum>(i)));
+    refuse_value(name, all, x);
   }
 
   const nlohmann::json& from_;

@@ -23,7 +23,7 @@ client_body read_grow(fields& in) {
   result.counter = in.need<uint64_t>("counter");
   auto step = std::ranges::find(grow_steps, in.get<std::string_view>("step", grow_steps[0]));
   if (step == grow_steps.end())
-    throw bad_json{"'step' is piece, end or interrupt"};
+    in.refuse("step", "piece, end or interrupt");
   result.step = static_cast<grow_step>(step - grow_steps.begin());
   result.offset = in.get<uint32_t>("offset");
   if (result.step != grow_step::interrupt)

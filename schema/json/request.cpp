@@ -53,7 +53,13 @@ std::vector<cursor> read_cursors(fields& in, std::string_view field) {
 /// `page` is what the answer before called `next`: "ID", or "ID.ACTIVE.PINNED" of conversations.
 template <class Id>
 Id page_in(fields& in) {
-  return in.has("page") ? in.need<Id>("page") : Id{};
+  return in.is_blank("page") ? Id{} : in.need<Id>("page");
+}
+
+/// Returns the bound of a list whose `next` is a number: `page`, or else `before`.
+uint64_t before_in(fields& in) {
+  auto before = in.get<uint64_t>("before");
+  return in.is_blank("page") ? before : in.need<uint64_t>("page");
 }
 
 client_body read_conversations(fields& in) {
@@ -73,7 +79,7 @@ client_body read_conversations(fields& in) {
     result.pinned = page.substr(pinned + 1) == "1";
   }
   if (!whole)
-    throw bad_json{"'page' is what an answer called 'next'"};
+    in.refuse("page", "the 'next' of an answer");
   return result;
 }
 
@@ -122,7 +128,7 @@ client_body read_room_change(fields& in) {
   } else {
     result.what = what == "claim" ? room_change::claim : room_change::dissolve;
     if (!in.get<bool>(what))
-      throw bad_json{"'" + std::string{what} + "' is true"};
+      throw bad_json{"'" + std::string{what} + "' must be true, or be left out"};
   }
   return result;
 }
@@ -142,7 +148,7 @@ client_body read_members_change(fields& in) {
   } else {
     auto at = std::find(words.begin(), words.end(), in.get<std::string_view>("change"));
     if (at == words.end())
-      throw bad_json{"'change' is ban, unban, approve or refuse"};
+      in.refuse("change", "ban, unban, approve or refuse");
     result.what = changes[static_cast<size_t>(at - words.begin())];
   }
   return result;
@@ -154,7 +160,7 @@ client_body read_contact_change(fields& in) {
   auto word = in.need<std::string_view>("change");
   auto at = std::find(words.begin(), words.end(), word);
   if (at == words.end())
-    throw bad_json{"'change' cannot be '" + std::string{word} + "'"};
+    in.refuse("change", "request, withdraw, accept, reject, remove, block, unblock or remark");
   return change_contact{user_in(in, "name"), static_cast<contact_change>(at - words.begin()),
                         in.get<std::string_view>("text")};
 }
@@ -168,7 +174,7 @@ client_body read_presence_change(fields& in) {
   }
   auto state = in.get<std::string_view>("state");
   if (state != "active" && state != "away")
-    throw bad_json{"'state' is active or away"};
+    in.refuse("state", "active or away");
   result.what = state == "away" ? presence_change::away : presence_change::active;
   return result;
 }
@@ -181,7 +187,7 @@ client_body read_revision(fields& in) {
   result.what.target = in.need<seq_t>("target");
   auto at = std::find(words.begin(), words.end(), in.need<std::string_view>("change"));
   if (at == words.end())
-    throw bad_json{"'change' is edit, recall, react or unreact"};
+    in.refuse("change", "edit, recall, react or unreact");
   result.what.kind = static_cast<revision_kind>(at - words.begin());
   if (result.what.kind == revision_kind::edit)
     result.what.content = read_content(in);
@@ -203,12 +209,14 @@ client_body read_send(fields& in) {
   return result;
 }
 
+/// A notice may come back as it was read, with all of its other fields.
 client_body read_confirmation(fields& in) {
   confirm_notices result;
   for (auto& x : in.list("notices")) {
-    result.notices.push_back({x.need<time_us>("time"), x.need<user_id>("user_id"),
+    // The node wrote this time, and it only names the notice.
+    auto time = static_cast<time_us>(x.need<uint64_t>("time"));
+    result.notices.push_back({time, x.need<user_id>("user_id"),
                               x.need<conversation_id>("conversation"), x.need<seq_t>("seq")});
-    x.end();
   }
   return result;
 }
@@ -282,12 +290,12 @@ constexpr std::pair<std::string_view, reader> members[]{
                          in.get<uint32_t>("limit"),
                          in.get<bool>("back"),
                          in.get<time_us>("since"),
-                         in.get<time_us>("until")};
+                         in.get_end("until")};
    }},
   {"search",
    [](fields& in) -> client_body {
      return search{in.need<conversation_id>("conversation"), in.need<std::string_view>("text"),
-                   in.get<seq_t>("before"), in.get<uint32_t>("limit")};
+                   before_in(in), in.get<uint32_t>("limit")};
    }},
   {"versions",
    [](fields& in) -> client_body {
@@ -367,14 +375,13 @@ constexpr std::pair<std::string_view, reader> members[]{
   {"profile", [](fields& in) -> client_body { return ask_profile{user_in(in, "name")}; }},
   {"online_times",
    [](fields& in) -> client_body {
-     return read_online_times{user_in(in, "name"), in.get<time_us>("since"),
-                              in.get<time_us>("until")};
+     return read_online_times{user_in(in, "name"), in.get<time_us>("since"), in.get_end("until")};
    }},
   {"notices",
    [](fields& in) -> client_body {
      auto feed = in.get<uint32_t>("feed");
      if (feed >= shard_count)
-       throw bad_json{"'feed' is 0 to 63"};
+       in.refuse("feed", "0 to 63");
      return read_notices{static_cast<uint8_t>(feed), in.get<uint32_t>("limit")};
    }},
   {"confirm_notices", read_confirmation},
@@ -396,7 +403,7 @@ constexpr std::pair<std::string_view, reader> members[]{
   {"links", read_links_change},
   {"room_log",
    [](fields& in) -> client_body {
-     return read_room_log{in.need<conversation_id>("room"), in.get<uint64_t>("before"),
+     return read_room_log{in.need<conversation_id>("room"), before_in(in),
                           in.get<uint32_t>("limit")};
    }},
   {"invitations",
@@ -411,17 +418,6 @@ constexpr std::pair<std::string_view, reader> members[]{
 
 } // namespace
 
-nlohmann::json parse_json(std::string_view text) {
-  constexpr int deepest = 16;
-  auto too_deep = false;
-  auto look = [&too_deep](int depth, nlohmann::json::parse_event_t, const nlohmann::json&) {
-    too_deep |= depth > deepest;
-    return !too_deep;
-  };
-  auto result = nlohmann::json::parse(text, look, false);
-  return too_deep ? nlohmann::json(nlohmann::json::value_t::discarded) : result;
-}
-
 frame read_request(uint64_t number, std::string_view member, const nlohmann::json& given,
                    const json_asker& by) {
   auto at = std::find_if(std::begin(members), std::end(members),
@@ -429,6 +425,8 @@ frame read_request(uint64_t number, std::string_view member, const nlohmann::jso
   if (at == std::end(members))
     throw bad_json{"'" + std::string{member} + "' is no request"};
   json_context context{by};
+  if (!given.is_object())
+    refuse_value(member, "an object", given);
   fields in{given, context};
   auto body = at->second(in);
   in.end();

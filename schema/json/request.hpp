@@ -21,8 +21,8 @@ public:
   using std::runtime_error::runtime_error;
 };
 
-/// What a stranger wrote. Discarded if it is no JSON, or deeper than anything that means something
-/// here: copies of a value recurse, and the stack has an end.
+/// Parses what a stranger wrote. Half of a surrogate pair is read as U+FFFD. Throws bad_json with
+/// the cause if the text is no JSON, or is nested too deeply.
 nlohmann::json parse_json(std::string_view text);
 
 /// What a request in JSON leaves to who takes it.

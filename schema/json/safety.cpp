@@ -2,6 +2,7 @@
 
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/json/times.hpp"
 #include "schema/json/words.hpp"
 #include "schema/limits.hpp"
 
@@ -62,7 +63,7 @@ named_json safety_json(const expel& x) {
   return {"expel",
           {{"room", in_hex(x.room)},
            {"members", x.members},
-           {"until", x.until},
+           {"until", time_in_request(x.until)},
            {"reason", x.reason},
            {"wipe", x.wipe}}};
 }
@@ -87,7 +88,7 @@ client_body read_links_change(fields& in) {
     result.what = link_change::revoke;
     result.id = in.need<device_id>("link").value; // Both are 16 hexadecimal digits.
   } else if (change != "list") {
-    throw bad_json{"'change' is list, make or revoke"};
+    in.refuse("change", "list, make or revoke");
   }
   return result;
 }

@@ -110,6 +110,18 @@ std::string_view name_of(report_reason x) {
   return find(report_reason_names, x);
 }
 
+std::string_view name_of(conversation_list x) {
+  return find(conversation_lists, x);
+}
+
+std::string_view name_of(contact_list x) {
+  return find(contact_lists, x);
+}
+
+std::string_view name_of(presence_wish x) {
+  return find(presence_wishes, x);
+}
+
 bool read_word(std::string_view word, audience& out) {
   return find_word(audiences, word, out);
 }

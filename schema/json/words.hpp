@@ -22,6 +22,9 @@ std::string_view name_of(device_kind x);
 std::string_view name_of(member_list x);
 std::string_view name_of(audience x);
 std::string_view name_of(report_reason x);
+std::string_view name_of(conversation_list x);
+std::string_view name_of(contact_list x);
+std::string_view name_of(presence_wish x);
 
 // And back; false if nothing is called so.
 bool read_word(std::string_view word, conversation_list& out);

@@ -120,6 +120,13 @@ class Json:
         answer = await self.next(lambda x: x.get("id") == self.id)
         return next(value for name, value in answer.items() if name != "id")
 
+    async def ask_all(self, *requests):
+        """Sends them as one message, and returns their answers in the same order."""
+        ids = range(self.id + 1, self.id + 1 + len(requests))
+        self.id += len(requests)
+        await self.socket.send(json.dumps([{"id": i, **x} for i, x in zip(ids, requests)]))
+        return [await self.next(lambda x, i=i: x.get("id") == i) for i in ids]
+
     async def hear(self, member):
         return (await self.next(lambda x: member in x and x.get("id", 0) == 0))[member]
 
@@ -149,6 +156,39 @@ class WebTest(unittest.IsolatedAsyncioTestCase):
                 self.assertEqual((await ada.ask("shout"))["text"], "'shout' is no request")
                 page = await bob.ask("conversations")
                 self.assertEqual((page["total"], page["unread"]), (1, 1))
+
+    async def test_requests_behind_a_login_are_new_on_every_connection(self):
+        account = {"name": "ada", "password": "by hand 42"}
+        with Node() as node:
+            rooms = set()
+            for run in range(3):
+                async with Json(node.port) as ada:
+                    *_, sent, room, page = await ada.ask_all(
+                        {"register": account}, {"login": {**account, "device": "cron"}},
+                        {"send": {"to": "@ada", "text": "disk is full"}},
+                        {"create_room": {"title": "incident"}},
+                        {"history": {"conversation": "@ada"}})
+                    self.assertEqual(sent["sent"]["seq"], run + 1)
+                    self.assertEqual(page["history"]["conversation"], sent["sent"]["conversation"])
+                    rooms.add(room["change"]["room"])
+            self.assertEqual(len(rooms), 3)
+
+    async def test_requests_behind_a_refused_login_are_answered(self):
+        with Node() as node:
+            async with Json(node.port) as ada:
+                answers = await ada.ask_all({"login": {"name": "no name", "token": "00"}},
+                                            {"login": {"name": "ada", "token": "00"}},
+                                            {"devices": {}})
+                self.assertEqual([x["error"]["code"] for x in answers],
+                                 ["wrong_credentials", "wrong_credentials", "login_first"])
+
+    async def test_half_an_emoji_or_a_null_spoils_no_message(self):
+        with Node() as node:
+            async with Json(node.port) as ada:
+                first, second = await ada.ask_all({"hello": {"agent": "cut \ud83d"}},
+                                                  {"ping": {}, "send": None})
+                self.assertIn("welcome", first)
+                self.assertIn("pong", second)
 
     async def test_people_whose_devices_have_the_same_name_hear_each_other(self):
         with Node() as node:

@@ -1,11 +1,15 @@
 #!/usr/bin/env python3
 """Files, pictures and avatars over HTTP."""
 import hashlib
+import http.client
+import pathlib
+import secrets
+import shutil
 import time
 import unittest
 from typing import Any
 
-from http_node import PATIENCE, Node
+from http_node import PATIENCE, Answer, Node
 
 PICTURE = b"\x89PNG\r\n\x1a\n" + bytes(range(256)) * 600  # Several pieces.
 
@@ -106,6 +110,109 @@ class FilesTest(TwoPeople):
             self.node.ask("PUT", f"{path}/1/reactions?reaction={word}", token=self.ada)
         shown = self.node.ask("GET", path, token=self.ada).json["messages"][0]
         self.assertEqual(shown["reactions"], dict.fromkeys(words, 1))
+
+
+class UploadsTest(TwoPeople):
+    """Bodies as real clients send them."""
+
+    options = ("--file-limit", "1")  # MiB.
+
+    def stream(self, content: bytes, path: str = "/v1/files") -> Answer:
+        """Sends it in chunks, without a length."""
+        chunks = (content[i:i + 10_000] for i in range(0, len(content), 10_000))
+        return self.node.ask("PUT", path, chunks, self.ada)
+
+    def test_a_short_stream_is_stored(self) -> None:
+        for content in (b"", b"short", PICTURE[:1 << 16]):
+            self.assertEqual(self.stream(content).json,
+                             {"sha256": hashlib.sha256(content).hexdigest(), "size": len(content)})
+
+    def test_a_stream_may_be_a_part_of_a_known_file(self) -> None:
+        path = f"/v1/files/{hashlib.sha256(PICTURE).hexdigest()}?size={len(PICTURE)}"
+        self.assertEqual(self.stream(PICTURE[:99_000], path).json.get("held"), 99_000)
+        self.assertTrue(self.stream(PICTURE[99_000:], f"{path}&from=99000").json["stored"])
+
+    def test_a_form_or_a_packed_body_is_not_taken_for_the_file(self) -> None:
+        for fields, word in (({"Content_Type": "multipart/form-data; boundary=x"}, "curl -T"),
+                             ({"Content_Encoding": "gzip"}, "gzip")):
+            said = self.node.ask("POST", "/v1/files", b"--x", self.ada, **fields)
+            self.assertEqual(said.status, 415)
+            self.assertIn(word, said.json["title"])
+
+    def test_an_upload_that_others_displaced_is_refused_and_does_not_hang(self) -> None:
+        line = http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=30)
+        self.addCleanup(line.close)
+        line.request("PUT", "/v1/files", PICTURE[:1 << 16], {
+            "Authorization": f"Bearer {self.ada}", "Content-Length": str((1 << 16) + 1)})
+        uploads = pathlib.Path(self.node.place.name, "data/files/uploads")
+        until = time.monotonic() + PATIENCE
+        while not (begun := list(uploads.glob("*/*"))):
+            self.assertLess(time.monotonic(), until)
+            time.sleep(0.01)
+        while begun[0].exists():
+            self.assertLess(time.monotonic(), until)
+            self.node.ask("PUT", f"/v1/files/{secrets.token_hex(32)}?size=2", b"x", self.ada)
+        line.send(b".")
+        self.assertIn(b"send the file again", line.getresponse().read())
+
+
+class DownloadsTest(TwoPeople):
+    """What browsers and curl need in order to show and save a file."""
+
+    def send(self, **about: str) -> str:
+        """Returns where Bob gets it."""
+        file = {"name": "a", **self.upload(PICTURE), **about}
+        sent = self.node.ask("POST", "/v1/conversations/@bob/messages", {"file": file}, self.ada)
+        self.assertEqual(sent.status, 201, sent.bytes)
+        return f"/v1/conversations/@ada/messages/{sent.json['seq']}/file"
+
+    def get(self, path: str, **fields: str) -> Answer:
+        return self.node.ask("GET", path, token=self.bob, **fields)
+
+    def test_a_type_is_shown_whatever_its_parameters_and_capitals(self) -> None:
+        office = "application/vnd.openxmlformats-officedocument.presentationml.presentation"
+        for given, served in (("audio/webm;codecs=opus", "audio/webm"),
+                              ("image/JPEG ;\r\nX: 1", "image/jpeg"),
+                              ("text/html;image/png", "application/octet-stream"),
+                              (office.ljust(255, "x"), "application/octet-stream")):
+            self.assertEqual(self.get(self.send(type=given)).fields["Content-Type"], served)
+
+    def test_a_name_comes_in_plain_letters_too(self) -> None:
+        for name, plain in (("my plan (2).pdf", "my plan (2).pdf"), ('../é"\r\n', "_." + "_" * 6)):
+            self.assertIn(f'; filename="{plain}"; filename*=',
+                          self.get(self.send(name=name)).fields["Content-Disposition"])
+
+    def test_no_cache_keeps_a_file_or_an_avatar(self) -> None:
+        for path in (self.send(), self.set_avatar(PICTURE), "/v1/users/@ada/avatar"):
+            said = self.get(path)
+            self.assertEqual((said.status, said.fields["Cache-Control"], said.fields.get("Vary")),
+                             (200, "no-store", "Origin"))
+
+    def test_a_range_may_end_at_the_largest_number(self) -> None:
+        said = self.node.ask("HEAD", self.send(), token=self.bob, Range=f"bytes=5-{2**64 - 1}")
+        self.assertEqual(said.fields["Content-Length"], str(len(PICTURE) - 5))
+
+    def test_a_file_that_is_on_no_disk_gets_an_error_status(self) -> None:
+        path = self.send()
+        self.node.kill()
+        shutil.rmtree(f"{self.node.place.name}/data/files")
+        self.node.start()
+        for method in ("HEAD", "GET"):
+            self.assertEqual(self.node.ask(method, path, token=self.bob).status, 404)
+
+
+class SlowRateTest(TwoPeople):
+    """Each piece of a file counts as a request, and 40 of them may come at once."""
+
+    options = ("--user-rate", "10")
+
+    def test_a_file_of_more_pieces_is_slowed_down_and_not_broken_off(self) -> None:
+        content = secrets.token_bytes(50 << 16)
+        file = {"name": "film", **self.upload(content)}
+        self.assertEqual(file.get("size"), len(content), file)
+        self.node.insist("POST", "/v1/conversations/@bob/messages", {"file": file}, self.ada)
+        got = self.node.ask("GET", "/v1/conversations/@ada/messages/1/file", token=self.bob)
+        self.assertEqual(got.bytes, content)
 
 
 class AvatarsTest(TwoPeople):

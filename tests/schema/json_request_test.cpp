@@ -6,6 +6,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <ctime>
+
 using namespace parley;
 using nlohmann::json;
 
@@ -69,11 +71,11 @@ BOOST_AUTO_TEST_CASE(a_time_may_be_a_date) {
   auto since = [](const json& x) {
     return read("online_times", {{"since", x}}).as<wire::read_online_times>().since;
   };
-  BOOST_TEST(since(17) == 17);
+  BOOST_TEST(since(1) == 1);
   BOOST_TEST(since("1970-01-01T00:00:01Z") == 1'000'000);
-  BOOST_TEST(since("1970-01-01T01:00:01.5+01:00") == 1'000'000);
+  BOOST_TEST(since("1970-01-01T01:00:01.5+01:00") == 1'500'000);
   BOOST_TEST(
-    complaint_of("online_times", {{"since", "yesterday"}}).starts_with("'since' is a time"));
+    complaint_of("online_times", {{"since", "yesterday"}}).starts_with("'since' must be a time"));
 }
 
 BOOST_AUTO_TEST_CASE(what_an_answer_said_is_understood_again) {
@@ -95,11 +97,11 @@ BOOST_AUTO_TEST_CASE(a_mistake_is_named) {
              == "one of these is missing: text, kind, file, location");
   BOOST_TEST(complaint_of("send", {{"to", "@bob"}, {"text", "hi"}, {"colour", 1}})
              == "'colour' is not known here");
-  BOOST_TEST(complaint_of("send", {{"to", "@bob"}, {"text", 1}}) == "'text' is a text");
+  BOOST_TEST(complaint_of("send", {{"to", "@bob"}, {"text", 1}}) == "'text' must be a text, not 1");
   BOOST_TEST(complaint_of("send", {{"text", "hi"}}) == "'to' is missing");
   BOOST_TEST(complaint_of("shout", {}) == "'shout' is no request");
   BOOST_TEST(complaint_of("read", {{"conversation", "@bob"}, {"seq", -1}})
-             == "'seq' is a number, from 0 on");
+             == "'seq' must be a whole number from 0 to 18446744073709551615, not -1");
   BOOST_TEST(
     complaint_of("change_room",
                  {{"room", "00000000000000010000000000000002"}, {"title", "a"}, {"quiet", true}})
@@ -135,9 +137,24 @@ BOOST_AUTO_TEST_CASE(every_request_can_be_said_in_json) {
 BOOST_AUTO_TEST_CASE(what_is_nested_too_deep_is_no_json) {
   auto nested = [](size_t depth) { return std::string(depth, '[') + std::string(depth, ']'); };
   BOOST_TEST(wire::parse_json(nested(10)).is_array());
-  BOOST_TEST(wire::parse_json(nested(100)).is_discarded());
-  BOOST_TEST(wire::parse_json(nested(100'000)).is_discarded());
-  BOOST_TEST(wire::parse_json("{\"a\": ").is_discarded());
+  BOOST_TEST(wire::parse_json(R"(["\")" + nested(100) + R"("])").is_array());
+  BOOST_CHECK_THROW(wire::parse_json(R"(["\\",)" + nested(100) + "]"), wire::bad_json);
+  BOOST_CHECK_THROW(wire::parse_json(nested(100'000)), wire::bad_json);
+  BOOST_CHECK_THROW(wire::parse_json("{\"a\": \"\\"), wire::bad_json);
+}
+
+// The processor time of this process, of which other programs take nothing. A parser that scans
+// the list again for each object needs hundreds of times more.
+BOOST_AUTO_TEST_CASE(a_list_of_objects_costs_about_as_much_as_one_of_lists) {
+  auto cost_of = [](const std::string& item) {
+    auto text = "[" + item;
+    for (int i = 0; i < 20'000; ++i)
+      text += "," + item;
+    auto before = std::clock();
+    BOOST_TEST(wire::parse_json(text + "]").size() == 20'001u);
+    return std::clock() - before;
+  };
+  BOOST_TEST(cost_of("{}") < 20 * cost_of("[]") + CLOCKS_PER_SEC / 100);
 }
 
 BOOST_AUTO_TEST_CASE(every_answer_can_be_read_again) {

@@ -17,7 +17,9 @@ bool parse(const std::string& text, in6_addr& out) {
 }
 
 bool is_loopback(std::string_view network) {
-  return network == "::1/64" || network.starts_with("127.");
+  in6_addr parsed{};
+  return network == "::1/64"
+         || (network.starts_with("127.") && parse(std::string{network}, parsed));
 }
 
 bool is_over(const address_limits::place& x, address_limits::time now) {

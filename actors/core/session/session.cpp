@@ -1,5 +1,6 @@
 #include "actors/core/session/session.hpp"
 
+#include "actors/core/session/keyed_rooms.hpp"
 #include "actors/core/session/request_check.hpp"
 #include "actors/core/session/requests.hpp"
 #include "schema/avatar.hpp"
@@ -182,7 +183,7 @@ complaint session::check(const request& x) const {
   if (std::holds_alternative<wire::register_account>(x.body) && !node_.registrations)
     return ec::forbidden;
   if (x.number == 0 && !std::holds_alternative<wire::ack>(x.body))
-    return ec::malformed;
+    return {ec::malformed, "a request needs an id other than 0"};
   if (!wire::is_any<wire::register_account, wire::set_profile>(x.body))
     return check_request(x.body);
   auto wrong = check_request(x.body);
@@ -251,6 +252,9 @@ void session::route(request&& x) {
       origin{.session = who_->session, .address = std::string{attempts_.address()}});
   x.probing = node_.name_misses.is_probing(who_->user, heard_at_);
   auto to = route_.of(*who_, x.body);
+  if (auto room = std::get_if<wire::create_room>(&x.body))
+    if (host_.speaks_http() && is_keyed_room_nonce(room->nonce))
+      to = keyed_room(who_->user, room->nonce);
   auto shard = std::visit([](auto id) { return shard_of(id); }, to);
   if (auto step = std::get_if<wire::grow>(&x.body))
     if (!unfinished_.note(who_, std::get<conversation_id>(to), *step, heard_at_))

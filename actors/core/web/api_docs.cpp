@@ -89,7 +89,7 @@ constexpr meaning meanings[]{
   {"newcomers", a_number, "Seconds after joining in which a member may not write"},
   {"reason", a_text, "Of a ban or a report"},
   {"wipe", a_number, "Seconds back"},
-  {"link", a_text, "The id of a link", "0000000000000001"},
+  {"link", a_text, "The id of a link", "3f9a1c07d2b4e865"},
   {"code", a_text, "Of a link: 16 random bytes in hexadecimal digits"},
   {"seconds", a_number, "How long a link holds; by default 7 days"},
   {"uses", a_number, "How many may come in by a link; by default 100"},

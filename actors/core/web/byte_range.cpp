@@ -28,7 +28,7 @@ std::optional<byte_range> read_range(std::string_view text, uint64_t size) {
     return std::nullopt;
   if (from >= size)
     return byte_range{};
-  return byte_range{from, last.empty() ? size : std::min(size, to + 1)};
+  return byte_range{from, last.empty() ? size : std::min(size - 1, to) + 1};
 }
 
 } // namespace parley::core

@@ -9,9 +9,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <memory>
 #include <optional>
+#include <utility>
 
 namespace parley::core {
 
@@ -20,7 +20,9 @@ namespace {
 /// Whether the same request may succeed in a moment.
 bool is_busy(const wire::server_body& x) {
   auto refused = std::get_if<wire::error>(&x);
-  return refused != nullptr && (refused->code == ec::no_credit || refused->code == ec::overloaded);
+  return refused != nullptr
+         && (refused->code == ec::no_credit || refused->code == ec::overloaded
+             || refused->code == ec::too_fast);
 }
 
 // -- uploads ----------------------------------------------------------------------------------
@@ -28,11 +30,11 @@ bool is_busy(const wire::server_body& x) {
 /// The bytes come before their hash can be known: so the upload has a name of its own until then.
 struct upload {
   std::string name = make_token();
-  uint64_t size = 0;
+  uint64_t size = 0; ///< limits::file_bytes_max for a stream, which ends with its last part.
   uint64_t sent = 0;
   sha256 hash;
   std::string part;
-  std::string found;
+  std::string found; ///< The hash, with the last part.
 };
 
 void put_next(http_call& x, const std::shared_ptr<upload>& all);
@@ -47,19 +49,25 @@ void put_part(http_call& x, const std::shared_ptr<upload>& all) {
     auto state = std::get_if<wire::file_state>(&said);
     if (state == nullptr)
       return x.reply(said);
-    if (state->stored)
-      return x.reply(201, {{"sha256", to_hex(all->found)}, {"size", all->size}});
     all->sent += all->part.size();
+    if (state->stored)
+      return x.reply(201, {{"sha256", to_hex(all->found)}, {"size", all->sent}});
+    if (state->held != all->sent || !all->found.empty())
+      return x.refuse(ec::overloaded, "the start of this upload was dropped (a user has up to "
+                                        + std::to_string(limits::uploads_per_user)
+                                        + " at a time): send the file again");
     put_next(x, all);
   });
 }
 
 void put_next(http_call& x, const std::shared_ptr<upload>& all) {
-  x.next_part([&x, all](std::string part) {
-    all->hash.feed(part);
-    all->part = std::move(part);
-    if (all->sent + all->part.size() == all->size)
+  x.next_part([&x, all](body_part part) {
+    all->hash.feed(part.bytes);
+    all->part = std::move(part.bytes);
+    if (part.last)
       all->found = all->hash.finish();
+    if (part.last && all->sent == 0)
+      all->size = all->part.size();
     put_part(x, all);
   });
 }
@@ -69,20 +77,19 @@ struct known_upload {
   std::string hash;
   uint64_t size = 0;
   uint64_t next = 0;
-  uint64_t end = 0; ///< Of what this request brings.
-  std::string part;
+  body_part part{};
 };
 
 void put_known_part(http_call& x, const std::shared_ptr<known_upload>& all) {
-  x.try_to(wire::put_file{all->hash, all->size, all->next, all->part},
+  x.try_to(wire::put_file{all->hash, all->size, all->next, all->part.bytes},
            [&x, all](const wire::server_body& said) {
              if (is_busy(said))
                return x.later([&x, all] { put_known_part(x, all); });
              auto state = std::get_if<wire::file_state>(&said);
-             all->next += all->part.size();
-             if (state == nullptr || state->stored || all->next == all->end)
+             all->next += all->part.bytes.size();
+             if (state == nullptr || state->stored || all->part.last)
                return x.reply(said);
-             x.next_part([&x, all](std::string part) {
+             x.next_part([&x, all](body_part part) {
                all->part = std::move(part);
                put_known_part(x, all);
              });
@@ -97,26 +104,30 @@ constexpr std::array<std::string_view, 14> shown_types{
   "image/png",  "image/jpeg", "image/gif", "image/webp", "image/avif", "video/mp4",   "video/webm",
   "audio/mpeg", "audio/ogg",  "audio/wav", "audio/webm", "video/ogg",  "audio/x-wav", "audio/mp4"};
 
-/// As in RFC 6266 and 8187: every byte that is no plain letter in hexadecimal digits.
+/// Returns the name twice (RFC 6266, appendix D): in plain letters for clients that read no other
+/// form, and exactly, with every other byte in hexadecimal digits (RFC 8187).
 std::string name_field(std::string_view name) {
   constexpr std::string_view plain = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
                                      "0123456789.-_";
-  std::string result = "filename*=UTF-8''";
-  for (auto c : name)
-    if (plain.find(c) != std::string_view::npos)
-      result += c;
-    else
-      result += "%" + to_hex({&c, 1});
-  return result;
+  std::string simple;
+  std::string exact;
+  for (auto c : name) {
+    auto is_plain = plain.find(c) != std::string_view::npos;
+    simple += is_plain || c == ' ' || c == '(' || c == ')' ? c : '_';
+    exact += is_plain ? std::string{c} : "%" + to_hex({&c, 1});
+  }
+  if (simple.starts_with('.')) // The sender must not name a hidden file such as .profile.
+    simple.front() = '_';
+  return "filename=\"" + simple + "\"; filename*=UTF-8''" + exact;
 }
 
 http_answer head_of(const wire::file& x) {
-  auto is_shown = std::find(shown_types.begin(), shown_types.end(), x.type) != shown_types.end();
+  auto type = media_type(x.type);
+  auto is_shown = std::find(shown_types.begin(), shown_types.end(), type) != shown_types.end();
   return {200,
-          {{"Content-Type", is_shown ? std::string{x.type} : "application/octet-stream"},
+          {{"Content-Type", is_shown ? type : "application/octet-stream"},
            {"Content-Disposition", (is_shown ? "inline; " : "attachment; ") + name_field(x.name)},
            {"Content-Security-Policy", "sandbox; default-src 'none'"},
-           {"Cache-Control", "no-store"}, // A cache would outlast the logout, and the user.
            {"Referrer-Policy", "no-referrer"},
            {"Accept-Ranges", "bytes"},
            {"ETag", "\"" + to_hex(x.hash) + "\""}}};
@@ -139,6 +150,7 @@ using piece_request = std::function<wire::client_body(uint64_t)>;
 struct download {
   piece_request piece_at;
   byte_range left{};
+  std::optional<http_answer> head{}; ///< Waits for the first piece: the file may be on no disk.
 };
 
 void get_next(http_call& x, const std::shared_ptr<download>& all) {
@@ -149,8 +161,13 @@ void get_next(http_call& x, const std::shared_ptr<download>& all) {
     if (is_busy(said))
       return x.later([&x, all] { get_next(x, all); });
     auto piece = std::get_if<wire::file_piece>(&said);
-    if (piece == nullptr || piece->data.empty())
+    auto is_missing = piece == nullptr || piece->data.empty();
+    if (is_missing && all->head)
+      return piece == nullptr ? x.reply(said) : x.refuse(ec::file_damaged);
+    if (is_missing)
       return x.break_off(); // The client sees that bytes are missing.
+    if (all->head)
+      x.reply(*std::exchange(all->head, std::nullopt), [&x, all] { get_next(x, all); });
     auto part = piece->data.substr(0, all->left.to - all->left.from);
     all->left.from += part.size();
     x.add_body(part);
@@ -181,7 +198,10 @@ void show_file(http_call& x, const wire::file& what, piece_request piece_at) {
                                                 + std::to_string(range->to - 1) + "/" + size);
   }
   head.length = all->left.to - all->left.from;
-  x.reply(std::move(head), [&x, all] { get_next(x, all); });
+  if (what.size == 0)
+    return x.reply(std::move(head));
+  all->head = std::move(head);
+  get_next(x, all);
 }
 
 /// Goes on with an answer of this type. Any other one ends the call.
@@ -197,7 +217,7 @@ void expect(http_call& x, wire::client_body what, Then then) {
 
 /// With the token of the request, or with its ticket for `place`.
 void log_in_for(http_call& x, const wire::cursor& place, const std::function<void()>& then) {
-  auto ticket = x.arguments().value("ticket", std::string{});
+  auto ticket = x.take_text("ticket");
   if (ticket.empty())
     return x.log_in(then);
   std::string proof;
@@ -223,38 +243,23 @@ void show_avatar(http_call& x, const wire::user_profile& of) {
 
 void upload_file(http_call& x) {
   auto all = std::make_shared<upload>();
-  all->size = x.body_length();
+  all->size = x.body_length().value_or(limits::file_bytes_max);
   put_next(x, all);
 }
 
 void upload_part(http_call& x) {
   auto all = std::make_shared<known_upload>();
-  auto number = [&x](const char* name) {
-    auto text = x.arguments().value(name, std::string{"0"});
-    uint64_t result = 0;
-    auto [end, wrong] = std::from_chars(text.data(), text.data() + text.size(), result);
-    return wrong == std::errc{} && end == text.data() + text.size() ? std::optional{result}
-                                                                    : std::nullopt;
-  };
-  auto hash = from_hex(x.arguments()["sha256"].get<std::string>());
-  auto size = number("size");
-  auto from = number("from");
-  if (!hash || !size || !from)
-    return x.refuse(ec::malformed, "'sha256' is in hexadecimal digits, 'size' and 'from' in bytes");
-  all->hash = *std::move(hash);
-  all->size = *size;
-  all->next = *from;
-  all->end = all->next + x.body_length();
-  x.next_part([&x, all](std::string part) {
+  all->hash = from_hex(x.take_text("sha256")).value_or("");
+  all->size = x.take_number("size");
+  all->next = x.take_number("from");
+  x.next_part([&x, all](body_part part) {
     all->part = std::move(part);
     put_known_part(x, all);
   });
 }
 
 void download_file(http_call& x) {
-  auto text = x.arguments()["seq"].get<std::string>();
-  seq_t seq = 0;
-  std::from_chars(text.data(), text.data() + text.size(), seq);
+  auto seq = x.take_number("seq");
   log_in_for(x, {x.conversation(), seq}, [&x, seq] {
     auto in = x.conversation(); // What @bob means depends on the login.
     expect<wire::file_piece>(

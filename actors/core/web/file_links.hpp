@@ -14,7 +14,7 @@ namespace parley::core {
 
 /// Addresses of files that a page can show: an image cannot send a token, so each has a ticket,
 /// which is good for this file and some hours only. The same file has the same address for half a
-/// day, so that browsers find it in their cache.
+/// day, so that a page that is drawn again does not load it again.
 class file_links {
 public:
   file_links() = default;

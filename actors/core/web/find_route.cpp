@@ -3,6 +3,7 @@
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "schema/limits_edge.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -12,22 +13,26 @@ namespace parley::core {
 
 namespace {
 
-/// Whether a part of a path can be what the parameter stands for.
-bool fits(std::string_view parameter, std::string_view part) {
+/// Returns what the parameter must be if `part` cannot stand for it, and an empty text otherwise.
+std::string_view misfit(std::string_view parameter, std::string_view part) {
+  auto unless = [](bool fits, std::string_view right) { return fits ? "" : right; };
   auto is_user = part.starts_with('@') && normalize_name(part.substr(1));
+  auto is_id = parse_hex<conversation_id>(part).has_value();
   if (parameter == "name" || parameter == "members")
-    return is_user;
+    return unless(is_user, "@ and a name of a-z 0-9 . _ -, as in @bob");
   if (parameter == "to" || parameter == "conversation")
-    return is_user || parse_hex<conversation_id>(part);
+    return unless(is_user || is_id, "@ and a name, as in @bob, or 32 hexadecimal digits");
   if (parameter == "room")
-    return parse_hex<conversation_id>(part).has_value();
-  if (parameter == "devices")
-    return parse_hex<device_id>(part).has_value();
+    return unless(is_id, "32 hexadecimal digits");
+  if (parameter == "devices" || parameter == "link")
+    return unless(parse_hex<device_id>(part).has_value(), "16 hexadecimal digits");
   if (parameter == "sha256")
-    return from_hex(part).value_or("").size() == limits::file_hash_bytes;
-  if (parameter == "change")
-    return !part.empty();
-  return !part.empty() && part.find_first_not_of("0123456789") == std::string_view::npos;
+    return unless(from_hex(part).value_or("").size() == limits::file_hash_bytes,
+                  "64 hexadecimal digits");
+  if (parameter == "seq" || parameter == "target")
+    return unless(part.find_first_not_of("0123456789") == std::string_view::npos,
+                  "the number of a message");
+  return {};
 }
 
 std::string_view take_part(std::string_view& path) {
@@ -38,22 +43,27 @@ std::string_view take_part(std::string_view& path) {
   return part;
 }
 
-/// The parameters of `path`; nothing if the route has another one.
-std::optional<nlohmann::json> match(std::string_view pattern, std::string_view path) {
-  auto result = nlohmann::json::object();
+/// Returns the parameters of `path`, or the mistake in one. Returns nothing if the fixed parts
+/// differ.
+std::optional<destination> match(const route& way, std::string_view path) {
+  destination result{&way, {}};
+  auto pattern = way.path;
   while (pattern.starts_with('/') && path.starts_with('/')) {
     auto wanted = take_part(pattern);
     auto part = take_part(path);
-    if (!wanted.starts_with('{')) {
-      if (wanted != part)
-        return std::nullopt;
-      continue;
-    }
-    auto parameter = wanted.substr(1, wanted.size() - 2);
-    auto value = decode_percent(part);
-    if (!value || !fits(parameter, *value))
+    if (wanted.starts_with('{') ? part.empty() : wanted != part)
       return std::nullopt;
-    result[std::string{parameter}] = *std::move(value);
+    if (!wanted.starts_with('{'))
+      continue;
+    std::string parameter{wanted.substr(1, wanted.size() - 2)};
+    auto value = decode_percent(part);
+    auto right = value ? misfit(parameter, *value) : "percent-encoded";
+    if (right.empty())
+      result.parameters[parameter] = *std::move(value);
+    else if (result.mistake.empty())
+      result.mistake = std::string{wanted} + " in " + std::string{way.path} + " must be "
+                       + std::string{right} + ", not "
+                       + std::string{part.substr(0, limits::quoted_value_bytes)};
   }
   return pattern.empty() && path.empty() ? std::optional{result} : std::nullopt;
 }
@@ -76,12 +86,16 @@ std::vector<route_field> fields_in(std::string_view list) {
 destination find_route(std::string_view method, std::string_view path) {
   destination result;
   for (auto& x : all_routes()) {
-    auto parameters = match(x.path, path);
-    if (!parameters)
+    auto found = match(x, path);
+    if (!found)
       continue;
-    if (x.method == method || (x.method == "GET" && method == "HEAD"))
-      return {&x, {}, *std::move(parameters)};
-    result.methods.append(result.methods.empty() ? "" : ", ").append(x.method);
+    auto same_method = x.method == method || (x.method == "GET" && method == "HEAD");
+    if (!found->mistake.empty())
+      result.mistake = same_method || result.mistake.empty() ? found->mistake : result.mistake;
+    else if (same_method)
+      return *std::move(found);
+    else
+      result.methods.append(result.methods.empty() ? "" : ", ").append(x.method);
   }
   return result;
 }

@@ -16,6 +16,11 @@ http_answer http_answer::problem(unsigned status, std::string_view code, std::st
           body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n"};
 }
 
+void http_answer::drop_body() {
+  length = length.value_or(body.size());
+  body.clear();
+}
+
 void http_answer::append_to(std::vector<char>& out, bool goes_on) const {
   auto reason = boost::beast::http::obsolete_reason(boost::beast::http::int_to_status(status));
   auto text = "HTTP/1.1 " + std::to_string(status) + " " + std::string{reason} + "\r\n";

@@ -18,6 +18,9 @@ struct http_answer {
   /// A problem (RFC 9457) in JSON.
   static http_answer problem(unsigned status, std::string_view code, std::string_view text);
 
+  /// Makes it the answer to HEAD: the length of the body stays, and the body goes.
+  void drop_body();
+
   /// `goes_on`: the client may ask again over the same connection.
   void append_to(std::vector<char>& out, bool goes_on) const;
 };

@@ -5,6 +5,7 @@
 #include "actors/core/web/url.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/json/fields.hpp"
 #include "schema/json/json.hpp"
 #include "schema/limits.hpp"
 
@@ -42,8 +43,13 @@ http_call::http_call(const http_request& x, destination to, inner_client& node,
 }
 
 void http_call::begin() {
-  if (!read_arguments())
-    return;
+  if (auto wrong = unsupported_body(); !wrong.empty())
+    return refuse(415, wire::make_error(ec::malformed, wrong), nullptr);
+  try {
+    read_arguments();
+  } catch (const wire::bad_json& wrong) {
+    return refuse(ec::malformed, wrong.what());
+  }
   name_request();
   if (way().who == caller::anyone)
     handle();
@@ -51,30 +57,51 @@ void http_call::begin() {
     log_in([this] { handle(); });
 }
 
-bool http_call::read_arguments() {
+/// Returns why the body would be misread, or an empty text.
+std::string http_call::unsupported_body() const {
+  auto is_file = way().body == "*";
+  if (!is_file && asked_.body.empty())
+    return {};
+  auto encoding = asked_.field("content-encoding").value_or("");
+  if (!encoding.empty() && !equal_words(encoding, "identity"))
+    return "the body must be sent as it is, not with Content-Encoding: " + std::string{encoding};
+  auto type = media_type(asked_.field("content-type").value_or(""));
+  if (is_file && type == "multipart/form-data")
+    return "the body must be the bytes of the file, not a form (multipart/form-data): use curl -T "
+           "FILE, or fetch() with the file as its body";
+  if (!is_file && type != "application/json")
+    return "Content-Type must be application/json, not '" + type + "'";
+  return {};
+}
+
+void http_call::read_arguments() {
   std::string_view target = asked_.target;
-  auto query = read_query(target.substr(std::min(target.find('?') + 1, target.size())));
-  if (target.find('?') == std::string_view::npos)
-    query = nlohmann::json::object();
-  if (!query)
-    return refuse(ec::malformed, "the query of the URL is malformed"), false;
-  arguments_ = *std::move(query);
-  if (!asked_.body.empty()) {
-    auto type = asked_.field("content-type").value_or("");
-    if (!equal_words(type.substr(0, type.find(';')), "application/json")) {
-      refuse(ec::malformed, "a body is application/json");
-      answer_->status = 415;
-      return false;
-    }
-    auto body = wire::parse_json(asked_.body);
-    if (!body.is_object())
-      return refuse(ec::malformed, "the body is no object in JSON"), false;
-    arguments_.update(body);
-  }
+  if (auto mark = target.find('?'); mark != std::string_view::npos)
+    arguments_ = read_query(target.substr(mark + 1));
+  auto body = asked_.body.empty() ? nlohmann::json::object() : wire::parse_json(asked_.body);
+  if (!body.is_object())
+    wire::refuse_value("body", "an object in JSON", body);
+  for (auto& [name, value] : body.items())
+    if (!value.is_null())
+      arguments_[name] = std::move(value);
   arguments_.update(to_.parameters);
   if (!way().also.empty())
     arguments_.update(nlohmann::json::parse(way().also));
-  return true;
+}
+
+uint64_t http_call::take_number(const std::string& name) {
+  wire::json_context context{by_};
+  wire::fields in{arguments_, context};
+  auto result = in.is_blank(name) ? 0 : in.get<uint64_t>(name);
+  arguments_.erase(name);
+  return result;
+}
+
+std::string http_call::take_text(const std::string& name) {
+  wire::json_context context{by_};
+  std::string result{wire::fields{arguments_, context}.get<std::string_view>(name)};
+  arguments_.erase(name);
+  return result;
 }
 
 void http_call::name_request() {
@@ -98,6 +125,7 @@ void http_call::log_in(std::function<void()> then) {
            if (let_in == nullptr)
              return reply(x);
            by_.self = let_in->user;
+           device_ = let_in->device;
            links_ = {user_, *let_in};
            auto other = asked_.field("parley-as");
            if (!other)
@@ -116,6 +144,8 @@ void http_call::log_in(std::function<void()> then) {
 void http_call::handle() {
   try {
     way().handle(*this);
+  } catch (const wire::bad_json& wrong) {
+    refuse(ec::malformed, wrong.what());
   } catch (const nlohmann::json::exception&) {
     refuse(ec::malformed, "a field is of another type than it should be");
   }
@@ -206,10 +236,6 @@ void http_call::reply(http_answer head, std::function<void()> more) {
 
 std::optional<http_answer> http_call::take_answer() {
   answered_ |= answer_.has_value();
-  if (answer_ && asked_.method == "HEAD") {
-    answer_->length = answer_->length.value_or(answer_->body.size());
-    answer_->body.clear();
-  }
   return std::exchange(answer_, std::nullopt);
 }
 
@@ -242,13 +268,16 @@ void http_call::refuse(ec code, std::string_view text) {
   refuse(wire::make_error(code, text));
 }
 
-/// Who is not in a conversation does not learn whether there is one.
 void http_call::refuse(const wire::error& why, const nlohmann::json& more) {
+  refuse(http_status_of(why.code), why, more);
+}
+
+/// Who is not in a conversation does not learn whether there is one.
+void http_call::refuse(unsigned status, const wire::error& why, const nlohmann::json& more) {
   auto code = why.code == ec::not_member ? ec::unknown_conversation : why.code;
   std::string_view text = code == why.code ? why.text : text_of(code);
   if (code == ec::retry)
     text = "outcome unknown: repeat with the same Idempotency-Key";
-  auto status = http_status_of(code);
   nlohmann::ordered_json body{{"type", "urn:parley:error:" + std::string{name_of(code)}},
                               {"title", text},
                               {"status", status},

@@ -2,7 +2,7 @@
 
 #include "actors/core/web/file_links.hpp"
 #include "actors/core/web/http_answer.hpp"
-#include "actors/core/web/http_request.hpp"
+#include "actors/core/web/http_reader.hpp"
 #include "actors/core/web/inner_client.hpp"
 #include "actors/core/web/routes.hpp"
 #include "actors/core/web/web_rules.hpp"
@@ -30,16 +30,25 @@ public:
 
   void begin();
 
-  /// The body has so many bytes, and comes in parts.
-  void expect_body(uint64_t length) noexcept {
+  /// The body comes in parts. A stream has no length.
+  void expect_body(std::optional<uint64_t> length) noexcept {
     body_length_ = length;
+  }
+
+  /// What an operator may have to change about the way by which the request came.
+  void set_advice(std::string text) {
+    advice_ = std::move(text);
+  }
+
+  const std::string& advice() const noexcept {
+    return advice_;
   }
 
   bool wants_part() const noexcept {
     return static_cast<bool>(next_part_);
   }
 
-  void take_part(std::string part) {
+  void take_part(body_part part) {
     std::exchange(next_part_, nullptr)(std::move(part));
   }
 
@@ -88,6 +97,21 @@ public:
     return arguments_;
   }
 
+  /// Takes a number out of the arguments; 0 if there is none. Throws wire::bad_json.
+  uint64_t take_number(const std::string& name);
+
+  /// Takes a text out of the arguments; empty if there is none. Throws wire::bad_json.
+  std::string take_text(const std::string& name);
+
+  /// The user who asks, and the number that stands for the Idempotency-Key.
+  const wire::json_asker& by() const noexcept {
+    return by_;
+  }
+
+  device_id device() const noexcept {
+    return device_;
+  }
+
   /// The conversation in the path.
   conversation_id conversation() const;
 
@@ -113,12 +137,12 @@ public:
     broken_ = true;
   }
 
-  uint64_t body_length() const noexcept {
+  std::optional<uint64_t> body_length() const noexcept {
     return body_length_;
   }
 
   /// `then` follows with the next part of the body.
-  void next_part(std::function<void(std::string)> then) {
+  void next_part(std::function<void(body_part)> then) {
     next_part_ = std::move(then);
   }
 
@@ -134,7 +158,9 @@ public:
   }
 
 private:
-  bool read_arguments();
+  std::string unsupported_body() const;
+  void read_arguments();
+  void refuse(unsigned status, const wire::error& why, const nlohmann::json& more);
   void name_request();
   void handle();
 
@@ -145,6 +171,8 @@ private:
   std::string session_;
   nlohmann::json arguments_ = nlohmann::json::object();
   wire::json_asker by_;
+  device_id device_;
+  std::string advice_;
   std::string user_; ///< Who logs in.
   file_links links_;
   std::vector<std::pair<std::string_view, std::string>> fields_;
@@ -152,8 +180,8 @@ private:
   bool answered_ = false;
 
   // Bodies that come in parts.
-  uint64_t body_length_ = 0;
-  std::function<void(std::string)> next_part_;
+  std::optional<uint64_t> body_length_;
+  std::function<void(body_part)> next_part_;
   std::function<void()> later_;
   std::function<void()> more_;
   std::string body_;       ///< What is to be written of the answer's.

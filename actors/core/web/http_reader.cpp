@@ -56,6 +56,8 @@ void http_reader::refuse(unsigned status, std::string text) {
   refusal_ = {status, std::move(text)};
   request_.reset();
   std::string{}.swap(arrived_);
+  std::string{}.swap(joined_);
+  left_ = 0;
 }
 
 void http_reader::refuse_large_body() {
@@ -67,22 +69,37 @@ const http_request* http_reader::header() {
 }
 
 http_request http_reader::begin_parts() {
-  parts_left_ = length_;
   return *std::exchange(request_, std::nullopt);
 }
 
-std::string http_reader::take_part(size_t size) {
-  auto part = arrived_.substr(0, std::min(size, parts_left_));
-  arrived_.erase(0, part.size());
-  parts_left_ -= part.size();
-  return part;
+std::optional<body_part> http_reader::next_part(size_t size) {
+  if (refusal_.status != 0 || (chunked_ && !read_chunks(size)))
+    return std::nullopt;
+  auto& from = chunked_ ? joined_ : arrived_;
+  size = std::min<uint64_t>(size, chunked_ ? joined_.size() : left_);
+  if (from.size() < size)
+    return std::nullopt;
+  body_part result{from.substr(0, size)};
+  from.erase(0, size);
+  if (!chunked_) {
+    left_ -= size;
+  } else if (joined_.empty()) { // Only the last part leaves nothing.
+    chunked_ = false;
+    joined_.shrink_to_fit();
+  }
+  result.last = !has_parts_left();
+  return result;
 }
 
 std::optional<http_request> http_reader::next() {
   if (header() == nullptr)
     return std::nullopt;
-  if (!(chunked_ ? read_chunks() : read_body()))
+  auto body = next_part(limits::web_body_bytes);
+  if (body ? !body->last : left_ > limits::web_body_bytes - joined_.size())
+    refuse_large_body();
+  if (!body || refusal_.status != 0)
     return std::nullopt;
+  request_->body = std::move(body->bytes);
   return std::exchange(request_, std::nullopt);
 }
 
@@ -93,10 +110,13 @@ std::string http_reader::take_rest() {
 // These three are false while something is missing, and if something is wrong.
 
 bool http_reader::read_header() {
-  while (arrived_.starts_with(line_end)) // Some clients send it behind a body.
-    arrived_.erase(0, line_end.size());
+  size_t blank = 0; // Some clients send an empty line behind a body.
+  while (std::string_view{arrived_}.substr(blank).starts_with(line_end))
+    blank += line_end.size();
+  arrived_.erase(0, blank);
+  blank_bytes_ += blank;
   auto end = arrived_.find(header_end);
-  if (std::min(end, arrived_.size()) > limits::http_request_bytes)
+  if (blank_bytes_ + std::min(end, arrived_.size()) > limits::http_request_bytes)
     return refuse(431,
                   "a header has up to " + std::to_string(limits::http_request_bytes) + " bytes"),
            false;
@@ -122,45 +142,51 @@ bool http_reader::read_header() {
   for (auto& x : read)
     request_->fields.emplace_back(std::string{x.name_string()}, std::string{x.value()});
   chunked_ = parser.chunked();
-  length_ = parser.content_length().value_or(0);
+  left_ = parser.content_length().value_or(0);
+  next_line_ = chunk_line::size;
+  blank_bytes_ = 0;
   arrived_.erase(0, end);
   return true;
 }
 
-bool http_reader::read_body() {
-  if (length_ > limits::web_body_bytes)
-    return refuse_large_body(), false;
-  if (arrived_.size() < length_)
+/// Joins chunks until the body has ended, or more than `most` bytes are there.
+bool http_reader::read_chunks(size_t most) {
+  auto has_enough = [&] { return next_line_ == chunk_line::none || joined_.size() > most; };
+  std::string_view rest = arrived_;
+  while (!has_enough() && !rest.empty()) {
+    auto data = rest.substr(0, std::min<uint64_t>(left_, most + 1));
+    joined_ += data;
+    left_ -= data.size();
+    rest.remove_prefix(data.size());
+    if (data.empty() && !read_chunk_line(rest))
+      break;
+  }
+  if (refusal_.status != 0)
     return false;
-  request_->body = arrived_.substr(0, length_);
-  arrived_.erase(0, length_);
-  return true;
+  arrived_.erase(0, arrived_.size() - rest.size());
+  return has_enough();
 }
 
 /// RFC 9112, 7.1, without extensions and trailers, which nobody here reads.
-bool http_reader::read_chunks() {
+bool http_reader::read_chunk_line(std::string_view& rest) {
   constexpr size_t longest_size = 16;
-  for (;;) {
-    auto line = arrived_.find(line_end);
-    if (line == std::string::npos && arrived_.size() <= longest_size)
-      return false;
-    size_t size = 0;
-    auto text = std::string_view{arrived_}.substr(0, line);
-    auto [end, wrong] = std::from_chars(text.begin(), text.end(), size, 16);
-    if (text.size() > longest_size || wrong != std::errc{} || end != text.end())
-      return refuse(400, "a chunk begins with its size"), false;
-    if (size > limits::web_body_bytes - request_->body.size())
-      return refuse_large_body(), false;
-    auto next = line + line_end.size() + size;
-    if (arrived_.size() < next + line_end.size())
-      return false;
-    if (arrived_.compare(next, line_end.size(), line_end) != 0)
+  auto longest = (next_line_ == chunk_line::size ? longest_size : 0) + line_end.size();
+  auto end = rest.substr(0, longest).find(line_end);
+  if (end == std::string_view::npos && rest.size() < longest)
+    return false;
+  if (next_line_ != chunk_line::size) {
+    if (end != 0)
       return refuse(400, "a chunk ends with its last byte, and has no trailer"), false;
-    request_->body.append(arrived_, next - size, size);
-    arrived_.erase(0, next + line_end.size());
-    if (size == 0)
-      return true;
+    next_line_ = next_line_ == chunk_line::end_of_chunk ? chunk_line::size : chunk_line::none;
+  } else {
+    auto text = rest.substr(0, std::min(end, longest));
+    auto [last, wrong] = std::from_chars(text.begin(), text.end(), left_, 16);
+    if (end == std::string_view::npos || wrong != std::errc{} || last != text.end())
+      return refuse(400, "a chunk begins with its size"), false;
+    next_line_ = left_ == 0 ? chunk_line::end_of_body : chunk_line::end_of_chunk;
   }
+  rest.remove_prefix(end + line_end.size());
+  return true;
 }
 
 } // namespace parley::core

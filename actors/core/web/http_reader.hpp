@@ -2,7 +2,6 @@
 
 #include "actors/core/web/http_request.hpp"
 
-#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -14,6 +13,12 @@ namespace parley::core {
 struct http_refusal {
   unsigned status = 0; ///< 0: nothing is wrong.
   std::string text;
+};
+
+/// A part of a body that is too long to be held whole.
+struct body_part {
+  std::string bytes;
+  bool last = false;
 };
 
 /// Cuts what arrives into requests of HTTP/1.1 (RFC 9112).
@@ -36,27 +41,20 @@ public:
   /// The next request, once it is whole; nothing after a refusal.
   std::optional<http_request> next();
 
-  // Of the request whose header is there.
-  size_t length() const noexcept {
-    return length_;
-  }
-
-  bool is_chunked() const noexcept {
-    return chunked_;
+  /// The length of the body of the request whose header is there; nothing if it comes in chunks.
+  std::optional<uint64_t> length() const noexcept {
+    return chunked_ ? std::nullopt : std::optional{left_};
   }
 
   /// Takes that request without its body, which follows in parts.
   http_request begin_parts();
 
-  /// Whether so much of it is there, or all that is left.
-  bool has_part(size_t size) const noexcept {
-    return arrived_.size() >= std::min(size, parts_left_);
-  }
+  /// Returns the next `size` bytes of that body, or its rest, once they have arrived.
+  std::optional<body_part> next_part(size_t size);
 
-  std::string take_part(size_t size);
-
-  size_t parts_left() const noexcept {
-    return parts_left_;
+  /// Whether some of that body has not been taken.
+  bool has_parts_left() const noexcept {
+    return chunked_ || left_ != 0;
   }
 
   size_t buffered() const noexcept {
@@ -76,17 +74,22 @@ public:
   std::string take_rest();
 
 private:
+  /// What the next line of a body in chunks is.
+  enum class chunk_line : uint8_t { size, end_of_chunk, end_of_body, none };
+
   bool read_header();
-  bool read_body();
-  bool read_chunks();
+  bool read_chunks(size_t most);
+  bool read_chunk_line(std::string_view& rest);
   void refuse(unsigned status, std::string text);
   void refuse_large_body();
 
   std::string arrived_;
   std::optional<http_request> request_; ///< Whose body is awaited.
-  size_t length_ = 0;                   ///< Of that body.
-  size_t parts_left_ = 0;               ///< Of one that is taken in parts.
+  std::string joined_;                  ///< The bytes of its chunks that were read and not taken.
+  uint64_t left_ = 0;                   ///< Bytes to come of that body, or of its current chunk.
+  size_t blank_bytes_ = 0;              ///< Of empty lines since the last request.
   bool chunked_ = false;
+  chunk_line next_line_ = chunk_line::size;
   http_refusal refusal_;
 };
 

@@ -24,6 +24,12 @@ bool equal_words(std::string_view a, std::string_view b) noexcept {
                     [](char x, char y) { return lower(x) == lower(y); });
 }
 
+std::string media_type(std::string_view text) {
+  std::string result{trimmed(text.substr(0, text.find(';')))};
+  std::ranges::transform(result, result.begin(), lower);
+  return result;
+}
+
 std::optional<std::string_view> http_request::field(std::string_view name) const {
   for (auto& [known, value] : fields)
     if (equal_words(known, name))

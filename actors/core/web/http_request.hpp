@@ -32,4 +32,8 @@ struct http_request {
 
 bool equal_words(std::string_view a, std::string_view b) noexcept;
 
+/// Returns the type without parameters and in small letters: audio/webm for
+/// "Audio/WebM;codecs=opus".
+std::string media_type(std::string_view text);
+
 } // namespace parley::core

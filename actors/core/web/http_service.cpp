@@ -52,6 +52,8 @@ bool http_service::go_on(time now, std::vector<char>& out) {
 /// The next request, if it is there.
 http_service::progress http_service::begin(std::vector<char>& out) {
   auto header = requests_.header();
+  head_only_ = header != nullptr && header->method == "HEAD";
+  origin_.clear();
   if (header == nullptr)
     return wait_or_refuse(out);
   goes_on_ = header->goes_on;
@@ -69,8 +71,6 @@ http_service::progress http_service::begin(std::vector<char>& out) {
     return show_methods(*whole, to, out) ? progress::made : progress::ended;
   }
   auto in_parts = to.way->body == "*";
-  if (in_parts && requests_.is_chunked())
-    return refuse(411, ec::malformed, "an upload has a Content-Length", out), progress::ended;
   if (header->lists("expect", "100-continue") && !std::exchange(continued_, true)) {
     constexpr std::string_view go = "HTTP/1.1 100 Continue\r\n\r\n";
     out.insert(out.end(), go.begin(), go.end());
@@ -81,6 +81,7 @@ http_service::progress http_service::begin(std::vector<char>& out) {
     return wait_or_refuse(out);
   continued_ = false;
   call_ = std::make_unique<http_call>(*request, std::move(to), node_, rules_, session_);
+  call_->set_advice(rules_.advise_on_proxy(*request, peer_));
   if (in_parts)
     call_->expect_body(length);
   call_->begin();
@@ -88,11 +89,11 @@ http_service::progress http_service::begin(std::vector<char>& out) {
 }
 
 /// More has to arrive, or what has arrived is wrong.
-http_service::progress http_service::wait_or_refuse(std::vector<char>& out) const {
+http_service::progress http_service::wait_or_refuse(std::vector<char>& out) {
   auto& wrong = requests_.refusal();
   if (wrong.status == 0)
     return progress::none;
-  http_answer::problem(wrong.status, "malformed", wrong.text).append_to(out, false);
+  refuse(wrong.status, ec::malformed, wrong.text, out);
   return progress::ended;
 }
 
@@ -102,12 +103,11 @@ bool http_service::admits(const http_request& x, std::vector<char>& out) {
     advice_ = why;
     return refuse(status, ec::forbidden, why, out);
   };
-  auto client = rules_.client_of(x, peer_);
-  if (!client)
-    return advise(
-      400, peer_ + " asks for somebody else: is it your proxy? Then add --trusted-proxy " + peer_);
-  if (*client != client_) {
-    client_ = *std::move(client);
+  if (auto advice = rules_.advise_on_proxy(x, peer_);
+      !advice.empty() && !std::exchange(advised_, true))
+    advice_ = std::move(advice);
+  if (auto client = rules_.client_of(x, peer_); client != client_) {
+    client_ = std::move(client);
     changed_client_ = true;
     node_.begin_again();
   }
@@ -144,8 +144,10 @@ bool http_service::show_methods(const http_request& x, const destination& to,
         {"Access-Control-Max-Age", "86400"}}},
       out);
   auto result = methods.empty()
-                  ? http_answer::problem(404, "unsupported", "there is nothing here")
-                  : http_answer::problem(405, "unsupported", "this cannot be done here");
+                  ? http_answer::problem(404, "unsupported",
+                                         to.mistake.empty() ? "there is nothing here" : to.mistake)
+                  : http_answer::problem(405, "unsupported",
+                                         "this path takes " + methods + ", not " + x.method);
   if (!methods.empty())
     result.fields.emplace_back("Allow", methods);
   return answer(std::move(result), out);
@@ -157,8 +159,14 @@ bool http_service::answer(http_answer x, std::vector<char>& out) {
     x.fields.emplace_back("Access-Control-Expose-Headers",
                           "Content-Range, ETag, Idempotency-Key, Idempotent-Replayed, "
                           "Parley-Request, Retry-After");
-    x.fields.emplace_back("Vary", "Origin");
   }
+  // Also without an Origin: a browser would give the answer for an <img> to fetch() as well.
+  x.fields.emplace_back("Vary", "Origin");
+  // Caches go by the URL, which names another thing for each user, and they outlast a logout.
+  if (std::ranges::none_of(x.fields, [](auto& y) { return y.first == "Cache-Control"; }))
+    x.fields.emplace_back("Cache-Control", "no-store");
+  if (head_only_)
+    x.drop_body();
   goes_on_ = goes_on_ && !ends_;
   x.append_to(out, goes_on_);
   return goes_on_;
@@ -168,10 +176,14 @@ bool http_service::answer(http_answer x, std::vector<char>& out) {
 bool http_service::work(std::vector<char>& out) {
   if (node_.ending() != ec::none)
     call_->give_up(node_.ending());
-  while (call_->wants_part() && requests_.has_part(limits::file_piece_bytes))
-    call_->take_part(requests_.take_part(limits::file_piece_bytes));
+  while (call_->wants_part() && node_.ending() == ec::none) {
+    auto part = requests_.next_part(limits::file_piece_bytes);
+    if (!part)
+      return wait_or_refuse(out) == progress::none;
+    call_->take_part(*std::move(part));
+  }
   if (auto made = call_->take_answer()) {
-    if (requests_.parts_left() != 0)
+    if (requests_.has_parts_left())
       goes_on_ = false; // Of a body that nobody wants.
     answer(*std::move(made), out);
   }

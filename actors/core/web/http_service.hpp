@@ -95,7 +95,7 @@ private:
   enum class progress : uint8_t { none, made, ended };
 
   progress begin(std::vector<char>& out);
-  progress wait_or_refuse(std::vector<char>& out) const;
+  progress wait_or_refuse(std::vector<char>& out);
   bool admits(const http_request& x, std::vector<char>& out);
   bool refuse(unsigned status, ec code, std::string_view text, std::vector<char>& out);
   bool answer(http_answer x, std::vector<char>& out);
@@ -111,6 +111,8 @@ private:
   std::unique_ptr<http_call> call_; ///< The one that is on its way.
   std::optional<http_request> upgrade_;
   std::string origin_;     ///< Of the page that asks.
+  bool head_only_ = false; ///< This request is a HEAD.
+  bool advised_ = false;   ///< The log has been told of an untrusted proxy on this connection.
   bool goes_on_ = true;    ///< Behind this request.
   bool ends_ = false;      ///< The node does not want another one.
   bool unread_ = false;    ///< The next request waits until the client has read more.

@@ -2,7 +2,9 @@
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "schema/json/fields.hpp"
 #include "schema/json/json.hpp"
+#include "schema/limits_edge.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -20,6 +22,9 @@ constexpr size_t most_requests = 1024;
 /// Of the hello that the node says for a client that did not.
 constexpr uint64_t own_hello = UINT64_MAX;
 
+/// The number under which the session gets a login: clients may use one id for several requests.
+constexpr uint64_t own_login = UINT64_MAX - 1;
+
 std::string text_of(const json& x) {
   return x.dump(-1, ' ', false, json::error_handler_t::replace);
 }
@@ -33,55 +38,104 @@ json refusal(uint64_t id, const std::string& why) {
   return {{"id", id}, {"error", wire::to_json(wire::make_error(ec::malformed, why))}};
 }
 
+/// Throws wire::bad_json.
+uint64_t id_of(const json& request) {
+  if (!request.is_object())
+    throw wire::bad_json{R"(say an object in JSON, as in {"id": 1, "login": {..}})"};
+  wire::json_asker nobody;
+  wire::json_context context{nobody};
+  return wire::fields{request, context}.get<uint64_t>("id");
+}
+
+/// Returns the name of the one member besides `id` that is not null. Throws wire::bad_json.
+std::string member_of(const json& request) {
+  std::vector<std::string> found;
+  for (auto& [name, value] : request.items())
+    if (name != "id" && !value.is_null())
+      found.push_back(name);
+  if (found.size() != 1)
+    throw wire::bad_json{R"(an object has an id and one request, as in {"id": 1, "ping": {}})"};
+  return found.front();
+}
+
 } // namespace
 
 void json_stream::add(std::string text) {
   said_.push_back(std::move(text));
 }
 
-void json_stream::hear(std::string_view text, std::vector<char>& frames) {
-  auto said = wire::parse_json(text);
+bool json_stream::hear(std::string_view text, std::vector<char>& frames) {
+  json said;
+  try {
+    said = wire::parse_json(text);
+  } catch (const wire::bad_json& wrong) {
+    add(text_of(refusal(0, wrong.what())));
+    return true;
+  }
   if (said.is_array() && said.size() > most_requests)
     add(text_of(refusal(0, "a message has up to 1,024 requests")));
   else if (said.is_array())
     for (auto& x : said)
-      hear_one(x, frames);
+      hear_or_hold(x, frames);
   else
-    hear_one(said, frames);
+    hear_or_hold(said, frames);
+  return held_bytes_ <= limits::json_behind_login_bytes;
+}
+
+void json_stream::hear_or_hold(const json& x, std::vector<char>& frames) {
+  if (!login_ && held_.empty())
+    return hear_one(x, frames);
+  held_bytes_ += sizeof(std::string) + held_.emplace_back(text_of(x)).size();
+}
+
+void json_stream::go_on(std::vector<char>& frames) {
+  for (; can_go_on(); held_.pop_front()) {
+    held_bytes_ -= sizeof(std::string) + held_.front().size();
+    hear_one(json::parse(held_.front()), frames);
+  }
 }
 
 void json_stream::hear_one(const json& x, std::vector<char>& frames) {
-  if (!x.is_object())
-    return add(text_of(refusal(0, "say an object in JSON, as in {\"id\": 1, \"login\": {..}}")));
   uint64_t id = 0;
-  std::string_view member;
-  json fields;
-  for (auto& [name, value] : x.items())
-    if (name == "id" && value.is_number_unsigned())
-      id = value.get<uint64_t>();
-    else if (member.empty() && name != "id") {
-      member = name;
-      fields = value;
-    } else {
-      return add(text_of(refusal(id, "an object has an id, which is a number, and one request")));
-    }
-  if (std::exchange(greeted_, true) == false && member != "hello")
-    append(frames, wire::encode(wire::client_frame{own_hello, wire::hello{}}));
-  if (member == "login" && fields.is_object()) {
-    auto text = [&fields](const char* name) { // What is none is refused below.
-      auto at = fields.find(name);
-      return at != fields.end() && at->is_string() ? at->get<std::string>() : std::string{};
-    };
-    auto_ack_ = fields.contains("auto_ack") && fields["auto_ack"] == true;
-    fields.erase("auto_ack");
-    user_ = normalize_name(text("name")).value_or("");
-    token_ = from_hex(text("token")).value_or("");
-  }
-  ++by_.counter;
   try {
-    append(frames, wire::read_request(id, member, fields, by_));
+    id = id_of(x);
+    auto member = member_of(x);
+    auto fields = x[member];
+    if (!std::exchange(greeted_, true) && member != "hello")
+      append(frames, wire::encode(wire::client_frame{own_hello, wire::hello{}}));
+    if (member == "login" && fields.is_object())
+      note_login(fields);
+    auto logs_in = id != 0 && (member == "login" || member == "quiet_login" || member == "act_for");
+    ++by_.counter;
+    append(frames, wire::read_request(logs_in ? own_login : id, member, fields, by_));
+    if (logs_in)
+      login_ = open_login{id, member != "login"};
   } catch (const std::exception& wrong) {
     add(text_of(refusal(id, wrong.what())));
+  }
+}
+
+/// Takes `auto_ack` out of the fields. A name or token of another type is refused later.
+void json_stream::note_login(json& fields) {
+  auto text = [&fields](const char* name) {
+    auto at = fields.find(name);
+    return at != fields.end() && at->is_string() ? at->get<std::string>() : std::string{};
+  };
+  auto_ack_ = fields.contains("auto_ack") && fields["auto_ack"] == true;
+  fields.erase("auto_ack");
+  user_ = normalize_name(text("name")).value_or("");
+  token_ = from_hex(text("token")).value_or("");
+}
+
+/// The counters of a device must rise from one connection to the next, so they start at the time.
+/// Quiet connections of a user run side by side and must not share a number, so they start
+/// anywhere.
+void json_stream::end_login(wire::server_frame& answer) {
+  auto [id, quiet] = *std::exchange(login_, std::nullopt);
+  answer.request = id;
+  if (auto let_in = std::get_if<wire::session>(&answer.body)) {
+    by_ = {let_in->user, quiet ? random_number() / 2 : static_cast<uint64_t>(let_in->time)};
+    links_ = {user_, *let_in};
   }
 }
 
@@ -92,6 +146,8 @@ void json_stream::write(std::string_view bytes) {
     return;
   if (auto let_in = std::get_if<wire::session>(&said->body))
     add_ticket_key(*let_in);
+  if (login_ && said->request == own_login)
+    end_login(*said);
   note(*said);
   auto write = [&](bool with_links) {
     auto [member, value] = wire::to_json(said->body);
@@ -120,11 +176,6 @@ void json_stream::add_ticket_key(wire::session& x) {
 }
 
 void json_stream::note(const wire::server_frame& x) {
-  if (auto let_in = std::get_if<wire::session>(&x.body)) {
-    by_.self = let_in->user;
-    by_.counter = std::max(by_.counter, static_cast<uint64_t>(let_in->time));
-    links_ = {user_, *let_in};
-  }
   if (auto message = std::get_if<wire::message>(&x.body); message != nullptr && auto_ack_) {
     auto& upto = pushed_[message->conversation];
     upto = std::max(upto, message->seq);

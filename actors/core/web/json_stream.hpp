@@ -7,6 +7,7 @@
 #include "schema/wire.hpp"
 
 #include <chrono>
+#include <list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -19,6 +20,9 @@ namespace parley::core {
 ///
 ///   {"id": 1, "send": {"to": "@bob", "text": "hi"}}      <->  ClientFrame
 ///   {"id": 1, "sent": {"conversation": .., "seq": 9}}    <->  ServerFrame
+///
+/// What "@bob" means and which number a send gets depend on the login. So requests behind a login
+/// wait here until it is answered.
 class json_stream {
 public:
   explicit json_stream(written_pushes& shared) : pushes_(shared) {
@@ -30,8 +34,17 @@ public:
     return by_.self ? limits::web_text_bytes : limits::web_body_bytes;
   }
 
-  /// What the client said, one object or an array: appends frames, and what is wrong to `refusals`.
-  void hear(std::string_view text, std::vector<char>& frames);
+  /// Takes a message of the client, one object or an array, and appends its frames. Returns false
+  /// if more than limits::json_behind_login_bytes wait for a login.
+  bool hear(std::string_view text, std::vector<char>& frames);
+
+  /// Whether requests waited for a login that has been answered now.
+  bool can_go_on() const noexcept {
+    return !login_ && !held_.empty();
+  }
+
+  /// Appends the frames of these requests, up to the next login.
+  void go_on(std::vector<char>& frames);
 
   /// A frame of the session's.
   void write(std::string_view frame);
@@ -53,7 +66,16 @@ public:
   }
 
 private:
+  /// A login that has no answer yet.
+  struct open_login {
+    uint64_t id = 0; ///< As the client wrote it.
+    bool quiet = false;
+  };
+
+  void hear_or_hold(const nlohmann::json& x, std::vector<char>& frames);
   void hear_one(const nlohmann::json& x, std::vector<char>& frames);
+  void note_login(nlohmann::json& fields);
+  void end_login(wire::server_frame& answer);
   void add(std::string text);
   void note(const wire::server_frame& x);
   void add_ticket_key(wire::session& x);
@@ -61,6 +83,9 @@ private:
   written_pushes& pushes_;
   std::vector<std::string> said_;
   wire::json_asker by_;
+  std::optional<open_login> login_;
+  std::list<std::string> held_; ///< As texts: a parsed value takes many times the memory.
+  size_t held_bytes_ = 0;
   file_links links_;
   std::optional<std::chrono::microseconds> stepped_at_;
   std::string user_;  ///< Who logs in ...

@@ -1,5 +1,7 @@
 #include "actors/core/web/network.hpp"
 
+#include "actors/core/web/http_request.hpp"
+
 #include <charconv>
 
 #include <arpa/inet.h>
@@ -65,6 +67,25 @@ std::optional<std::string> network::ipv4_in(std::string_view address) {
   auto all = *read(address);
   std::array<char, INET_ADDRSTRLEN> text{};
   return ::inet_ntop(AF_INET, &all[is_6to4 ? 2 : bits_of_mapped / 8], text.data(), text.size());
+}
+
+bool is_loopback_host(std::string_view host) {
+  if (host.starts_with('[') && host.ends_with(']'))
+    host = host.substr(1, host.size() - 2);
+  if (host.find_first_not_of("0123456789.") == std::string_view::npos) {
+    in_addr address{}; // Resolvers also take short forms, as in 127.1.
+    return ::inet_aton(std::string{host}.c_str(), &address) != 0
+           && ntohl(address.s_addr) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET;
+  }
+  return equal_words(host, "localhost") || network::parse("::1")->contains(host)
+         || network::parse("127.0.0.0/8")->contains(host);
+}
+
+std::string_view host_without_port(std::string_view text) {
+  if (auto end = text.find(']'); text.starts_with('[') && end != std::string_view::npos)
+    return text.substr(1, end - 1);
+  auto colon = text.find(':');
+  return colon == text.rfind(':') ? text.substr(0, colon) : text; // IPv6 has several colons.
 }
 
 } // namespace parley::core

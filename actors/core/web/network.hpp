@@ -28,4 +28,11 @@ private:
   unsigned bits_ = 0;
 };
 
+/// Returns whether `host` is `localhost` or a loopback address; one of IPv6 may stand in brackets.
+/// A name such as 127.example.org is neither.
+bool is_loopback_host(std::string_view host);
+
+/// Returns the host of HOST, HOST:PORT, [IPV6] or [IPV6]:PORT, without brackets.
+std::string_view host_without_port(std::string_view text);
+
 } // namespace parley::core

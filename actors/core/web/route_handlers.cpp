@@ -1,11 +1,12 @@
 #include "actors/core/web/route_handlers.hpp"
 
+#include "actors/core/session/keyed_rooms.hpp"
 #include "actors/core/web/http_call.hpp"
+#include "schema/json/fields.hpp"
 #include "schema/json/json.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <memory>
 #include <vector>
 
@@ -15,104 +16,46 @@ namespace {
 
 using json = nlohmann::json;
 
-/// The number of a parameter, or 0; takes it out.
-uint64_t take_number(json& from, const char* name) {
-  uint64_t result = 0;
-  if (auto at = from.find(name); at != from.end() && at->is_string()) {
-    auto& text = at->get_ref<const std::string&>();
-    std::from_chars(text.data(), text.data() + text.size(), result);
-  }
-  from.erase(name);
-  return result;
-}
-
-struct changes {
-  std::vector<std::string> left;
-  json done = json::array();
-  json same; ///< What all of the requests have.
-};
-
-void change_next(http_call& x, const std::shared_ptr<changes>& all) {
-  auto name = all->left.front();
-  all->left.erase(all->left.begin());
-  auto fields = all->same;
-  fields[name] = x.arguments()[name];
-  x.try_to(x.way().member, fields, [&x, all, name](const wire::server_body& said) {
-    auto refused = std::get_if<wire::error>(&said);
-    if (refused != nullptr && refused->code != ec::unchanged)
-      return x.refuse(*refused, {{"done", all->done}});
-    all->done.push_back(name);
-    if (all->left.empty())
-      x.reply(said);
-    else
-      change_next(x, all);
-  });
-}
-
 } // namespace
 
 void ask_request(http_call& x) {
   x.try_to(x.way().member, x.arguments(), [&x](const wire::server_body& said) { x.reply(said); });
 }
 
-void change_each(http_call& x) {
-  auto all = std::make_shared<changes>();
-  all->same = x.arguments();
-  for (auto& field : fields_in(x.way().body))
-    if (all->same.erase(field.name) != 0)
-      all->left.push_back(field.name);
-  if (all->left.empty())
-    return x.refuse(ec::malformed, "there is nothing to change");
-  change_next(x, all);
-}
-
-/// `page` is "before" or "after" and a number, as the answer before said.
-void read_messages(http_call& x) {
-  auto& asked = x.arguments();
-  if (auto page = asked.value("page", std::string{}); !page.empty()) {
-    auto at = page.find('.');
-    if (at == std::string::npos)
-      return x.refuse(ec::malformed, "'page' is what an answer called 'next'");
-    asked[page.substr(0, at)] = page.substr(at + 1);
-  }
-  asked.erase("page");
-  auto forward = asked.contains("after");
-  auto after = take_number(asked, "after");
-  auto before = take_number(asked, "before");
-  if (forward)
-    asked["from"] = after + 1;
-  if (before > 1)
-    asked["to"] = before - 1;
-  asked["back"] = !forward;
-  if (!asked.contains("limit"))
-    asked["limit"] = 50;
-  x.ask("history", asked, [&x, forward, nothing = before == 1](const wire::server_body& said) {
-    auto page = wire::to_json(said).value;
-    auto& messages = page["messages"];
-    if (nothing)
-      messages = json::array();
-    if (page["more"].get<bool>() && !messages.empty()) {
-      auto& last = forward ? messages.back() : messages.front();
-      page["next"] = (forward ? "after." : "before.") + std::to_string(last["seq"].get<seq_t>());
-    }
-    page.erase("more");
-    x.reply(200, std::move(page));
+/// Up to release 0.2.0 the key and the device named the room. If that room exists, this is a
+/// repeat.
+void create_room(http_call& x) {
+  auto name = x.by().counter;
+  auto create = [&x](uint64_t nonce) {
+    x.arguments().emplace("nonce", nonce);
+    ask_request(x);
+  };
+  if (!x.asked().field("idempotency-key"))
+    return create(keyed_room_nonce(name));
+  wire::list_members probe{room_conversation(x.by().self, x.device(), name), {}, 1};
+  x.try_to(probe, [&x, create, name](const wire::server_body& said) {
+    auto refused = std::get_if<wire::error>(&said);
+    if (refused == nullptr || refused->code == ec::not_member)
+      create(name);
+    else if (refused->code == ec::unknown_conversation)
+      create(keyed_room_nonce(name));
+    else
+      x.refuse(*refused);
   });
 }
 
 /// For all, or with ?for=me for who asks.
 void take_message_back(http_call& x) {
   auto& asked = x.arguments();
-  auto whom = asked.value("for", std::string{"all"});
+  auto whom = asked.contains("for") ? x.take_text("for") : "all";
   if (whom != "all" && whom != "me")
-    return x.refuse(ec::malformed, "'for' is all or me");
-  asked.erase("for");
+    wire::refuse_value("for", "all or me", whom);
   if (whom == "all") {
     asked["change"] = "recall";
     return x.ask("revise", asked, [&x](const wire::server_body&) { x.reply(204); });
   }
   auto conversation = asked["conversation"];
-  uint64_t seq = take_number(asked, "target");
+  uint64_t seq = x.take_number("target");
   x.ask("hide", {{"conversation", conversation}, {"seqs", {seq}}},
         [&x](const wire::server_body&) { x.reply(204); });
 }
@@ -158,7 +101,7 @@ void send_to_many(http_call& x) {
   auto& to = all->what["to"];
   auto is_user = [](const json& y) { return y.is_string() && y.get<std::string>()[0] == '@'; };
   if (!to.is_array() || to.empty() || !std::all_of(to.begin(), to.end(), is_user))
-    return x.refuse(ec::malformed, "'to' is a list of users, as in [\"@ada\"]");
+    wire::refuse_value("to", R"(a list of users, as in ["@ada"])", to);
   if (to.size() > limits::names_per_request)
     return x.refuse(ec::too_large, "a message goes to up to "
                                      + std::to_string(limits::names_per_request)
@@ -172,41 +115,6 @@ void send_to_many(http_call& x) {
 }
 
 // -- accounts and the node ------------------------------------------------------------------------
-
-namespace {
-
-/// The two parts of a profile change together: what is not said stays as it was.
-void change_shown(http_call& x) {
-  x.ask("profile", json::object(), [&x](const wire::server_body& said) {
-    auto& asked = x.arguments();
-    auto now = wire::to_json(said).value;
-    json fields;
-    for (auto name : {"display_name", "avatar"})
-      fields[name] = asked.contains(name) ? asked[name] : now[name];
-    x.ask("set_profile", fields, [&x](const wire::server_body&) {
-      x.ask("profile", json::object(), [&x](const wire::server_body& after) { x.reply(after); });
-    });
-  });
-}
-
-} // namespace
-
-void change_profile(http_call& x) {
-  auto& asked = x.arguments();
-  auto shown = asked.contains("display_name") || asked.contains("avatar");
-  if (!asked.contains("visibility")) {
-    if (!shown)
-      return x.refuse(ec::malformed, "there is nothing to change");
-    return change_shown(x);
-  }
-  x.ask("set_presence", {{"visibility", asked["visibility"]}},
-        [&x, shown](const wire::server_body&) {
-          if (shown)
-            change_shown(x);
-          else
-            x.ask("profile", json::object(), [&x](const wire::server_body& y) { x.reply(y); });
-        });
-}
 
 void close_account(http_call& x) {
   x.ask("close_account", x.arguments(), [&x](const wire::server_body&) {
@@ -249,13 +157,15 @@ void show_limits(http_call& x) {
                 {"max_receivers", limits::names_per_request}};
     if (!x.rules().sign_in_url.empty())
       result["sign_in_url"] = x.rules().sign_in_url;
+    if (!x.advice().empty()) // parleyctl check-web looks for it.
+      result["advice"] = x.advice();
     x.reply(200, std::move(result));
   });
 }
 
 /// The node that leads the user's inbox comes first. An empty list means: stay.
 void show_way(http_call& x) {
-  auto user = x.arguments().value("user", std::string{});
+  auto user = x.take_text("user");
   if (user.starts_with('@'))
     user.erase(0, 1);
   x.ask("hello", {{"user", user}}, [&x](const wire::server_body& said) {

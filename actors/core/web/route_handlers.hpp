@@ -9,13 +9,11 @@ class http_call;
 
 void ask_request(http_call& x);
 
-/// One request for each field that is there, in the order of the table, up to the first refusal.
-void change_each(http_call& x);
+/// Creates a room, or finds the one that this Idempotency-Key has made.
+void create_room(http_call& x);
 
-void read_messages(http_call& x);
 void take_message_back(http_call& x);
 void send_to_many(http_call& x);
-void change_profile(http_call& x);
 void close_account(http_call& x);
 void show_health(http_call& x);
 void show_readiness(http_call& x);

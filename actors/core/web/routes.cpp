@@ -1,7 +1,9 @@
 #include "actors/core/web/routes.hpp"
 
 #include "actors/core/web/api_docs.hpp"
+#include "actors/core/web/change_calls.hpp"
 #include "actors/core/web/file_calls.hpp"
+#include "actors/core/web/list_calls.hpp"
 #include "actors/core/web/route_handlers.hpp"
 
 namespace parley::core {
@@ -288,6 +290,7 @@ constexpr route table[]{
    .path = "/v1/conversations/{conversation}/search",
    .does = "Finds messages that have all of the words",
    .member = "search",
+   .query = "page?",
    .body = "text before? limit?",
    .handle = ask_request},
 
@@ -329,7 +332,7 @@ constexpr route table[]{
    .does = "Creates a room: `access` is closed, open or by_request",
    .member = "create_room",
    .body = "title members? access? live?",
-   .handle = ask_request,
+   .handle = create_room,
    .status = 201,
    .example = R"({"title": "reading", "members": ["bob"]})",
    .answer = R"({"room": ""})"},
@@ -401,7 +404,7 @@ constexpr route table[]{
    .path = "/v1/rooms/{room}/log",
    .does = "For admins: what was done to people in a room, newest first",
    .member = "room_log",
-   .query = "before? limit?",
+   .query = "before? page? limit?",
    .handle = ask_request,
    .answer = R"({"messages": [{"event_kind": "unbanned"}]})"},
   {.method = "POST",
@@ -461,13 +464,13 @@ constexpr route table[]{
    .does = "All accounts",
    .member = "accounts",
    .query = "page? limit?",
-   .handle = ask_request},
+   .handle = list_all_accounts},
   {.method = "GET",
    .path = "/v1/rooms",
    .does = "All rooms",
    .member = "rooms",
    .query = "page? limit?",
-   .handle = ask_request},
+   .handle = list_all_rooms},
   {.method = "POST",
    .path = "/v1/users/{name}/sessions",
    .does = "Creates an account without a password, if there is none, and a token for it",

@@ -54,6 +54,7 @@ struct destination {
   const route* way = nullptr; ///< Null if there is none ...
   std::string methods;        ///< ... and then what can be done with the path, if anything.
   nlohmann::json parameters = nlohmann::json::object();
+  std::string mistake{}; ///< Which parameter keeps the path from being that of a route, if any.
 };
 
 destination find_route(std::string_view method, std::string_view path);

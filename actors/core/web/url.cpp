@@ -1,5 +1,7 @@
 #include "actors/core/web/url.hpp"
 
+#include "schema/json/fields.hpp"
+
 #include <algorithm>
 #include <charconv>
 #include <utility>
@@ -24,7 +26,7 @@ std::optional<std::string> decode_percent(std::string_view text) {
   return result;
 }
 
-std::optional<nlohmann::json> read_query(std::string_view query) {
+nlohmann::json read_query(std::string_view query) {
   auto result = nlohmann::json::object();
   while (!query.empty()) {
     auto end = std::min(query.find('&'), query.size());
@@ -32,12 +34,20 @@ std::optional<nlohmann::json> read_query(std::string_view query) {
     query.remove_prefix(std::min(end + 1, query.size()));
     if (part.empty())
       continue;
-    std::replace(part.begin(), part.end(), '+', ' '); // As forms write spaces.
     auto equals = std::min(part.find('='), part.size());
+    // Forms write + for a blank. But a reaction begins and ends with no blank, and +1 is common.
+    auto is_reaction = part.starts_with("reaction=");
+    auto first = is_reaction ? part.find_first_not_of('+', equals + 1) : 0;
+    auto last = is_reaction ? part.find_last_not_of('+') : part.size();
+    for (auto i = first; i < last; ++i)
+      part[i] = part[i] == '+' ? ' ' : part[i];
     auto name = decode_percent(std::string_view{part}.substr(0, equals));
     auto value = decode_percent(std::string_view{part}.substr(std::min(equals + 1, part.size())));
-    if (!name || !value || result.contains(*name))
-      return std::nullopt;
+    if (!name || !value)
+      wire::refuse_value("query", "percent-encoded, with %25 for %", part);
+    if (result.contains(*name))
+      throw wire::bad_json{"'" + *name
+                           + "' is twice in the query: a list is one value with commas"};
     result[*name] = *std::move(value);
   }
   return result;

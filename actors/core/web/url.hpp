@@ -13,7 +13,8 @@ namespace parley::core {
 /// With %41 read as A; nothing if it is malformed.
 std::optional<std::string> decode_percent(std::string_view text);
 
-/// The parameters of a query, each a text. Nothing if it is malformed, or names one twice.
-std::optional<nlohmann::json> read_query(std::string_view query);
+/// Returns the parameters of a query, each as a text. Throws wire::bad_json if one is malformed or
+/// given twice.
+nlohmann::json read_query(std::string_view query);
 
 } // namespace parley::core

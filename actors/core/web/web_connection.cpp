@@ -2,6 +2,7 @@
 
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "schema/limits_edge.hpp"
 
 #include <algorithm>
 #include <array>
@@ -78,6 +79,8 @@ bool web_connection::receive(std::string_view arrived, time now, std::vector<cha
 }
 
 bool web_connection::go_on(time now, std::vector<char>& frames, std::vector<char>& out) {
+  if (json_ && !ended_)
+    json_->go_on(frames);
   if (!requests_ || ended_)
     return !ended_;
   ended_ = !serve(now, frames, out);
@@ -105,6 +108,8 @@ bool web_connection::serve(time now, std::vector<char>& frames, std::vector<char
 /// False if it was refused.
 bool web_connection::begin_stream(const http_request& x, std::vector<char>& out) {
   if (auto refusal = refuse_stream(x)) {
+    if (x.method == "HEAD")
+      refusal->drop_body();
     refusal->append_to(out, x.goes_on);
     return false;
   }
@@ -159,7 +164,11 @@ bool web_connection::hear_text(std::string_view said, std::vector<char>& frames,
       stream_->close(code_no_text, "this is not UTF-8", out);
       return false;
     }
-    json_->hear(text, frames);
+    if (!json_->hear(text, frames)) {
+      auto most = std::to_string(limits::json_behind_login_bytes);
+      stream_->close(code_too_big, "up to " + most + " bytes may wait for a login", out);
+      return false;
+    }
   }
   return true;
 }

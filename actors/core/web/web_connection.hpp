@@ -68,6 +68,11 @@ public:
     return requests_ != nullptr;
   }
 
+  /// Whether go_on() has to follow a frame of the session's.
+  bool follows_answers() const noexcept {
+    return requests_ || (json_ && !ended_ && json_->can_go_on());
+  }
+
   /// False while more has arrived than can be worked on.
   bool may_read() const noexcept {
     return !requests_ || requests_->may_read();

@@ -31,9 +31,13 @@ struct web_rules {
 
   bool trusts(std::string_view address) const;
 
-  /// For whom somebody at `peer` asks: themselves, or who stands behind proxies that are trusted.
-  /// Nothing if they ask for somebody and are not trusted.
-  std::optional<std::string> client_of(const http_request& x, std::string_view peer) const;
+  /// Returns the address that the limits for a request from `peer` count for: that of the peer, or
+  /// of the client behind trusted proxies.
+  std::string client_of(const http_request& x, std::string_view peer) const;
+
+  /// Returns advice for the operator if a proxy that is not trusted has passed the request on, and
+  /// an empty text otherwise. It may be the client's own proxy, so the request is served.
+  std::string advise_on_proxy(const http_request& x, std::string_view peer) const;
 
   /// Why a request for this host is not for this node; empty if it is. A page whose name suddenly
   /// means 127.0.0.1 would else reach a developer's node.
@@ -43,5 +47,9 @@ struct web_rules {
   /// Why a page may not connect; empty if it may. Programs that are no browsers name no origin.
   std::string refuse_origin(const http_request& x, bool by_proxy) const;
 };
+
+/// Returns why no browser sends `origin`, and an empty text if one may. A slash at the end and the
+/// usual port of the scheme are no fault: they are ignored.
+std::string fault_of_origin(std::string_view origin);
 
 } // namespace parley::core

@@ -3,6 +3,7 @@
 #include "actors/core/web/file_links.hpp"
 #include "actors/core/web/url.hpp"
 #include "schema/identity.hpp"
+#include "schema/json/request.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -59,8 +60,8 @@ BOOST_AUTO_TEST_CASE(a_browser_cannot_log_in_by_itself) {
 BOOST_AUTO_TEST_CASE(a_query_has_texts_by_name) {
   BOOST_TEST(
     (core::read_query("a=1&b=x%20y+z&c") == nlohmann::json{{"a", "1"}, {"b", "x y z"}, {"c", ""}}));
-  BOOST_TEST(!core::read_query("a=1&a=2").has_value());
-  BOOST_TEST(!core::read_query("a=%4").has_value());
+  BOOST_CHECK_THROW(core::read_query("a=1&a=2"), wire::bad_json);
+  BOOST_CHECK_THROW(core::read_query("a=%4"), wire::bad_json);
 }
 
 BOOST_AUTO_TEST_CASE(an_address_of_a_file_has_a_ticket_that_its_device_can_show) {

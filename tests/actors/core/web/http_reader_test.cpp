@@ -73,6 +73,41 @@ BOOST_AUTO_TEST_CASE(a_body_in_chunks_is_joined) {
   BOOST_TEST(read->body == "abcde");
 }
 
+BOOST_AUTO_TEST_CASE(a_body_in_chunks_comes_in_the_same_parts_however_it_is_cut) {
+  std::string text = "3\r\nabc\r\n9\r\ndefghijkl\r\n0\r\n\r\nGET / HTTP/1.1\r\nHost: a\r\n\r\n";
+  for (size_t cut = 1; cut <= text.size(); ++cut) {
+    http_reader reader;
+    reader.feed("PUT / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n");
+    BOOST_REQUIRE(reader.header() != nullptr);
+    reader.begin_parts();
+    std::string parts;
+    for (size_t at = 0; at < text.size(); at += cut) {
+      reader.feed(std::string_view{text}.substr(at, cut));
+      while (auto part = reader.has_parts_left() ? reader.next_part(4) : std::nullopt)
+        parts += part->bytes + (part->last ? "." : " ");
+    }
+    BOOST_TEST(parts == "abcd efgh ijkl.");
+    BOOST_TEST(reader.next().has_value());
+  }
+}
+
+BOOST_AUTO_TEST_CASE(broken_or_endless_chunks_are_refused) {
+  std::string head = "PUT / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n";
+  for (auto body : {"x\r\n", "\r\n", "1\r\nab\r\n", "0\r\nA: b\r\n", "000000000000000000001"})
+    BOOST_TEST(refusal_of(head + body) == 400u, body);
+  BOOST_TEST(refusal_of(head + "1\r\na\r\nffffffffffffffff\r\n") == 413u);
+  BOOST_TEST(refusal_of(head + "10001\r\n" + std::string(0x10001, 'a') + "\r\n0\r\n\r\n") == 413u);
+}
+
+BOOST_AUTO_TEST_CASE(empty_lines_count_for_the_header_behind_them) {
+  std::string request = "GET / HTTP/1.1\r\nHost: a\r\n\r\n";
+  std::string lines;
+  while (lines.size() < limits::http_request_bytes / 2)
+    lines += "\r\n";
+  BOOST_TEST(refusal_of(request + lines + request + lines + request + lines) == 0u);
+  BOOST_TEST(refusal_of(request + lines + lines + "\r\n") == 431u);
+}
+
 BOOST_DATA_TEST_CASE(what_a_proxy_may_read_in_another_way_is_refused,
                      boost::unit_test::data::make(smuggled)) {
   BOOST_TEST(refusal_of(sample) == 400u);

@@ -29,4 +29,11 @@ BOOST_AUTO_TEST_CASE(what_is_no_network_is_none) {
     BOOST_TEST(!network::parse(text).has_value(), text);
 }
 
+BOOST_AUTO_TEST_CASE(only_addresses_and_localhost_are_loopback) {
+  for (auto host : {"localhost", "127.0.0.1", "127.9.9.9", "127.1", "::1", "[::1]"})
+    BOOST_TEST(parley::core::is_loopback_host(host), host);
+  for (auto host : {"", "127.example.org", "127.0.0.1.example.org", "127.0.0.1.1", "0.0.0.0", "::"})
+    BOOST_TEST(!parley::core::is_loopback_host(host), host);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

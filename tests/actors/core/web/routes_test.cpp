@@ -44,6 +44,10 @@ BOOST_AUTO_TEST_CASE(a_user_may_stand_for_the_chat_with_them) {
   BOOST_TEST(find_route("GET", "/v1/conversations/bob/messages").way == nullptr);
 }
 
+BOOST_AUTO_TEST_CASE(the_id_of_a_link_may_have_letters) {
+  BOOST_TEST(find_route("DELETE", room + "/links/3f9a1c07d2b4e865").way != nullptr);
+}
+
 BOOST_AUTO_TEST_CASE(who_tries_something_else_is_told_what_there_is) {
   auto to = find_route("DELETE", "/v1/conversations");
   BOOST_TEST(to.way == nullptr);

@@ -126,10 +126,17 @@ BOOST_AUTO_TEST_CASE(a_page_without_tls_is_not_the_one_that_a_proxy_serves_with_
   BOOST_TEST(ask(fields, "chat.example.org").starts_with("HTTP/1.1 403 "));
 }
 
-BOOST_AUTO_TEST_CASE(a_proxy_that_nobody_trusts_is_told_which_option_it_needs) {
-  auto said = ask("X-Forwarded-For: 203.0.113.5\r\n");
-  BOOST_TEST(said.starts_with("HTTP/1.1 400 "));
-  BOOST_TEST(said.find("add --trusted-proxy 192.0.2.9") != std::string::npos);
+BOOST_AUTO_TEST_CASE(a_proxy_that_nobody_trusts_is_served_as_itself_and_the_log_has_advice) {
+  BOOST_TEST(begins_stream(ask("X-Forwarded-For: 203.0.113.5\r\n")));
+  BOOST_TEST(connection->client() == "192.0.2.9");
+  BOOST_TEST(connection->take_advice().ends_with("add --trusted-proxy 192.0.2.9"));
+}
+
+BOOST_AUTO_TEST_CASE(an_origin_that_no_browser_sends_has_a_fault) {
+  for (auto fine : {"*", "null", "https://a.org/", "http://[::1]:8", "capacitor://localhost"})
+    BOOST_TEST(core::fault_of_origin(fine) == "");
+  for (auto wrong : {"a.org", "https://*.a.org", "https://a.org/chat", "https://a.org,http://b"})
+    BOOST_TEST(core::fault_of_origin(wrong).starts_with(wrong));
 }
 
 BOOST_AUTO_TEST_CASE(a_page_of_another_subprotocol_is_told_which_there_is) {
