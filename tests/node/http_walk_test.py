@@ -1,0 +1,150 @@
+#!/usr/bin/env python3
+"""Walks every route of the OpenAPI document, with ids that earlier answers gave."""
+import hashlib
+import time
+import unittest
+from typing import Any
+
+from http_node import PATIENCE, Node
+
+PASSWORD = "correct horse"
+PICTURE = b"\x89PNG\r\n\x1a\n and so on"
+MESSAGES = "/v1/conversations/{conversation}/messages"
+ROOM = "/v1/rooms/{room}"
+
+
+class Walk(unittest.TestCase):
+    def setUp(self) -> None:
+        self.node = self.enterContext(Node("--search", "--notices", "--user-rate", "0"))
+        self.service = f"service~{self.node.secret('service.token')}"
+        self.walked: set[str] = set()
+        self.ada = self.bob = self.eve = ""
+
+    def go(self, token: str, route: str, body: Any = None, **values: Any) -> Any:
+        """Asks for a route as the document names it. Values that its path lacks are the query."""
+        method, path = route.split()
+        query = "&".join(f"{x}={y}" for x, y in values.items() if f"{{{x}}}" not in path)
+        said = self.node.ask(method, path.format(**values) + (query and "?" + query), body, token)
+        self.assertLess(said.status, 300, (route, said.bytes))
+        self.walked.add(route)
+        return said.json if said.fields.get("Content-Type") == "application/json" else said.bytes
+
+    def test_every_route_works_with_the_ids_of_real_answers(self) -> None:
+        paths = self.go("", "GET /v1/openapi.json")["paths"]
+        for part in (self.node_itself, self.accounts, self.messages, self.files, self.rooms,
+                     self.links, self.backends, self.ends):
+            part()
+        self.assertEqual(self.walked, {f"{y.upper()} {x}" for x in paths for y in paths[x]})
+
+    def node_itself(self) -> None:
+        for path in ("/", "/parley-1.js", "/v1/limits", "/v1/route", "/healthz", "/readyz",
+                     "/docs/api"):
+            self.go("", f"GET {path}")
+
+    def log_in(self) -> Any:
+        return self.go("", "POST /v1/sessions", {"name": "ada", "password": PASSWORD})
+
+    def accounts(self) -> None:
+        self.go("", "POST /v1/users", {"name": "ada", "password": PASSWORD})
+        self.ada = "ada~" + self.log_in()["token"]
+        self.bob, self.eve = (
+            f"{x}~" + self.go(self.service, "POST /v1/users/{name}/sessions", name=f"@{x}")["token"]
+            for x in ("bob", "eve"))
+        name = "@" + self.go(self.bob, "GET /v1/me")["name"]
+        self.go(self.ada, "GET /v1/users/{name}", name=name)
+        self.go(self.ada, "GET /v1/presence", names=name)
+        self.go(self.ada, "GET /v1/me/online-times")
+        self.go(self.service, "GET /v1/users/{name}/online-times", name=name)
+        self.go(self.ada, "PATCH /v1/me/privacy", self.go(self.ada, "GET /v1/me/privacy"))
+        self.go(self.ada, "POST /v1/contacts/{name}/{change}", name=name, change="request")
+        self.go(self.bob, "POST /v1/contacts/{name}/{change}", name="@ada", change="accept")
+        self.go(self.ada, "GET /v1/contacts")
+
+    def messages(self) -> None:
+        self.go(self.ada, "POST /v1/messages", {"to": ["@bob", "@eve"], "text": "hi"})
+        sent = self.go(self.ada, "POST /v1/conversations/{to}/messages", {"text": "hi"}, to="@bob")
+        chat = {"conversation": sent["conversation"]}
+        message = {**chat, "seq": sent["seq"]}
+        target = {**chat, "target": sent["seq"]}
+        self.go(self.ada, f"PATCH {MESSAGES}/{{target}}", {"text": "hello"}, **target)
+        self.go(self.bob, f"GET {MESSAGES}", **chat)
+        self.go(self.bob, f"GET {MESSAGES}/{{seq}}/versions", **message)
+        for method in ("PUT", "DELETE"):
+            self.go(self.bob, f"{method} {MESSAGES}/{{target}}/reactions", reaction="+1", **target)
+        self.go(self.ada, "GET /v1/conversations")
+        self.go(self.ada, "PATCH /v1/conversations/{conversation}", {"pinned": True}, **chat)
+        self.go(self.ada, "PUT /v1/conversations/{conversation}/read", {"seq": sent["seq"]}, **chat)
+        self.go(self.ada, f"GET {MESSAGES}/{{seq}}/readers", **message)
+        self.go(self.bob, "POST /v1/conversations/{conversation}/typing", **chat)
+        found = self.go(self.bob, "POST /v1/conversations/{conversation}/search", {"text": "hello"},
+                        **chat)["messages"]
+        self.go(self.bob, "POST /v1/reports", {**chat, "seqs": [found[0]["seq"]], "reason": "spam"})
+        self.go(self.bob, "GET /v1/me/reports")
+        self.go(self.ada, f"DELETE {MESSAGES}/{{target}}", **target)
+
+    def files(self) -> None:
+        self.go(self.ada, "POST /v1/files", b"one")
+        self.go(self.ada, "PUT /v1/files/{sha256}", b"two",
+                sha256=hashlib.sha256(b"two").hexdigest(), size=3)
+        file = self.go(self.ada, "PUT /v1/files", PICTURE)
+        sent = self.go(self.ada, "POST /v1/conversations/{to}/messages",
+                       {"file": {"name": "a.png", **file}}, to="@bob")
+        message = {x: sent[x] for x in ("conversation", "seq")}
+        self.assertEqual(self.go(self.bob, f"GET {MESSAGES}/{{seq}}/file", **message), PICTURE)
+        self.go(self.bob, f"POST {MESSAGES}/{{seq}}/file/keep", **message)
+        self.go(self.bob, "PATCH /v1/me", {"avatar": "file:" + file["sha256"]})
+        self.assertEqual(self.go(self.ada, "GET /v1/users/{name}/avatar", name="@bob"), PICTURE)
+
+    def rooms(self) -> None:
+        room = self.go(self.ada, "POST /v1/rooms", {"title": "tea"})["room"]
+        self.go(self.ada, f"PATCH {ROOM}", {"access": "by_request"}, room=room)
+        self.go(self.ada, f"POST {ROOM}/members", {"members": ["bob"]}, room=room)
+        self.go(self.bob, "GET /v1/invitations")
+        self.go(self.ada, f"PATCH {ROOM}/members/{{members}}", {"role": "admin"}, room=room,
+                members="@bob")
+        for who, method in ((self.eve, "PUT"), (self.node.account("kit"), "DELETE")):
+            self.go(who, f"PUT {ROOM}/members/me", room=room)
+            asking = self.go(self.ada, f"GET {ROOM}/members", room=room, which="asking")["members"]
+            self.go(self.ada, f"{method} {ROOM}/requests/{{members}}", room=room,
+                    members="@" + asking[0]["name"])
+        for route in ("DELETE {}/members/", "PUT {}/bans/", "DELETE {}/bans/"):
+            self.go(self.ada, route.format(ROOM) + "{members}", room=room, members="@eve")
+        self.go(self.ada, f"GET {ROOM}/log", room=room)
+        self.go(self.bob, f"DELETE {ROOM}/members/me", room=room)
+        self.go(self.ada, f"DELETE {ROOM}", room=room)
+
+    def links(self) -> None:
+        room = self.go(self.ada, "POST /v1/rooms", {"title": "closed"})["room"]
+        code = {"code": self.go(self.ada, f"POST {ROOM}/links", room=room)["links"][0]["code"]}
+        self.go(self.bob, f"POST {ROOM}/enter", code, room=room)
+        link = self.go(self.ada, f"GET {ROOM}/links", room=room)["links"][0]["link"]
+        self.go(self.ada, f"DELETE {ROOM}/links/{{link}}", room=room, link=link)
+        late = self.node.ask("POST", f"/v1/rooms/{room}/enter", code, self.eve)
+        self.assertEqual(late.status // 100, 4)
+
+    def backends(self) -> None:
+        self.go(self.service, "GET /v1/rooms")
+        self.go(self.service, "POST /v1/broadcasts", {"text": "down at ten"})
+        notices: list[Any] = []
+        until = time.monotonic() + PATIENCE
+        while not notices:
+            self.assertLess(time.monotonic(), until)
+            feeds = (self.go(self.service, "GET /v1/notices", feed=x)["notices"] for x in range(64))
+            notices = next(filter(None, feeds), [])
+        self.go(self.service, "POST /v1/notices/confirm", {"notices": notices})
+        names = [x["name"] for x in self.go(self.service, "GET /v1/users")["accounts"]]
+        self.assertIn("kit", names)
+        self.go(self.service, "DELETE /v1/users/{name}", name="@kit")
+
+    def ends(self) -> None:
+        other = self.log_in()["device"]
+        self.go(self.ada, "DELETE /v1/devices/{devices}", devices=other)
+        self.assertEqual(len(self.go(self.ada, "GET /v1/devices")["devices"]), 1)
+        self.go(self.ada, "DELETE /v1/devices", others="true")
+        self.go(self.ada, "PUT /v1/me/password", {"old": PASSWORD, "new": "battery staple"})
+        self.go(self.ada, "DELETE /v1/sessions/current")
+        self.go(self.eve, "DELETE /v1/me")
+
+
+if __name__ == "__main__":
+    unittest.main()
