@@ -57,8 +57,9 @@ export class Fcm implements Provider {
     if (ok)
       return { is: "sent" };
     if (status === 429 || status >= 500) {
-      const after = Number(headers.get("Retry-After")) || (status === 429 ? 60 : undefined); // Quotas are per minute.
-      return { is: "retry", why: `status ${status}`, after };
+      // Quotas are per minute. Otherwise Google asks for a pause of 10 s.
+      const after = Number(headers.get("Retry-After")) || (status === 429 ? 60 : 10);
+      return { is: status === 500 ? "failed" : "retry", why: `status ${status}`, after }; // Single tokens get 500.
     }
     // The status does not tell: 404 is also the answer for a wrong project.
     const { error } = JSON.parse(body) as Failure;
@@ -89,7 +90,7 @@ export class Fcm implements Provider {
     const response = await fetch(aud, {
       method: "POST",
       body: new URLSearchParams({ grant_type: "urn:ietf:params:oauth:grant-type:jwt-bearer", assertion }),
-      signal: AbortSignal.timeout(this.timeout),
+      signal: AbortSignal.timeout(this.timeout * 0.4), // The notification follows within the same 15 s.
     });
     if (!response.ok)
       throw new Error(`no access token: ${response.status} ${await response.text()}`);

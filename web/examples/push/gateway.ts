@@ -1,6 +1,8 @@
-// Turns `user.away` events into notifications. It has no queue: what it does not confirm, Parley sends again.
+// Turns `user.away` events into notifications. What it does not confirm, Parley sends again, and holds back all
+// later events meanwhile. So the gateway itself repeats a notification that may have failed for one device only.
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import { setTimeout as delay } from "node:timers/promises";
 
 import type { Device, Devices } from "./devices.js";
 import { notificationOf, type Away } from "./notification.js";
@@ -15,13 +17,21 @@ export interface GatewayOptions {
   now?: Clock;
   /** How many notifications are remembered in order to drop repeats. */
   remember?: number;
+  /** How many notifications may wait to be repeated. Further failures are left to Parley. */
+  maxWaiting?: number;
+  pause?: (seconds: number) => Promise<unknown>;
 }
 
+/** With pauses that double from 10 s, the last one is after 42 minutes. */
+const maxRepeats = 8;
+
 export function gateway(options: GatewayOptions): Server {
-  const { devices, providers, log, now = Date.now, remember = 100_000 } = options;
+  const { devices, providers, log, now = Date.now, remember = 100_000, maxWaiting = 1000 } = options;
+  const { pause = seconds => delay(seconds * 1000) } = options;
   const key = keyOf(options.secret);
   /** By event and device, oldest first. Requests under way are here too, for a repeat may overtake them. */
   const outcomes = new Map<string, Promise<Outcome>>();
+  let waiting = 0;
 
   async function send(user: string, { provider, token }: Device, notification: Notification): Promise<Outcome> {
     let outcome: Outcome;
@@ -34,6 +44,26 @@ export function gateway(options: GatewayOptions): Server {
     }
     log(`${user} ${provider} ${outcome.is}${outcome.is === "sent" ? "" : `: ${outcome.why}`}`);
     return outcome;
+  }
+
+  async function sendOrRepeat(user: string, device: Device, notification: Notification): Promise<Outcome> {
+    const outcome = await send(user, device, notification);
+    if (outcome.is !== "failed")
+      return outcome;
+    if (waiting >= maxWaiting)
+      return { ...outcome, is: "retry" };
+    ++waiting;
+    void repeat(user, device, notification, outcome).finally(() => --waiting);
+    return outcome;
+  }
+
+  async function repeat(user: string, device: Device, notification: Notification, outcome: Outcome): Promise<void> {
+    for (let repeats = 0; outcome.is === "failed" || outcome.is === "retry"; ++repeats) {
+      if (repeats === maxRepeats)
+        return log(`${user} ${device.provider} given up`);
+      await pause(Math.max(10 * 2 ** repeats, outcome.after ?? 0));
+      outcome = await send(user, device, notification);
+    }
   }
 
   async function once(id: string, attempt: () => Promise<Outcome>): Promise<Outcome> {
@@ -54,7 +84,7 @@ export function gateway(options: GatewayOptions): Server {
     if (notification.expires * 1000 <= now())
       return [];
     return Promise.all((await devices.of(away.user))
-      .map(device => once(`${id} ${device.token}`, () => send(away.user, device, notification))));
+      .map(device => once(`${id} ${device.token}`, () => sendOrRepeat(away.user, device, notification))));
   }
 
   async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -24,6 +24,8 @@ export type Outcome =
   | { is: "gone"; why: string }
   /** The provider refuses this notification or this device. Others are not concerned. */
   | { is: "refused"; why: string }
+  /** The provider has failed, perhaps for this device only. Others must not wait for it. */
+  | { is: "failed"; why: string; after?: number }
   /** The provider is down, or refuses our settings. `after` is in seconds. */
   | { is: "retry"; why: string; after?: number };
 
@@ -32,8 +34,8 @@ export interface Provider {
   send(token: string, notification: Notification): Promise<Outcome>;
 }
 
-/** Milliseconds for one request. FCM may need two in a row, and Parley waits 15 s for the gateway. */
-export const requestTimeout = 5000;
+/** Milliseconds for one notification. Google asks for at least 10 s, and Parley waits 15 s for the gateway. */
+export const requestTimeout = 10_000;
 
 /** ES256 or RS256, as the key is. A JWT has the two numbers of an ECDSA signature side by side, not in DER. */
 export function signJwt(header: object, claims: object, key: KeyObject): string {

@@ -38,6 +38,8 @@ class Setup {
   readonly devices = devicesInFile(this.devicesFile);
   readonly apns: ApnsStandIn;
   readonly fcm: FcmStandIn;
+  /** The gateway's pauses before its own repeats. They last until the test ends them. */
+  readonly pauses: { seconds: number; end: () => void }[] = [];
 
   constructor(readonly now: () => number = () => this.time) {
     defer(() => rmSync(this.folder, { recursive: true }));
@@ -53,7 +55,9 @@ class Setup {
     const { secret, devices, now } = this;
     const providers =
       { apns: new Apns(this.apns.settings, now, timeout), fcm: new Fcm(this.fcm.settings, now, timeout) };
-    this.url = await listen(gateway({ secret, devices, providers, now, remember, log: () => undefined }));
+    const pause = (seconds: number) => new Promise<void>(end => this.pauses.push({ seconds, end }));
+    this.url =
+      await listen(gateway({ secret, devices, providers, now, remember, pause, maxWaiting: 2, log: () => undefined }));
     return this;
   }
 
@@ -218,6 +222,30 @@ suite("push gateway", () => undefined, () => {
     assert.deepEqual([await x.feed(x.away()), x.devices.of("bob")], ["204", [iphone, android]]);
   });
 
+  it("a token that gets status 500 holds nobody up, and the gateway repeats it by itself", async () => {
+    const x = await new Setup().start();
+    x.fcm.trouble = failure(500, "INTERNAL", "INTERNAL");
+    const event = x.away();
+    assert.deepEqual([await x.feed(event), await x.feed(event), x.pauses.length], ["204", "204", 1]);
+    x.pauses[0]!.end();
+    await becomes(() => x.pauses.map(({ seconds }) => seconds), [10, 20]);
+    x.fcm.trouble = undefined;
+    x.pauses[1]!.end();
+    await becomes(() => x.rings, [1, 1]);
+  });
+
+  it("only so many notifications wait for a repeat, and each is given up in the end", async () => {
+    const x = await new Setup().start();
+    x.fcm.trouble = failure(500, "INTERNAL", "INTERNAL");
+    const third = x.away();
+    assert.deepEqual([await x.feed(x.away(), x.away()), await x.feed(third)], ["204", "503 10"]);
+    for (let repeats = 1; repeats <= 8; ++repeats) {
+      await becomes(() => x.pauses.length, 1 + repeats);
+      x.pauses.at(-1)!.end();
+    }
+    await becomes(() => x.feed(third), "204");
+  });
+
   it("an outage or a wrong setting is 503, and the repeat rings only the phone that was left out", async () => {
     const x = await new Setup().start();
     const cases: [answer: string, apns: ApnsStandIn["trouble"], fcm?: FcmStandIn["trouble"]][] = [
@@ -225,7 +253,7 @@ suite("push gateway", () => undefined, () => {
       ["503", [403, "InvalidProviderToken"]],
       ["503", [400, "TopicDisallowed"]],
       ["503", "reset"],
-      ["503", undefined, failure(500, "INTERNAL", "INTERNAL")],
+      ["503 10", undefined, failure(503, "UNAVAILABLE", "UNAVAILABLE")],
       ["503 17", undefined, failure(503, "UNAVAILABLE", "UNAVAILABLE", { "Retry-After": "17" })],
       ["503 60", undefined, failure(429, "RESOURCE_EXHAUSTED", "QUOTA_EXCEEDED")],
       ["503", undefined, failure(404, "NOT_FOUND")],
