@@ -6,6 +6,7 @@ build() { # SOURCE OUT FORMAT PLATFORM
   esbuild "src/$1" --bundle --target=es2022 --log-level=warning --outfile="dist/$2" --format="$3" \
     --platform="$4"
 }
+[ -x ../node_modules/.bin/tsc ] || ../test/install.sh
 rm -rf dist
 build index.ts index.js esm browser
 build node.ts node.js esm node
