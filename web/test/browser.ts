@@ -2,13 +2,47 @@
 
 import { execSync } from "node:child_process";
 
-import { chromium, type Browser } from "playwright-core";
+import { chromium, type Browser, type BrowserContext, type Page } from "playwright-core";
+
+const launchOptions = () => ({
+  executablePath: process.env.CHROMIUM ?? execSync("command -v chromium", { encoding: "utf8" }).trim(),
+  // Tests need this machine only.
+  args: ["--disable-gpu", "--disable-quic",
+    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"],
+});
 
 export function openBrowser(): Promise<Browser> {
-  return chromium.launch({
-    executablePath: process.env.CHROMIUM ?? execSync("command -v chromium", { encoding: "utf8" }).trim(),
-    // Tests need this machine only.
-    args: ["--disable-gpu", "--disable-quic",
-      "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"],
-  });
+  return chromium.launch(launchOptions());
 }
+
+/** A browser that keeps its data in a folder. The contexts of `openBrowser` keep theirs in memory. */
+export function openProfile(folder: string): Promise<BrowserContext> {
+  return chromium.launchPersistentContext(folder, { ...launchOptions(), locale: "en-GB" });
+}
+
+interface WithBuckets {
+  storageBuckets?: { keys(): Promise<string[]>; open(name: string): Promise<{ indexedDB: IDBFactory }> };
+}
+
+/** The names of a site's databases and storage buckets. */
+export const databasesOf = (page: Page): Promise<unknown[]> => page.evaluate(async () => [
+  ...(await indexedDB.databases()).map(x => x.name), ...await (navigator as WithBuckets).storageBuckets?.keys() ?? [],
+]);
+
+/** The tables in a site's storage buckets in which a text occurs. */
+export const tablesWith = (page: Page, text: string): Promise<string[]> => page.evaluate(async text => {
+  const result = <T>(request: IDBRequest<T>) => new Promise<T>(done => request.onsuccess = () => done(request.result));
+  const buckets = (navigator as WithBuckets).storageBuckets!;
+  const found: string[] = [];
+  for (const bucket of await buckets.keys()) {
+    const { indexedDB } = await buckets.open(bucket);
+    for (const { name } of await indexedDB.databases()) {
+      const db = await result(indexedDB.open(name!));
+      for (const table of db.objectStoreNames)
+        if (JSON.stringify(await result(db.transaction(table).objectStore(table).getAll())).includes(text))
+          found.push(table);
+      db.close();
+    }
+  }
+  return found;
+}, text);

@@ -1,23 +1,3 @@
-// These imports only set the order in the bundle. With similar code close together, gzip saves some 100 bytes.
-import "./wire/messages.js";
-import "./device/find_sent.js";
-import "./util/basics.js";
-import "./files/sha256.js";
-import "./device/incoming.js";
-import "./store/writer.js";
-import "./device/conversation_list.js";
-import "./tabs/requests.js";
-import "./store/message_cache.js";
-import "./device/receiver.js";
-import "./api/view.js";
-import "./wire/connection.js";
-import "./files/upload.js";
-import "./api/outbox.js";
-import "./device/session.js";
-import "./tabs/tabs.js";
-import "./tabs/feed.js";
-import "./store/tab_storage.js";
-
 export { Chat, type ListOptions } from "./api/chat.js";
 export { connect } from "./api/connect.js";
 export { Conversation } from "./api/conversation.js";

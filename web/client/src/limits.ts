@@ -9,6 +9,13 @@ export const pingTimeoutOnWake = 3000;
 export const clockLeap = 2000;
 /** Characters of one WebSocket message; a node takes 192 KiB. */
 export const maxBatch = 40_000;
+/** WebSockets in a row that did not open. Firefox delays the next one by less than a second then. */
+export const failuresBeforeProbing = 3;
+export const probeTimeout = 10_000;
+/** Firefox forgets a failed WebSocket a minute after its delay has passed. */
+export const socketPenaltyLasts = 70_000;
+/** After a failed attempt to connect, `list` waits this long for the next one before it answers from the store. */
+export const listPatience = 2000;
 export const logoutTimeout = 5000;
 /** React's StrictMode closes and connects again at once. */
 export const closeDelay = 1000;

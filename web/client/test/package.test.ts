@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { connect, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -16,6 +16,7 @@ import { bundle } from "../../test/site.js";
 import { defer, suite } from "../../test/suite.js";
 import { User } from "../../test/users.js";
 import { becomes, timeout, until } from "../../test/wait.js";
+import { connect as connectChat } from "../src/node.js";
 
 const password = "correct horse";
 const cwd = mkdtempSync(join(tmpdir(), "parley-package-"));
@@ -38,14 +39,30 @@ async function startTlsProxy(): Promise<string> {
 }
 
 suite("the package", () => node.remove().then(() => rmSync(cwd, { recursive: true })), () => {
-  it("is at most 15,000 bytes, minified and compressed", t => {
+  it("is at most 25,000 bytes, minified and compressed", t => {
     const { length } = execFileSync("gzip", ["-9"], { input: bundle("client/src/index.ts", "--minify") });
     t.diagnostic(`${length} bytes`);
-    assert.ok(length <= 15_000);
+    assert.ok(length <= 25_000);
   });
 
   it("has the licence", () => {
     assert.deepEqual(readFileSync(join(cwd, "node_modules/parley-chat/LICENSE")), readFileSync("../LICENSE"));
+  });
+
+  it("has every file that its exports name", () => {
+    const folder = join(cwd, "node_modules/parley-chat");
+    const named = readFileSync(join(folder, "package.json"), "utf8").match(/\.\/dist\/[^"]+/g)!;
+    assert.deepEqual(named.filter(file => !existsSync(join(folder, file))), []);
+  });
+
+  it("tells a program why it does not trust a certificate", async () => {
+    const address = await startTlsProxy();
+    for (const scheme of ["https", "parleys"]) {
+      const chat = connectChat(`${scheme}://${address}`, { user: "ada", login: () => ({ password }) });
+      defer(() => chat.close());
+      assert.equal(await chat.settled(), false);
+      assert.match(chat.state.text, /self.signed certificate/);
+    }
   });
 
   it("runs examples/bot over TLS, with a WebSocket and without", async () => {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 
-import { openBrowser } from "../../test/browser.js";
+import { databasesOf, openBrowser } from "../../test/browser.js";
 import { Proxy } from "../../test/proxy.js";
 import { defer, suite } from "../../test/suite.js";
 import { startJwtNode, User } from "../../test/users.js";
@@ -89,6 +89,74 @@ suite("tabs", () => Promise.all([browser.close(), node.remove()]), () => {
     }), []);
   });
 
+  for (const [browser, script] of [["with", ""], ["without", "delete Navigator.prototype.storageBuckets"]])
+    it(`${browser} storage buckets, a database that was closed is opened again, but not after a logout`, async () => {
+      const { ada, bob, open, send, first } = await setUp(`{
+        ${script};
+        window.erasable = true;
+        const { transaction } = IDBDatabase.prototype;
+        IDBDatabase.prototype.transaction = function (...all) {
+          window.closeDatabase = () => this.close();
+          return transaction.apply(this, all);
+        };
+      }`);
+      await first.page.evaluate("closeDatabase()");
+      await send(first, "one");
+      await becomes(() => bob.textsWith(ada), ["one"]);
+      assert.equal(await first.run(bot => bot.chat.store.failed), false);
+      const second = await open();
+      await second.run(() => dispatchEvent(new Event("pagehide"))); // It misses the news of the logout.
+      await Promise.all([first, second].map(tab => tab.page.evaluate("closeDatabase()")));
+      await first.run(bot => bot.chat.logout());
+      await second.run(() => dispatchEvent(new Event("pageshow")));
+      await are("logged_out", first, second);
+      await becomes(() => databasesOf(second.page), []);
+    });
+
+  it("a database from before `erasable` keeps its login and its outbox, until a logout deletes it", async () => {
+    const { ada, bob, proxy, send, first } = await setUp();
+    proxy.goDown();
+    await send(first, "unsent");
+    await first.page.addInitScript("window.erasable = true");
+    await first.page.reload();
+    proxy.down = false;
+    await becomes(async () => [await bob.textsWith(ada), await ada.devices()], [["unsent"], 1]);
+    await first.run(bot => bot.chat.logout());
+    await becomes(() => databasesOf(first.page), []);
+  });
+
+  it("a page stops opening sockets to a node that is away, and lists its chats while one hangs", async () => {
+    const { ada, bob, proxy, first } = await setUp(`{
+      window.failed = 0;
+      window.WebSocket = class extends WebSocket {
+        constructor(...all) {
+          super(...all);
+          this.addEventListener("error", () => ++failed);
+          if (window.hang) // As in Firefox, after many failures.
+            Object.defineProperty(this, "onopen", { set: () => window.hangs = true });
+        }
+      };
+    }`);
+    await bob.send(ada, "one");
+    await becomes(() => first.run(async bot => (await bot.chat.store.read("list")).length), 1);
+    proxy.goDown();
+    await first.run(async ({ chat }) => {
+      for (let attempts = 0; attempts < 10; ++attempts) {
+        await chat.settled();
+        await new Promise(resolve => {
+          chat.on("state", ({ name }) => name === "offline" && resolve(name));
+          chat.reconnect();
+        });
+      }
+    });
+    assert.ok(await first.page.evaluate<number>("failed") <= 4); // The one that was cut, and three more.
+    await first.page.evaluate("window.hang = true");
+    proxy.down = false;
+    await first.page.waitForFunction("window.hangs");
+    assert.deepEqual(await first.run(async ({ chat }) => [(await chat.list()).length, chat.state.name]),
+      [1, "connecting"]);
+  });
+
   it("a tab that slept through a revocation does not log in by itself", async () => {
     const { ada, open, first } = await setUp();
     const second = await open();
@@ -127,10 +195,10 @@ suite("tabs", () => Promise.all([browser.close(), node.remove()]), () => {
       await first.run(() => {
         dispatchEvent(new Event("pagehide"));
         const { prototype } = WebSocket;
-        prototype.send = new globalThis.Proxy(prototype.send, { // It catches up by history, which gets no answer now.
-          apply: (send, socket: WebSocket, [text]: [string]) =>
-            send.call(socket, JSON.stringify((JSON.parse(text) as object[]).filter(x => !("history" in x)))),
-        });
+        const send = Reflect.get(prototype, "send");
+        prototype.send = function (text) { // It catches up by history, which gets no answer now.
+          send.call(this, JSON.stringify((JSON.parse(text as string) as object[]).filter(x => !("history" in x))));
+        };
       });
       await bob.send(ada, "one");
       await becomes(() => second.run(async bot => (await bot.chat.store.read("cursors"))[0]?.[1]), 1);

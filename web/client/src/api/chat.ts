@@ -3,7 +3,7 @@
 import type { Options, State } from "../device/contract.js";
 import { httpUrl } from "../device/session.js";
 import { upload, type NamedBlob, type UploadOptions } from "../files/upload.js";
-import { logoutTimeout } from "../limits.js";
+import { listPatience, logoutTimeout } from "../limits.js";
 import { FallbackStore } from "../store/fallback.js";
 import { indexedDb } from "../store/indexed_db.js";
 import { memory } from "../store/memory.js";
@@ -12,7 +12,7 @@ import { tabStorage } from "../store/tab_storage.js";
 import { Writer } from "../store/writer.js";
 import { Feed } from "../tabs/feed.js";
 import { Tabs } from "../tabs/tabs.js";
-import { getOrAdd, ignore } from "../util/basics.js";
+import { getOrAdd, ignore, within } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { inPage } from "../util/page.js";
 import { toError, type ParleyError, type Problem } from "../wire/errors.js";
@@ -78,6 +78,8 @@ export class Chat extends Emitter<Events> {
   #directIds = new Map<string, string>(); // By name: hashing costs more than sending.
   #watched = new Set<string>();
   #presences = new Map<string, Presence>();
+  /** The last attempt to connect has failed. */
+  #wasOffline = false;
 
   constructor(url: string, options: Options) {
     super();
@@ -89,8 +91,10 @@ export class Chat extends Emitter<Events> {
     const inBrowser = inPage() && !options.store;
     const temporary = options.temporary || (inBrowser && !navigator.locks);
     const shared = inBrowser && !temporary;
-    this.store = new FallbackStore(() => options.store ?? (shared ? indexedDb : inBrowser ? tabStorage : memory)(name));
+    this.store = new FallbackStore(() =>
+      options.store ?? (shared ? indexedDb(name, options.erasable) : inBrowser ? tabStorage(name) : memory()));
     this.store.on("failed", () => this.emit("store_failed", undefined));
+    this.store.on("deleted", () => signal.aborted || void this.#endAsLoggedOut());
     const tabs = this.#tabs = new Tabs(name, this.url, { ...options, user, temporary }, this.store, shared, signal);
     this.outbox = new Outbox(this.store, tabs, entry => this.conversation(entry.conversation).changed());
     this.#feed = new Feed(shared ? name : undefined, this.store, tabs, signal,
@@ -127,7 +131,8 @@ export class Chat extends Emitter<Events> {
   /** A page of the user's conversations. Without a connection, the first page comes from the store. */
   async list(options: ListOptions = {}): Promise<Conversation[] & { next?: string }> {
     const { which = "shown" } = options;
-    const answer = (await this.settled() || options.page || this.state.name === "refused")
+    const online = await (this.#wasOffline ? within(listPatience, this.settled()) : this.settled());
+    const answer = (online || options.page || this.state.name === "refused")
       && await this.request<ListPage>("conversations", options).catch((error: ParleyError) => {
         if (options.page || !error.retryable)
           throw error;
@@ -272,11 +277,12 @@ export class Chat extends Emitter<Events> {
     await this.#endAsLoggedOut();
     await new Writer(this.store, ignore).claim(); // A leader that is suspended now can write no more.
     const identity = await this.store.read("identity");
-    this.#feed.clear();
     await this.store.clear();
-    if (identity[0]?.token)
-      await this.#fetch("sessions/current",
-        { method: "DELETE", keepalive: true, signal: AbortSignal.timeout(logoutTimeout) }, identity).catch(ignore);
+    await Promise.all([
+      within(logoutTimeout, this.store.delete()), // A suspended tab holds the deletion up until it wakes or ends.
+      identity[0]?.token && this.#fetch("sessions/current",
+        { method: "DELETE", keepalive: true, signal: AbortSignal.timeout(logoutTimeout) }, identity).catch(ignore),
+    ]);
   }
 
   /** @internal */
@@ -288,7 +294,9 @@ export class Chat extends Emitter<Events> {
   }
 
   #endAsLoggedOut(): Promise<void> {
-    return this.end({ code: "logged_out", text: "logged out" });
+    const ended = this.end({ code: "logged_out", text: "logged out" });
+    this.#feed.clear();
+    return ended;
   }
 
   #fetch(path: string, init: RequestInit, [identity]: Identity[]): Promise<Response> {
@@ -312,6 +320,8 @@ export class Chat extends Emitter<Events> {
   }
 
   #onState(state: State): void {
+    if (state.name !== "connecting")
+      this.#wasOffline = state.name === "offline";
     if (state.name === "online") {
       void this.outbox.load();
       void this.#feed.load();

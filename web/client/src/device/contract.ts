@@ -18,6 +18,8 @@ export interface Options {
   kind?: "web" | "mobile" | "desktop" | "bot" | "other";
   /** For a shared computer: the tab is a device of its own, and nothing outlives it. */
   temporary?: boolean;
+  /** `logout` removes the browser's database from the disk. An emptied one keeps old rows in its files. */
+  erasable?: boolean;
   /** For a sign-in form: calls `login` even if a token is stored. */
   anew?: boolean;
   socket?: OpenSocket;

@@ -6,6 +6,7 @@ import type { Writer } from "../store/writer.js";
 import { backoff, ignore, steadyTime, type Timer } from "../util/basics.js";
 import { Connection, type OnFrame, type Socket } from "../wire/connection.js";
 import { interrupted, ParleyError, toProblem, type Problem } from "../wire/errors.js";
+import { Reachability } from "../wire/reachability.js";
 import type { Frame } from "../wire/types.js";
 import { connecting, type Credentials, type Options, type State } from "./contract.js";
 
@@ -27,6 +28,7 @@ export class Session {
   #owner: Owner;
   #nodes: string[] = [];
   #untried: string[] = [];
+  #reachability = new Reachability();
   #failures = 0;
   #retry: Timer | undefined;
   #skipBackoff = false;
@@ -96,18 +98,24 @@ export class Session {
     const { token, word } = this.identity;
     if ((this.#options.anew || !token) && !(this.#credentials ??= await this.#options.login?.()))
       throw new ParleyError("login_first", "log in first");
-    if (this.#closed)
-      return;
     const url = this.#untried.shift() ?? this.#url;
     if (url === this.#url)
       this.#learn(this.#nodes);
-    const connection = this.#connection = new Connection(
+    const isAway = this.#reachability.isDoubtful(url) && !await this.#reachability.answers(url);
+    if (this.#closed)
+      return;
+    if (isAway)
+      return this.#lost();
+    const connection: Connection = this.#connection = new Connection(
       socket(`${url.replace(/^http/, "ws")}/v1/stream`, "parley.json.1"),
       (frame, isPush) => {
         this.#receive(frame, url);
         this.#owner.frame(frame, isPush);
       },
-      () => this.#lost());
+      cause => {
+        this.#reachability.record(url, connection.opened);
+        this.#lost(cause);
+      });
     const proof = this.#credentials ? { ...this.#credentials, ...temporary ? { temporary } : { device: word } }
       : { token, resume: this.#owner.resume() };
     connection.request("hello", { agent: "parley-chat", user }).catch(ignore);
@@ -150,8 +158,8 @@ export class Session {
     this.#untried = [...this.#nodes];
   }
 
-  #lost(): void {
-    const problem = this.#problem ?? toProblem(interrupted());
+  #lost(cause?: Error): void {
+    const problem = this.#problem ?? toProblem(interrupted(cause));
     const { code } = problem;
     if (code === "replaced")
       problem.retryable = this.#expectsLateLogin;

@@ -3,9 +3,12 @@
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { memory } from "./memory.js";
-import { clearing, userTables, type Change, type Entry, type Rows, type Store, type Table } from "./store.js";
+import {
+  clearing, StoreDeleted, userTables, type Change, type Entry, type Rows, type Store, type Table,
+} from "./store.js";
 
-export class FallbackStore extends Emitter<{ saved: Change[]; failed: undefined }> implements Store {
+export class FallbackStore extends Emitter<{ saved: Change[]; failed: undefined; deleted: undefined }>
+  implements Store {
   failed = false;
   /** Has the changes of all tabs, so that any of them can lead without the real store. */
   readonly copy = memory();
@@ -39,6 +42,11 @@ export class FallbackStore extends Emitter<{ saved: Change[]; failed: undefined 
     await this.#real.then(store => store.save(clearing(userTables))).catch(ignore);
   }
 
+  /** A database keeps deleted rows in its files until it is deleted itself. */
+  async delete(): Promise<void> {
+    await this.#real.then(store => store.delete?.()).catch(ignore);
+  }
+
   fail(): void {
     if (this.failed)
       return;
@@ -54,6 +62,7 @@ export class FallbackStore extends Emitter<{ saved: Change[]; failed: undefined 
 
   async #attempt<T>(action: (store: Store) => Promise<T>): Promise<T | void> {
     if (!this.failed)
-      return this.#real.then(action).catch(() => this.fail());
+      return this.#real.then(action)
+        .catch((error: unknown) => error instanceof StoreDeleted ? this.emit("deleted", undefined) : this.fail());
   }
 }

@@ -76,4 +76,9 @@ export interface Store {
   read<T extends Table>(table: T, prefix?: string): Promise<Rows[T][]>;
   /** Makes all changes or none. If `terms` has the key `fence`, it makes none and returns false. */
   save(changes: Change[], fence?: string): Promise<boolean>;
+  /** Removes the store itself. `logout` calls it after it has deleted the rows. */
+  delete?(): Promise<void>;
 }
+
+/** The store no longer exists: another tab has logged out, or the user has cleared the browser's data. */
+export class StoreDeleted extends Error {}

@@ -7,6 +7,13 @@ export const steadyTime = (): number => performance.now();
 
 export const delay = (ms: number): Promise<void> => new Promise(resolve => setTimeout(resolve, ms));
 
+/** Resolves with undefined if the promise takes longer. */
+export function within<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
+  let timer: Timer;
+  return Promise.race([promise, new Promise<undefined>(resolve => timer = setTimeout(() => resolve(undefined), ms))])
+    .finally(() => clearTimeout(timer));
+}
+
 /** Doubles from 0.1 to 5 seconds. Half of it is random, because many clients lose their node at once. */
 export const backoff = (failures: number): number => Math.min(50 * 2 ** failures, 2500) * (1 + Math.random());
 

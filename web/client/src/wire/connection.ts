@@ -10,6 +10,7 @@ import type { Frame, HistoryPage, ListPage, Message } from "./types.js";
 export interface Socket<Data = string> {
   onopen: ((event: never) => void) | null;
   onmessage: ((event: { data: unknown }) => void) | null;
+  /** The event may have an `error`, whose message becomes the text of the chat's state. */
   onclose: ((event: never) => void) | null;
   send(data: Data): void;
   close(): void;
@@ -28,9 +29,9 @@ const wellFormed = (_: string, x: unknown) => typeof x === "string" ? x.replace(
 
 export class Connection {
   receivedAt = steadyTime();
+  opened = false;
   #socket: Socket;
-  #onClose: () => void;
-  #opened = false;
+  #onClose: (cause?: Error) => void;
   #closed = false;
   #lastId = 0;
   #pending = new Map<unknown, [resolve: (value: never) => void, reject: (why: ParleyError) => void, cost: number]>();
@@ -41,12 +42,12 @@ export class Connection {
   /** Also bounds the socket's buffer, which holds unanswered requests only. */
   #maxBytes = 256 << 10;
 
-  constructor(socket: Socket, onFrame: OnFrame, onClose: () => void) {
+  constructor(socket: Socket, onFrame: OnFrame, onClose: (cause?: Error) => void) {
     this.#socket = socket;
     this.#onClose = onClose;
-    socket.onclose = () => this.close();
+    socket.onclose = (event?: { error?: Error }) => this.close(event?.error);
     socket.onopen = () => {
-      this.#opened = true;
+      this.opened = true;
       this.#flush();
     };
     socket.onmessage = event => {
@@ -82,18 +83,18 @@ export class Connection {
     this.#flush();
   }
 
-  close(): void {
+  close(cause?: Error): void {
     if (this.#closed)
       return;
     this.#closed = true;
     this.#socket.close();
     this.#pending.forEach(([, reject]) => reject(interrupted()));
-    this.#onClose();
+    this.#onClose(cause);
   }
 
   #flush(): void {
     let batch = "";
-    while (this.#opened && !this.#closed && this.#queue[0]) {
+    while (this.opened && !this.#closed && this.#queue[0]) {
       const [text, cost] = this.#queue[0];
       const noCredit = this.#requests >= this.#maxRequests || this.#bytes + cost > this.#maxBytes;
       if ((cost && this.#requests && noCredit) || (batch && batch.length + text.length > maxBatch))

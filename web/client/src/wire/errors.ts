@@ -40,7 +40,8 @@ export const toProblem = (x: ParleyError): Problem =>
   ({ code: x.code, text: x.message, retryable: x.retryable, retry_after_ms: x.retryAfterMs });
 
 /** The request may or may not have been carried out. */
-export const interrupted = (): ParleyError => new ParleyError("retry", "the connection broke", true);
+export const interrupted = (cause?: Error): ParleyError =>
+  new ParleyError("retry", `the connection broke${cause?.message ? `: ${cause.message}` : ""}`, true);
 
 /** For `catch`: turns a final refusal into undefined. */
 export function rethrowRetryable(error: ParleyError): undefined {

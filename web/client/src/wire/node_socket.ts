@@ -27,9 +27,8 @@ class NodeSocket implements Socket<string | Uint8Array> {
     const greet = () => this.connection.write([`GET ${url.pathname} HTTP/1.1`, `Host: ${url.host}`,
       "Connection: Upgrade", "Upgrade: websocket", "Sec-WebSocket-Version: 13",
       `Sec-WebSocket-Key: ${this.key}`, `Sec-WebSocket-Protocol: ${protocol}`, "", ""].join("\r\n"));
-    this.connection = dial(url, greet);
+    this.connection = dial(url, greet, event => this.onclose?.(event as never));
     this.connection.on("data", data => this.receive(data));
-    this.connection.on("close", () => this.onclose?.(undefined as never));
   }
 
   send(what: string | Uint8Array): void {
@@ -70,7 +69,7 @@ class NodeSocket implements Socket<string | Uint8Array> {
     const head = this.arrived.subarray(0, end).toString();
     const accept = createHash("sha1").update(this.key + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11").digest("base64");
     if (!head.startsWith("HTTP/1.1 101 ") || !head.includes(accept)) {
-      this.connection.destroy();
+      this.connection.destroy(new Error(`the WebSocket was refused with ${head.split("\r\n")[0]!.slice(0, 100)}`));
       return false;
     }
     this.arrived = this.arrived.subarray(end + 4);

@@ -5,14 +5,16 @@ import { connect as connectTls } from "node:tls";
 
 import type { Socket } from "./connection.js";
 
-export function dial(url: URL, opened: () => void): Connection {
+/** `closed` gets the error that ended the connection, such as a certificate that is not trusted. */
+export function dial(url: URL, opened: () => void, closed: (event: { error?: Error }) => void): Connection {
   const secure = url.protocol === "wss:";
   const host = url.hostname.replace(/^\[|\]$/g, "");
   const port = Number(url.port || (secure ? 443 : 80));
   const connection = secure
     ? connectTls({ host, port, servername: isIP(host) ? undefined : host }, opened)
     : connectPlain({ host, port }, opened);
-  return connection.setNoDelay(true).on("error", () => undefined); // "close" follows.
+  let error: Error | undefined;
+  return connection.setNoDelay(true).on("error", (cause: Error) => error ??= cause).on("close", () => closed({ error }));
 }
 
 export function hangUp(connection: Connection): void {
@@ -27,9 +29,8 @@ export class TcpSocket implements Socket<Uint8Array> {
   #connection: Connection;
 
   constructor(url: URL) {
-    this.#connection = dial(url, () => this.onopen?.(undefined as never));
+    this.#connection = dial(url, () => this.onopen?.(undefined as never), event => this.onclose?.(event as never));
     this.#connection.on("data", data => this.onmessage?.({ data }));
-    this.#connection.on("close", () => this.onclose?.(undefined as never));
   }
 
   send(bytes: Uint8Array): void {
