@@ -43,6 +43,32 @@ suite("conversations", () => node.remove(), () => {
     await becomes(async () => (await bob.store.read("messages")).filter(x => x.text), []);
   });
 
+  it("a view jumps, loads both ways and narrows, and shows no old count of reactions", async () => {
+    const [ada, bob] = await pair(node);
+    const [mine, theirs] = [ada.chat.with(bob.name), bob.chat.with(ada.name)];
+    const all = numbers(40);
+    await Promise.all(all.slice(0, 10).map(text => mine.send(text)));
+    await theirs.react(10, "+1");
+    await Promise.all(all.slice(10).map(text => mine.send(text)));
+    await mine.react(10, "+1");
+    await until(() => theirs.info?.head === 42);
+    const view = theirs.view({ last: 5 });
+    assert.equal(await view.jump(10), true);
+    assert.deepEqual([texts(view), view.range, view.atEnd], [all.slice(5, 14), [6, 15], false]);
+    assert.deepEqual((view.get()[4] as Said).reactions, { "+1": 2 });
+
+    await Promise.all([theirs.send("41"), mine.edit(9, "nine")]);
+    await becomes(() => texts(view), [...all.slice(5, 8), "nine", ...all.slice(9, 14)]);
+    while (await view.older());
+    while (await view.newer());
+    await mine.send("42");
+    await becomes(() => texts(view), numbers(42).map(text => text === "9" ? "nine" : text));
+    view.narrow(21, 23);
+    assert.deepEqual([texts(view), view.atEnd], [["20", "21", "22"], false]);
+    await view.jump();
+    assert.deepEqual([texts(view).slice(-3), view.atEnd], [["40", "41", "42"], true]);
+  });
+
   it("a view keeps the contract of Svelte's stores", async () => {
     const [ada, bob] = await pair(node);
     const { subscribe, get } = ada.chat.with(bob.name).view();
@@ -186,7 +212,7 @@ suite("conversations", () => node.remove(), () => {
     const room = await bob.chat.createRoom("files");
     const view = room.view();
     await bob.chat.with(ada.name).forward(last(views[1]), room);
-    assert.equal(last(view).forwarded, undefined);
+    assert.equal(last(view).forwarded, bob.name);
     assert.deepEqual(last(view).file, { ...last(view).file, ...picture });
     assert.ok(bytes.equals(await download(bob.chat, last(view))));
   });

@@ -88,11 +88,11 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.send({ ...referencesOf(options), file: await this.#chat.upload(file, options) });
   }
 
-  /** Sends a message of this conversation to another one. Only the user's own messages name their author. */
+  /** Sends a message of this conversation to another one. `forwarded` marks it with this user's name. */
   async forward(message: Said, to: Conversation): Promise<Stored> {
     if (message.file)
       await this.#request("keep_file", { seq: message.edited ?? message.seq });
-    return to.send({ ...bodyOf(message), forwarded: message.forwarded ?? message.sender });
+    return to.send({ ...bodyOf(message), forwarded: this.#chat.user });
   }
 
   /** Keeps `reply_to`, `mentions` and `forwarded` of a message that is in a view, unless `what` has them. */

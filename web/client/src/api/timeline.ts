@@ -15,8 +15,12 @@ export type Shown = Exclude<Message, Revision> & {
   waiting?: { key: string; refused?: Problem; delayed?: ErrorCode };
 };
 
-/** The messages from seq `from` on, oldest first, with their revisions applied. */
-export function currentMessages(records: Map<number, Message>, from: number, user?: string): Message[] {
+/**
+ * The messages from seq `from` on, oldest first, with their revisions applied. `asOf` has the seq up to which a record
+ * of history includes its revisions. Applying some of those again would bring back an old count of reactions.
+ */
+export function currentMessages(records: Map<number, Message>, from: number, user?: string,
+  asOf?: WeakMap<Message, number>): Message[] {
   const messages = new Map<number, Message & Pick<Shown, "reacted">>();
   const all = [...records.values()].filter(x => x.seq >= from).sort((a, b) => a.seq - b.seq);
   const recalledReactions = new Set(all.map(x => x.type === "revision" && x.message && x.target));
@@ -31,7 +35,8 @@ export function currentMessages(records: Map<number, Message>, from: number, use
       if (x.sender === user && x.change === "react")
         reacted.push(x.reaction!);
       if (target)
-        messages.set(x.target, { ...revised(target, x), reacted });
+        messages.set(x.target,
+          { ...x.seq <= (asOf?.get(records.get(x.target)!) ?? 0) ? target : revised(target, x), reacted });
     } else if (x.type !== "tombstone" || !x.ordinal || x.ordinal !== records.get(x.seq - 1)?.ordinal) {
       messages.set(x.seq, x); // A tombstone that does not raise the ordinal was an edit of a recalled message.
     }

@@ -1,15 +1,29 @@
-// A window on the end of a conversation that stays current.
+// A window on a conversation that stays current. It begins at the end, and can be moved to any message.
 
 import { inSendingOrder } from "../device/outgoing.js";
 import { messageOf } from "../device/sender.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
-import { rethrowRetryable } from "../wire/errors.js";
+import { rethrowRetryable, toError, type Problem } from "../wire/errors.js";
 import { clientId, tombstone } from "../wire/messages.js";
 import type { Gone, HistoryPage, Message } from "../wire/types.js";
 import type { Chat } from "./chat.js";
 import type { Conversation } from "./conversation.js";
 import { currentMessages, type Shown } from "./timeline.js";
+
+/** As many records as a node gives at once. */
+const maxPage = 256;
+
+/** All records from seq `first` to `last`. */
+interface Page {
+  messages: Message[];
+  first: number;
+  last: number;
+  /** The seqs in that range that the view had before it asked. */
+  replaces: number[];
+  /** The messages include their revisions up to this seq, at least. */
+  asOf: number;
+}
 
 export class View extends Emitter<{ change: readonly Shown[] }> {
   /** Resolves when the first page is in, or without a connection what was cached. */
@@ -18,12 +32,19 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   #conversation: Conversation;
   #pageSize: number;
   #records = new Map<number, Message>();
-  /** The first seq that is shown. */
+  /** For the records of history: the seq up to which they include their revisions. */
+  #asOf = new WeakMap<Message, number>();
+  /** The first and the last seq that are shown. */
   #from = 0;
+  #to = Infinity;
+  /** The records are from the node. Those of the cache may have gaps. */
+  #confirmed = false;
   /** From `#from` up to this seq no record is missing. */
   #complete = 0;
   #more = true;
   #loading: Promise<unknown>;
+  /** Loads that are running or waiting. */
+  #loads = 0;
   #shown: readonly Shown[] | undefined;
   #rows = new WeakMap<Message, Shown>();
   #notifying = false;
@@ -34,11 +55,19 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     this.#chat = chat;
     this.#conversation = conversation;
     this.#pageSize = pageSize;
-    this.#loading = chat.store.read("messages", conversation.id).then(cached => {
-      cached.forEach(message => this.add(message));
-      this.#showCached(Infinity);
-    });
+    this.#loading = this.#showCachedEnd();
     this.loaded = this.load();
+  }
+
+  /** Whether the view has the last message and gets new ones. Only `jump` and `narrow` end that. */
+  get atEnd(): boolean {
+    return this.#to === Infinity;
+  }
+
+  /** The first and the last seq between which the view lacks nothing. Undefined while it shows the cache. */
+  get range(): [first: number, last: number] | undefined {
+    const last = this.atEnd ? [...this.#records.keys()].reduce((a, b) => Math.max(a, b), 0) : this.#to;
+    return this.#confirmed ? [this.#from, last] : undefined;
   }
 
   /** Oldest first. It is the same array until something changes. */
@@ -59,16 +88,59 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   older(): Promise<boolean> {
     return this.#inTurn(async online => {
       if (!online)
-        return this.#showCached(this.#from);
+        return this.atEnd && this.#showCached(this.#from);
       await this.#extend(this.get().length + this.#pageSize);
       return this.#more;
     });
   }
 
+  /** Loads later messages. False: the view is at the end now, or there is no connection. */
+  newer(): Promise<boolean> {
+    return this.#inTurn(async online => {
+      if (online && !this.atEnd)
+        await this.#readForward(this.#to + 1, Infinity, this.#pageSize);
+      return online && !this.atEnd;
+    });
+  }
+
+  /**
+   * Moves the view to a message and a page on each side of it, or without a seq to the end. It loads nothing of what
+   * lies between. Returns whether the view has the message then.
+   */
+  jump(seq = Infinity): Promise<boolean> {
+    return this.#inTurn(async online => {
+      if (seq === Infinity && !this.atEnd) {
+        await this.#showCachedEnd();
+        if (online)
+          await this.#readEnd();
+      } else if (online && (seq < this.#from || seq > this.#to)) {
+        await this.#readAround(seq);
+      } else if (!online && this.atEnd) {
+        while (seq < this.#from && this.#showCached(this.#from));
+      }
+      return this.get().some(x => x.seq === seq);
+    });
+  }
+
+  /** Forgets the messages before `first` and after `last`, to keep a view small. Does nothing during a load. */
+  narrow(first: number, last = Infinity): void {
+    if (this.#loads || !this.#confirmed || Math.max(first, this.#from) > Math.min(last, this.#to))
+      return;
+    this.#from = Math.max(first, this.#from);
+    this.#more = this.#from > 1;
+    if (last < this.range![1])
+      this.#to = this.#complete = last;
+    for (const seq of this.#records.keys())
+      if (seq < this.#from)
+        this.#records.delete(seq);
+    this.#forgetLater();
+    this.changed();
+  }
+
   /** Loads back to a message. Returns whether the view has it then. */
   reach(seq: number): Promise<boolean> {
     return this.#inTurn(async online => {
-      while (seq < this.#from && (online ? this.#more : this.#showCached(this.#from)))
+      while (seq < this.#from && (online ? this.#more : this.atEnd && this.#showCached(this.#from)))
         if (online)
           await this.#read(this.#from - 1, this.#from - seq);
       return this.get().some(x => x.seq === seq);
@@ -78,15 +150,15 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   /** @internal Runs again at each login, so a failure needs no other remedy. */
   load(): Promise<void> {
     return this.#inTurn(async online => {
-      if (!online)
-        return;
-      await Promise.all([this.#read(0, this.#pageSize), this.#conversation.loadMembers()]);
-      await this.#extend(this.#pageSize);
+      if (online)
+        await Promise.all([this.atEnd ? this.#readEnd() : this.#readAgain(), this.#conversation.loadMembers()]);
     }).catch(ignore);
   }
 
   /** @internal */
   add(message: Message): void {
+    if (!this.#loads && !this.#concerns(message)) // A load may be about to move the window.
+      return;
     if (!this.#records.has(message.seq))
       this.#records.set(message.seq, message);
     if (message.type === "revision" && this.#records.has(message.message!))
@@ -115,7 +187,23 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   }
 
   #inTurn<T>(load: (online: boolean) => Promise<T>): Promise<T> {
-    return this.#loading = this.#loading.catch(ignore).then(() => this.#chat.settled()).then<T>(load);
+    ++this.#loads;
+    return this.#loading = this.#loading.catch(ignore).then(() => this.#chat.settled()).then<T>(load).finally(() => {
+      if (!--this.#loads)
+        this.#forgetLater();
+    });
+  }
+
+  /** Of the records behind the window, only revisions of its messages matter. */
+  #concerns(x: Message): boolean {
+    return x.seq <= this.#to || (x.type === "revision" && (x.message ?? x.target) <= this.#to
+      && this.#records.has(x.message ?? x.target));
+  }
+
+  #forgetLater(): void {
+    for (const [seq, record] of this.#records)
+      if (!this.#concerns(record))
+        this.#records.delete(seq);
   }
 
   /** Without a connection, the next `load` does it. */
@@ -128,11 +216,21 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     });
   }
 
+  async #showCachedEnd(): Promise<void> {
+    const cached = await this.#chat.store.read("messages", this.#conversation.id);
+    if (!this.atEnd)
+      this.#records.clear();
+    this.#to = Infinity;
+    cached.forEach(message => this.add(message));
+    this.#showCached(Infinity);
+  }
+
   /** Shows one more page of the records before a seq. Returns whether there are more. */
   #showCached(before: number): boolean {
     const earlier = currentMessages(this.#records, 0).filter(x => x.seq < before);
     this.#from = earlier.slice(-this.#pageSize)[0]?.seq ?? this.#from;
     this.#complete = 0;
+    this.#confirmed = false;
     this.changed();
     return earlier.length > this.#pageSize;
   }
@@ -143,36 +241,91 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
       await this.#read(this.#complete && this.#from - 1, this.#pageSize);
   }
 
-  /** Reads the page that ends at `to`; 0 is the head. A direct chat that does not exist yet is empty. */
+  async #readEnd(): Promise<void> {
+    await this.#read(0, this.#pageSize);
+    await this.#extend(this.#pageSize);
+  }
+
+  /** Reads the page that ends at `to`; 0 is the head. */
   async #read(to: number, limit: number): Promise<void> {
-    const before = [...this.#records.keys()];
-    const page = await this.#chat.request<HistoryPage>("history",
-      { conversation: this.#conversation.id, back: true, to, limit: Math.min(limit, 256) }).catch(rethrowRetryable);
-    if (this.#chat.state.name === "refused")
+    const page = await this.#page({ back: true, to, limit });
+    if (!page)
       return void (this.#more = false);
-    const messages = page?.messages ?? [];
-    const first = page?.more ? messages[0]?.seq ?? 0 : 0;
     while (this.#complete && this.#records.has(this.#complete + 1))
       ++this.#complete;
-    if (to || !this.#complete || first > this.#complete + 1 || first < this.#from)
-      this.#from = first;
+    if (to || !this.#complete || page.first > this.#complete + 1 || page.first < this.#from)
+      this.#from = page.first;
     this.#more = this.#from > 1;
-    this.#complete = Math.max(this.#complete, messages.at(-1)?.seq ?? 0);
-    for (const seq of before) // What the page lacks was deleted.
-      if (seq >= first && (!to || seq <= to))
-        this.#records.delete(seq);
+    this.#take(page);
+  }
+
+  /** Returns the seq up to which it has read. */
+  async #readForward(from: number, to: number, limit: number): Promise<number> {
+    const page = await this.#page({ from, to: to === Infinity ? 0 : to, limit });
+    if (!page)
+      throw toError(this.#chat.state as Problem);
+    this.#to = Math.max(this.#to, page.last);
+    this.#take(page);
+    return page.last;
+  }
+
+  /** Brings a window that is not at the end up to date. */
+  async #readAgain(): Promise<void> {
+    for (let seq = Math.max(this.#from, 1); seq <= this.#to;)
+      seq = await this.#readForward(seq, this.#to, maxPage) + 1;
+  }
+
+  async #readAround(seq: number): Promise<void> {
+    const known = [...this.#records.keys()];
+    const limit = this.#pageSize;
+    const [earlier, later] =
+      await Promise.all([this.#page({ back: true, to: seq, limit }), this.#page({ from: seq + 1, to: 0, limit })]);
+    if (!earlier || !later)
+      return;
+    known.filter(x => x < earlier.first).forEach(x => this.#records.delete(x));
+    this.#from = earlier.first;
+    this.#to = later.last;
+    this.#more = this.#from > 1;
+    this.#complete = 0;
+    this.#take(earlier);
+    this.#take(later);
+  }
+
+  /** Undefined if the chat has ended. A direct chat that does not exist yet is empty. */
+  async #page(fields: { from?: number; to: number; back?: true; limit: number }): Promise<Page | undefined> {
+    const { from = 0, to, back, limit } = fields;
+    const known = [...this.#records.keys()];
+    const head = this.#conversation.info?.head ?? 0;
+    const { messages = [], more }: Partial<HistoryPage> = await this.#chat.request<HistoryPage>("history",
+      { conversation: this.#conversation.id, ...fields, limit: Math.min(limit, maxPage) })
+      .catch(rethrowRetryable) ?? {};
+    if (this.#chat.state.name === "refused")
+      return;
+    const first = (back && more && messages[0]?.seq) || from;
+    const last = (!back && more && messages.at(-1)?.seq) || to || Infinity;
+    const replaces = known.filter(seq => seq >= first && seq <= last);
+    return { messages, first, last, replaces, asOf: Math.max(head, messages.at(-1)?.seq ?? 0) };
+  }
+
+  #take({ messages, replaces, asOf }: Page): void {
+    replaces.forEach(seq => this.#records.delete(seq)); // What the page lacks was deleted.
     for (const message of messages) {
       this.#records.set(message.seq, message);
+      this.#asOf.set(message, asOf);
       this.#conversation.names.set(message.sender_id, message.sender);
     }
+    this.#complete = Math.max(this.#complete, messages.at(-1)?.seq ?? 0);
+    this.#confirmed = true;
     this.changed();
   }
 
   #render(): Shown[] {
     const author = { sender: this.#chat.user, sender_id: this.#chat.userId };
     const others = [...this.#conversation.receipts.values()];
-    const stored = [...currentMessages(this.#records, this.#from, this.#chat.user), ...this.#conversation.live.values()]
-      .sort((a, b) => a.time - b.time);
+    const stored = [
+      ...currentMessages(this.#records, this.#from, this.#chat.user, this.#asOf).filter(x => x.seq <= this.#to),
+      ...this.atEnd ? this.#conversation.live.values() : [],
+    ].sort((a, b) => a.time - b.time);
     const rows = stored.map(message => {
       const { seq } = message;
       const receipt = message.sender !== this.#chat.user || !seq ? undefined
@@ -183,7 +336,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
       return row;
     });
     const arrived = new Set(stored.map(x => x.client_id && clientId(x.client_id)));
-    for (const entry of inSendingOrder([...this.#chat.outbox.entries.values()])) {
+    for (const entry of inSendingOrder(this.atEnd ? [...this.#chat.outbox.entries.values()] : [])) {
       const { key, refused, delayed } = entry;
       if (entry.conversation === this.#conversation.id && entry.member === "send" && !arrived.has(clientId(entry)))
         rows.push({ ...messageOf(entry, author), key, waiting: { key, refused, delayed } } as Shown);

@@ -35,7 +35,7 @@ export interface Content {
   body?: string;
   reply_to?: number;
   mentions?: string[];
-  /** The author of a forwarded message. Any name but the sender's is dropped. */
+  /** Marks a forwarded message, with the name of its sender. Any other name is dropped: nobody can check an author. */
   forwarded?: string;
 }
 
