@@ -344,7 +344,7 @@ BOOST_AUTO_TEST_CASE(files_are_sent_saved_and_sent_on_by_commands) {
   bob.types("/save 1 " + path + ".copy");
   bob.sees(": no such file");
   bob.types("/forward 2 eve");
-  eve.sees(" #1 bob: [file plan.txt, 200000 bytes]");
+  eve.sees(" #1 bob: (forwarded) [file plan.txt, 200000 bytes]");
   eve.types("/msg bob nice");
   eve.types("/save 1 " + path + ".again");
   eve.sees("saved " + path + ".again");
@@ -432,7 +432,7 @@ BOOST_AUTO_TEST_CASE(a_link_lets_in_and_a_wave_puts_out) {
   ada.sees("! why? One of spam, abuse");
   ada.types("/newest");
   ada.sees("  eve  member  since ");
-  ada.types("/wave 10m");
+  ada.types("/wave 10m ban");
   ada.sees("* recalled #3");
   ada.types("/ban bob --for 2h --reason not today");
   ada.sees(": bob  \"not today\"");
@@ -441,6 +441,33 @@ BOOST_AUTO_TEST_CASE(a_link_lets_in_and_a_wave_puts_out) {
   ada.types("/log");
   ada.sees(": eve  \"came with a wave\"");
   ada.sees(" ada: * made a link until ");
+}
+
+BOOST_AUTO_TEST_CASE(a_wave_is_listed_first_and_spares_those_whom_an_admin_added) {
+  person ada{node, "ada"};
+  person bob{node, "bob"};
+  person eve{node, "eve"};
+  bob.types("/privacy add contacts");
+  bob.sees("add contacts");
+  ada.types("/room create reading\n/invite bob\n/link make");
+  ada.sees("/enter ");
+  auto link = ada.rest_of_line();
+  bob.types("/join " + link.substr(0, 32) + "\nglad to be here");
+  ada.sees(" bob: glad to be here");
+  eve.types("/enter " + link + "\nbuy now");
+  ada.sees(" eve: buy now");
+  ada.types("/wave 10m");
+  ada.sees("  [x] eve\n");
+  ada.sees("  [ ] bob  added by ada\n");
+  ada.sees("  /wave 10m ban [except NAMES...] bans those with [x]");
+  ada.types("/wave 10m ban except eva");
+  ada.sees("! eva is not among those who came in that time; nobody was banned");
+  ada.types("/wave 10m ban except eve");
+  ada.sees("  closed the entrance; banned nobody");
+  ada.types("/wave 10m ban");
+  ada.sees("  closed the entrance; banned 1,");
+  ada.types("/newest");
+  ada.sees("  bob  member  since ");
 }
 
 BOOST_AUTO_TEST_CASE(who_may_not_be_added_is_invited) {

@@ -1,8 +1,11 @@
 #include "tools/parley/room_words.hpp"
 
+#include "schema/codec.hpp"
 #include "tools/parley/wave.hpp"
 
 #include <boost/test/unit_test.hpp>
+
+#include <array>
 
 using namespace parley;
 using chat::room_request;
@@ -79,12 +82,53 @@ BOOST_AUTO_TEST_CASE(a_wave_takes_plain_members_of_its_time_in_requests_that_fit
   page.members.push_back({.user{}, .name = "admin", .role = wire::room_role::admin, .since = now});
   page.members.insert(page.members.end(), 300, {.user{}, .name = "new", .since = now});
   page.members.push_back({.user{}, .name = "old", .since = now - 61'000'000});
-  chat::wave which{room, 60, now};
+  chat::wave which{room, {60, true}, now};
   auto next = which.listing();
-  BOOST_TEST(!which.take(page, next));
+  BOOST_TEST(which.take(page, next));
   BOOST_TEST(which.next_ban(now).value().members.size() == 256u);
   BOOST_TEST(which.next_ban(now).value().members.size() == 44u);
   BOOST_TEST(!which.next_ban(now));
+}
+
+BOOST_AUTO_TEST_CASE(a_wave_spares_the_founders_and_the_guests_of_admins_but_not_those_of_members) {
+  using enum wire::event_kind;
+  constexpr time_us now = 1'000'000'000;
+  wire::members_page page{.members{}};
+  for (auto name : {"founder", "guest", "eve", "friend"})
+    page.members.push_back({.user{}, .name = name, .since = now});
+  page.members.push_back({.user{}, .name = "ada", .role = wire::room_role::admin, .since = 1});
+  auto event = [](std::string_view sender, wire::event_kind kind, std::string_view member) {
+    wire::message x{};
+    x.seq = 7;
+    x.sender_name = sender;
+    x.body = wire::event{kind, {member}};
+    return wire::encode_answer(0, x);
+  };
+  std::array frames{event("gone", created, "founder"), event("ada", added, "guest"),
+                    event("eve", joined, "eve"), event("eve", added, "friend")};
+  wire::history_page history{.conversation = room, .records{}, .more = true};
+  for (auto& x : frames)
+    history.records.push_back(x.bytes());
+  chat::wave which{room, {60, true}, now};
+  auto members = which.listing();
+  BOOST_TEST(!which.take(page, members));
+  auto next = which.history();
+  BOOST_TEST(which.take(history, next));
+  BOOST_TEST(next.from == 8u);
+  std::vector<std::string> lines{"[ ] founder  added by gone", "[ ] guest  added by ada", "[x] eve",
+                                 "[x] friend"};
+  BOOST_TEST(which.lines() == lines, boost::test_tools::per_element());
+  BOOST_TEST(which.next_ban(now).value().members.size() == 2u);
+}
+
+BOOST_AUTO_TEST_CASE(words_behind_wave_that_are_not_understood_ban_nobody) {
+  auto read = [](const std::vector<std::string>& x) { return chat::read_wave_words(x, true); };
+  BOOST_TEST(read({"10m"}).value().bans);
+  BOOST_TEST(!read({"10m", "list"}).value().bans);
+  BOOST_TEST(read({"10m", "except", "@Bob"}).value().except.at(0) == "bob");
+  BOOST_TEST(!read({"10m", "lsit"}));
+  BOOST_TEST(!read({"10m", "except"}));
+  BOOST_TEST(!read({"ban"}));
 }
 
 BOOST_AUTO_TEST_CASE(the_room_is_changed) {

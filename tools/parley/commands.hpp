@@ -134,6 +134,8 @@ private:
   void member_list(const command& x);
   void room_log(const command& x);
   void stop_wave(const command& x);
+  void survey_wave(const std::shared_ptr<wave>& which, const std::function<void()>& done);
+  void show_wave(const std::shared_ptr<wave>& which, const std::string& time);
   void ban_wave(const std::shared_ptr<wave>& which);
   void link(const command& x);
   void enter_by_link(const command& x);
@@ -219,6 +221,11 @@ private:
   template <class Answer, class Request>
   void ask_pages(const Request& first, std::function<bool(const Answer&, Request&)> use,
                  std::function<void()> failed = {});
+
+  /// Gives all pages to the wave, and then calls `done`.
+  template <class Answer, class Request>
+  void read_for_wave(const std::shared_ptr<wave>& which, const Request& first,
+                     std::function<void()> done);
 
   void read_messages(const std::shared_ptr<history_reader>& reader,
                      const std::function<void(const history_reader&)>& use);

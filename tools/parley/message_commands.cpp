@@ -218,7 +218,8 @@ void commands::forward(const command& x) {
                                : nullptr;
       if (content == nullptr)
         return view_.say("! there is nothing to send on");
-      wire::content_extra extra; // Names no author: the node could not check that.
+      // The label has the user's own name, because the node cannot check another author.
+      wire::content_extra extra{.forwarded = how_.user};
       if (content->extra)
         extra.thing = content->extra->thing;
       send_on(*to, *message, with({content->kind, content->body}, std::move(extra)));

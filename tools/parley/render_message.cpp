@@ -85,13 +85,14 @@ struct thing_line {
   }
 };
 
-std::string to_line(const wire::content& x) {
+std::string to_line(const wire::content& x, std::string_view sender) {
   std::string result;
   if (x.extra) {
     if (x.extra->reply_to != 0)
       result += "(to " + number(x.extra->reply_to) + ") ";
     if (!x.extra->forwarded.empty())
-      result += "(from " + printable(x.extra->forwarded) + ") ";
+      result += x.extra->forwarded == sender ? "(forwarded) "
+                                             : "(from " + printable(x.extra->forwarded) + ") ";
     if (x.extra->thing.index() != 0)
       return result + std::visit(thing_line{}, x.extra->thing);
   }
@@ -104,7 +105,7 @@ struct line_of {
   std::string_view sender;
 
   std::string operator()(const wire::content& x) const {
-    return to_line(x);
+    return to_line(x, sender);
   }
 
   std::string operator()(const wire::event& x) const {
@@ -125,7 +126,7 @@ struct line_of {
   std::string operator()(const wire::revision& x) const {
     switch (x.kind) {
       case wire::revision_kind::edit:
-        return "* " + number(x.target) + " now says: " + to_line(x.content);
+        return "* " + number(x.target) + " now says: " + to_line(x.content, sender);
       case wire::revision_kind::recall:
         return "* recalled " + number(x.target)
                + (x.message == 0 ? "" : ", a reaction to " + number(x.message));
@@ -140,7 +141,7 @@ struct line_of {
   }
 
   std::string operator()(const wire::revised& x) const {
-    auto result = to_line(x.content);
+    auto result = to_line(x.content, sender);
     if (x.edited != 0)
       result += " (edited)";
     for (auto& y : x.reactions)

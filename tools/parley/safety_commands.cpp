@@ -75,21 +75,51 @@ void commands::room_log(const command& x) {
 }
 
 void commands::stop_wave(const command& x) {
-  auto seconds = parse_duration(x.line).value_or(0);
-  if (seconds == 0)
-    return view_.say("! /wave TIME, as 10m or 2h");
+  auto words = read_wave_words(x.words, false);
+  if (!words)
+    return view_.say("! /" + std::string{wave_usage} + ", with a TIME as 10m or 2h");
   if (!is_in_room())
     return;
-  auto which = std::make_shared<wave>(view_.here()->id, seconds, now());
-  ask<wire::change>(which->closing(), [this, which](const wire::change&) {
-    ask_pages<wire::members_page, wire::list_members>(which->listing(),
-                                                      [this, which](const auto& page, auto& next) {
-                                                        auto more = which->take(page, next);
-                                                        if (!more)
-                                                          ban_wave(which);
-                                                        return more;
-                                                      });
+  auto which = std::make_shared<wave>(view_.here()->id, *words, now());
+  auto show = [this, which, time = x.words[0]] { show_wave(which, time); };
+  if (which->bans())
+    ask<wire::change>(which->closing(),
+                      [this, which, show](const wire::change&) { survey_wave(which, show); });
+  else
+    survey_wave(which, show);
+}
+
+template <class Answer, class Request>
+void commands::read_for_wave(const std::shared_ptr<wave>& which, const Request& first,
+                             std::function<void()> done) {
+  ask_pages<Answer, Request>(first, [which, done = std::move(done)](const auto& page, auto& next) {
+    auto more = which->take(page, next);
+    if (!more)
+      done();
+    return more;
   });
+}
+
+void commands::survey_wave(const std::shared_ptr<wave>& which, const std::function<void()>& done) {
+  read_for_wave<wire::members_page>(which, which->listing(), [this, which, done] {
+    read_for_wave<wire::history_page>(which, which->history(), [this, which, done] {
+      read_for_wave<wire::room_log_page>(which, which->log(), done);
+    });
+  });
+}
+
+void commands::show_wave(const std::shared_ptr<wave>& which, const std::string& time) {
+  if (auto why = which->complaint())
+    return view_.say("! " + *why);
+  auto lines = which->lines();
+  for (auto& line : lines)
+    view_.say("  " + printable(line));
+  if (which->bans())
+    ban_wave(which);
+  else if (lines.empty())
+    view_.say("  nobody came in that time");
+  else
+    view_.say("  /wave " + time + " ban [except NAMES...] bans those with [x]");
 }
 
 void commands::ban_wave(const std::shared_ptr<wave>& which) {

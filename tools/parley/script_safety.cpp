@@ -31,16 +31,25 @@ status script::room_log(conversation_id room) {
 }
 
 status script::stop_wave(conversation_id room) {
-  auto& words = how_.with.words;
-  auto seconds = words.size() == 1 ? parse_duration(words[0]).value_or(0) : 0;
-  if (seconds == 0)
-    return {ec::malformed, "room wave TIME, as 10m or 2h"};
-  wave which{room, seconds, now()};
-  auto done = ask<wire::change>(which.closing());
+  auto words = read_wave_words(how_.with.words, true);
+  if (!words)
+    return {ec::malformed, "room " + std::string{wave_usage} + ", with a TIME as 10m or 2h"};
+  wave which{room, *words, now()};
+  auto take = [&which](const auto& page, auto& next) { return which.take(page, next); };
+  auto done = which.bans() ? ask<wire::change>(which.closing()) : status{};
   if (done.ok())
-    done = ask_pages<wire::members_page>(
-      which.listing(), [&which](const auto& page, auto& next) { return which.take(page, next); });
-  while (done.ok()) {
+    done = ask_pages<wire::members_page>(which.listing(), take);
+  if (done.ok())
+    done = ask_pages<wire::history_page>(which.history(), take);
+  if (done.ok())
+    done = ask_pages<wire::room_log_page>(which.log(), take);
+  if (!done.ok())
+    return done;
+  if (auto why = which.complaint())
+    return {ec::not_member, *why};
+  for (auto& line : which.lines()) // After a ban, standard output has only the outcome.
+    (which.bans() ? std::cerr : std::cout) << printable(line) << "\n";
+  while (which.bans() && done.ok()) {
     auto next = which.next_ban(now());
     if (!next) {
       std::cout << which.outcome() << "\n";
