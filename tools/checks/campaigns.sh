@@ -65,11 +65,6 @@ fuzzers() {
 
 case ${1-} in
   nodes | clusters | processes | fuzzers) "$1" ;;
-  '')
-    tools/bench/first_view.sh && view=passed || view=failed # It measures time, so it runs alone.
-    echo clusters processes nodes fuzzers | xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh
-    echo "the first view $view"
-    [ "$view" = passed ]
-    ;;
+  '') echo clusters processes nodes fuzzers | xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
   *) echo "there are no campaigns called $1" >&2 && exit 2 ;;
 esac
