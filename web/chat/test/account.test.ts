@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { createConnection } from "node:net";
 import { test } from "node:test";
 
+import { databasesOf, tablesWith } from "../../test/browser.js";
 import { defer, suite } from "../../test/suite.js";
 import { startJwtNode, User } from "../../test/users.js";
 import { becomes } from "../../test/wait.js";
@@ -13,16 +14,6 @@ import { password, Visitor } from "./visitor.js";
 const fixture = await Fixture.start(["--second-login", "web=replace-oldest"]);
 
 const storedKeys = ({ page }: Visitor) => page.evaluate(() => Object.keys({ ...localStorage, ...sessionStorage }));
-
-/** The tables of the user's database in which a text occurs. */
-const tablesWith = ({ page }: Visitor, text: string) => page.evaluate(async text => {
-  const result = <T>(request: IDBRequest<T>) => new Promise<T>(done => request.onsuccess = () => done(request.result));
-  const db = await result(indexedDB.open((await indexedDB.databases())[0]!.name!));
-  const tables = [...db.objectStoreNames];
-  const rows = await Promise.all(tables.map(table => result(db.transaction(table).objectStore(table).getAll())));
-  db.close();
-  return tables.filter((_, i) => JSON.stringify(rows[i]).includes(text));
-}, text);
 
 suite("the account", fixture.stop, () => {
   test("errors stand beside their field, and a shared computer stores nothing", async () => {
@@ -40,7 +31,7 @@ suite("the account", fixture.stop, () => {
     await ada.write("a secret");
     await ada.sees(".state-sent");
     await ada.box.fill("a draft");
-    assert.deepEqual([await storedKeys(ada), await ada.page.evaluate(() => indexedDB.databases())], [[], []]);
+    assert.deepEqual([await storedKeys(ada), await databasesOf(ada.page)], [[], []]);
     await ada.page.reload();
     await ada.button("signIn").waitFor();
   });
@@ -121,16 +112,16 @@ suite("the account", fixture.stop, () => {
 
   test("a logout from another device removes the stored messages, and keeps the outbox", async () => {
     const { ada, bob, toAda } = await fixture.pair();
-    await becomes(() => tablesWith(ada, "hello"), ["list", "messages"]);
+    await becomes(() => tablesWith(ada.page, "hello"), ["list", "messages"]);
     let offline = true;
     await ada.page.routeWebSocket(/stream/, socket => offline ? socket.close() : socket.connectToServer());
     await ada.page.reload();
     await ada.write("unsent");
-    await becomes(() => tablesWith(ada, "unsent"), ["outbox"]);
+    await becomes(() => tablesWith(ada.page, "unsent"), ["outbox"]);
     await (await fixture.client(ada.name)).request("revoke", { others: true });
     offline = false;
     await ada.sees(".notice", ada.text("error_revoked"));
-    await becomes(() => tablesWith(ada, "hello"), []);
+    await becomes(() => tablesWith(ada.page, "hello"), []);
     await ada.signIn(ada.name);
     await ada.openChat(bob.user);
     await ada.message("hello").waitFor();

@@ -40,6 +40,15 @@ suite("the list", fixture.stop, () => {
     assert.equal(await ada.box.inputValue(), "dear bob");
   });
 
+  test("a draft of release 0.2 moves out of localStorage", async () => {
+    const { ada, toAda } = await fixture.pair();
+    const key = `parley-draft ${ada.name} ${toAda.id}`;
+    await ada.page.evaluate(key => localStorage.setItem(key, "from before"), key);
+    await ada.page.reload();
+    await becomes(() => ada.box.inputValue(), "from before");
+    assert.equal(await ada.page.evaluate(key => localStorage.getItem(key), key), null);
+  });
+
   test("a long list comes in pages, and the sum and the filter cover all of them", async () => {
     const [bob, own] = await Promise.all([fixture.client("bob"), fixture.client("ada")]);
     await bob.with("ada").send("the oldest");

@@ -29,7 +29,8 @@ suite("messages", fixture.stop, () => {
     await ada.clipboard(/^hello$/);
     await ada.act("hello", "forward");
     await ada.row("Elsewhere").click();
-    await becomes(() => room.last?.type === "message" && [room.last.text, room.last.forwarded], ["hello", undefined]);
+    await becomes(() => room.last?.type === "message" && [room.last.text, room.last.forwarded], ["hello", ada.name]);
+    await ada.sees(".row", "You: Forwarded: hello");
     await ada.act("a+b", "readers");
     await ada.sees("dialog .person", bob.user);
     await ada.press("Escape");
@@ -42,6 +43,7 @@ suite("messages", fixture.stop, () => {
 
     await room.changeRoom({ slow: 3600 });
     await ada.openChat("Elsewhere");
+    await ada.message("hello").locator(".forwarded", { hasText: /^Forwarded$/ }).waitFor();
     await ada.write("in time");
     await ada.write("refused");
     await ada.sees(".message [role=alert]", "Try again in 60 minutes");
@@ -58,8 +60,9 @@ suite("messages", fixture.stop, () => {
     await times(70, number => toAda.send(`old ${number}`));
     await ada.pickFiles("attach", [await paintPicture(page)]);
     await until(() => toAda.last?.type === "message" && toAda.last.file);
-    await times(50, number => toAda.send(`line ${number}`));
-    await ada.message("line 50").waitFor();
+    await times(49, number => toAda.send(`line ${number}`));
+    await ada.message("line 49").waitFor();
+    await ada.write("line 50"); // Marks as read what came too fast to be seen.
     await becomes(() => page.title(), "Parley");
 
     let release = () => {};
@@ -83,8 +86,8 @@ suite("messages", fixture.stop, () => {
     await ada.seesNo(".picture[style*='data:image']");
     assert.deepEqual(await page.locator(".picture").boundingBox(), frame);
 
-    await times(12, number => toAda.send(`new ${number}`));
-    await ada.sees(".to-end", "12 new");
+    await times(8, number => toAda.send(`new ${number}`));
+    await ada.sees(".to-end", "8 new");
     await assertStill();
     await page.click(".to-end");
     await becomes(() => page.title(), "Parley");
@@ -107,6 +110,7 @@ suite("messages", fixture.stop, () => {
     await ada.act("Café", "copyLink");
     const link = await ada.clipboard(/#chat/);
     await ada.page.click(".to-end");
+    await ada.click("markRead");
     await becomes(() => ada.page.title(), "Parley");
 
     const search = async () => {
@@ -125,15 +129,15 @@ suite("messages", fixture.stop, () => {
     }
   });
 
-  test("a message far back is shown with its neighbours, without loading all that lies between", async () => {
+  test("a message far back opens in the timeline, without loading all that lies between", async () => {
     const { ada, bob, toAda } = await fixture.pair();
     await ada.page.goto("about:blank");
     await times(600, number => toAda.send(`line ${number}`));
     await (await fixture.client(ada.name)).with(bob.user).send("enough");
     const other = await fixture.signedIn(ada.name);
     await other.go(`#chat/${toAda.id}/21`);
-    await other.sees("dialog .version[aria-current=true]", /line 20$/);
-    await other.sees("dialog .version", /line 19$/);
+    await other.sees(".message:focus .text", /line 20$/);
+    await other.sees(".message .text", /line 19$/);
     assert.ok(await other.page.locator(".message").count() <= 100);
   });
 

@@ -125,6 +125,38 @@ suite("safety", fixture.stop, () => {
     await ada.sees(".person", `@${ada.name} · owner`);
   });
 
+  test("a wave lists the newcomers, and bans only those who are ticked", async () => {
+    const { ada, bob } = await fixture.pair();
+    const [phone, kim, lee, ...strangers] =
+      await Promise.all([ada.name, "kim", "lee", "spam1", "spam2", "guest", "late"].map(name => fixture.client(name)));
+    const [spam1, , , late] = strangers;
+    await lee!.setPrivacy({ add: "nobody" });
+    const room = await phone!.createRoom("Office", [bob.user], { access: "open" });
+    await room.invite(["kim", "lee"]);
+    await lee!.conversation(room.id).join();
+    await spam1!.conversation(room.id).join();
+    await spam1!.conversation(room.id).invite(["spam2"]);
+    await strangers[2]!.conversation(room.id).join();
+    for (const chat of [bob, kim!, spam1!])
+      await chat.conversation(room.id).send(`from ${chat.user}`);
+    await ada.openChat("Office");
+    await ada.click("roomDetails");
+    await ada.tab("manage");
+    await ada.click("endWave");
+    const boxes = () => ada.top.locator(".newcomers label").evaluateAll(labels =>
+      labels.map(label => `${label.querySelector("input")!.checked ? "x" : "-"} ${label.textContent.split(" ")[0]}`));
+    await becomes(boxes, [`- ${bob.user}`, "- kim", "- lee", "x spam1", "x spam2", "x guest"]);
+    await ada.sees(".newcomers li", `added by ${ada.name}`);
+    await ada.top.getByRole("checkbox", { name: "guest" }).uncheck();
+    await ada.sees("dialog", "2 members would be banned");
+    await late!.conversation(room.id).join();
+    await ada.click("endWave");
+    await becomes(boxes, [`- ${bob.user}`, "- kim", "- lee", "- guest", "x late"]);
+    assert.deepEqual((await room.members("banned")).map(x => x.name).sort(), ["spam1", "spam2"]);
+    await ada.seesNo(".message", "from spam1");
+    assert.equal(await ada.message(/from (bob|kim)/).count(), 2);
+  });
+
   test("a user reports a person and a room", async () => {
     const { ada, bob } = await fixture.pair();
     const [phone, room] = await Promise.all([fixture.client(ada.name), bob.createRoom("Lottery", [ada.name])]);

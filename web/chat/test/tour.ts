@@ -1,7 +1,7 @@
 // Walks through every screen of the chat.
 
 import type { TextKey } from "../src/texts/en.js";
-import type { Fixture } from "./fixture.js";
+import { times, type Fixture } from "./fixture.js";
 import { createSample } from "./sample.js";
 import type { Visitor } from "./visitor.js";
 
@@ -78,9 +78,12 @@ export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen:
   await tab("log", ".version");
   await tab("manage");
   await visitor.click("endWave");
-  await overlay("wave", "form [role=status]");
+  await overlay("wave", ".newcomers li");
   await visitor.press("Escape");
 
+  const many = await times(40, () => bob.with(ada.user).send(words("Hello?")));
+  await visitor.go(`#chat/@${bob.user}/${many.at(-1)!.seq}`);
+  await screen("skipped", ".skipped");
   await visitor.go(`#join/${"1".repeat(32)}`);
   await visitor.click("joinRoom");
   await screen("join", ".error");

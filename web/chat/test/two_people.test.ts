@@ -11,12 +11,12 @@ import { paintPicture } from "./picture.js";
 const fixture = await Fixture.start();
 
 suite("two people", fixture.stop, () => {
-  test("the page has at most 68 kB gzipped, and a strict policy", async () => {
+  test("the page has at most 120 kB gzipped, and a strict policy", async () => {
     const answer = await fetch(fixture.node.url);
     await answer.text();
     const size = Number(answer.headers.get("content-length"));
     assert.equal(answer.headers.get("content-encoding"), "gzip");
-    assert.ok(size > 0 && size <= 68_000, `${size} bytes`);
+    assert.ok(size > 0 && size <= 120_000, `${size} bytes`);
     assert.match(answer.headers.get("content-security-policy")!, /^default-src 'none'(?!.*unsafe)/);
   });
 

@@ -147,6 +147,14 @@ export class Visitor {
     });
   }
 
+  /** In a browser without a screen every page has the focus. */
+  async setFocused(focused: boolean): Promise<void> {
+    await this.page.evaluate(value => {
+      document.hasFocus = () => value;
+      dispatchEvent(new Event(value ? "focus" : "blur"));
+    }, focused);
+  }
+
   /** A browser without a screen never hides a tab. */
   async setHidden(hidden: boolean): Promise<void> {
     await this.page.evaluate(value => {

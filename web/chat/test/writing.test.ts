@@ -97,6 +97,13 @@ suite("writing", fixture.stop, () => {
     await becomes(announced, [`${bob.user}: Let me think.`, `${bob.user}: Or (interrupted)`]);
   });
 
+  test("an Office file keeps its long type", async () => {
+    const { ada, toAda } = await fixture.pair();
+    const mimeType = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
+    await ada.pickFiles("attach", [{ name: "plan.docx", mimeType, buffer: Buffer.from("PK") }]);
+    await becomes(() => toAda.last?.type === "message" && toAda.last.file?.type, mimeType);
+  });
+
   test("files are pasted and dropped, show their progress, and can be cancelled", async () => {
     const { ada } = await fixture.pair();
     const give = (how: "paste" | "drop", sizes: Record<string, number>) => ada.box.evaluate((box, [how, sizes]) => {

@@ -28,6 +28,8 @@ interface Props {
   task: Task | undefined;
   setTask: (task: Task | undefined) => void;
   editLast: () => void;
+  /** Called for each new message or file. */
+  sent: () => void;
 }
 
 const typingEveryMs = 3000;
@@ -42,8 +44,9 @@ export function focusComposer(writes = false): void {
     queueMicrotask(() => document.querySelector<HTMLElement>(".composer textarea")?.focus());
 }
 
-export function Composer({ room, task, setTask, editLast }: Props) {
+export function Composer({ room, task, setTask, editLast, sent }: Props) {
   const session = useSession();
+  const { drafts } = session;
   const { conversation } = room;
   const input = useRef<HTMLTextAreaElement>(null);
   const typedAt = useRef(0);
@@ -55,14 +58,23 @@ export function Composer({ room, task, setTask, editLast }: Props) {
   const canSend = message !== "" && bytesLeft >= 0;
   const takesFiles = conversation.info?.kind !== "live";
 
-  useLayoutEffect(() => setText(editing?.text ?? session.draft(conversation)), [editing]);
+  useLayoutEffect(() => {
+    const known = drafts.get(conversation.id);
+    let wantsDraft = !editing;
+    setText(editing?.text ?? known);
+    void drafts.load().then(() => {
+      if (wantsDraft && drafts.get(conversation.id) !== known)
+        setText(drafts.get(conversation.id));
+    });
+    return () => wantsDraft = false;
+  }, [editing]);
   useLayoutEffect(() => focusComposer(task !== undefined), [task]);
 
   const change = (value: string) => {
     setText(value);
     if (editing)
       return;
-    session.saveDraft(conversation, value);
+    drafts.set(conversation.id, value);
     if (value && session.online && Date.now() - typedAt.current > typingEveryMs) {
       typedAt.current = Date.now();
       void conversation.typing();
@@ -79,16 +91,21 @@ export function Composer({ room, task, setTask, editLast }: Props) {
   const send = () => {
     if (!canSend)
       return;
-    const content = { text: message, mentions: mentionsIn(message, room), ...replyTo && { reply_to: replyTo } };
+    const content = {
+      text: message, mentions: mentionsIn(message, room), forwarded: editing?.forwarded,
+      ...replyTo && { reply_to: replyTo },
+    };
     if (editing?.waiting) // It was refused, and goes out as a new message.
       session.chat.drop(editing.waiting.key);
-    if (!editing || editing.waiting)
+    if (!editing || editing.waiting) {
       inBackground(conversation.send(content));
-    else if (message !== editing.text)
+      sent();
+    } else if (message !== editing.text) {
       conversation.edit(editing.seq, content).catch((error: unknown) => {
         toast(errorText(error));
         setText(current => current || message);
       });
+    }
     change("");
     typedAt.current = 0;
     setTask(undefined);
@@ -98,7 +115,8 @@ export function Composer({ room, task, setTask, editLast }: Props) {
     if (!takesFiles)
       return toast(t("noLiveFiles"));
     const isReply = task?.kind === "reply";
-    files.forEach(file => session.uploads.add(conversation, file, isReply ? { reply_to: replyTo } : {}));
+    session.uploads.add(conversation, files, isReply ? { reply_to: replyTo } : {});
+    sent();
     if (isReply)
       setTask(undefined);
   };
@@ -129,8 +147,9 @@ export function Composer({ room, task, setTask, editLast }: Props) {
       {task && <TaskLine task={task} cancel={() => setTask(undefined)} />}
       <div class="compose-line">
         <div class="grow" data-text={text}>
+          {/* With autocomplete, the browser saves the text with its session. */}
           <textarea ref={input} rows={1} value={text} dir={text ? "auto" : undefined} enterkeyhint="send"
-            placeholder={t("message")} aria-label={t("message")} {...completion.inputProps}
+            autocomplete="off" placeholder={t("message")} aria-label={t("message")} {...completion.inputProps}
             onInput={event => change(event.currentTarget.value)} onKeyDown={onKeyDown} onPaste={onPaste} />
         </div>
         <IconButton icon="smile" label={t("emoji")} onClick={() => openOverlay(() => <EmojiPicker pick={insert} />)} />

@@ -12,12 +12,13 @@ import { server } from "../state/server.js";
 import { useSession } from "../state/session.js";
 import { dateAndTime } from "../texts/format.js";
 import { t } from "../texts/index.js";
+import { chooseFiles } from "../ui/file_chooser.js";
 import { Icon, IconButton } from "../ui/icon.js";
-import { pointOf } from "../ui/menu.js";
+import { pointOf, type MenuItem } from "../ui/menu.js";
 import { openOverlay } from "../ui/overlays.js";
 
-export function Header({ room, searching, toggleSearch }:
-  { room: Room; searching: boolean; toggleSearch: () => void }) {
+export function Header({ room, writable, searching, toggleSearch }:
+  { room: Room; writable: boolean; searching: boolean; toggleSearch: () => void }) {
   const session = useSession();
   const { conversation, details } = room;
   const { peer, info } = conversation;
@@ -28,6 +29,8 @@ export function Header({ room, searching, toggleSearch }:
   const facts = peer ? [name && `@${name}`, describePresence(session.people.presence.get(peer))]
     : [isMember && details && t("memberCount", details.total), isLive && t("liveRoom")];
   const openDetails = () => openOverlay(() => <RoomDetails room={room} />);
+  const sendOriginals: MenuItem = writable && !isLive && ["file", t("sendOriginals"), () =>
+    chooseFiles({ multiple: true }, files => session.uploads.add(conversation, files, { original: true }))];
   return <>
     <header class="bar">
       <IconButton icon="back" label={t("back")} onClick={() => navigate("")} />
@@ -41,7 +44,7 @@ export function Header({ room, searching, toggleSearch }:
       {isMember && <IconButton icon="info" label={t("roomDetails")} badge={room.asking.length + Number(room.isOffered)}
         onClick={openDetails} />}
       <IconButton icon="more" label={t("chatOptions")}
-        onClick={event => openChatMenu(pointOf(event), session, conversation)} />
+        onClick={event => openChatMenu(pointOf(event), session, conversation, [sendOriginals])} />
     </header>
     {isMember && details?.announcement && <button class="announcement" onClick={openDetails}>
       <Icon name="announce" label={t("announcement")} /><span dir="auto">{details.announcement}</span>

@@ -1,5 +1,5 @@
 import { h } from "preact";
-import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 
 import type { Conversation, Shown } from "../client.js";
 import { Composer, focusComposer, type Task } from "../composer/composer.js";
@@ -25,23 +25,26 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
   const messages = useMemo(() => all.filter(item => item.type !== "tombstone" || item.why === "recalled"), [all]);
   const room = useRoom(conversation, messages);
   const [task, setTask] = useState<Task>();
+  const [sends, setSends] = useState(0);
   const [searching, setSearching] = useState(false);
 
   const editLast = () => {
     const message = messages.filter(item => item.type === "message")
       .filter(({ sender, text, seq }) => sender === chat.user && text && seq > 0).at(-1);
-    if (message)
+    if (message && view.atEnd)
       setTask({ kind: "edit", message });
   };
   const readOnly = people.isBlocked(conversation.peer ?? "") ? "youBlocked" : whyReadOnly(room, messages);
   return (
     <section class="pane" aria-label={session.titleOf(conversation)}>
       <div class="conversation">
-        <Header room={room} searching={searching} toggleSearch={() => setSearching(!searching)} />
-        <Timeline room={room} view={view} messages={messages} begin={readOnly ? undefined : setTask} />
+        <Header room={room} writable={!readOnly} searching={searching}
+          toggleSearch={() => setSearching(!searching)} />
+        <Timeline room={room} view={view} all={all} messages={messages} sends={sends}
+          begin={readOnly ? undefined : setTask} />
         <Typing conversation={conversation} />
         {readOnly ? <p class="read-only" role="status">{t(readOnly)}</p>
-          : <Composer room={room} task={task} setTask={setTask} editLast={editLast} />}
+          : <Composer room={room} task={task} setTask={setTask} editLast={editLast} sent={() => setSends(sends + 1)} />}
       </div>
       {searching && <Search conversation={conversation} close={() => { setSearching(false); focusComposer(); }} />}
     </section>
@@ -56,11 +59,13 @@ function useRoom(conversation: Conversation, messages: Shown[]): Room {
   const { chat, online } = useSession();
   const room = useMemo(() => new Room(chat, conversation), []);
   const loadSoon = useMemo(() => throttle(100, () => inBackground(room.load())), []);
-  const lastEvent = messages.filter(item => item.type === "event").at(-1)?.seq;
+  const lastEvent = useRef(0); // A window that is not at the end lacks new events, so the list's row counts too.
+  lastEvent.current = Math.max(lastEvent.current,
+    ...[...messages, conversation.last].map(item => item?.type === "event" ? item.seq : 0));
   useEffect(() => {
     if (online && !conversation.peer)
       loadSoon();
-  }, [online, lastEvent]);
+  }, [online, lastEvent.current]);
   useEffect(() => chat.on("logged", entry => entry.conversation === conversation.id && loadSoon()), []);
   useEffect(() => chat.on("refused", entry => entry.refused?.code === "muted" && loadSoon()), []);
   const muted = isMuted(room.me);
@@ -77,7 +82,7 @@ function useRoom(conversation: Conversation, messages: Shown[]): Room {
 function whyReadOnly(room: Room, messages: Shown[]): TextKey | undefined {
   if (room.conversation.peer) // A direct chat whose stay has ended opens again with the user's next message.
     return room.conversation.peer === deletedName ? "peerDeleted" : undefined;
-  if (messages.some(item => item.type === "event" && item.event_kind === "dissolved"))
+  if ([...messages, room.conversation.last].some(item => item?.type === "event" && item.event_kind === "dissolved"))
     return "error_dissolved";
   if (room.conversation.info?.last_seq)
     return "error_not_member";

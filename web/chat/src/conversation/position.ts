@@ -1,108 +1,150 @@
-// Where the user is in a timeline: the place it opens at, jumps, older pages and the read cursor.
+// Where the user is in a timeline. The timeline is a window on the conversation: it opens at any message, loads more
+// at both edges, and forgets what is far from the screen.
 
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 
 import type { Conversation, Shown, View } from "../client.js";
-import { openContext } from "../message/dialogs.js";
-import { inBackground, throttle } from "../state/background.js";
+import { isAttended } from "../state/attention.js";
 import { chatPath, navigate, route } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
-import { useLoad } from "../ui/hooks.js";
 import { toast } from "../ui/overlays.js";
+import { useReading } from "./reading.js";
 import { ScrollKeeper } from "./scroll_keeper.js";
 
-/** A view has no gaps, so reaching a message loads all later ones. This limits the time that it takes. */
-const maxLoadedAtOnce = 500;
+/** With more messages than this, the window keeps only those on the screen and `keptRows` on each side. */
+const maxRows = 300;
+const keptRows = 80;
 
-export function usePosition(conversation: Conversation, view: View, messages: Shown[]) {
+/** A seq, the first unread message, or the last message. "here" leaves the timeline where it is. */
+type Place = number | "unread" | "end" | "here";
+
+export interface Contents {
+  view: View;
+  /** What the view had when the page was rendered, and of that what has a row. */
+  all: readonly Shown[];
+  messages: Shown[];
+  /** Rises when the user sends something, which brings the end into view. */
+  sends: number;
+}
+
+export function usePosition(conversation: Conversation, { view, all, messages, sends }: Contents) {
   const session = useSession();
-  const { info, unread } = conversation;
+  const reading = useReading(conversation);
   const box = useRef<HTMLDivElement>(null);
   const keeper = useMemo(() => new ScrollKeeper(), []);
   const [atEnd, setAtEnd] = useState(true);
-  const find = (selector: string) => box.current!.querySelector<HTMLElement>(selector);
-  useLayoutEffect(() => keeper.attach(box.current!), []);
-  useLayoutEffect(() => keeper.restore());
-
-  // The unread line is set once, by the first message that arrived out of sight.
-  const readBefore = useRef<number>();
-  if (unread > 0 && (document.hidden || !atEnd))
-    readBefore.current ??= info!.read;
-
-  const { value: ready = false } = useLoad(async () => {
-    await view.loaded;
-    if (conversation.unread > 0) {
-      const { read, head } = conversation.info!;
-      readBefore.current = read;
-      await view.reach(Math.max(read + 1, head - maxLoadedAtOnce)).catch(() => false);
-    }
-    return true;
-  });
+  useLayoutEffect(() => keeper.attach(box.current!, () => latestLook.current()), []);
   useLayoutEffect(() => {
-    if (ready && find(".unread-line"))
-      keeper.show(find(".unread-line"));
-  }, [ready]);
+    keeper.hasEnd = view.atEnd;
+    keeper.restore();
+  });
 
-  // A seq in the address is a jump. It is then removed, so the same link works again.
-  const wanted = ready ? route().seq : 0;
-  const [marked, setMarked] = useState(0);
-  const { value: jump } = useLoad(async () => {
-    const isFar = wanted < (messages[0]?.seq ?? 0) - maxLoadedAtOnce;
-    if (wanted && !isFar)
-      await view.reach(wanted).catch(() => false);
-    return { seq: wanted, isFar };
+  // The unread line is set by the first message that arrived out of sight, and stays while the user reads on.
+  const readBefore = useRef<number>();
+  const wasCaughtUp = useRef(true);
+  const drawLine = () => {
+    readBefore.current = reading.cursor();
+    wasCaughtUp.current = false;
+  };
+  if (conversation.unread === 0)
+    wasCaughtUp.current = true;
+  else if (wasCaughtUp.current && (!isAttended() || !atEnd || reading.hasSkipped))
+    drawLine();
+
+  // While the window moves, rows pass through the page that nobody sees.
+  const move = useRef<{ place: Place }>();
+  const [arrival, setArrival] = useState<{ place: Place }>();
+  const isStill = () => arrival !== undefined && arrival === move.current;
+  const go = async (place: Place) => {
+    const goal = move.current = { place };
+    if (place === "unread")
+      drawLine();
+    if (place !== "here" && !(place === "end" && view.atEnd)) {
+      const seq = place === "unread" ? reading.cursor() + 1 : place === "end" ? undefined : place;
+      await view.jump(seq).catch(() => false);
+    }
+    if (goal === move.current)
+      setArrival(goal);
+  };
+  useLayoutEffect(() => {
+    const { place = "here" } = arrival ?? {};
+    if (place === "end")
+      keeper.show();
+    else if (place === "unread")
+      keeper.show(box.current!.querySelector<HTMLElement>(".unread-line") ?? rowFrom(readBefore.current! + 1));
+    else if (place !== "here")
+      showMessage(place);
+  }, [arrival]);
+  const rowFrom = (seq: number) => keeper.rows().find(row => Number(row.dataset.seq) >= seq);
+  const showMessage = (seq: number) => {
+    const row = rowFrom(seq);
+    if (row?.dataset.seq !== `${seq}`)
+      toast(t(session.online ? "error_unknown_message" : "error_offline"));
+    else
+      row.focus({ preventScroll: true });
+    keeper.show(row);
+    if (route().seq === seq) // The same link then works again.
+      navigate(chatPath(conversation), "replaceState");
+  };
+
+  const wanted = route().seq;
+  useEffect(() => {
+    if (wanted)
+      void go(wanted);
+    else
+      void view.loaded.then(() => move.current ? undefined : go(conversation.unread > 0 ? "unread" : "here"));
   }, [wanted]);
   useLayoutEffect(() => {
-    if (!jump?.seq)
+    if (sends > 0)
+      void go("end");
+  }, [sends]);
+
+  const look = () => {
+    if (!box.current)
       return;
-    const row = find(`[data-seq="${jump.seq}"]`);
-    if (row)
-      keeper.show(row);
-    else if (jump.isFar)
-      openContext(conversation, jump.seq);
-    else
-      toast(t("error_unknown_message"));
-    row?.focus({ preventScroll: true });
-    setMarked(jump.seq);
-    navigate(chatPath(conversation), "replaceState");
-  }, [jump]);
+    keeper.scrolled();
+    setAtEnd(keeper.follows);
+    const { range } = view;
+    const [top, bottom] = keeper.onScreen;
+    if (!isStill() || !range || view.get() !== all || top >= bottom)
+      return;
+    const [above, below] = [messages.slice(0, top), messages.slice(bottom)];
+    reading.look({ above, below, range });
+    const stored = messages.filter(item => item.seq > 0).length;
+    if (stored > Math.max(maxRows, bottom - top + 2 * keptRows) && conversation.info?.kind !== "live")
+      view.narrow(above.at(-keptRows)?.seq ?? 0, below[keptRows - 1]?.seq || undefined);
+  };
+  const latestLook = useRef(look);
+  latestLook.current = look;
+  useEffect(look);
 
-  // What the user sends brings the end into view.
-  const sending = messages.at(-1)?.waiting?.key;
-  useLayoutEffect(() => {
-    if (sending)
-      keeper.show();
-  }, [sending]);
-
-  const markRead = useMemo(() => throttle(150, () => {
-    if (box.current && !document.hidden && session.online && conversation.unread > 0)
-      inBackground(conversation.read(keeper.follows ? undefined : keeper.lastSeenSeq));
-  }), []);
   const loading = useRef(false);
-  const loadOlder = async () => {
+  const loadAtEdges = async () => {
+    if (loading.current || !isStill())
+      return;
     loading.current = true;
+    const loadPage = async () =>
+      (keeper.isNearTop && await view.older()) || (keeper.isNearBottom && await view.newer());
     // A page may have nothing to show, as when it holds only reactions.
-    while (box.current && keeper.isNearTop && await view.older().catch(() => false))
+    while (box.current && await loadPage().catch(() => false))
       await new Promise(requestAnimationFrame);
     loading.current = false;
   };
-  const update = () => {
-    setAtEnd(keeper.follows);
-    if (!ready)
-      return;
-    markRead();
-    if (!loading.current)
-      void loadOlder();
-  };
-  useEffect(update, [ready, unread, document.hidden, session.online]);
+  useEffect(() => void loadAtEdges(), [arrival, session.online]);
 
+  // The line belongs before the first unread message, which a window further on does not have.
+  const hasLine = (view.range?.[0] ?? 0) <= (readBefore.current ?? -Infinity) + 1;
   return {
-    box, ready, atEnd, marked, readBefore: readBefore.current ?? Infinity,
-    toEnd: () => keeper.show(),
+    box, atEnd,
+    moving: !isStill(),
+    marked: typeof arrival?.place === "number" ? arrival.place : 0,
+    readBefore: hasLine ? readBefore.current! : Infinity,
+    hasSkipped: reading.hasSkipped,
+    go: (place: Place) => void go(place),
     onScroll: () => {
-      keeper.scrolled();
-      update();
+      look();
+      void loadAtEdges();
     },
   };
 }

@@ -1,4 +1,6 @@
 const nearEndPixels = 40;
+/** A row is on the screen if so much of it is, or all of it. */
+const legiblePixels = 40;
 
 const bottomOf = (row: HTMLElement) => row.offsetTop + row.offsetHeight;
 
@@ -8,6 +10,8 @@ const bottomOf = (row: HTMLElement) => row.offsetTop + row.offsetHeight;
  */
 export class ScrollKeeper {
   follows = true;
+  /** The last row is the last message of the conversation. */
+  hasEnd = true;
   #box!: HTMLElement;
   #anchor: HTMLElement | undefined;
   #anchorBottom = 0;
@@ -15,9 +19,12 @@ export class ScrollKeeper {
   #end = 0;
 
   /** Observes the sizes until the result is called. */
-  attach(box: HTMLElement): () => void {
+  attach(box: HTMLElement, resized: () => void): () => void {
     this.#box = box;
-    const observer = new ResizeObserver(() => this.restore());
+    const observer = new ResizeObserver(() => {
+      this.restore();
+      resized();
+    });
     observer.observe(box);
     observer.observe(box.querySelector("ol")!);
     return () => observer.disconnect();
@@ -27,10 +34,22 @@ export class ScrollKeeper {
     return this.#box.scrollTop < this.#box.clientHeight;
   }
 
-  /** Of the last message that has come into view. */
-  get lastSeenSeq(): number {
-    const end = this.#box.scrollTop + this.#box.clientHeight;
-    return Number(this.#rows().filter(row => row.offsetTop < end).at(-1)?.dataset.seq ?? 0);
+  get isNearBottom(): boolean {
+    return this.#box.scrollHeight - this.#box.scrollTop < 2 * this.#box.clientHeight;
+  }
+
+  /** The index of the first row on the screen, and that of the first row below it. */
+  get onScreen(): [top: number, bottom: number] {
+    const { scrollTop, clientHeight } = this.#box;
+    const rows = this.rows();
+    const startsAbove = (row: HTMLElement) =>
+      Math.min(row.offsetTop + legiblePixels, bottomOf(row)) <= scrollTop + clientHeight + 1;
+    return [rows.filter(row => bottomOf(row) <= scrollTop).length, rows.filter(startsAbove).length];
+  }
+
+  /** One for each message. */
+  rows(): HTMLElement[] {
+    return [...this.#box.querySelectorAll<HTMLElement>("[data-seq]")];
   }
 
   /** Call it on each scroll event. */
@@ -43,12 +62,13 @@ export class ScrollKeeper {
   restore(): void {
     const box = this.#box;
     const anchor = this.#anchor;
-    const movedUp = box.scrollTop < this.#top - 1 && box.scrollTop + box.clientHeight < box.scrollHeight - 1;
+    const isLower = box.scrollTop < this.#top - 1;
+    const atBottom = box.scrollTop + box.clientHeight >= box.scrollHeight - 1;
     const shift = anchor?.isConnected ? bottomOf(anchor) - this.#anchorBottom : 0;
-    if (movedUp)
+    if ((isLower && !atBottom) || !this.hasEnd)
       this.follows = this.#isNearEnd;
-    if (!this.follows && shift !== 0)
-      box.scrollTop += shift;
+    if (!this.follows && shift !== 0) // When rows go, the browser may have lowered the position already.
+      box.scrollTop = (isLower && atBottom ? this.#top : box.scrollTop) + shift;
     else if (this.follows && this.#end !== box.scrollHeight - box.clientHeight)
       box.scrollTop = box.scrollHeight;
     this.#remember();
@@ -62,18 +82,14 @@ export class ScrollKeeper {
   }
 
   get #isNearEnd(): boolean {
-    return this.#box.scrollTop + this.#box.clientHeight > this.#box.scrollHeight - nearEndPixels;
+    return this.hasEnd && this.#box.scrollTop + this.#box.clientHeight > this.#box.scrollHeight - nearEndPixels;
   }
 
   /** Measures the lower edge, because a row loses its author line when an older message joins its group. */
   #remember(): void {
     this.#top = this.#box.scrollTop;
     this.#end = this.#box.scrollHeight - this.#box.clientHeight;
-    this.#anchor = this.#rows().find(row => bottomOf(row) > this.#top);
+    this.#anchor = this.rows().find(row => bottomOf(row) > this.#top);
     this.#anchorBottom = this.#anchor ? bottomOf(this.#anchor) : 0;
-  }
-
-  #rows(): HTMLElement[] {
-    return [...this.#box.querySelectorAll<HTMLElement>("[data-seq]")];
   }
 }

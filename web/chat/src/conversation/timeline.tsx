@@ -1,23 +1,22 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
 
-import type { Shown, View } from "../client.js";
+import type { Shown } from "../client.js";
 import { focusComposer, type Task } from "../composer/composer.js";
 import { MessageRow } from "../message/row.js";
 import type { Room } from "../state/room.js";
 import { useSession } from "../state/session.js";
 import { dayName, dayOf } from "../texts/format.js";
 import { locale, t } from "../texts/index.js";
-import { Empty } from "../ui/controls.js";
+import { Button, Empty } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
 import { moveFocus } from "../ui/keyboard.js";
+import { attempt } from "../ui/overlays.js";
 import { GrowingRows } from "./growing.js";
-import { usePosition } from "./position.js";
+import { usePosition, type Contents } from "./position.js";
 
-interface Props {
+interface Props extends Contents {
   room: Room;
-  view: View;
-  messages: Shown[];
   /** Missing where the user cannot write. */
   begin?: (task: Task) => void;
 }
@@ -29,10 +28,11 @@ function continues(before: Shown | undefined, message: Shown): boolean {
 }
 
 /** The list is one stop for the Tab key. Arrows go from message to message. */
-export function Timeline({ room, view, messages, begin }: Props) {
+export function Timeline({ room, begin, ...contents }: Props) {
   const { chat, people } = useSession();
   const { conversation } = room;
-  const { box, ready, atEnd, marked, readBefore, toEnd, onScroll } = usePosition(conversation, view, messages);
+  const { messages } = contents;
+  const { box, moving, atEnd, marked, readBefore, hasSkipped, go, onScroll } = usePosition(conversation, contents);
   const [focusedKey, setFocusedKey] = useState("");
   const focused = messages.find(item => item.key === focusedKey);
   const firstUnread = messages
@@ -55,14 +55,20 @@ export function Timeline({ room, view, messages, begin }: Props) {
   });
   return (
     <div class="timeline">
+      {hasSkipped && <div class="skipped">
+        <button class="button" onClick={() => { go("unread"); focusComposer(); }}>
+          <Icon name="up" />{t("unreadCount", conversation.unread)}
+        </button>
+        <Button label={t("markRead")} action={() => { attempt(conversation.read()); focusComposer(); }} />
+      </div>}
       <div class="scroller" ref={box} onScroll={onScroll}>
-        {ready && messages.length === 0 && <Empty text={t("noMessages")} />}
-        <ol aria-label={t("messages")} aria-busy={!ready} class={conversation.peer ? "" : "with-authors"}
+        {!moving && messages.length === 0 && <Empty text={t("noMessages")} />}
+        <ol aria-label={t("messages")} aria-busy={moving} class={conversation.peer ? "" : "with-authors"}
           onKeyDown={event => event.key === "Escape" ? focusComposer() : moveFocus(event, "[data-seq]")}>
-          {rows}<GrowingRows conversation={conversation} />
+          {rows}{contents.view.atEnd && <GrowingRows conversation={conversation} />}
         </ol>
       </div>
-      {!atEnd && <button class="button to-end" onClick={() => { toEnd(); focusComposer(); }}>
+      {!atEnd && <button class="button to-end" onClick={() => { go("end"); focusComposer(); }}>
         {conversation.unread > 0 ? t("newCount", conversation.unread) : t("toLatest")}<Icon name="down" />
       </button>}
     </div>

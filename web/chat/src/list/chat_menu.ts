@@ -7,7 +7,7 @@ import { t } from "../texts/index.js";
 import { openMenu, openMuteMenu, type MenuItem, type Point } from "../ui/menu.js";
 import { attempt } from "../ui/overlays.js";
 
-export function openChatMenu(at: Point, session: Session, conversation: Conversation): void {
+export function openChatMenu(at: Point, session: Session, conversation: Conversation, first: MenuItem[] = []): void {
   const { info, peer } = conversation;
   const change = (what: Parameters<Conversation["change"]>[0]) => attempt(conversation.change(what));
   const items: MenuItem[] = !info ? [] : [
@@ -17,6 +17,6 @@ export function openChatMenu(at: Point, session: Session, conversation: Conversa
       : ["mute", t("mute"), () => openMuteMenu(at, until => change({ muted_until: until }))],
     [info.hidden ? "eye" : "hide", t(info.hidden ? "unhideChat" : "hideChat"), () => change({ hidden: !info.hidden })],
   ];
-  openMenu(at, [...items, ...peer ? contactItems(session, peer)
+  openMenu(at, [...first, ...items, ...peer ? contactItems(session, peer)
     : [reportItem("reportRoom", (reason, text) => conversation.report(reason, { text }))]]);
 }

@@ -19,7 +19,7 @@ export function ChatRow({ conversation, isOpen, isTabStop }:
   const session = useSession();
   const { pinned, active, unread, mentions } = conversation.info!;
   const muted = isMuted(conversation.info);
-  const draft = isOpen ? "" : session.draft(conversation).trim().slice(0, previewLength);
+  const draft = isOpen ? "" : session.drafts.get(conversation.id).trim().slice(0, previewLength);
   return (
     <li>
       <a class="row" href={chatPath(conversation)} aria-current={isOpen} tabIndex={isTabStop ? 0 : -1}

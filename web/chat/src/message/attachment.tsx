@@ -37,7 +37,12 @@ export function Attachment({ file, tabIndex }: { file: FileRef; tabIndex?: numbe
 
 /** The frame has its final size before the picture loads. A picture of unknown size is fitted into a fixed frame. */
 function Picture({ file, tabIndex, onError }: { file: FileRef; tabIndex?: number; onError: () => void }) {
+  const { pictures } = useSession();
   const [loaded, setLoaded] = useState(false);
+  const onLoad = () => {
+    pictures.keep(file.url!, file.size);
+    setLoaded(true);
+  };
   const sides = [file.width || maxSide, file.height || maxSide * 0.75];
   const scale = Math.min(1, maxSide / Math.max(...sides));
   const [width, height] = sides.map(side => Math.max(minSide, Math.round(side * scale)));
@@ -45,7 +50,7 @@ function Picture({ file, tabIndex, onError }: { file: FileRef; tabIndex?: number
   return (
     <button class="picture" style={{ width: `${width}px`, aspectRatio: `${width}/${height}`, backgroundImage }}
       aria-label={file.name} tabIndex={tabIndex} onClick={() => file.url && openOverlay(() => <Viewer file={file} />)}>
-      {file.url && <img loading="lazy" src={file.url} alt="" onLoad={() => setLoaded(true)} onError={onError} />}
+      {file.url && <img loading="lazy" src={file.url} alt="" onLoad={onLoad} onError={onError} />}
     </button>
   );
 }

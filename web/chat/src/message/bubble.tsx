@@ -6,7 +6,7 @@ import { chatPath } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { clock } from "../texts/format.js";
 import { errorText, t } from "../texts/index.js";
-import { summary } from "../texts/summary.js";
+import { contentText, summary } from "../texts/summary.js";
 import { useLoad } from "../ui/hooks.js";
 import { Icon } from "../ui/icon.js";
 import { Attachment } from "./attachment.js";
@@ -37,11 +37,13 @@ export function Bubble(props: MessageProps & { quoted: Shown | undefined }) {
   const { people: { nameOf } } = useSession();
   const { message, tabIndex } = props;
   const { file, location, forwarded } = message;
-  const text = summary(message, nameOf);
+  const text = contentText(message, nameOf);
   const state = stateOf(message);
   return (
     <div class="bubble">
-      {forwarded && <small class="forwarded"><Icon name="forward" />{t("forwardedFrom", nameOf(forwarded))}</small>}
+      {forwarded && <small class="forwarded">
+        <Icon name="forward" />{forwarded === message.sender ? t("forwarded") : t("forwardedFrom", nameOf(forwarded))}
+      </small>}
       {message.reply_to && <Quote {...props} />}
       {file ? <Attachment file={file} tabIndex={tabIndex} />
         : location ? <a href={`geo:${location.latitude},${location.longitude}`} tabIndex={tabIndex}>{text}</a>

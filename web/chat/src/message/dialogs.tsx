@@ -1,8 +1,7 @@
-// More about one message: its earlier versions, its neighbours, and its readers.
+// More about one message: its earlier versions and its readers.
 
 import { h } from "preact";
 
-import type { Chat, Conversation, Message } from "../client.js";
 import { PersonRow } from "../people/avatar.js";
 import { useSession } from "../state/session.js";
 import { dateAndTime } from "../texts/format.js";
@@ -16,29 +15,18 @@ import { openOverlay } from "../ui/overlays.js";
 import type { MessageProps } from "./bubble.js";
 import { RichText } from "./rich_text.js";
 
-const contextBefore = 4;
-const contextAfter = 12;
-
-export function openVersions({ conversation, message }: MessageProps): void {
-  openOverlay(() =>
-    <Excerpt title={t("versions")} current={message.edited} load={() => conversation.versions(message.seq)} />);
+export function openVersions(props: MessageProps): void {
+  openOverlay(() => <Versions {...props} />);
 }
 
-export function openContext({ id }: Conversation, seq: number): void {
-  const range = { conversation: id, from: Math.max(1, seq - contextBefore), to: seq + contextAfter };
-  openOverlay(() => <Excerpt title={t("earlierMessage")} current={seq} load={async chat =>
-    (await chat.pages<Message>("history", "messages", range)).filter(message => message.type === "message")} />);
-}
-
-function Excerpt({ title, current, load }:
-  { title: string; current?: number; load: (chat: Chat) => Promise<Message[]> }) {
-  const { chat, people: { nameOf } } = useSession();
-  const { value: messages, error } = useLoad(() => load(chat));
+function Versions({ conversation, message: { seq, edited } }: MessageProps) {
+  const { people: { nameOf } } = useSession();
+  const { value: messages, error } = useLoad(() => conversation.versions(seq));
   return (
-    <Dialog title={title}>
+    <Dialog title={t("versions")}>
       <ErrorLine error={messages?.length === 0 ? { code: "unknown_message" } : error} />
       <ol class="stack">
-        {messages?.map(message => <li key={message.seq} class="version" aria-current={message.seq === current}>
+        {messages?.map(message => <li key={message.seq} class="version" aria-current={message.seq === edited}>
           <small>{nameOf(message.sender)} · {dateAndTime(message.time)}</small>
           <RichText text={summary(message, nameOf)} />
         </li>)}

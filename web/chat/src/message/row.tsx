@@ -31,7 +31,7 @@ interface Props {
   begin?: (task: Task) => void;
 }
 
-/** A timeline may have thousands of rows, so a row renders only when its props change. */
+/** A timeline has up to some hundred rows, so a row renders only when its props change. */
 export class MessageRow extends Component<Props> {
   override shouldComponentUpdate(next: Props): boolean {
     return (Object.keys(next) as (keyof Props)[]).some(name => next[name] !== this.props[name]);

@@ -12,13 +12,14 @@ export function hueOf(name: string) {
 const initial = (title: string) => [...title][0]?.toUpperCase();
 
 export function Avatar({ user, withPresence = false }: { user: string; withPresence?: boolean }) {
-  const { chat, people } = useSession();
+  const { chat, people, pictures } = useSession();
   const url = people.profile(user)?.avatar_url;
   const state = withPresence && people.presence.get(user)?.state;
   return (
     <span class="avatar" style={hueOf(user)}>
       <span aria-hidden="true" data-initial={initial(people.nameOf(user))} />
-      {url && <img key={url} src={chat.link(url)} alt="" onError={event => event.currentTarget.hidden = true} />}
+      {url && <img key={url} src={chat.link(url)} alt="" onLoad={() => pictures.keep(chat.link(url))}
+        onError={event => event.currentTarget.hidden = true} />}
       {state && state !== "offline" && <i class={state} role="img" aria-label={t(state)} />}
     </span>
   );

@@ -1,16 +1,12 @@
-// Banning people, one by one or a whole wave of newcomers.
-
 import { h } from "preact";
-import { useState } from "preact/hooks";
 
 import type { Room } from "../state/room.js";
-import { duration, listOf, secondsOptions } from "../texts/format.js";
+import { listOf, secondsOptions } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Select } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
-import { ErrorLine, Field, Form, type FormValue } from "../ui/form.js";
-import { useLoad } from "../ui/hooks.js";
-import { openOverlay, toast, useClose } from "../ui/overlays.js";
+import { Field, Form, type FormValue } from "../ui/form.js";
+import { openOverlay, useClose } from "../ui/overlays.js";
 
 const [hour, day] = [3600, 86_400];
 
@@ -35,27 +31,6 @@ function Ban({ room, names }: { room: Room; names: string[] }) {
           options={secondsOptions("forEver", [hour, day, 7 * day, 30 * day])} />
         <Select name="wipe" label={t("wipe")} options={secondsOptions("nothing", [hour, day, 7 * day, 365 * day])} />
         <Field name="reason" label={t("reason")} hint={t("banReasonHint")} />
-      </Form>
-    </Dialog>
-  );
-}
-
-export function Wave({ room }: { room: Room }) {
-  const close = useClose();
-  const [seconds, setSeconds] = useState(600);
-  const { value: names, error } = useLoad(() => room.cameWithin(seconds), [seconds, room.version]);
-  const submit = async () => {
-    toast(t("waveEnded", await room.endWave(seconds)));
-    close();
-  };
-  return (
-    <Dialog title={t("endWave")}>
-      <p>{t("waveWarning")}</p>
-      <Form button={t("endWave")} danger submit={submit}>
-        <Select label={t("cameWithin")} value={seconds} change={setSeconds}
-          options={[300, 600, 1800, hour, 6 * hour].map(value => [value, duration(value)])} />
-        <ErrorLine error={error} />
-        <p role="status">{names && t("waveCount", names.length)}</p>
       </Form>
     </Dialog>
   );

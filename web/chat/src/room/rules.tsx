@@ -8,7 +8,7 @@ import { Button, Checkbox, Select } from "../ui/controls.js";
 import { confirmAction } from "../ui/dialog.js";
 import { Field, Form, type FormValue } from "../ui/form.js";
 import { attempt, closeOverlays, openOverlay, toast } from "../ui/overlays.js";
-import { Wave } from "./bans.js";
+import { Wave } from "./wave.js";
 
 const roles: Role[] = ["member", "admin", "owner"];
 

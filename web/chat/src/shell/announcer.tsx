@@ -2,6 +2,7 @@ import { h } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 
 import type { Conversation } from "../client.js";
+import { isAttended } from "../state/attention.js";
 import { isMuted } from "../state/chat_list.js";
 import { openChat } from "../state/route.js";
 import { useSession } from "../state/session.js";
@@ -20,7 +21,7 @@ export function Announcer({ open }: { open: Conversation | undefined }) {
     const { sender, seq } = message;
     const conversation = chat.conversation(message.conversation);
     const { info, peer, title } = conversation;
-    const inSight = conversation === open && !document.hidden;
+    const inSight = conversation === open && isAttended();
     const wanted = !isMuted(info) && seq > (info?.read ?? 0); // Live messages have no seq.
     if (sender === chat.user || session.people.isBlocked(sender) || !(inSight || wanted))
       return;

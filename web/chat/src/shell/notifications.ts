@@ -1,5 +1,6 @@
 // Signals outside the page: the tab's title and icon, notifications, sound.
 
+import { isAttended } from "../state/attention.js";
 import { preferences, setPreference } from "../state/preferences.js";
 import { pageError } from "../texts/index.js";
 import { icons } from "../ui/icon.js";
@@ -28,7 +29,7 @@ export async function enableNotifications(): Promise<void> {
 }
 
 export function notify(title: string, options: NotificationOptions, open: () => void): void {
-  if (!document.hidden || !notificationsEnabled())
+  if (isAttended() || !notificationsEnabled())
     return;
   try {
     const notification = new Notification(title, { ...options, silent: true });

@@ -115,12 +115,12 @@ class Account {
 
   #forgetUser(): void {
     storage.set("user", "");
-    storage.removeAll("draft ");
+    this.session?.drafts.delete();
   }
 }
 
 function open(options: Options): Chat {
-  return new Chat(location.origin, { ...options, label: deviceLabel() });
+  return new Chat(location.origin, { ...options, erasable: true, label: deviceLabel() });
 }
 
 /** As in "Firefox, Linux". The order matters: browsers name their ancestors, too. */

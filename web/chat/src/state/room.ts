@@ -4,8 +4,6 @@ import { redraw } from "./redraw.js";
 
 type Rules = Pick<MembersPage, "quiet" | "access" | "keep" | "inviters" | "slow" | "newcomers">;
 
-const namesPerRequest = 256;
-
 const ranks: Role[] = ["member", "admin", "owner"];
 
 export function rankOf(member: Member | undefined): number {
@@ -25,7 +23,7 @@ export class Room {
   #wantsAll = false;
   #loads = 0;
 
-  constructor(private readonly chat: Chat, readonly conversation: Conversation) {}
+  constructor(readonly chat: Chat, readonly conversation: Conversation) {}
 
   get isAdmin(): boolean {
     return rankOf(this.me) > 0 && !this.conversation.info?.last_seq;
@@ -77,30 +75,6 @@ export class Room {
     }
   }
 
-  /** The names of the plain members who came in the last so many seconds. */
-  async cameWithin(seconds: number): Promise<string[]> {
-    const start = (Date.now() - seconds * 1000) * 1000;
-    const names: string[] = [];
-    let page: string | undefined;
-    do {
-      const { members, next } = await this.#page({ which: "newest", limit: namesPerRequest, page });
-      const recent = members.filter(({ since = 0 }) => since >= start);
-      names.push(...recent.filter(member => rankOf(member) === 0).map(member => member.name));
-      page = recent.length === members.length ? next : undefined;
-    } while (page);
-    return names;
-  }
-
-  /** Closes the entrance, bans those who came lately, and recalls what they wrote. Returns their number. */
-  async endWave(seconds: number): Promise<number> {
-    if (this.details!.access !== "closed")
-      await this.change({ access: "closed" });
-    const names = await this.cameWithin(seconds);
-    for (let at = 0; at < names.length; at += namesPerRequest) // The extra minute covers the time that this takes.
-      await this.conversation.expel(names.slice(at, at + namesPerRequest), { wipe: seconds + 60 });
-    return names.length;
-  }
-
   /** A large room loads its first page only, until somebody searches the members. */
   async loadAllMembers(): Promise<void> {
     if (this.#wantsAll || !this.details?.next)
@@ -115,7 +89,7 @@ export class Room {
     return (await this.#page({ page, limit: 1 })).members.find(member => member.name === this.chat.user);
   }
 
-  #page(fields: { limit: number; page?: string; which?: "newest" }): Promise<MembersPage> {
+  #page(fields: { limit: number; page?: string }): Promise<MembersPage> {
     return this.chat.request<MembersPage>("members", { room: this.conversation.id, ...fields });
   }
 }

@@ -6,25 +6,29 @@ import { deletedName } from "../people/names.js";
 import { errorText, t } from "../texts/index.js";
 import { toast } from "../ui/overlays.js";
 import { ChatList } from "./chat_list.js";
+import { Drafts } from "./drafts.js";
 import { Invitations } from "./invitations.js";
+import { KeptPictures } from "./kept_pictures.js";
 import { People } from "./people.js";
 import { redraw } from "./redraw.js";
-import { storage } from "./storage.js";
 import { Uploads } from "./uploads.js";
 
 /** Everything that belongs to the user who is signed in. */
 export class Session {
   readonly list: ChatList;
   readonly people: People;
+  readonly drafts: Drafts;
   readonly uploads: Uploads;
   readonly invitations: Invitations;
   readonly growing: Growing;
+  readonly pictures = new KeptPictures();
   /** Logins that the user has not looked at yet, by device id. */
   readonly newDevices = new Map<string, Device>();
 
   constructor(readonly chat: Chat) {
     this.list = new ChatList(chat);
     this.people = new People(chat);
+    this.drafts = new Drafts(chat.user);
     this.uploads = new Uploads(chat);
     this.invitations = new Invitations(chat);
     this.growing = new Growing(chat);
@@ -59,14 +63,6 @@ export class Session {
   dismissNewDevices(): void {
     this.newDevices.clear();
     redraw();
-  }
-
-  draft({ id }: Conversation): string {
-    return storage.get(`draft ${this.chat.user} ${id}`);
-  }
-
-  saveDraft({ id }: Conversation, text: string): void {
-    storage.set(`draft ${this.chat.user} ${id}`, text);
   }
 }
 

@@ -28,11 +28,15 @@ export const storage = {
     } catch { /* The value stays in memory. */ }
   },
 
-  removeAll(keyStart: string): void {
+  /** Removes the values whose keys begin so, and returns them by the rest of their key. */
+  takeAll(keyStart: string): Map<string, string> {
     const keys = [...unsaved.keys()];
     try {
       keys.push(...Object.keys(localStorage).map(key => key.slice(prefix.length)));
     } catch { /* Nothing was stored. */ }
-    keys.filter(key => key.startsWith(keyStart)).forEach(key => this.set(key, ""));
+    const found = keys.filter(key => key.startsWith(keyStart) && this.get(key));
+    const values = new Map(found.map(key => [key.slice(keyStart.length), this.get(key)]));
+    found.forEach(key => this.set(key, ""));
+    return values;
   },
 };

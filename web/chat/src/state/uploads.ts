@@ -1,4 +1,5 @@
-import type { Chat, Content, Conversation } from "../client.js";
+import type { Chat, Conversation } from "../client.js";
+import { withoutMetadata } from "../photos/strip.js";
 import { measurePicture } from "../ui/pictures.js";
 import { inBackground } from "./background.js";
 import { redraw } from "./redraw.js";
@@ -13,6 +14,12 @@ export interface Upload {
   controller: AbortController;
 }
 
+interface Options {
+  reply_to?: number;
+  /** Photos keep their metadata. */
+  original?: boolean;
+}
+
 /** Files on their way to the node. They go one at a time, and go on when the user opens another chat. */
 export class Uploads {
   readonly all = new Set<Upload>();
@@ -21,10 +28,12 @@ export class Uploads {
 
   constructor(private readonly chat: Chat) {}
 
-  add(conversation: Conversation, file: File, content: Content): void {
-    const upload = { id: ++this.#lastId, conversation, file, progress: 0, controller: new AbortController() };
-    this.all.add(upload);
-    this.#queue = this.#queue.then(() => this.#send(upload, content));
+  add(conversation: Conversation, files: File[], options: Options): void {
+    for (const file of files) {
+      const upload = { id: ++this.#lastId, conversation, file, progress: 0, controller: new AbortController() };
+      this.all.add(upload);
+      this.#queue = this.#queue.then(() => this.#send(upload, options));
+    }
     redraw();
   }
 
@@ -38,20 +47,19 @@ export class Uploads {
     this.all.forEach(upload => this.cancel(upload));
   }
 
-  async #send(upload: Upload, content: Content): Promise<void> {
-    const { conversation, file, controller: { signal } } = upload;
+  async #send(upload: Upload, { reply_to, original }: Options): Promise<void> {
+    const { conversation, controller: { signal } } = upload;
     const onProgress = (fraction: number) => {
       upload.progress = fraction;
       redraw();
     };
     try {
+      const file = original ? upload.file : await withoutMetadata(upload.file);
       const [picture, stored] = await Promise.all([
         measurePicture(file), this.chat.upload(file, { signal, onProgress }),
       ]);
       signal.throwIfAborted();
-      // A type has at most 64 bytes on the wire, and those of office documents are longer.
-      const type = file.type.length > 64 ? "application/octet-stream" : file.type;
-      inBackground(conversation.send({ ...content, file: { ...stored, type, ...picture } }));
+      inBackground(conversation.send({ reply_to, file: { ...stored, ...picture } }));
       this.all.delete(upload);
     } catch (error) {
       upload.error = error;

@@ -150,6 +150,7 @@ export const en = {
   editing: "Editing",
   replyingTo: "Replying to {0}",
   attach: "Send files",
+  sendOriginals: "Send originals, with location data",
   dropFiles: "Drop files to send them",
   noLiveFiles: "Live rooms do not take files.",
   emoji: "Emoji",
@@ -221,8 +222,10 @@ export const en = {
   inviters_owner: "The owner",
   closeEntrance: "Close the entrance",
   endWave: "End a wave of spam",
-  waveWarning: "Closes the entrance, bans the members who came lately, and removes what they wrote. Admins "
-    + "stay. Links still let people in until you revoke them.",
+  waveWarning: "Closes the entrance, bans the people who are ticked, and removes what they wrote. Links still let "
+    + "people in until you revoke them.",
+  addedBy: "added by {0}",
+  waveGoesOn: "More people have come meanwhile.",
   cameWithin: "Joined in the last",
   waveCount: { one: "{0} member would be banned.", other: "{0} members would be banned." },
   waveEnded: { one: "{0} member was banned.", other: "{0} members were banned." },
@@ -385,6 +388,8 @@ export const en = {
   error_bad_name: "A name has up to 64 letters a to z, digits, dots, dashes and underscores.",
   error_bad_password: "A password has 8 to 256 characters.",
   error_bad_picture: "This file is not a picture that the browser can read.",
+  error_damaged_photo: "This photo is damaged, so its location data cannot be removed. The options of the chat can "
+    + "send the original.",
   error_bad_text: "The text is empty or not valid.",
   error_banned: "This account is banned from the room.",
   error_blocked: "You have blocked this person.",

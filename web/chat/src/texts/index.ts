@@ -57,6 +57,6 @@ export function errorText(error: unknown): string {
 }
 
 /** An error of the page itself, which has a text like those of the node. */
-export function pageError(code: "bad_picture" | "no_permission"): Error {
+export function pageError(code: "bad_picture" | "damaged_photo" | "no_permission"): Error {
   return Object.assign(new Error(code), { code });
 }

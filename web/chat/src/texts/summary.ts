@@ -8,7 +8,13 @@ type NameOf = (user: string) => string;
 
 const namesShown = 5;
 
+/** A forwarded text is labelled, because it stands beside the name of somebody who may not have written it. */
 export function summary(message: Message, nameOf: NameOf): string {
+  const text = contentText(message, nameOf);
+  return "forwarded" in message && message.forwarded ? t("authorAndText", t("forwarded"), text) : text;
+}
+
+export function contentText(message: Message, nameOf: NameOf): string {
   if (message.type === "event")
     return describeEvent(message, nameOf);
   if (message.type === "tombstone")

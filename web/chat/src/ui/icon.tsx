@@ -40,6 +40,7 @@ export const icons = {
   shield: "m12 3 8 3c0 8-2 12-8 15-6-3-8-7-8-15z",
   smile: `${ring}M9 10v.1M15 10v.1M8.5 14.5q3.5 3 7 0`,
   trash: "M4 7h16M9 7V4h6v3M6 7l1 13h10l1-13",
+  up: "m5 15 7-7 7 7",
 };
 
 export type IconName = keyof typeof icons;

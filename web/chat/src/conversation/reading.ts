@@ -1,0 +1,43 @@
+// Moves the read cursor over the messages that were on the screen.
+
+import { useMemo, useState } from "preact/hooks";
+
+import type { Conversation, Shown } from "../client.js";
+import { isAttended } from "../state/attention.js";
+import { inBackground, throttle } from "../state/background.js";
+import { useSession } from "../state/session.js";
+import { Seen } from "./seen.js";
+
+/** The messages of the window, split at the edges of the screen, and the seqs that the window covers. */
+export interface Sight {
+  above: Shown[];
+  below: Shown[];
+  range: [first: number, last: number];
+}
+
+export function useReading(conversation: Conversation) {
+  const session = useSession();
+  const seen = useMemo(() => new Seen(), []);
+  const [isPastGap, setPastGap] = useState(false);
+  const cursor = () => seen.cursorFrom(conversation.info?.read ?? 0);
+  const markRead = useMemo(() => throttle(150, () => {
+    if (session.online && conversation.unread > 0)
+      inBackground(conversation.read(cursor()));
+  }), []);
+
+  return {
+    /** The seq up to which the user has read, which the node may not have yet. */
+    cursor,
+    /** Unread messages lie above the screen. */
+    hasSkipped: isPastGap && conversation.unread > 0,
+    look({ above, below, range: [first, last] }: Sight): void {
+      const after = above.filter(item => item.type === "message" && item.seq > 0).at(-1)?.seq ?? first - 1;
+      const upTo = (below.find(item => item.seq > 0)?.seq ?? last + 1) - 1;
+      if (isAttended() && after < upTo) {
+        seen.add(after, upTo);
+        markRead();
+      }
+      setPastGap(cursor() < after);
+    },
+  };
+}

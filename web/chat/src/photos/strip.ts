@@ -1,0 +1,30 @@
+// Removes what a photo tells besides its picture: position, time, camera and comments. The picture is not encoded
+// again, and keeps its orientation and its colour profile.
+
+import { pageError } from "../texts/index.js";
+import { textAt, type Bytes } from "./bytes.js";
+import { stripGif, stripJpeg, stripPng, stripWebp } from "./formats.js";
+import { stripHeif } from "./heif.js";
+
+/** By the first bytes of a file, because its name and type may be wrong. */
+const formats: [start: RegExp, strip: (bytes: Bytes) => Bytes[]][] = [
+  [/^\xff\xd8\xff/, stripJpeg],
+  [/^\x89PNG/, stripPng],
+  [/^RIFF.{4}WEBP/s, stripWebp],
+  [/^GIF8[79]a/, stripGif],
+  [/^.{4}ftyp(.{4})*(avi[fs]|hei[cx]|mif1)/s, stripHeif],
+];
+
+/** Returns other files as they are. Rejects a damaged photo, in which a position might remain. */
+export async function withoutMetadata(file: File): Promise<File> {
+  const start = textAt(new Uint8Array(await file.slice(0, 32).arrayBuffer()), 0, 32);
+  const [, strip] = formats.find(([pattern]) => pattern.test(start)) ?? [];
+  if (!strip)
+    return file;
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  try {
+    return new File(strip(bytes), file.name, { type: file.type });
+  } catch {
+    throw pageError("damaged_photo");
+  }
+}

@@ -1,0 +1,161 @@
+// The timeline as a window on a long conversation, and what counts as read.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import type { Conversation } from "../../client/src/index.js";
+import { suite } from "../../test/suite.js";
+import { becomes, until } from "../../test/wait.js";
+import { Fixture, times } from "./fixture.js";
+import type { Visitor } from "./visitor.js";
+
+const fixture = await Fixture.start();
+
+const maxRows = 300;
+const pageRows = 50;
+
+/** The seqs of all rows in the page, and of those on the screen. */
+const rowsOf = ({ page }: Visitor) => page.locator(".timeline .scroller").evaluate(box => {
+  const { top, bottom } = box.getBoundingClientRect();
+  const rows = [...box.querySelectorAll<HTMLElement>("[data-seq]")];
+  const seqs = (some: HTMLElement[]) => some.map(row => Number(row.dataset.seq));
+  const shown =
+    rows.filter(row => row.getBoundingClientRect().bottom > top && row.getBoundingClientRect().top < bottom);
+  return { all: seqs(rows), shown: seqs(shown) };
+});
+
+/**
+ * Scrolls by most of a screen at a time until a message is on it. Returns the most rows that the page had, and the
+ * largest distance by which a row moved without being scrolled.
+ */
+const scrollTo = ({ page }: Visitor, seq: number, direction: 1 | -1) =>
+  page.locator(".timeline .scroller").evaluate(async (box, [seq, direction]) => {
+    const frame = () => new Promise(requestAnimationFrame);
+    const rows = () => [...box.querySelectorAll<HTMLElement>("[data-seq]")];
+    const bottomOf = (row: Element) => row.getBoundingClientRect().bottom;
+    const shown = () => rows().filter(row => bottomOf(row) > box.getBoundingClientRect().top + 20
+      && bottomOf(row) <= bottomOf(box) + 1);
+    let [mostRows, jump] = [0, 0];
+    while (!shown().some(row => row.dataset.seq === `${seq}`)) {
+      box.scrollTop += direction * box.clientHeight * 0.8;
+      const row = shown()[0]!;
+      const place = bottomOf(row);
+      await frame().then(frame);
+      jump = Math.max(jump, Math.abs(bottomOf(row) - place));
+      mostRows = Math.max(mostRows, rows().length);
+    }
+    return { mostRows, jump };
+  }, [seq, direction] as const);
+
+/** How far the node says that the other member has read. */
+async function readBy({ name }: Visitor, conversation: Conversation): Promise<number> {
+  return (await conversation.members()).find(member => member.name === name)!.read;
+}
+
+/** A room in which ada has not yet read a mention and `count` more messages. */
+async function unreadRoom(count: number) {
+  const { ada, bob } = await fixture.pair();
+  const room = await bob.createRoom("Busy", [ada.name]);
+  const mention = (await room.send({ text: "for you", mentions: [ada.name] })).seq;
+  const last = (await times(count, number => room.send(`line ${number}`))).at(-1)!.seq;
+  await ada.sees(".badge", `${count + 1}`);
+  const readToScreenEnd = () => until(async () => await readBy(ada, room) >= (await rowsOf(ada)).shown.at(-2)!);
+  return { ada, bob, room, mention, last, readToScreenEnd };
+}
+
+suite("the timeline", fixture.stop, () => {
+  test("a room opens at the first unread message, is read as it scrolls, and keeps few rows", async () => {
+    const { ada, room, mention, last, readToScreenEnd } = await unreadRoom(700);
+    await ada.openChat("Busy");
+    await until(async () => await readBy(ada, room) >= mention);
+    const { shown } = await rowsOf(ada);
+    assert.ok(shown.includes(mention), `the screen has ${shown.join()}`);
+    await ada.sees(".unread-line + .mention", "for you");
+    await readToScreenEnd();
+    assert.ok(await readBy(ada, room) <= shown.at(-1)!);
+
+    const down = await scrollTo(ada, last, 1);
+    await becomes(() => ada.page.title(), "Parley");
+    await room.send("one more");
+    await becomes(() => readBy(ada, room), last + 1);
+    const up = await scrollTo(ada, mention, -1);
+    for (const { mostRows, jump } of [down, up])
+      assert.ok(mostRows <= maxRows + pageRows && jump <= 1, `${mostRows} rows, a jump of ${jump} px`);
+    const { all } = await rowsOf(ada);
+    assert.deepEqual(all, all.map((_, at) => at + 1));
+  });
+
+  test("messages that a link or the button to the end passes over stay unread", async () => {
+    const { ada, room, mention, last, readToScreenEnd } = await unreadRoom(400);
+    await ada.go(`#chat/${room.id}/200`);
+    await ada.sees('[data-seq="200"]:focus');
+    await ada.sees(".skipped", "401 unread");
+    assert.ok((await rowsOf(ada)).all.length <= 3 * pageRows);
+    await ada.page.click(".to-end");
+    await until(async () => (await rowsOf(ada)).shown.includes(last));
+    await ada.click("unreadCount", "401");
+    await until(async () => (await rowsOf(ada)).shown.includes(mention));
+    await readToScreenEnd();
+    assert.ok(await readBy(ada, room) <= (await rowsOf(ada)).shown.at(-1)!);
+    await ada.seesNo(".skipped");
+
+    await ada.page.click(".to-end");
+    await ada.click("markRead");
+    await becomes(() => readBy(ada, room), last);
+    await ada.seesNo(".skipped");
+  });
+
+  test("a window far back stays current, also after a restart, and goes to the end when the user writes", async () => {
+    const { ada, room, mention, last } = await unreadRoom(150);
+    await ada.openChat("Busy");
+    await room.edit(mention, "for you, edited");
+    await room.react(mention, "🚀");
+    await room.recall(mention + 1);
+    await room.send("far below");
+    await ada.sees(".message", "for you, edited");
+    await ada.sees(".reactions", "🚀 1");
+    await ada.sees(".gone");
+    await fixture.node.kill();
+    await ada.sees(".connection");
+    await fixture.node.start();
+    await room.unreact(mention, "🚀");
+    await ada.seesNo(".reactions", "🚀");
+    const { all, shown } = await rowsOf(ada);
+    assert.ok(shown.includes(mention) && !all.includes(last));
+    await ada.write("my answer");
+    await ada.sees(".own:not(.waiting)", "my answer");
+    await becomes(async () => (await rowsOf(ada)).shown.slice(-3), [last, last + 4, last + 6]);
+  });
+
+  test("a window without the focus reads nothing and notifies", async () => {
+    const { ada, bob, toAda } = await fixture.pair();
+    await ada.write("hi"); // Strangers get no receipts.
+    await becomes(() => readBy(ada, toAda), 2);
+    const notified = await ada.page.evaluateHandle(() => {
+      const titles: string[] = [];
+      Object.assign(window, { Notification: class {
+        static permission = "granted";
+        static requestPermission = (): Promise<string> => Promise.resolve("granted");
+        constructor(title: string) {
+          titles.push(title);
+        }
+      } });
+      return titles;
+    });
+    await ada.click("settings");
+    await ada.tab("general");
+    await ada.checkbox("notifications").check();
+    await ada.press("Escape");
+    await ada.setFocused(false);
+    await toAda.send("are you there?");
+    await ada.sees(".unread-line + .message", "are you there?");
+    assert.deepEqual(await notified.jsonValue(), [bob.user]);
+    await ada.page.evaluate(() => new Promise(resolve => setTimeout(resolve, 300))); // The page's timer comes first.
+    const typed = new Promise(resolve => toAda.on("typing", resolve)); // It would follow a `read` on the connection.
+    await ada.box.fill("y");
+    await typed;
+    assert.equal(await readBy(ada, toAda), 2);
+    await ada.setFocused(true);
+    await becomes(() => readBy(ada, toAda), 3);
+  });
+});
