@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { suite } from "../../test/suite.js";
-import { becomes } from "../../test/wait.js";
+import { becomes, until } from "../../test/wait.js";
 import type { TextKey } from "../src/texts/en.js";
 import { Fixture, times } from "./fixture.js";
 
@@ -23,7 +23,7 @@ suite("the list", fixture.stop, () => {
     await room.send("roses");
     await ada.page.getByRole("link", { name: `${bob.user}: roses 1 mention 2 unread` }).waitFor();
     await becomes(() => ada.page.title(), "(2) Parley");
-    assert.match(decodeURIComponent((await ada.page.getAttribute("[rel=icon]", "href"))!), />2</);
+    await until(async () => decodeURIComponent((await ada.page.getAttribute("[rel=icon]", "href"))!).includes(">2<"));
     await becomes(titles, ["Garden", bob.user]);
     await act(bob.user, "pin");
     await becomes(titles, [bob.user, "Garden"]);

@@ -45,7 +45,7 @@ export function SearchBox({ label, change, ...rest }:
   return (
     <div class="search-box">
       <Icon name="search" />
-      <input type="search" aria-label={label} placeholder={label} {...rest}
+      <input type="search" autocomplete="off" aria-label={label} placeholder={label} {...rest}
         onInput={event => change(event.currentTarget.value)} />
     </div>
   );
