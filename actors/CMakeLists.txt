@@ -116,7 +116,8 @@ add_library(parley_core STATIC
   core/telemetry/meters.cpp
   core/telemetry/tracer.cpp
   core/timeline/case_facts.cpp
-  core/timeline/present.cpp)
+  core/timeline/present.cpp
+  core/cluster/file_watch.cpp)
 target_include_directories(parley_core PRIVATE ${CMAKE_BINARY_DIR})
 target_link_libraries(parley_core PUBLIC parley_schema PRIVATE parley_framing CapnProto::capnp PkgConfig::ICU)
 target_precompile_headers(parley_core PRIVATE core/mail/actions.hpp ../schema/codec.hpp)
@@ -184,7 +185,9 @@ target_link_libraries(parley_jwt
 add_library(parley_files STATIC
   core/files/file_replicator.cpp
   core/files/file_replicator_copies.cpp
-  core/files/file_replicator_sweep.cpp)
+  core/files/file_replicator_sweep.cpp
+  core/files/file_census.cpp
+  core/files/file_replicator_mending.cpp)
 target_link_libraries(parley_files PUBLIC parley_core parley_persistence)
 
 # What stands around a Raft group. A library of its own, for tools do not need

@@ -81,7 +81,7 @@ using file_replicator_actor = caf::typed_actor<
   caf::reacts_to<command>,
   // Looks after files (to itself).
   caf::reacts_to<tick>,
-  // Checks the next part of a complete upload (to itself).
+  // Checks the next part of a complete upload, or the next rows of files (to itself).
   caf::reacts_to<caf::unit_t>>;
 
 /// ARCHIVER: makes backups of this node. Detached: it copies for minutes, or hours.

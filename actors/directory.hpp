@@ -14,6 +14,7 @@
 #include "actors/core/telemetry/tracer.hpp"
 #include "actors/core/telemetry/webhook_meters.hpp"
 #include "actors/core/web/web_rules.hpp"
+#include "actors/file_board.hpp"
 #include "actors/io_thread.hpp"
 #include "actors/open_queries.hpp"
 #include "actors/peer_book.hpp"
@@ -128,6 +129,9 @@ struct directory : core::session_commons {
   /// be before an upload is answered: 0 on a node of its own.
   file_replicator_actor file_replicator;
   std::array<std::atomic<uint32_t>, shard_count> file_copies{};
+
+  /// Which files this node lacks, and which nodes may have them.
+  parley::file_board file_board;
 
   /// Who takes what was erased off this node's disk.
   purger_actor purger;

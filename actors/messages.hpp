@@ -11,6 +11,7 @@
 #include <caf/type_id.hpp>
 
 #include <chrono>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -59,6 +60,7 @@ struct cluster_report {
   std::vector<node_id> linked;   ///< Can be reached from here.
   std::vector<node_id> draining; ///< Are about to end.
   std::vector<core::group_news> groups;
+  std::map<node_id, file_report> files{}; ///< The latest of each node that has sent one.
 };
 
 /// A node is about to end, and shall lead nothing; or is not any more.

@@ -126,6 +126,19 @@ void gather_state(const directory& dir, gathering& out) {
   out.gauge("parley_groups_without_leader", "Those of which this node knows no leader.", led(0));
 }
 
+void gather_files(const file_report& x, gathering& out) {
+  uint64_t missing = 0;
+  uint64_t lost = 0;
+  for (auto& gap : x.gaps) {
+    missing += gap.missing;
+    lost += gap.lost;
+  }
+  out.gauge("parley_files_missing", "Files of users that this node has yet to fetch from others.",
+            static_cast<double>(missing));
+  out.gauge("parley_files_lost", "Files of users that this node should have and no node has.",
+            static_cast<double>(lost));
+}
+
 void gather_webhooks(const webhook_figures& x, gathering& out) {
   using outcomes = std::initializer_list<std::pair<const char*, uint64_t>>;
   auto by_outcome = [&out](std::string name, std::string_view help, outcomes all) {
@@ -242,6 +255,7 @@ std::vector<MetricFamily> gather_figures(const directory& dir, const store& disk
                why_not_ready(dir, disk).empty() ? 1 : 0);
   gather_meters(dir.meters, result);
   gather_state(dir, result);
+  gather_files(dir.file_board.found().report, result);
   gather_webhooks(dir.webhook_meters.read(), result);
   gather_store(disk, result);
   gather_dates(when, result);

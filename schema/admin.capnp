@@ -403,6 +403,18 @@ struct AdminReply {
       voters @3 :List(UInt64);
       others @4 :List(UInt64);
       # Nodes that do: with a vote, and on their way in or out.
+      files @5 :List(Files);
+      # Replicas that lack files, or have not yet compared their files with their rows.
+    }
+
+    struct Files {
+      node @0 :UInt64;
+      complete @1 :Bool;
+      # The replica has fetched its files once. It is on its way until then, also with a vote.
+      missing @2 :UInt64;
+      # Files that it lacks, and that another node may have.
+      lost @3 :UInt64;
+      # Files that no node has.
     }
   }
 

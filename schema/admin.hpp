@@ -179,12 +179,21 @@ struct cluster_status {
     bool draining = false; ///< It is about to end.
   };
 
+  /// A replica that lacks files, or has not yet compared its files with its rows.
+  struct replica_files {
+    node_id node;
+    bool complete = false; ///< It has fetched its files once. It is on its way until then.
+    uint64_t missing = 0;  ///< Another node may have them.
+    uint64_t lost = 0;     ///< No node has them.
+  };
+
   struct group {
     node_id leader; ///< 0: nobody has said so lately.
     uint64_t term = 0;
     std::vector<node_id> wanted; ///< Who shall lead it first.
     std::vector<node_id> voters;
     std::vector<node_id> others; ///< On their way in or out.
+    std::vector<replica_files> files{};
   };
 
   node_id asked;

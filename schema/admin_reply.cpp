@@ -57,6 +57,16 @@ error read_error(wire::schema::Error::Reader x) {
   return {code < ec::ec_count ? code : ec::internal, view(x.getText())};
 }
 
+void write_files(capnp::List<schema::AdminReply::Cluster::Files>::Builder out,
+                 const std::vector<cluster_status::replica_files>& all) {
+  for (capnp::uint i = 0; i < out.size(); ++i) {
+    out[i].setNode(all[i].node.value);
+    out[i].setComplete(all[i].complete);
+    out[i].setMissing(all[i].missing);
+    out[i].setLost(all[i].lost);
+  }
+}
+
 cluster_status read_cluster(schema::AdminReply::Cluster::Reader x) {
   cluster_status result;
   result.asked = {x.getAsked()};
@@ -65,12 +75,16 @@ cluster_status read_cluster(schema::AdminReply::Cluster::Reader x) {
   for (auto y : x.getNodes())
     result.nodes.push_back(
       {{y.getId()}, y.getAddress(), y.getZone(), y.getLeaving(), y.getLinked(), y.getDraining()});
-  for (auto y : x.getGroups())
+  for (auto y : x.getGroups()) {
     result.groups.push_back({{y.getLeader()},
                              y.getTerm(),
                              read_nodes(y.getWanted()),
                              read_nodes(y.getVoters()),
                              read_nodes(y.getOthers())});
+    for (auto z : y.getFiles())
+      result.groups.back().files.push_back(
+        {{z.getNode()}, z.getComplete(), z.getMissing(), z.getLost()});
+  }
   return result;
 }
 
@@ -249,6 +263,8 @@ struct reply_writer {
       write_nodes(groups[i].initWanted(count_of(group.wanted)), group.wanted);
       write_nodes(groups[i].initVoters(count_of(group.voters)), group.voters);
       write_nodes(groups[i].initOthers(count_of(group.others)), group.others);
+      if (!group.files.empty())
+        write_files(groups[i].initFiles(count_of(group.files)), group.files);
     }
   }
 

@@ -82,6 +82,27 @@ struct Door {
   format @4 :UInt16;
   # That of its store. A node marks its store when all can read a format, and writes rows of
   # that format when all have marked theirs: till then each of them can go back to an earlier build.
+  files @6 :FileReport;
+  # Builds before 0.3.0 send none.
+}
+
+struct FileReport {
+  # Tells which files of its shards a node has.
+  complete @0 :UInt64;
+  # A bit for each shard whose files were all fetched, or found to be lost, since its rows came.
+  epoch @1 :UInt64;
+  # The same holds for all shards of the node, by a check that began after the leaving nodes of the map with this epoch
+  # had given up their replicas. 0: there was no such check.
+  gaps @2 :List(Gap);
+
+  struct Gap {
+    # Counts the files that the rows of a shard name and that the node does not have.
+    shard @0 :UInt8;
+    missing @1 :UInt64;
+    # Another node may have them.
+    lost @2 :UInt64;
+    # All other nodes have answered that they lack them, too.
+  }
 }
 
 struct PeerRefusal {

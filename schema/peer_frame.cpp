@@ -61,6 +61,29 @@ std::optional<peer_frame> decode_peer_frame(std::string_view bytes) {
     });
 }
 
+namespace {
+
+void write_file_report(schema::FileReport::Builder out, const file_report& x) {
+  out.setComplete(x.complete.to_ullong());
+  out.setEpoch(x.epoch);
+  auto gaps = out.initGaps(count_of(x.gaps));
+  for (capnp::uint i = 0; i < gaps.size(); ++i) {
+    gaps[i].setShard(x.gaps[i].shard.value);
+    gaps[i].setMissing(x.gaps[i].missing);
+    gaps[i].setLost(x.gaps[i].lost);
+  }
+}
+
+file_report read_file_report(schema::FileReport::Reader in) {
+  file_report result{in.getComplete(), in.getEpoch()};
+  for (auto gap : in.getGaps())
+    if (gap.getShard() < shard_count && result.gaps.size() < shard_count)
+      result.gaps.push_back({{gap.getShard()}, gap.getMissing(), gap.getLost()});
+  return result;
+}
+
+} // namespace
+
 frame encode(const node_info& x) {
   return build<schema::Door>([&x](schema::Door::Builder out) {
     out.setClients(x.clients);
@@ -69,12 +92,17 @@ frame encode(const node_info& x) {
     out.setFormat(x.format);
     out.setReads(x.reads);
     out.setWeb(x.web);
+    if (x.files)
+      write_file_report(out.initFiles(), *x.files);
   });
 }
 
 std::optional<node_info> decode_node_info(std::string_view bytes) {
   return with_root<schema::Door>(bytes, [](schema::Door::Reader in) -> std::optional<node_info> {
-    return node_info{in.getClients(), in.getDraining(), in.getFormat(), in.getReads(), in.getWeb()};
+    node_info result{in.getClients(), in.getDraining(), in.getFormat(), in.getReads(), in.getWeb()};
+    if (in.hasFiles())
+      result.files = read_file_report(in.getFiles());
+    return result;
   });
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "schema/file_report.hpp"
 #include "schema/frame.hpp"
 #include "schema/ids.hpp"
 #include "schema/record.hpp"
@@ -73,6 +74,7 @@ struct node_info {
   uint16_t format = record::format_version; ///< Of its store.
   uint16_t reads = record::format_version;  ///< The newest that it knows.
   std::string web{};                        ///< Where it listens for browsers: a URL; may be empty.
+  std::optional<file_report> files{};       ///< Builds before 0.3.0 send none.
 
   friend bool operator==(const node_info&, const node_info&) = default;
 };

@@ -17,6 +17,17 @@ namespace parley {
 
 namespace {
 
+void add_file_report(node_id node, const file_report& report, admin::cluster_status& to) {
+  for (uint8_t shard = 0; shard < shard_count; ++shard) {
+    auto& group = to.groups[shard];
+    auto gap = std::ranges::find(report.gaps, shard_id{shard}, &file_gap::shard);
+    if (gap != report.gaps.end())
+      group.files.push_back({node, report.complete[shard], gap->missing, gap->lost});
+    else if (!report.complete[shard] && std::ranges::count(group.wanted, node) != 0)
+      group.files.push_back({node});
+  }
+}
+
 admin::cluster_status status_of(const cluster_report& x, node_id asked) {
   admin::cluster_status result{asked, x.map->epoch, x.map->replicas, {}, {}};
   for (auto& node : x.map->nodes) {
@@ -33,13 +44,18 @@ admin::cluster_status status_of(const cluster_report& x, node_id asked) {
       (server.role == raft::server_role::voter ? group.voters : group.others).push_back(server.id);
     result.groups.push_back(std::move(group));
   }
+  for (auto& [node, report] : x.files)
+    if (x.map->find(node) != nullptr)
+      add_file_report(node, report, result);
   return result;
 }
 
 /// A node on its own leads everything.
-admin::cluster_status alone(node_id self, uint64_t starts, bool draining) {
+admin::cluster_status alone(node_id self, uint64_t starts, bool draining, file_report files) {
   admin::cluster_status result{self, 0, 1, {{self, "on its own", {}, false, true, draining}}, {}};
   result.groups.assign(shard_count, {self, starts, {self}, {self}, {}});
+  files.complete.set(); // No file can be on its way.
+  add_file_report(self, files, result);
   return result;
 }
 
@@ -149,7 +165,8 @@ void admin_query_state::ask(const admin::change_cluster& x) {
 void admin_query_state::ask_controller(std::optional<cluster_change> change) {
   if (!dir_->controller)
     return change ? refuse(ec::forbidden, "this node is on its own")
-                  : answer(alone(dir_->self, endpoint_->starts, dir_->draining.load()));
+                  : answer(alone(dir_->self, endpoint_->starts, dir_->draining.load(),
+ dir_->file_board.found().report));
   detail::send_home(self, dir_->controller, parley::ask_cluster{std::move(change)});
   wait(limits::report_within);
 }

@@ -12,6 +12,9 @@
 #include <caf/actor_system.hpp>
 #include <caf/send.hpp>
 
+#include <algorithm>
+#include <utility>
+
 namespace parley {
 
 void controller_state::start(const core::node_self& as, std::shared_ptr<const cluster_map> map,
@@ -74,6 +77,7 @@ void controller_state::handle(const reachable& x) {
     linked_.erase(x.peer);
   if (!x.yes)
     dir_->peers.set_info(x.peer, std::nullopt);
+  watch_files();
 }
 
 void controller_state::handle(const disk_seen& x) {
@@ -163,12 +167,38 @@ void controller_state::answer(change_ticket ticket, status done) {
 }
 
 void controller_state::look_after() {
+  watch_files();
   core::controller_actions out;
   core_->tick(now(), out);
   carry_out(std::move(out));
   agree_on_formats();
   tell_own_info();
   self->delayed_send(self, limits::raft_announce_every, tick{});
+}
+
+// -- which nodes have their files --------------------------------------------------------
+
+void controller_state::watch_files() {
+  auto& map = *core_->map();
+  auto& board = dir_->file_board;
+  files_.hear(as_.node, own_files());
+  core_->wait_for_files(!files_.all_have_files(map));
+  auto before = board.around();
+  auto gone = files_.gone(map, linked_, now());
+  auto has_news = !std::ranges::includes(before.up, linked_) || gone != before.gone;
+  board.set({linked_, std::move(gone), files_.moving(map)});
+  if (recount_epoch_ != map.epoch && core_->are_leaving_nodes_empty()) {
+    recount_epoch_ = map.epoch;
+    recount_ = board.ask_for_recount();
+  } else if (has_news && !board.found().report.gaps.empty()) {
+    board.ask_for_recount(); // Another try may end differently now.
+  }
+}
+
+file_report controller_state::own_files() const {
+  auto found = dir_->file_board.found();
+  found.report.epoch = found.recount_clean >= recount_ ? recount_epoch_ : 0;
+  return found.report;
 }
 
 // -- where clients may go ----------------------------------------------------------------
@@ -178,6 +208,7 @@ void controller_state::tell_own_info() {
   node_info own{dir_->advertised, draining_.contains(as_.node)};
   own.format = dir_->format;
   own.web = dir_->web.address;
+  own.files = own_files();
   auto endpoint = encode(own);
   for (auto& [node, peer] : dir_->peers.all())
     self->send(peer, node_message{map_group, endpoint, node_message_kind::info});
@@ -188,6 +219,8 @@ void controller_state::hear_info(const peer_message& x) {
   if (!endpoint)
     return;
   note_draining(x.from, endpoint->draining);
+  // Sessions tell their clients of every change in the rest, so the report is kept apart.
+  files_.hear(x.from, std::exchange(endpoint->files, std::nullopt));
   said_[x.from] = *endpoint;
   agree_on_formats();
   if (linked_.contains(x.from)) // Or nobody would say that it is gone.
@@ -311,6 +344,7 @@ void controller_state::part_from(node_id x) {
     self->send_exit(way.mapped().connector, caf::exit_reason::user_shutdown);
   linked_.erase(x);
   said_.erase(x);
+  files_.forget(x);
 }
 
 void controller_state::send_map(node_id to) {
@@ -324,6 +358,7 @@ void controller_state::report(const admin_query_actor& to, status done) {
   x.linked.assign(linked_.begin(), linked_.end());
   x.draining.assign(draining_.begin(), draining_.end());
   x.groups.assign(core_->groups().begin(), core_->groups().end());
+  x.files = files_.reports();
   caf::anon_send(to, std::move(x));
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/cluster/controller.hpp"
+#include "actors/core/cluster/file_watch.hpp"
 #include "actors/directory.hpp"
 
 #include <caf/stateful_actor.hpp>
@@ -58,6 +59,8 @@ private:
   void meet(const cluster_node& x);
   void part_from(node_id x);
   void send_map(node_id to);
+  void watch_files();
+  file_report own_files() const;
   void tell_own_info();
   void hear_info(const peer_message& x);
   void note_draining(node_id who, bool yes);
@@ -79,6 +82,10 @@ private:
   std::map<change_ticket, admin_query_actor> askers_;
   std::map<change_ticket, std::pair<node_id, change_ticket>> far_askers_; ///< At other nodes.
   change_ticket tickets_ = 0;
+
+  core::file_watch files_;
+  uint64_t recount_ = 0;       ///< Of this node's files, asked for when the leaving nodes ...
+  uint64_t recount_epoch_ = 0; ///< ... of the map with this epoch were empty.
 };
 
 /// Spawned by the composition root. `map` is the last that this node knew.

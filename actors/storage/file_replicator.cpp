@@ -29,6 +29,14 @@ void file_replicator_state::start(std::shared_ptr<file_store> files,
       nodes.push_back(node);
     return nodes;
   };
+  places.state_of = [this](node_id x) {
+    auto around = dir_->file_board.around();
+    return around.up.contains(x)     ? core::source_state::up
+           : around.gone.contains(x) ? core::source_state::gone
+                                     : core::source_state::away;
+  };
+  places.moving = [this] { return dir_->file_board.around().moving; };
+  places.recount = [this] { return dir_->file_board.recount(); };
   core_.emplace(*files_, *rows_, std::move(places), dir_->files);
   self->send(self, tick{});
 }
@@ -84,6 +92,10 @@ void file_replicator_state::carry_out(core::file_replicator_actions&& out) {
     log::error("event=file-damaged text={}", text);
   for (auto& hash : out.mended)
     log::info("event=file-mended file={}", to_hex(hash));
+  for (auto& x : out.lost)
+    log::error("event=file-lost file={} shard={}", to_hex(x.file.hash_bytes()), x.shard.value);
+  auto& census = core_->census();
+  dir_->file_board.set({census.report(), census.recount_ended(), census.recount_clean()});
   for (auto& [to, message] : out.messages)
     if (auto peer = dir_->peers.find(to))
       caf::anon_send(peer, std::move(message));

@@ -67,6 +67,18 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} sees no leader of {{ $value }} shards"
+      - alert: ParleyFilesMissing
+        expr: parley_files_missing > 0
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has yet to fetch {{ $value }} files of users"
+      - alert: ParleyFilesLost
+        expr: parley_files_lost > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} lacks {{ $value }} files of users that no node has"
       - alert: ParleyWebhookBehind
         expr: parley_webhook_oldest_seconds > 300
         for: 5m

@@ -53,6 +53,7 @@ parley_test(NAME core_test
           core/shard/shard_test.cpp core/shard/subscriptions_test.cpp core/shard/watchers_test.cpp
           core/telemetry/line_rates_test.cpp core/telemetry/meters_test.cpp
           core/telemetry/tracer_test.cpp core/timeline/visibility_test.cpp
+          core/cluster/file_watch_test.cpp
   LIBS parley_core parley_persistence)
 
 parley_test(NAME tls_test SOURCES core/net/tls_test.cpp LIBS parley_tls OpenSSL::SSL)

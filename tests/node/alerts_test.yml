@@ -17,6 +17,8 @@ tests:
       - {series: 'parley_connections_max{instance="a"}', values: '100x200'}
       - {series: 'parley_certificate_expires_timestamp_seconds{instance="a", of="clients"}', values: '864000x200'}
       - {series: 'parley_groups_without_leader{instance="a"}', values: '0 2x200'}
+      - {series: 'parley_files_missing{instance="a"}', values: '0 900x200'}
+      - {series: 'parley_files_lost{instance="a"}', values: '0 1x200'}
       - {series: 'parley_webhook_oldest_seconds{instance="a"}', values: '0+60x200'}
       - {series: 'parley_before_send_total{instance="a", outcome="failed_open"}', values: '0+1x200'}
     promql_expr_test:
@@ -34,6 +36,8 @@ tests:
           - {labels: '{alertname="ParleyFewFilesLeft"}', value: 1}
           - {labels: '{alertname="ParleyCertificateEnds"}', value: 1}
           - {labels: '{alertname="ParleyWithoutLeader"}', value: 1}
+          - {labels: '{alertname="ParleyFilesMissing"}', value: 1}
+          - {labels: '{alertname="ParleyFilesLost"}', value: 1}
           - {labels: '{alertname="ParleyWebhookBehind"}', value: 1}
           - {labels: '{alertname="ParleyBeforeSendFails"}', value: 1}
   - interval: 4m

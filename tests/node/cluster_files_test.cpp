@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <future>
 
 // Files in a cluster: what was stored survives the loss of a machine, and what is under
 // way goes on elsewhere.
@@ -161,6 +162,53 @@ BOOST_AUTO_TEST_CASE(a_node_that_joins_later_gets_files_and_gives_them) {
         "its copy is there", [&] { return fs::exists(content_at(nodes[fourth], ref_of(all[i]))); },
         std::chrono::seconds{60});
   }
+}
+
+BOOST_AUTO_TEST_CASE(replacing_every_node_under_uploads_loses_no_file) {
+  cluster_process nodes{3, {"--user-rate", "0"}};
+  import_person(nodes[1], "bob");
+  std::vector<file_ref> stored;
+  auto upload = [&stored](device& sender) {
+    auto bytes = bytes_of_file(1000, stored.size());
+    BOOST_REQUIRE(put(sender, bytes).stored);
+    stored.push_back(ref_of(bytes));
+  };
+  for (size_t old = 1; old <= 3; ++old) {
+    auto& stays = nodes[old + 1];
+    auto sender = import_person(stays, "sender" + std::to_string(old));
+    while (stored.size() < 200) // More than a node fetches by chance while the rows are copied.
+      upload(sender);
+    auto heir = nodes.add();
+    must_change(nodes, old + 1, {"replace", std::to_string(old), nodes.address_of(heir)});
+    auto removed = std::async(std::launch::async,
+                              [&stays, old] { when_settled(stays, {old + 1, old + 2, old + 3}); });
+    while (removed.wait_for(std::chrono::milliseconds{50}) != std::future_status::ready)
+      upload(sender);
+    removed.get();
+    nodes[old].kill();
+  }
+  auto is_lost = [&nodes](const file_ref& file) {
+    return !fs::exists(content_at(nodes[4], file)) && !fs::exists(content_at(nodes[5], file))
+           && !fs::exists(content_at(nodes[6], file));
+  };
+  BOOST_TEST(std::ranges::count_if(stored, is_lost) == 0);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_file_that_no_node_has_is_shown_and_blocks_no_change, three_nodes) {
+  auto ada = import_person(nodes[1], "ada");
+  auto bytes = bytes_of_file(1000);
+  auto file = ref_of(bytes);
+  BOOST_TEST(put(ada, bytes).stored);
+  wait_until("all have it", [&] { return copies(file) == 3; });
+  for (size_t i = 1; i <= 3; ++i)
+    fs::remove(content_at(nodes[i], file));
+  must_change(nodes, 1, {"replace", "3", nodes.address_of(nodes.add())});
+  when_settled(nodes[1], {1, 2, 4});
+  auto shown = ctl(nodes[1], {"cluster", "status"}).out;
+  auto line = "node 4 lacks 1 files that no node has; by shard "
+              + std::to_string(shard_of(user_of("ada")).value) + ":1\n";
+  BOOST_TEST(count_in(shown, line) == 1u, shown);
+  wait_for_log(nodes[4], "event=file-lost file=" + to_hex(file.hash_bytes()));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

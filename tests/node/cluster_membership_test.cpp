@@ -146,16 +146,16 @@ BOOST_AUTO_TEST_CASE(the_leader_of_the_map_leaves_under_load_and_nothing_is_lost
   auto leaver = map_leader(nodes[1]);
   auto name = "node " + std::to_string(leaver);
   must_change(nodes, leaver, {"leave", std::to_string(leaver)});
-  BOOST_TEST(nodes[leaver].wait() == 1);
-  BOOST_TEST(
-    count_in(nodes[leaver].log(), "event=not-in-cluster text=\"" + name
-                                    + " was removed from the cluster; its data can be deleted\"")
-    == 1u);
   std::vector<size_t> stayed;
   for (size_t i = 1; i <= nodes.size(); ++i)
     if (i != leaver)
       stayed.push_back(i);
   auto now = when_settled(nodes[stayed[0]], stayed);
+  BOOST_TEST(nodes[leaver].wait() == 1);
+  BOOST_TEST(
+    count_in(nodes[leaver].log(), "event=not-in-cluster text=\"" + name
+                                    + " was removed from the cluster; its data can be deleted\"")
+    == 1u);
   was_clean(*load);
   for (auto i : stayed)
     BOOST_TEST(holds(now, i) == groups);

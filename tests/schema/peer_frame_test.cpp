@@ -40,7 +40,9 @@ BOOST_AUTO_TEST_CASE(a_frame_survives_the_round_trip) {
 }
 
 BOOST_AUTO_TEST_CASE(what_a_node_says_of_itself_survives_the_round_trip) {
-  for (auto& x : {node_info{}, node_info{"here:1", true, 9, 10}})
+  for (auto& x :
+       {node_info{}, node_info{"here:1", true, 9, 10},
+        node_info{"", false, 9, 10, "", file_report{shard_set{}.set(63), 2, {{{3}, 4, 5}}}}})
     BOOST_TEST((decode_node_info(encode(x).bytes()) == x));
 }
 

@@ -18,7 +18,7 @@ std::vector<size_t> sorted(const nlohmann::json& x) {
 }
 
 bool settled(const nlohmann::json& x, const std::vector<size_t>& numbers) {
-  if (x.is_null() || x["nobody"] != 0u)
+  if (x.is_null() || x["nobody"] != 0u || x["moving"] != 0u)
     return false;
   std::vector<size_t> there;
   for (auto& node : x["nodes"])

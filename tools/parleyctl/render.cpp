@@ -150,13 +150,20 @@ struct share {
   size_t shall_hold = 0;
 };
 
+/// A replica is complete with a vote and with its files.
+bool is_complete(const admin::cluster_status::group& group, node_id node) {
+  auto files = std::ranges::find(group.files, node, &admin::cluster_status::replica_files::node);
+  return std::ranges::count(group.voters, node) != 0
+         && (files == group.files.end() || files->complete);
+}
+
 std::map<node_id, share> shares_of(const admin::cluster_status& x) {
   std::map<node_id, share> result;
   for (auto& group : x.groups) {
     if (group.leader)
       ++result[group.leader].leads;
     for (auto node : group.voters)
-      ++result[node].holds;
+      result[node].holds += is_complete(group, node);
     for (auto node : group.wanted)
       ++result[node].shall_hold;
   }
@@ -169,13 +176,31 @@ size_t to_come(const admin::cluster_status& x) {
   for (auto& group : x.groups)
     if (group.leader)
       for (auto node : group.wanted)
-        result += std::find(group.voters.begin(), group.voters.end(), node) == group.voters.end();
+        result += !is_complete(group, node);
   return result;
 }
 
 size_t led_by_nobody(const admin::cluster_status& x) {
   return static_cast<size_t>(
     std::count_if(x.groups.begin(), x.groups.end(), [](auto& y) { return !y.leader; }));
+}
+
+/// Returns a line for each node that has such files, with their number in each shard.
+std::string file_lines(const admin::cluster_status& x, const char* what,
+                       uint64_t admin::cluster_status::replica_files::*kind, const char* meaning) {
+  std::map<node_id, std::pair<uint64_t, std::string>> by_node;
+  for (size_t shard = 0; shard < x.groups.size(); ++shard)
+    for (auto& files : x.groups[shard].files)
+      if (files.*kind != 0) {
+        auto& [sum, shards] = by_node[files.node];
+        sum += files.*kind;
+        shards += " " + std::to_string(shard) + ":" + std::to_string(files.*kind);
+      }
+  std::string result;
+  for (auto& [node, found] : by_node)
+    result += line(what, "node " + std::to_string(node.value) + " lacks "
+                           + count(found.first, meaning) + "; by shard" + found.second);
+  return result;
 }
 
 std::string state_of(const admin::cluster_status::node& x) {
@@ -210,6 +235,13 @@ std::string cluster_lines(const admin::cluster_status& x) {
     result += line("nobody", "leads " + count(nobody, "groups"));
   if (auto missing = to_come(x); missing != 0)
     result += line("moving", count(missing, "replicas are on their way"));
+  using files = admin::cluster_status::replica_files;
+  result += file_lines(x, "missing", &files::missing, "files");
+  result += file_lines(x, "lost", &files::lost, "files that no node has");
+  for (auto& node : x.nodes)
+    if (node.leaving)
+      result += line("leaving", "node " + std::to_string(node.id.value)
+                                  + " is removed when the others have its replicas and files");
   return result;
 }
 
@@ -235,12 +267,20 @@ nlohmann::json cluster_json(const admin::cluster_status& x) {
                      {"shall_hold", shall}});
   }
   auto groups = nlohmann::json::array();
-  for (auto& group : x.groups)
+  for (auto& group : x.groups) {
+    auto files = nlohmann::json::array();
+    for (auto& y : group.files)
+      files.push_back({{"node", y.node.value},
+                       {"complete", y.complete},
+                       {"missing", y.missing},
+                       {"lost", y.lost}});
     groups.push_back({{"leader", group.leader.value},
                       {"term", group.term},
                       {"wanted", ids(group.wanted)},
                       {"voters", ids(group.voters)},
-                      {"others", ids(group.others)}});
+                      {"others", ids(group.others)},
+                      {"files", files}});
+  }
   return {{"asked", x.asked.value}, {"epoch", x.epoch},
           {"replicas", x.replicas}, {"nobody", led_by_nobody(x)},
           {"moving", to_come(x)},   {"nodes", nodes},

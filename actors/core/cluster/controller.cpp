@@ -213,23 +213,24 @@ std::string controller::leader_in_words() const {
                  : text + "nobody is known who does: ask again in a moment";
 }
 
-/// A node that leaves is removed when the leaders of all groups say that it
-/// has no replica any more.
+bool controller::are_leaving_nodes_empty() const {
+  auto leaves = [this](const raft::server& x) {
+    auto node = map_->find(x.id);
+    return node != nullptr && node->leaving;
+  };
+  auto is_rid_of_them = [this, &leaves](const group_news& x) {
+    return x.leader && x.what.map_epoch >= map_->epoch
+           && std::ranges::none_of(x.what.servers, leaves);
+  };
+  return std::ranges::any_of(map_->nodes, &cluster_node::leaving)
+         && std::ranges::all_of(groups_, is_rid_of_them);
+}
+
 void controller::remove_who_is_empty(controller_actions& out) {
-  if (!leading_ || next_)
+  if (!leading_ || next_ || waits_for_files_ || !are_leaving_nodes_empty())
     return;
-  for (auto& node : map_->nodes) {
-    auto holds = [&](const group_news& x) {
-      return !x.leader || x.what.map_epoch < map_->epoch
-             || std::any_of(
-               x.what.servers.begin(), x.what.servers.end(),
-               [&](const raft::server& y) { return y.id == node.id; });
-    };
-    if (node.leaving && std::none_of(groups_.begin(), groups_.end(), holds)) {
-      waiting_.push_back({emptied{node.id}, 0});
-      return change_next(out);
-    }
-  }
+  waiting_.push_back({emptied{std::ranges::find_if(map_->nodes, &cluster_node::leaving)->id}, 0});
+  change_next(out);
 }
 
 void controller::tick(time now, controller_actions& out) {

@@ -81,6 +81,15 @@ public:
 
   void ask(change_ticket ticket, map_change what, controller_actions& out);
 
+  /// Whether some nodes are leaving, and the leaders of all groups say that none of them has a
+  /// replica any more.
+  bool are_leaving_nodes_empty() const;
+
+  /// While `yes`, no node is removed: others may still need its files (file_watch.hpp).
+  void wait_for_files(bool yes) noexcept {
+    waits_for_files_ = yes;
+  }
+
   /// Every limits::raft_announce_every.
   void tick(time now, controller_actions& out);
 
@@ -120,6 +129,7 @@ private:
   writer_id writer_;
   uint64_t appends_ = 0;
   bool leading_ = false; ///< And it has read what was committed before.
+  bool waits_for_files_ = false;
   std::deque<waiting_change> waiting_;
   std::shared_ptr<const cluster_map> next_; ///< On its way.
 };

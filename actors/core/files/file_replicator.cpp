@@ -29,7 +29,8 @@ void file_replicator_actions::refuse_piece(const asker& to, ec code) {
 
 file_replicator::file_replicator(file_store& files, const row_view& rows, file_places places,
                                  file_rules rules)
-    : files_(files), rows_(rows), places_(std::move(places)), rules_(rules), hurry_(buckets) {
+    : files_(files), rows_(rows), places_(std::move(places)), rules_(rules), hurry_(buckets),
+      census_(files, rows) {
   // nop
 }
 
@@ -45,10 +46,13 @@ void file_replicator::tick(moment now, file_replicator_actions& out) {
   began_at_ = std::min(began_at_, now.steady);
   if (now.steady >= look_at_) {
     look_at_ = now.steady + limits::file_tick;
+    resume_mends();
     look_after_uploads();
     look_after_fetches();
   }
   sweep();
+  update_census();
+  go_on_mending();
 }
 
 // -- uploads ------------------------------------------------------------------------
@@ -182,12 +186,18 @@ void file_replicator::check(const upload_key& key, upload& x) {
 void file_replicator::check_some(moment now, file_replicator_actions& out) {
   now_ = now;
   out_ = &out;
-  if (checks_.empty())
-    return;
+  if (!checks_.empty())
+    check_next();
+  update_census();
+  census_.read_some(now.steady);
+  go_on_mending();
+}
+
+void file_replicator::check_next() {
   auto key = checks_.front();
   checks_.pop_front();
   auto& x = uploads_.at(key);
-  x.used_at = now.steady;
+  x.used_at = now_.steady;
   status result;
   if (x.check->step(result))
     checked(key, x, result);
@@ -234,8 +244,7 @@ void file_replicator::look_after_uploads() {
       want_copies(key, x);
     }
     auto idle = !x.check && x.askers.empty() && now_.steady >= x.used_at + limits::upload_idle;
-    auto gone = x.mends && !x.from && !x.check;
-    at = idle || gone ? uploads_.erase(at) : std::next(at);
+    at = idle ? uploads_.erase(at) : std::next(at);
   }
 }
 

@@ -1,12 +1,14 @@
 #pragma once
 
 #include "actors/core/base/fifo.hpp"
+#include "actors/core/files/file_census.hpp"
 #include "actors/core/mail/actions.hpp"
 #include "persistence/file_store.hpp"
 #include "persistence/store.hpp"
 #include "schema/file_message.hpp"
 #include "schema/peer_frame.hpp"
 
+#include <array>
 #include <functional>
 #include <map>
 #include <memory>
@@ -16,6 +18,13 @@
 #include <vector>
 
 namespace parley::core {
+
+/// Whether another node can be asked for files.
+enum class source_state {
+  up,
+  away, ///< It is unreachable, and may return with the only copy of a file.
+  gone, ///< It will not return.
+};
 
 /// What a file replicator knows of the cluster; all of it may be a little old.
 struct file_places {
@@ -27,6 +36,14 @@ struct file_places {
 
   /// Whether the shard's rows are to be here, and are not yet.
   std::function<bool(shard_id)> awaits = [](shard_id) { return false; };
+
+  std::function<source_state(node_id)> state_of = [](node_id) { return source_state::up; };
+
+  /// Shards of which some replica has not yet fetched its files.
+  std::function<shard_set()> moving = [] { return shard_set{}; };
+
+  /// Rises when all files are to be compared with the rows again.
+  std::function<uint64_t()> recount = [] { return uint64_t{0}; };
 };
 
 /// What follows from steps. The host carries it out.
@@ -37,6 +54,7 @@ struct file_replicator_actions {
   std::vector<outcome> outcomes;
   std::vector<std::string> damaged; ///< Which files are not what they were, or cannot be.
   std::vector<std::string> mended;  ///< Files that came because they should be here.
+  std::vector<missing_file> lost;   ///< Some files that no node has.
 
   void answer(const asker& to, wire::server_body body);
 
@@ -58,7 +76,7 @@ struct file_replicator_actions {
 /// got while more comes, one piece after the other, and each checks the whole. So a
 /// node that becomes the leader in the middle goes on nearly where the last one was.
 /// A file that should be here and is not is fetched likewise, from whoever has it
-/// (file_replicator_sweep.cpp).
+/// (file_census.hpp, file_replicator_mending.cpp).
 ///
 /// What is in memory is an index of what is on disk, and who waits. It blocks, as the
 /// disk does.
@@ -75,11 +93,15 @@ public:
   /// it is in use, or a shard is missing, for a moment.
   status erase(std::string_view hash);
 
-  /// Checks a part of a complete upload.
+  /// Checks a part of a complete upload, and compares a page of rows with the disk.
   void check_some(moment now, file_replicator_actions& out);
 
   bool has_to_check() const noexcept {
-    return !checks_.empty();
+    return !checks_.empty() || census_.has_to_read();
+  }
+
+  const file_census& census() const noexcept {
+    return census_;
   }
 
   /// Until the next tick.
@@ -105,6 +127,7 @@ private:
     std::vector<node_id> others; ///< Who else may have it.
     time asked_at{};
     bool mends = false;  ///< It should be here.
+    bool paused = false; ///< Its next piece is asked for in the next second.
     bool unsure = false; ///< Somebody who was asked did not answer.
 
     bool unnamed = false;                           ///< Nobody else can want it yet.
@@ -112,6 +135,10 @@ private:
     std::set<std::pair<shard_id, node_id>> holders; ///< Who has it, and which rows.
     std::map<node_id, uint64_t> readers;            ///< Who waits for the piece at which offset.
     time used_at{};
+
+    bool is_coming() const noexcept {
+      return check || (from && !whole);
+    }
   };
 
   /// A piece that another node has.
@@ -140,6 +167,7 @@ private:
   void want(const file_ref& file);
   void go_on(const upload_key& key, upload& x);
   void check(const upload_key& key, upload& x);
+  void check_next();
   void checked(const upload_key& key, upload& x, const status& result);
   bool has_enough(const upload& x, shard_id shard) const;
   void refuse_askers(upload& x, ec code);
@@ -162,9 +190,15 @@ private:
            std::string data = {});
   std::vector<node_id> who_may_have(shard_id home) const;
 
+  // Missing files (file_replicator_mending.cpp).
+  void update_census();
+  void go_on_mending();
+  void begin_mend(const missing_file& wanted);
+  bool end_mend(const missing_file& wanted);
+  void resume_mends();
+
   // What should be here (file_replicator_sweep.cpp).
   void sweep();
-  void mend(const file_ref& file, shard_id shard);
   std::optional<time_us> banned_since(std::string_view hash, shard_id in) const;
   bool is_long_banned(std::string_view hash, shard_id in) const;
 
@@ -174,13 +208,19 @@ private:
   file_rules rules_;
 
   std::map<upload_key, upload> uploads_;
-  fifo<upload_key> checks_; ///< One step of each in turn.
+  std::set<upload_key> copied_; ///< Uploads that are fetched while a client puts them, or were.
+  fifo<upload_key> checks_;     ///< One step of each in turn.
   std::vector<fetch> fetches_;
   time began_at_ = never; ///< To tick.
   time look_at_{};
   unsigned next_bucket_ = 0;
   unsigned hurry_;    ///< Buckets to look at soon.
   uint64_t held_ = 0; ///< Shards whose rows were here when it was looked last.
+
+  file_census census_;
+  std::array<node_id, shard_count> leaders_{}; ///< At the last look.
+  std::vector<missing_file> mends_;            ///< Those that are being fetched.
+  uint64_t mended_bytes_ = 0;                  ///< In this second.
 
   moment now_;
   file_replicator_actions* out_ = nullptr;

@@ -2,6 +2,7 @@
 
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
+#include "schema/limits_cluster.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -32,9 +33,11 @@ void file_replicator::hear(node_id from, const file_message& x, shard_id shard, 
     case file_word::read:
       return on_read(from, x, shard);
     case file_word::part:
-      return on_part(from, x);
+      on_part(from, x);
+      return go_on_mending();
     case file_word::absent:
-      return on_absent(from, x);
+      on_absent(from, x);
+      return go_on_mending();
     case file_word::held:
       if (auto at = uploads_.find({x.user, x.file}); at != uploads_.end()) {
         at->second.holders.emplace(shard, from);
@@ -122,9 +125,12 @@ void file_replicator::on_want(node_id from, const file_message& x, shard_id shar
 
 void file_replicator::ask_for_piece(const upload_key& key, upload& x) {
   x.asked_at = now_.steady;
+  x.paused = false;
   if (x.length == key.file.size && files_.length(key))
     return check(key, x);
-  say(x.from, x.shard, file_word::read, key, x.length);
+  x.paused = x.mends && mended_bytes_ >= limits::file_mend_rate;
+  if (!x.paused)
+    say(x.from, x.shard, file_word::read, key, x.length);
 }
 
 void file_replicator::on_part(node_id from, const file_message& x) {
@@ -140,9 +146,11 @@ void file_replicator::on_part(node_id from, const file_message& x) {
     return;
   auto& [key, mine] = *at;
   mine.used_at = now_.steady;
+  mended_bytes_ += mine.mends ? x.data.size() : 0;
   if (auto added = add(key, mine, x.offset, x.data); !added.ok()) {
     refuse_askers(mine, added.code);
     mine.from = {};
+    mine.unsure = true;
     return;
   }
   mine.grown = false; // Who began it tells whoever should know.

@@ -9,12 +9,14 @@
 #include <string>
 
 // Rows say which files this node should have; the disk, which it has. They are compared
-// a 256th at a time: what is missing is fetched, what nobody wants goes after the grace,
-// and inboxes are told of files that no message names. A banned file has a short grace.
+// a 256th at a time: what is missing starts a round of the census, what nobody wants goes after
+// the grace, and inboxes are told of files that no message names. A banned file has a short grace.
 //
 // A node that has just started, or gets rows anew, does not know all that is wanted. So
 // what is wanted is marked so (want) at least twice in a grace, and nothing is deleted
 // that was marked within one, nor before this file replicator could mark all for half of one.
+// Nor is anything deleted while a shard moves whose rows are not here: this node may have had them,
+// and may have the last copies of their files.
 
 namespace parley::core {
 
@@ -65,6 +67,8 @@ void file_replicator::sweep() {
   }
   file_store::wall_time long_ago{std::chrono::microseconds{now_.trusted()} - rules_.grace};
   auto half_ago = long_ago + rules_.grace / 2;
+  auto may_delete =
+    now_.steady >= began_at_ + rules_.grace / 2 && (places_.moving() & ~shard_set{held}).none();
   std::vector<std::string> unwanted;
   std::vector<std::string> banned;
   files_.list(first, [&](std::string_view hash, file_store::wall_time since) {
@@ -75,7 +79,7 @@ void file_replicator::sweep() {
       wanted.erase(at);
     else if (held != 0 && is_long_banned(hash, {static_cast<uint8_t>(std::countr_zero(held))}))
       banned.emplace_back(hash);
-    else if (since < long_ago && now_.steady >= began_at_ + rules_.grace / 2)
+    else if (since < long_ago && may_delete)
       unwanted.emplace_back(hash);
   });
   for (auto& hash : unwanted)
@@ -83,7 +87,7 @@ void file_replicator::sweep() {
   for (auto& hash : banned)
     (void)erase(hash); // Or at the next round.
   for (auto& [hash, x] : wanted)
-    mend(x.first, x.second);
+    census_.suspect(x.second);
   if (first == 0)
     files_.drop_uploads(long_ago);
   next_bucket_ = (next_bucket_ + 1) % buckets;
@@ -138,20 +142,6 @@ status file_replicator::erase(std::string_view hash) {
     return {ec::retry, "it is being uploaded"};
   std::erase_if(uploads_, is_it);
   return files_.erase(hash);
-}
-
-/// If nobody has it either, it is asked for again at the next round.
-void file_replicator::mend(const file_ref& file, shard_id shard) {
-  auto mends =
-    std::count_if(uploads_.begin(), uploads_.end(), [](const auto& x) { return x.second.mends; });
-  upload_key key{{}, file};
-  if (static_cast<size_t>(mends) >= limits::files_mended || uploads_.contains(key)
-      || places_.others().empty())
-    return;
-  auto& x = open(key, shard);
-  x.mends = true;
-  x.others = who_may_have(shard);
-  ask_another(key, x);
 }
 
 } // namespace parley::core

@@ -73,6 +73,24 @@ BOOST_AUTO_TEST_CASE(a_change_that_was_refused_does_not_keep_the_next_from_being
   BOOST_TEST(here.map()->find({5}) != nullptr);
 }
 
+BOOST_AUTO_TEST_CASE(an_empty_node_is_not_removed_while_others_lack_files) {
+  here.ask(1, cluster_change{replace_node{{3}, {{4}, node(4).at, {}}}}, out);
+  here.step(committed{1, ec::none}, {11}, now, out);
+  BOOST_TEST(!here.are_leaving_nodes_empty());
+  auto without_it = raft::encode(raft::leading{1, here.map()->epoch, {{{1}}, {{2}}, {{4}}}});
+  for (uint8_t i = 0; i < group_count; ++i)
+    here.hear({1}, {group_id{i}, without_it, node_message_kind::leading}, now, out);
+  BOOST_TEST(here.are_leaving_nodes_empty());
+  out = {};
+  here.wait_for_files(true);
+  here.tick(now, out);
+  BOOST_TEST(out.appends.empty());
+  here.wait_for_files(false);
+  here.tick(now, out);
+  here.step(committed{2, ec::none}, {12}, now, out);
+  BOOST_TEST(here.map()->was_removed({3}));
+}
+
 BOOST_AUTO_TEST_CASE(a_node_that_is_removed_ends_when_its_disk_says_so) {
   auto next = *first;
   next.epoch = 2;

@@ -4,6 +4,7 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "schema/limits_cluster.hpp"
 #include "schema/record.hpp"
 #include "tests/support/temp_dir.hpp"
 
@@ -52,6 +53,10 @@ struct cluster {
   std::deque<node> nodes;
   node_id leader{1};
   bool has_rows = true;
+  std::map<node_id, core::source_state> states; ///< Of nodes that are known to be down.
+  shard_set moving;
+  uint64_t recount = 0;
+  std::vector<core::missing_file> lost;
   file_rules rules;
   moment now{};
   std::map<uint64_t, frame> answers;
@@ -88,6 +93,9 @@ struct cluster {
                                    others.push_back({i});
                                return others;
                              }};
+    places.state_of = [this](node_id other) { return states[other]; };
+    places.moving = [this] { return moving; };
+    places.recount = [this] { return recount; };
     x.file_replicator =
       std::make_unique<core::file_replicator>(*x.files, x.rows, std::move(places), rules);
   }
@@ -104,6 +112,7 @@ struct cluster {
       mails.push_back(std::move(x));
     for (auto& x : out.damaged)
       damaged.push_back(x);
+    lost.insert(lost.end(), out.lost.begin(), out.lost.end());
     for (auto& [to, message] : out.messages) {
       auto said = decode_file_message(message.bytes.bytes());
       BOOST_REQUIRE(said);
@@ -185,6 +194,27 @@ struct cluster {
                record::encode(record::kept_file{file, names, now.wall}));
     for (auto& x : nodes)
       BOOST_REQUIRE(x.rows.write({&change, 1}).ok());
+  }
+
+  /// Puts a file on the disk of one node only, and its row on all.
+  file_ref plant(size_t number, const std::string& text, user_id user = ada) {
+    upload_key key{user, ref_of(text)};
+    BOOST_REQUIRE(at(number).files->append(key, 0, text).ok());
+    status result;
+    for (auto work = at(number).files->complete_soon(key); !work->step(result);)
+      continue;
+    BOOST_REQUIRE(result.ok());
+    write_row(key.file, 1, user);
+    return key.file;
+  }
+
+  const core::file_census& census(size_t number) {
+    return at(number).file_replicator->census();
+  }
+
+  bool lacks(size_t number, uint64_t missing, uint64_t lost_files) {
+    return census(number).report().gaps
+           == std::vector{file_gap{shard_of(ada), missing, lost_files}};
   }
 
   void erase_row(const file_ref& file) {
@@ -407,6 +437,90 @@ BOOST_AUTO_TEST_CASE(a_node_gets_the_files_whose_rows_it_has) {
   start(3);
   sweep();
   BOOST_TEST(at(3).files->has(ref_of(text)));
+}
+
+BOOST_AUTO_TEST_CASE(the_next_missing_file_is_fetched_when_one_ends) {
+  std::vector<file_ref> files;
+  for (size_t i = 0; i < limits::file_census_rows + 10; ++i)
+    files.push_back(plant(1, std::to_string(i)));
+  stop(2);
+  tick();
+  BOOST_TEST(std::ranges::all_of(files, [this](auto& x) { return at(3).files->has(x); }));
+  BOOST_TEST(census(3).report().complete.all());
+  BOOST_TEST(census(3).report().gaps.empty());
+}
+
+BOOST_AUTO_TEST_CASE(missing_files_are_fetched_at_a_limited_rate) {
+  auto file = plant(1, std::string(limits::file_mend_rate + 4 * piece, 'x'));
+  stop(2);
+  std::deque<std::pair<size_t, core::file_replicator_actions>> work(1);
+  work.front().first = 3;
+  at(3).file_replicator->tick(now, work.front().second);
+  at(3).file_replicator->check_some(now, work.front().second);
+  at(3).file_replicator->check_some(now, work.front().second);
+  for (; !work.empty(); work.pop_front()) // `carry` would recurse once for each piece.
+    for (auto& [to, message] : work.front().second.messages)
+      at(to.value).file_replicator->hear(
+        {work.front().first}, *decode_file_message(message.bytes.bytes()), shard_of(ada), now,
+        work.emplace_back(to.value, core::file_replicator_actions{}).second);
+  BOOST_TEST(at(3).files->length({{}, file}).value_or(0) == limits::file_mend_rate);
+  tick();
+  BOOST_TEST(at(3).files->has(file));
+}
+
+BOOST_AUTO_TEST_CASE(a_file_that_two_shards_need_completes_both) {
+  const user_id elsewhere{ada.high + (uint64_t{1} << 60), 2};
+  BOOST_REQUIRE(shard_of(elsewhere) != shard_of(ada));
+  write_row(plant(1, "shared"), 1, elsewhere);
+  tick();
+  BOOST_TEST(census(3).report().complete.all());
+}
+
+BOOST_AUTO_TEST_CASE(a_file_is_missing_while_a_node_that_may_have_it_is_away) {
+  auto file = plant(2, "only on node 2");
+  stop(2);
+  states[{2}] = core::source_state::away;
+  recount = 1;
+  tick();
+  BOOST_TEST(lacks(3, 1, 0));
+  BOOST_TEST(!census(3).report().complete[shard_of(ada).value]);
+  BOOST_TEST(census(3).recount_ended() == 1u);
+  BOOST_TEST(census(3).recount_clean() == 0u);
+  start(2);
+  states.clear();
+  tick(limits::file_census_pause);
+  BOOST_TEST(at(3).files->has(file));
+  BOOST_TEST(census(3).recount_clean() == 1u);
+}
+
+BOOST_AUTO_TEST_CASE(a_file_that_no_node_has_is_lost_and_holds_nothing_up) {
+  auto file = plant(2, "only on node 2");
+  stop(1);
+  stop(2);
+  states = {{{1}, core::source_state::gone}, {{2}, core::source_state::gone}};
+  recount = 1;
+  tick();
+  BOOST_TEST(lacks(3, 0, 1));
+  BOOST_TEST(census(3).recount_clean() == 1u);
+  tick(limits::file_census_pause_max);
+  BOOST_REQUIRE(lost.size() == 1u); // It is logged once.
+  BOOST_TEST((lost[0].file == file));
+  erase_row(file);
+  tick(limits::file_census_pause_max);
+  BOOST_TEST(census(3).report().gaps.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_node_that_gave_up_a_shard_keeps_its_files_until_the_new_replicas_have_them) {
+  auto file = plant(1, "of a shard that moves");
+  has_rows = false;
+  moving.set(shard_of(ada).value);
+  tick();
+  tick(2 * rules.grace);
+  sweep();
+  BOOST_TEST(at(1).files->has(file));
+  moving.reset();
+  sweep();
+  BOOST_TEST(!at(1).files->has(file));
 }
 
 BOOST_AUTO_TEST_CASE(what_no_row_names_goes_after_the_grace_and_not_before) {

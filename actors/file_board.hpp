@@ -1,0 +1,67 @@
+#pragma once
+
+#include "schema/file_report.hpp"
+
+#include <atomic>
+#include <mutex>
+#include <set>
+#include <utility>
+
+namespace parley {
+
+/// Connects the file replicator, which may be waiting for the disk, with the controller, the
+/// archiver and the metrics, which must not wait for it. Any thread.
+class file_board {
+public:
+  /// What the file replicator has found (core/files/file_census.hpp).
+  struct findings {
+    file_report report;
+    uint64_t recount_ended = 0; ///< Each missing file was asked for, up to this recount.
+    uint64_t recount_clean = 0; ///< And it came, or is lost.
+  };
+
+  /// What the controller knows of the other nodes.
+  struct surroundings {
+    std::set<node_id> up;
+    std::set<node_id> gone; ///< They are unreachable, and will not return.
+    shard_set moving;       ///< Some replica of these has not yet fetched its files.
+  };
+
+  /// Asks for all files to be compared with the rows, within a second. Returns the number of
+  /// that recount.
+  uint64_t ask_for_recount() noexcept {
+    return ++recount_;
+  }
+
+  uint64_t recount() const noexcept {
+    return recount_;
+  }
+
+  findings found() const {
+    std::lock_guard lock{mutex_};
+    return found_;
+  }
+
+  void set(findings x) {
+    std::lock_guard lock{mutex_};
+    found_ = std::move(x);
+  }
+
+  surroundings around() const {
+    std::lock_guard lock{mutex_};
+    return around_;
+  }
+
+  void set(surroundings x) {
+    std::lock_guard lock{mutex_};
+    around_ = std::move(x);
+  }
+
+private:
+  mutable std::mutex mutex_;
+  std::atomic<uint64_t> recount_{0};
+  findings found_;
+  surroundings around_;
+};
+
+} // namespace parley

@@ -1,0 +1,29 @@
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+
+// Limits of files in a cluster, of backups, of readiness and of the port for monitoring.
+
+namespace parley::limits {
+
+/// Bytes a second that a node fetches of files that it lacks: half of a gigabit link.
+inline constexpr uint64_t file_mend_rate = 64 << 20;
+
+/// Rows of files that are compared with the disk in one step. An upload waits behind a step.
+inline constexpr size_t file_census_rows = 256;
+
+/// Pause between two rounds over the files of a shard. It doubles up to the second value while
+/// rounds leave files missing, because each round reads all rows of files in the shard.
+inline constexpr auto file_census_pause = std::chrono::seconds{2};
+inline constexpr auto file_census_pause_max = std::chrono::seconds{60};
+
+/// Lost files of one shard that the log names after a round.
+inline constexpr size_t lost_files_logged = 10;
+
+/// A leaving node that is unreachable for this long, which is longer than a restart, no longer
+/// counts as a possible source of files.
+inline constexpr auto leaving_node_gone_after = std::chrono::seconds{60};
+
+} // namespace parley::limits
