@@ -174,6 +174,7 @@ struct make_backup {
   std::string directory;
   uint64_t rate = 0; ///< Bytes a second; 0: any.
   uint64_t keep = 0; ///< So many of the newest; 0: all.
+  bool allow_missing_files = false;
 };
 
 struct merge_files {};

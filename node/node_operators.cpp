@@ -13,6 +13,7 @@
 #include <caf/io/network/native_socket.hpp>
 #include <prometheus/text_serializer.h>
 
+#include <algorithm>
 #include <chrono>
 #include <sstream>
 #include <utility>
@@ -21,6 +22,22 @@
 // Where operators, and who watches for them, come in.
 
 namespace parley {
+
+namespace {
+
+void connect_to_cluster(backup_source& source, const directory_ptr& dir) {
+  source.shards_held = [dir] {
+    return static_cast<size_t>(std::count_if(dir->groups.begin(), dir->groups.begin() + shard_count,
+                                             [](const auto& x) { return x.held.load(); }));
+  };
+  source.fetch_files = [dir] {
+    return [dir, recount = dir->file_board.ask_for_recount()] {
+      return dir->file_board.found().recount_ended >= recount;
+    };
+  };
+}
+
+} // namespace
 
 status node::open_admin_endpoint(const node_options& options) {
   if (!options.admin)
@@ -49,9 +66,10 @@ status node::open_admin_endpoint(const node_options& options) {
                           : status{ec::unsupported, "clients speak plain text"};
   };
   endpoint->figures = [this] { return as_facts(figures()); };
-  archiver_ = engine_->system().spawn<caf::detached>(
-    archiver, backup_source{options.data_dir, disk_, files_, cipher_, options.disk_reserve_bytes},
-    endpoint->backups);
+  backup_source source{options.data_dir, disk_, files_, cipher_, options.disk_reserve_bytes};
+  if (cluster_)
+    connect_to_cluster(source, dir_);
+  archiver_ = engine_->system().spawn<caf::detached>(archiver, source, endpoint->backups);
   endpoint->archiver = archiver_;
   endpoint->dir = dir_;
   endpoint->listeners = clients_.listeners();

@@ -12,7 +12,7 @@ add_library(parley_persistence STATIC
   raft/rows.cpp
   rocks_checksum.cpp rocks_encryption.cpp rocks_live_files.cpp rocks_log.cpp
   rocks_metrics.cpp rocks_opening.cpp rocks_purge.cpp rocks_reclaiming.cpp rocks_records.cpp rocks_store.cpp rocks_tuning.cpp rocks_wal_cache.cpp secrets.cpp stand_alone.cpp store.cpp
-  store_check.cpp needed_files.cpp)
+  store_check.cpp needed_files.cpp backup_check.cpp)
 target_link_libraries(parley_persistence
   PUBLIC parley_schema PRIVATE RocksDB::rocksdb Raft::raft PkgConfig::ISAL OpenSSL::Crypto)
 

@@ -137,17 +137,31 @@ status backup_reader::copy(const summed_file& x, const fs::path& to, uint64_t& d
   return result;
 }
 
-status backup_reader::open_store(const fs::path& in) const {
+status backup_reader::open_store(const fs::path& in, std::unique_ptr<const row_view>& out) const {
   rocks_options options;
   options.cipher = cipher_;
+  return open_to_read(in, options, out);
+}
+
+status backup_reader::check_store(const fs::path& in) const {
   std::unique_ptr<const row_view> rows;
-  return open_to_read(in, options, rows);
+  auto opened = open_store(in, rows);
+  return opened.ok() && record_.clustered ? check_all_shards(*rows) : opened;
+}
+
+status backup_reader::count_absent(absent_files& out) const {
+  std::unique_ptr<const row_view> rows;
+  auto result = open_store(path_, rows);
+  auto files = file_store::look_into(path_, cipher_);
+  for (uint8_t i = 0; result.ok() && i < shard_count; ++i)
+    result = out.count_in({i}, *rows, *files);
+  return result;
 }
 
 status backup_reader::verify(const bytes_seen& seen) const {
   uint64_t done = 0;
   auto whole = for_each([&](const summed_file& x) { return copy(x, {}, done, seen); });
-  return whole.ok() ? open_store(path_) : whole;
+  return whole.ok() ? check_store(path_) : whole;
 }
 
 // -- back to a node ---------------------------------------------------------------------------
@@ -186,7 +200,7 @@ status backup_reader::fill(const fs::path& to, const bytes_seen& seen) const {
     return marked;
   if (auto copied = copy_all(to, seen); !copied.ok())
     return copied;
-  if (auto opened = open_store(to); !opened.ok())
+  if (auto opened = check_store(to); !opened.ok())
     return opened;
   if (record_.clustered)
     if (auto alone = leave_cluster(to); !alone.ok())

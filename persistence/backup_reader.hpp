@@ -1,5 +1,6 @@
 #pragma once
 
+#include "persistence/backup_check.hpp"
 #include "persistence/backup_record.hpp"
 #include "schema/error.hpp"
 
@@ -33,8 +34,12 @@ public:
     return record_;
   }
 
-  /// Compares every file with what was written, and opens the store.
+  /// Compares every file with what was written, and refuses a store that lacks shards. The backup
+  /// is whole if it lacks no files of users either: see `count_absent`.
   status verify(const bytes_seen& seen) const;
+
+  /// Counts the files of users that its rows name and that it lacks.
+  status count_absent(absent_files& out) const;
 
   /// Puts it into `to`, which is empty or does not exist, comparing likewise, and opens the
   /// store there. What fails or is killed leaves nothing in which a node would start.
@@ -54,7 +59,8 @@ private:
   status fill(const std::filesystem::path& to, const bytes_seen& seen) const;
   status copy_all(const std::filesystem::path& to, const bytes_seen& seen) const;
   status restore_secret(const summed_file& x, const std::filesystem::path& to) const;
-  status open_store(const std::filesystem::path& in) const;
+  status open_store(const std::filesystem::path& in, std::unique_ptr<const row_view>& out) const;
+  status check_store(const std::filesystem::path& in) const;
   status leave_cluster(const std::filesystem::path& in) const;
   status damaged(const std::string& what) const;
 

@@ -74,6 +74,8 @@ std::string to_text(const backup_record& x) {
               + number("clustered", int{x.clustered}) + number("encrypted", int{x.encrypted})
               + number("files", x.files) + number("bytes", x.bytes) + number("copied", x.copied)
               + line("sums", x.sums);
+  if (x.missing != 0)
+    text += number("missing", x.missing);
   return text + own_sum + sum_of(text) + "\n";
 }
 
@@ -96,6 +98,7 @@ std::optional<backup_record> parse_backup_record(std::string_view text) {
   x.bytes = number("bytes");
   x.copied = number("copied");
   x.sums = value_of(text, "sums");
+  x.missing = number_in(value_of(text, "missing")).value_or(0);
   auto end = std::min(text.find(own_sum), text.size());
   auto unchanged = value_of(text, "record") == sum_of(text.substr(0, end));
   return whole && unchanged ? std::optional{x} : std::nullopt;

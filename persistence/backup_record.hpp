@@ -35,9 +35,10 @@ struct backup_record {
   bool clustered = false; ///< The node was one of several.
   bool encrypted = false;
   uint64_t files = 0;
-  uint64_t bytes = 0;  ///< Of them.
-  uint64_t copied = 0; ///< Of these, what was not in the backup before.
-  std::string sums;    ///< SHA-256 of SHA256SUMS, in hexadecimal.
+  uint64_t bytes = 0;   ///< Of them.
+  uint64_t copied = 0;  ///< Of these, what was not in the backup before.
+  std::string sums;     ///< SHA-256 of SHA256SUMS, in hexadecimal.
+  uint64_t missing = 0; ///< Files of users that it was allowed to lack.
 };
 
 /// As text, a word and a value on each line.

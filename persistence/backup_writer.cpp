@@ -3,9 +3,11 @@
 #include "persistence/data_directory.hpp"
 #include "persistence/disk_cipher.hpp"
 #include "persistence/file_store.hpp"
+#include "persistence/rocks_store.hpp"
 #include "persistence/store.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "schema/limits_cluster.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>
@@ -46,6 +48,17 @@ std::vector<std::string> names_in(const fs::path& dir) {
 
 bool same_time(const struct stat& a, const struct stat& b) {
   return a.st_mtim.tv_sec == b.st_mtim.tv_sec && a.st_mtim.tv_nsec == b.st_mtim.tv_nsec;
+}
+
+/// Opens the rows of the backup itself, with little of the node's memory and files. A snapshot of
+/// the node's store would not do: its release makes RocksDB rewrite files that were just copied.
+status open_copy(const fs::path& backup, std::shared_ptr<const disk_cipher> cipher,
+                 std::unique_ptr<const row_view>& out) {
+  rocks_options options;
+  options.cache_bytes = 8 << 20;
+  options.open_files = limits::node_files / 8;
+  options.cipher = std::move(cipher);
+  return open_to_read(backup, options, out);
 }
 
 bool remove_tree(const fs::path& dir) {
@@ -121,6 +134,8 @@ bool backup_writer::step(status& result) {
   result = go_on();
   if (result.code == ec::storage_full)
     result.text = "the disk of " + order_.directory.string() + " is full";
+  if (!result.ok())
+    moment_.reset();
   if (!result.ok() && !half_made_.empty())
     (void)remove_tree(half_made_); // What is left is removed by the next one.
   return !result.ok() || phase_ == phase::done;
@@ -150,6 +165,13 @@ status backup_writer::next_phase() {
       return list_rows();
     case phase::rows:
       pinned_.reset();
+      phase_ = phase::fetch;
+      if (auto opened = open_copy(half_made_, from_.cipher, moment_); !opened.ok())
+        return opened;
+      return record_.clustered ? check_all_shards(*moment_) : status{};
+    case phase::fetch:
+      if (from_.fetch_files && next_shard_ < shard_count)
+        return fetch_some();
       buckets_ = names_in(from_.data_dir / contents); // The rows may know of new ones.
       next_bucket_ = 0;
       phase_ = phase::contents;
@@ -158,6 +180,13 @@ status backup_writer::next_phase() {
       if (next_bucket_ < buckets_.size())
         return list_contents();
       kept_.reset();
+      next_shard_ = 0;
+      phase_ = phase::check;
+      return {};
+    case phase::check:
+      if (next_shard_ < shard_count)
+        return check_some();
+      moment_.reset();
       phase_ = phase::rest;
       return list_rest();
     case phase::rest:
@@ -172,6 +201,9 @@ status backup_writer::next_phase() {
 // -- the beginning ------------------------------------------------------------------------
 
 status backup_writer::begin() {
+  if (from_.shards_held)
+    if (auto all = check_shard_count(from_.shards_held()); !all.ok())
+      return all;
   if (auto opened = open_directory(); !opened.ok())
     return opened;
   if (auto read = read_identity(); !read.ok())
@@ -261,6 +293,37 @@ status backup_writer::list_rows() {
     progress_.bytes += size;
   }
   return {};
+}
+
+/// Goes through the shards, and has the node fetch files when one lacks some.
+status backup_writer::fetch_some() {
+  if (fetch_ended_ && !fetch_ended_())
+    return {};
+  fetch_ended_ = nullptr;
+  absent_files of_shard;
+  if (auto counted = of_shard.count_in({next_shard_}, *moment_, *from_.files); !counted.ok())
+    return counted;
+  if (of_shard.count() != 0 && fetches_++ < limits::backup_fetches)
+    fetch_ended_ = from_.fetch_files();
+  else
+    ++next_shard_;
+  return {};
+}
+
+/// Looks for the files of one shard in the backup itself.
+status backup_writer::check_some() {
+  auto copies = file_store::look_into(half_made_, from_.cipher);
+  if (auto counted = absent_.count_in({next_shard_++}, *moment_, *copies); !counted.ok())
+    return counted;
+  record_.missing = progress_.missing = absent_.count();
+  if (next_shard_ < shard_count || absent_.count() == 0 || order_.allow_missing_files)
+    return {};
+  return {ec::unknown_file,
+          "the backup would lack " + absent_.in_words() + ": missing or damaged on this node. "
+            + (record_.clustered ? "Try again when `parleyctl cluster status` shows none missing, "
+                                   "or "
+                                 : "Copy from an earlier backup, or ")
+            + "give --allow-missing-files (docs/trouble.md, Backups)"};
 }
 
 status backup_writer::list_contents() {
@@ -364,6 +427,8 @@ status backup_writer::copy_some() {
 void backup_writer::leave_out_damaged() {
   std::error_code ignored;
   fs::remove(half_made_ / copied_.name, ignored);
+  if (from_.fetch_files) // Then the node fetches it, at the latest for the next backup.
+    from_.files->put_aside_if_damaged(from_.data_dir / copied_.name);
   ++progress_.damaged;
   copy_.reset();
 }

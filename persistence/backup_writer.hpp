@@ -1,5 +1,6 @@
 #pragma once
 
+#include "persistence/backup_check.hpp"
 #include "persistence/backup_record.hpp"
 #include "persistence/disk_space.hpp"
 #include "persistence/file_copy.hpp"
@@ -9,6 +10,7 @@
 #include <cstdint>
 #include <deque>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -17,8 +19,6 @@
 namespace parley {
 
 class disk_cipher;
-class file_store;
-class store;
 
 /// What is backed up, while its node works with it.
 struct backup_source {
@@ -27,11 +27,20 @@ struct backup_source {
   std::shared_ptr<const file_store> files;
   std::shared_ptr<const disk_cipher> cipher; ///< None: it is plain.
   uint64_t reserve = 0;                      ///< Bytes that stay free where the backups are.
+
+  // Only a node of a cluster has these two.
+
+  /// Returns the number of shards in which the node votes.
+  std::function<size_t()> shards_held{};
+
+  /// Has the node fetch the files that it lacks. The result tells whether that attempt has ended.
+  std::function<std::function<bool()>()> fetch_files{};
 };
 
 struct backup_order {
   std::filesystem::path directory; ///< Where backups are kept.
   uint64_t keep = 0;               ///< So many of the newest; 0: all.
+  bool allow_missing_files = false;
 };
 
 /// Bytes that a backup has, is done with, and had to copy.
@@ -41,11 +50,13 @@ struct backup_progress {
   uint64_t done = 0;
   uint64_t copied = 0;
   uint64_t damaged = 0; ///< Files of users that are not what they were, and are left out.
+  uint64_t missing = 0; ///< Files of users that its rows name and that it lacks.
 };
 
 /// Makes one backup (backup_record.hpp has the layout), a step at a time.
 ///
-///   count the files of users -> list those of the store -> copy these -> copy the files -> name it
+///   count the files of users -> list those of the store -> copy these -> fetch missing files
+///     -> copy the files -> check that the rows name no others -> name it
 ///
 /// From the list on the backup is the store as it was at that moment: what was acknowledged
 /// before is in it. What the backup before has unchanged gets another name there, nothing
@@ -69,8 +80,13 @@ public:
     return progress_;
   }
 
+  /// Whether the next step would only look whether the node has fetched its files.
+  bool waits() const noexcept {
+    return static_cast<bool>(fetch_ended_);
+  }
+
 private:
-  enum class phase { begin, count, rows, contents, rest, done };
+  enum class phase { begin, count, rows, fetch, contents, check, rest, done };
 
   /// A file that is to be in the backup.
   struct part {
@@ -91,7 +107,9 @@ private:
   status read_identity();
   status count_some();
   status list_rows();
+  status fetch_some();
   status list_contents();
+  status check_some();
   status list_rest();
   status take(part&& x);
 
@@ -119,6 +137,12 @@ private:
   std::shared_ptr<const void> kept_;   ///< The files of users, until they are copied.
   std::unique_ptr<live_files> pinned_; ///< And those of the store.
   bool had_space_ = false;             ///< When that began.
+
+  std::unique_ptr<const row_view> moment_; ///< The rows as they were listed.
+  absent_files absent_;                    ///< Of the shards before ...
+  uint8_t next_shard_ = 0;                 ///< ... this one.
+  unsigned fetches_ = 0;
+  std::function<bool()> fetch_ended_;
 
   std::vector<std::string> buckets_; ///< Directories of users' files.
   size_t next_bucket_ = 0;

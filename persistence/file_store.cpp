@@ -264,6 +264,12 @@ bool file_store::is_whole(const fs::path& path) const {
   return true;
 }
 
+void file_store::put_aside_if_damaged(const fs::path& content) const {
+  std::error_code error;
+  if (!is_whole(content))
+    fs::rename(content, root_ / "damaged" / content.filename(), error);
+}
+
 void file_store::touch(const file_ref& x, wall_time now) {
   timespec at{std::chrono::duration_cast<std::chrono::seconds>(now.time_since_epoch()).count(), 0};
   timespec both[] = {at, at};

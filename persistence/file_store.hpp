@@ -98,6 +98,9 @@ public:
   /// Whether a content of this store, or a copy of one, is what it was. From any thread.
   bool is_whole(const std::filesystem::path& path) const;
 
+  /// Puts a content of this store aside if it is not what it was. From any thread.
+  void put_aside_if_damaged(const std::filesystem::path& content) const;
+
   /// Says that it is wanted: as if it had come at this time.
   void touch(const file_ref& x, wall_time now);
 

@@ -15,26 +15,6 @@ namespace {
 
 constexpr auto last_index = std::numeric_limits<raft::index_t>::max() - 1;
 
-/// What the log of a group has and its rows have not. `whole` is false if the rows are not
-/// all here.
-status apply_log(const store& rows, group_id group, std::vector<effect>& out, bool& whole) {
-  std::optional<std::string> replacing;
-  if (auto read = read_row(rows, keys::replacing(group), replacing); !read.ok())
-    return read;
-  raft::persisted found;
-  if (auto loaded = raft::load_group(rows, group, found); !loaded.ok())
-    return loaded;
-  whole = !replacing && (found.snapshot || !found.entries.empty());
-  for (auto index = found.marked(); auto& entry : found.entries)
-    if (++index > found.applied && entry.kind == raft::entry_kind::command) {
-      auto change = raft::rows_of(group, {index, entry.term, entry.command()});
-      if (!change)
-        return {ec::storage_failed, "an entry of a Raft group is damaged"};
-      out.push_back(*std::move(change));
-    }
-  return {};
-}
-
 /// Its clients know it by that.
 status keep_deployment(const store& rows, effect& out) {
   std::optional<std::string> identity;
@@ -65,12 +45,30 @@ effect forget_cluster() {
 
 } // namespace
 
+status read_unapplied(const row_view& rows, group_id group, std::vector<effect>& out, bool& whole) {
+  std::optional<std::string> replacing;
+  if (auto read = read_row(rows, keys::replacing(group), replacing); !read.ok())
+    return read;
+  raft::persisted found;
+  if (auto loaded = raft::load_group(rows, group, found); !loaded.ok())
+    return loaded;
+  whole = !replacing && (found.snapshot || !found.entries.empty());
+  for (auto index = found.marked(); auto& entry : found.entries)
+    if (++index > found.applied && entry.kind == raft::entry_kind::command) {
+      auto change = raft::rows_of(group, {index, entry.term, entry.command()});
+      if (!change)
+        return {ec::storage_failed, "an entry of a Raft group is damaged"};
+      out.push_back(*std::move(change));
+    }
+  return {};
+}
+
 status stand_alone(store& rows) {
   std::vector<effect> changes;
   size_t missing = 0;
   for (uint8_t i = 0; i < shard_count; ++i) {
     auto whole = false;
-    if (auto done = apply_log(rows, {i}, changes, whole); !done.ok())
+    if (auto done = read_unapplied(rows, {i}, changes, whole); !done.ok())
       return done;
     missing += !whole;
   }

@@ -1,10 +1,18 @@
 #pragma once
 
+#include "schema/effect.hpp"
 #include "schema/error.hpp"
+
+#include <vector>
 
 namespace parley {
 
+class row_view;
 class store;
+
+/// Adds to `out` the changes that the log of a group has and its rows have not. `whole` is false if
+/// the rows are not all here.
+status read_unapplied(const row_view& rows, group_id group, std::vector<effect>& out, bool& whole);
 
 /// Makes the store of a node of a cluster that of a node on its own: applies what is in the
 /// logs of its groups, whether the others agreed to it or not, and forgets the groups and the

@@ -289,6 +289,8 @@ struct Backup {
   # Bytes a second that are copied at most; 0: any.
   keep @2 :UInt32;
   # So many of the newest are kept there; 0: all.
+  allowMissingFiles @3 :Bool;
+  # Makes it even if the node cannot get some files of users.
 }
 
 struct Change {
@@ -363,6 +365,8 @@ struct AdminReply {
     # Since it began; when it ended, until then.
     text @8 :Text;
     # Why it failed.
+    missingFiles @9 :UInt64;
+    # Files of users that it lacks.
 
     enum State {
       none @0;

@@ -114,6 +114,7 @@ struct make_backup {
   std::string_view directory;
   uint64_t rate = 0; ///< Bytes a second; 0: any.
   uint32_t keep = 0; ///< So many of the newest; 0: all.
+  bool allow_missing_files = false;
 };
 
 using request_body =
@@ -216,6 +217,7 @@ struct backup_status {
   uint64_t copied = 0; ///< What was not in the backup before.
   uint64_t milliseconds = 0;
   std::string text{}; ///< Why it failed.
+  uint64_t missing_files = 0;
 };
 
 struct error {

@@ -180,7 +180,8 @@ backup_status read_backup(schema::AdminReply::BackupStatus::Reader x) {
           x.getDone(),
           x.getCopied(),
           x.getMilliseconds(),
-          x.getText()};
+          x.getText(),
+          x.getMissingFiles()};
 }
 
 reply_body read_body(schema::AdminReply::Reader x) {
@@ -283,6 +284,7 @@ struct reply_writer {
     y.setCopied(x.copied);
     y.setMilliseconds(x.milliseconds);
     y.setText(x.text);
+    y.setMissingFiles(x.missing_files);
   }
 
   void operator()(const error& x) {

@@ -209,7 +209,8 @@ request_body read_body(schema::AdminRequest::Reader x) {
       return ask_erasure{x.getErasure().getPurge(), std::string{view(x.getErasure().getFile())}};
     case which::BACKUP: {
       auto y = x.getBackup();
-      return make_backup{view(y.getDirectory()), y.getRate(), y.getKeep()};
+      return make_backup{view(y.getDirectory()), y.getRate(), y.getKeep(),
+                         y.getAllowMissingFiles()};
     }
     case which::NONE:
       break;
@@ -518,6 +519,7 @@ struct request_writer {
     set_text(y.initDirectory(count_of(x.directory)), x.directory);
     y.setRate(x.rate);
     y.setKeep(x.keep);
+    y.setAllowMissingFiles(x.allow_missing_files);
   }
 };
 } // namespace

@@ -26,4 +26,11 @@ inline constexpr size_t lost_files_logged = 10;
 /// counts as a possible source of files.
 inline constexpr auto leaving_node_gone_after = std::chrono::seconds{60};
 
+/// Times that a backup has its node fetch missing files before it fails. The first attempt may
+/// miss a file whose row is still on its way from the log to the store.
+inline constexpr unsigned backup_fetches = 3;
+
+/// How often a backup looks whether such an attempt has ended.
+inline constexpr auto backup_looks_every = std::chrono::milliseconds{100};
+
 } // namespace parley::limits

@@ -166,7 +166,7 @@ void admin_query_state::ask_controller(std::optional<cluster_change> change) {
   if (!dir_->controller)
     return change ? refuse(ec::forbidden, "this node is on its own")
                   : answer(alone(dir_->self, endpoint_->starts, dir_->draining.load(),
- dir_->file_board.found().report));
+                                 dir_->file_board.found().report));
   detail::send_home(self, dir_->controller, parley::ask_cluster{std::move(change)});
   wait(limits::report_within);
 }
@@ -389,7 +389,8 @@ void admin_query_state::ask(const admin::make_backup& x) {
       return refuse(ec::malformed, "a directory is named from the root");
     if (!board.begin(directory))
       return refuse(ec::forbidden, "this node makes another backup now");
-    self->send(endpoint_->archiver, parley::make_backup{directory, x.rate, x.keep});
+    self->send(endpoint_->archiver,
+               parley::make_backup{directory, x.rate, x.keep, x.allow_missing_files});
   }
   answer(board.now());
 }

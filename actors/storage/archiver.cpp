@@ -5,6 +5,7 @@
 #include "persistence/backup_places.hpp"
 #include "persistence/backup_record.hpp"
 #include "persistence/rocks_store.hpp"
+#include "schema/limits_cluster.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -15,7 +16,7 @@ void archiver_state::begin(const make_backup& x) {
   auto now = now_of(self);
   if (auto noted = note_backup_place(source.data_dir, x.directory); !noted.ok())
     log::warn("event=backup-not-noted text={}", noted.text);
-  writer_.emplace(source, backup_order{x.directory, x.keep}, now.wall);
+  writer_.emplace(source, backup_order{x.directory, x.keep, x.allow_missing_files}, now.wall);
   rate_ = x.rate;
   began_at_ = next_at_ = now.steady;
   self->send(self, tick{});
@@ -30,6 +31,8 @@ void archiver_state::go_on() {
   show(now, ended, result);
   if (ended)
     return writer_.reset();
+  if (writer_->waits())
+    next_at_ = now + limits::backup_looks_every;
   if (rate_ != 0) {
     auto copied = writer_->progress().copied - before;
     next_at_ = std::max(next_at_, began) + std::chrono::microseconds{copied * 1'000'000 / rate_};
@@ -59,6 +62,7 @@ void archiver_state::show(std::chrono::microseconds now, bool ended, const statu
     x.bytes = so_far.bytes;
     x.done = so_far.done;
     x.copied = so_far.copied;
+    x.missing_files = so_far.missing;
     x.milliseconds = static_cast<uint64_t>(took);
     if (ended)
       x.is = result.ok() ? state::made : state::failed;
@@ -68,8 +72,8 @@ void archiver_state::show(std::chrono::microseconds now, bool ended, const statu
     if (auto noted = note_backup(source.data_dir, now_of(self).wall); !noted.ok())
       log::warn("event=backup-not-noted text={}", noted.text);
   if (ended && result.ok())
-    log::info("event=backup-made number={} bytes={} copied={} damaged={} ms={}", so_far.number,
-              so_far.bytes, so_far.copied, so_far.damaged, took);
+    log::info("event=backup-made number={} bytes={} copied={} damaged={} missing={} ms={}",
+              so_far.number, so_far.bytes, so_far.copied, so_far.damaged, so_far.missing, took);
   else if (ended)
     log::error("event=backup-failed text={}", result.text);
 }

@@ -64,7 +64,7 @@ bool decode_row(std::string_view value, stored_entry& out) {
 }
 
 /// Those up to the mark stay on disk: a leader may have kept gigabytes of them.
-status load_entries(const store& from, group_id group, persisted& out) {
+status load_entries(const row_view& from, group_id group, persisted& out) {
   auto next = out.first = out.marked() + 1;
   auto done = from.scan(keys::log_entries(group, 0, out.marked()), [&](std::string_view at, auto) {
     out.first = index_of(at);
@@ -106,7 +106,7 @@ void found_alone(group_id group, node_id who, effect& out) {
   out.put(keys::snapshot(group), encode(snapshot_mark{1, 1, {{who}}, 1}));
 }
 
-status load_group(const store& from, group_id group, persisted& out) {
+status load_group(const row_view& from, group_id group, persisted& out) {
   out = {};
   std::optional<std::string> row;
   if (auto read = read_row(from, keys::hard_state(group), row); !read.ok())

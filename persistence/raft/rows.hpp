@@ -11,6 +11,7 @@
 
 namespace parley {
 
+class row_view;
 class store;
 
 namespace raft {
@@ -50,7 +51,7 @@ void found_alone(group_id group, node_id who, effect& out);
 
 /// What the disk has of a group, before the journal writes anything of it. An error's text is
 /// one line for the operator.
-status load_group(const store& from, group_id group, persisted& out);
+status load_group(const row_view& from, group_id group, persisted& out);
 
 /// One entry of the log. It is an error if it is missing.
 status load_entry(const store& from, group_id group, index_t index, stored_entry& out);

@@ -222,4 +222,17 @@ BOOST_AUTO_TEST_CASE(a_full_disk_takes_neither_a_backup_nor_what_is_restored,
   unmount(disk);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_backup_in_a_tmp_that_only_the_node_sees_is_not_called_made, backed_up,
+                        *boost::unit_test::precondition(mounts_allowed)) {
+  BOOST_REQUIRE(fs::is_directory("/var/tmp"));
+  auto confined = place.path() / "confined";
+  std::ofstream{confined} << "#!/bin/sh\nexec unshare -m sh -c 'mount -t tmpfs none /var/tmp && "
+                          << "exec \"$@\"' - " << PARLEYD << " \"$@\"\n";
+  fs::permissions(confined, fs::perms::owner_all);
+  node_process node{{}, free_port(), confined};
+  auto made = ctl(node, {"backup", "create", "/var/tmp" / place.path().filename() += "-backups"});
+  BOOST_TEST(made.status == 1);
+  BOOST_TEST(made.err.find("a /tmp and /var/tmp of its own") != std::string::npos, made.err);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

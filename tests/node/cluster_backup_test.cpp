@@ -1,5 +1,6 @@
+#include "schema/identity.hpp"
 #include "tests/support/cluster_operator.hpp"
-#include "tests/support/device.hpp"
+#include "tests/support/files.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -49,6 +50,37 @@ BOOST_AUTO_TEST_CASE(a_node_does_not_come_back_but_what_it_had_does_when_all_are
   BOOST_REQUIRE(found.size() == 100u);
   BOOST_TEST(text_of(*found.back()) == "99");
   ada.text_stored("bob", "it goes on", 1000);
+}
+
+BOOST_AUTO_TEST_CASE(a_backup_fetches_a_missing_file_and_is_refused_without_a_lost_one) {
+  temp_dir place;
+  cluster_process nodes;
+  auto ada = import_person(nodes[1], "ada");
+  auto bytes = bytes_of_file(1000);
+  BOOST_TEST(put(ada, bytes).stored);
+  auto name = to_hex(ref_of(bytes).hash_bytes());
+  auto content = fs::path{"files/contents"} / name.substr(0, 2) / name;
+  for (size_t i = 1; i <= 3; ++i)
+    wait_until("the node has it", [&] { return fs::exists(nodes[i].data_dir() / content); });
+  auto& leader =
+    nodes[when_settled(nodes[1], {1, 2, 3})["groups"][shard_of(user_of("ada")).value]["leader"]];
+  fs::remove(leader.data_dir() / content);
+  auto fetched = ctl(leader, {"backup", "create", place.path() / "a"});
+  BOOST_TEST(fetched.status == 0, fetched.err);
+  BOOST_TEST(fs::exists(place.path() / "a/1" / content));
+
+  for (size_t i = 1; i <= 3; ++i)
+    fs::remove(nodes[i].data_dir() / content);
+  auto lacking = place.path() / "b";
+  auto refused = ctl(leader, {"backup", "create", lacking});
+  BOOST_TEST(refused.status == 1);
+  BOOST_TEST(count_in(refused.err, "would lack the file " + name) == 1u, refused.err);
+  auto allowed = ctl_json(leader, {"backup", "create", lacking, "--allow-missing-files"});
+  BOOST_TEST(allowed["missing_files"] == 1);
+  auto verified = ctl_offline({"backup", "verify", lacking});
+  BOOST_TEST(verified.status == 1);
+  BOOST_TEST(count_in(verified.err, "lacks the file " + name) == 1u, verified.err);
+  BOOST_TEST(ctl_offline({"backup", "verify", lacking, "--allow-missing-files"}).status == 0);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -78,6 +78,53 @@ BOOST_DATA_TEST_CASE(a_damaged_file_is_left_out_until_it_is_whole_again, plain_a
   BOOST_TEST(verify(2).text == "");
 }
 
+BOOST_DATA_TEST_CASE(a_backup_that_would_lack_a_file_is_made_only_if_that_is_allowed,
+                     plain_and_encrypted, encrypted) {
+  begin(encrypted);
+  auto file = put_file("lost");
+  BOOST_REQUIRE(testing::write(*rows, naming(file)).ok());
+  BOOST_REQUIRE(testing::write(*rows, naming(put_file("kept"))).ok());
+  files->remove(file.hash_bytes());
+  BOOST_TEST(says(try_backup(), "would lack the file " + to_hex(file.hash_bytes())));
+  BOOST_TEST(known().empty());
+  allow_missing_files = true;
+  BOOST_TEST(back_up().missing == 1u);
+  BOOST_TEST(known().at(0).record->missing == 1u);
+  BOOST_TEST(absent_from_last() == 1u);
+  BOOST_TEST(restore().text == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_backup_needs_no_file_that_was_erased) {
+  begin();
+  auto file = put_file("erased");
+  effect change;
+  change.put(keys::kept_file({1, 2}, file.id()), record::encode(record::kept_file{file, 0, 0}));
+  change.put(keys::banned_file(shard_of(user_id{1, 2}), file.id()),
+             record::encode(record::counter{1}));
+  BOOST_REQUIRE(testing::write(*rows, change).ok());
+  BOOST_REQUIRE(files->erase(file.hash_bytes()).ok());
+  BOOST_TEST(try_backup().text == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_node_that_can_fetch_files_mends_a_damaged_one_for_the_next_backup) {
+  begin();
+  std::string text(200'000, 'x');
+  auto file = put_file(text);
+  BOOST_REQUIRE(testing::write(*rows, naming(file)).ok());
+  flip(files_below(dir / "files" / "contents").at(0), 150'000);
+  fetch_files = [&] {
+    return [&, looks = 0]() mutable {
+      if (++looks < 3)
+        return false;
+      files->drop({{1, 2}, file});
+      return put_file(text) == file;
+    };
+  };
+  BOOST_TEST(says(try_backup(), "would lack the file"));
+  BOOST_TEST(try_backup().text == "");
+  BOOST_TEST(absent_from_last() == 0u);
+}
+
 BOOST_AUTO_TEST_CASE(a_backup_of_a_later_format_is_refused) {
   begin();
   back_up();

@@ -10,6 +10,7 @@
 #include "persistence/rocks_store.hpp"
 #include "schema/effect_codec.hpp"
 #include "schema/identity.hpp"
+#include "schema/record.hpp"
 #include "tests/persistence/rows.hpp"
 #include "tests/support/disk_search.hpp"
 
@@ -39,6 +40,8 @@ struct backup_fixture {
   std::shared_ptr<store> rows;
   std::shared_ptr<file_store> files;
   seq_t written = 0;
+  bool allow_missing_files = false;
+  decltype(backup_source::fetch_files) fetch_files;
 
   void begin(bool encrypted = false) {
     if (encrypted)
@@ -100,8 +103,9 @@ struct backup_fixture {
   }
 
   std::unique_ptr<backup_writer> writer(uint64_t keep = 0) const {
-    return std::make_unique<backup_writer>(backup_source{dir, rows, files, cipher, 0},
-                                           backup_order{backups, keep}, 1'000'000);
+    return std::make_unique<backup_writer>(
+      backup_source{dir, rows, files, cipher, 0, {}, fetch_files},
+      backup_order{backups, keep, allow_missing_files}, 1'000'000);
   }
 
   /// Makes one, doing `meanwhile` before each step.
@@ -121,6 +125,26 @@ struct backup_fixture {
     auto done = back_up(result, keep, [] {});
     BOOST_REQUIRE_MESSAGE(done.ok(), done.text);
     return result;
+  }
+
+  status try_backup() {
+    backup_progress ignored;
+    return back_up(ignored, 0, [] {});
+  }
+
+  /// The row of a file that a message names.
+  static effect naming(const file_ref& file) {
+    effect result;
+    result.put(keys::kept_file({1, 2}, file.id()), record::encode(record::kept_file{file, 1, 0}));
+    return result;
+  }
+
+  uint64_t absent_from_last() const {
+    std::unique_ptr<backup_reader> backup;
+    absent_files absent;
+    BOOST_REQUIRE(open(backup).ok());
+    BOOST_REQUIRE(backup->count_absent(absent).ok());
+    return absent.count();
   }
 
   status open(std::unique_ptr<backup_reader>& out, uint64_t number = 0) const {

@@ -245,12 +245,12 @@ struct cluster_fixture : backup_fixture {
                  raft::encode(raft::log_entry{1, raft::entry_kind::command, data.bytes()}));
     }
     BOOST_REQUIRE(testing::write(*rows, change).ok());
-    back_up();
   }
 };
 
 BOOST_FIXTURE_TEST_CASE(a_node_of_a_cluster_comes_back_only_as_one_on_its_own, cluster_fixture) {
   begin_cluster(shard_count);
+  back_up();
   BOOST_TEST(verify().text == "");
   BOOST_TEST(says(restore(), "is of node 2 of a cluster, which must not have it back"));
   BOOST_TEST(!fs::exists(restored));
@@ -268,10 +268,37 @@ BOOST_FIXTURE_TEST_CASE(a_node_of_a_cluster_comes_back_only_as_one_on_its_own, c
   BOOST_TEST(!identity);
 }
 
-BOOST_FIXTURE_TEST_CASE(who_had_not_all_shards_cannot_stand_alone, cluster_fixture) {
+BOOST_FIXTURE_TEST_CASE(a_node_that_lacks_shards_makes_no_backup, cluster_fixture) {
   begin_cluster(40);
-  BOOST_TEST(says(restore(0, true), "this node had only 40 of 64 shards"));
+  BOOST_TEST(says(try_backup(), "a backup of 40 of the 64 shards cannot be restored"));
+  BOOST_TEST(known().empty());
+}
+
+BOOST_FIXTURE_TEST_CASE(an_earlier_backup_that_lacks_shards_is_not_whole, cluster_fixture) {
+  begin_cluster(40);
+  effect alone;
+  alone.erase(keys::identity());
+  BOOST_REQUIRE(testing::write(*rows, alone).ok());
+  back_up();
+  auto record = *known().at(0).record;
+  record.clustered = true;
+  std::ofstream{record_path(backups / "1")} << to_text(record);
+  BOOST_TEST(says(verify(), "a backup of 40 of the 64 shards cannot be restored"));
+  BOOST_TEST(says(restore(0, true), "a backup of 40 of the 64 shards cannot be restored"));
   BOOST_TEST(!fs::exists(restored));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_file_whose_row_is_only_in_the_log_is_needed_too, cluster_fixture) {
+  begin_cluster(shard_count);
+  auto file = put_file("lost");
+  files->remove(file.hash_bytes());
+  auto logged = naming(file);
+  auto data = encode_effects({&logged, 1});
+  effect change;
+  change.put(keys::log_entry(shard_of(user_id{1, 2}), 3),
+             raft::encode(raft::log_entry{1, raft::entry_kind::command, data.bytes()}));
+  BOOST_REQUIRE(testing::write(*rows, change).ok());
+  BOOST_TEST(says(try_backup(), "would lack the file"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -33,6 +33,7 @@ struct backup_words {
   uint64_t rate = limits::backup_rate >> 20;
   uint32_t keep = 0;
   bool alone = false;
+  bool allow_missing_files = false;
 };
 
 /// What is done soon is told soon; of the rest nobody wants to know more often.
@@ -58,21 +59,41 @@ std::string name_of(uint64_t number, const std::string& directory) {
   return "backup " + std::to_string(number) + " in " + directory;
 }
 
+std::string lacking(uint64_t files) {
+  return files == 0 ? "" : "; it lacks " + std::to_string(files) + " files of users";
+}
+
 // -- a running node makes one ------------------------------------------------------------
+
+/// Whether the backup is in a temporary directory that only the node sees, as under systemd's
+/// PrivateTmp or in a container.
+bool is_in_private_tmp(const admin::backup_status& x) {
+  std::error_code error;
+  auto place = fs::weakly_canonical(x.directory, error).string() + "/";
+  return (place.starts_with("/tmp/") || place.starts_with("/var/tmp/"))
+         && fs::status(backup_path(x.directory, x.number), error).type()
+              == fs::file_type::not_found;
+}
 
 /// Of the one that was begun as the `count`th.
 int show_made(const options& how, const admin::backup_status& x, uint64_t count) {
   if (x.is != admin::backup_status::state::made || x.count != count)
     return fail(failed,
                 x.text.empty() ? "another backup was begun since; see the node's log" : x.text);
+  if (is_in_private_tmp(x))
+    return fail(failed, "the backup is not in " + x.directory
+                          + ": the node has a /tmp and /var/tmp of its own, which are deleted when"
+                            " it stops; give another directory (docs/install.md, The service)");
   if (how.json)
     return print(nlohmann::json{{"number", x.number},
                                 {"directory", x.directory},
                                 {"bytes", x.bytes},
                                 {"copied", x.copied},
+                                {"missing_files", x.missing_files},
                                 {"milliseconds", x.milliseconds}});
   return print(name_of(x.number, x.directory) + ": " + in_bytes(x.bytes) + ", of which "
-               + in_bytes(x.copied) + " copied, in " + in_seconds(x.milliseconds) + "\n");
+               + in_bytes(x.copied) + " copied, in " + in_seconds(x.milliseconds)
+               + lacking(x.missing_files) + "\n");
 }
 
 int create(const options& how, const backup_words& words) {
@@ -83,7 +104,7 @@ int create(const options& how, const backup_words& words) {
   progress_line line{"backup"};
   admin_connection node{how, key};
   uint64_t count = 0; // Of ours.
-  admin::make_backup question{directory, words.rate << 20, words.keep};
+  admin::make_backup question{directory, words.rate << 20, words.keep, words.allow_missing_files};
   for (auto pause = first_pause;; pause = std::min(2 * pause, longest_pause)) {
     auto answer = node.ask(question);
     if (answer.status != done)
@@ -103,7 +124,7 @@ int create(const options& how, const backup_words& words) {
 // -- without a node ----------------------------------------------------------------------
 
 nlohmann::json to_json(const known_backup& x) {
-  nlohmann::json result{{"number", x.number}, {"whole", x.whole && x.record}};
+  nlohmann::json result{{"number", x.number}, {"whole", x.whole && x.record && x.record->missing == 0}};
   if (x.record)
     result.update({{"time", x.record->time},
                    {"node", x.record->node.value},
@@ -111,7 +132,8 @@ nlohmann::json to_json(const known_backup& x) {
                    {"encrypted", x.record->encrypted},
                    {"files", x.record->files},
                    {"bytes", x.record->bytes},
-                   {"copied", x.record->copied}});
+                   {"copied", x.record->copied},
+ {"missing_files", x.record->missing}});
   return result;
 }
 
@@ -125,11 +147,11 @@ std::string to_row(const known_backup& x) {
     return std::to_string(x.number) + " has format " + std::to_string(x.record->format)
            + "; this program knows " + std::to_string(backup_record::known_format) + "\n";
   char row[160];
-  std::snprintf(row, sizeof row, "%-7llu %-21s %5llu %11s %11s%s\n",
+  std::snprintf(row, sizeof row, "%-7llu %-21s %5llu %11s %11s%s%s\n",
                 static_cast<unsigned long long>(x.number), in_utc(x.record->time).c_str(),
                 static_cast<unsigned long long>(x.record->node.value),
                 in_bytes(x.record->bytes).c_str(), in_bytes(x.record->copied).c_str(),
-                x.record->encrypted ? "  encrypted" : "");
+                x.record->encrypted ? "  encrypted" : "", lacking(x.record->missing).c_str());
   return row;
 }
 
@@ -153,8 +175,11 @@ status open(const backup_words& words, std::unique_ptr<backup_reader>& out) {
   return backup_reader::open(words.directory, words.number, key, out);
 }
 
-nlohmann::json to_json(const backup_reader& x) {
-  return to_json(known_backup{x.number(), true, x.record()});
+/// The record of a backup from before version 0.3.0 does not say what it lacks.
+nlohmann::json to_json(const backup_reader& x, const absent_files& absent) {
+  auto record = x.record();
+  record.missing = absent.count();
+  return to_json(known_backup{x.number(), true, record});
 }
 
 int verify(const options& how, const backup_words& words) {
@@ -166,13 +191,21 @@ int verify(const options& how, const backup_words& words) {
     progress_line line{"verify"};
     whole = backup->verify([&line](uint64_t so_far, uint64_t of) { line.show(so_far, of); });
   }
+  absent_files absent;
+  if (whole.ok())
+    whole = backup->count_absent(absent);
   if (!whole.ok())
     return fail(failed, whole.text);
-  return how.json ? print(to_json(*backup))
+  if (absent.count() != 0 && !words.allow_missing_files)
+    return fail(failed, name_of(backup->number(), words.directory) + " lacks " + absent.in_words()
+                          + ". The rest can be restored; make a new backup, or give"
+                            " --allow-missing-files");
+  return how.json ? print(to_json(*backup, absent))
                   : print(name_of(backup->number(), words.directory) + " of "
                           + in_utc(backup->record().time)
-                          + " is whole: " + std::to_string(backup->record().files) + " files, "
-                          + in_bytes(backup->record().bytes) + "\n");
+                          + (absent.count() == 0 ? " is whole: " : " is as it was written: ")
+ + std::to_string(backup->record().files) + " files, "
+                          + in_bytes(backup->record().bytes) + lacking(absent.count()) + "\n");
 }
 
 int restore(const options& how, const backup_words& words) {
@@ -186,12 +219,15 @@ int restore(const options& how, const backup_words& words) {
     restored = backup->restore(words.to, words.alone,
                                [&line](uint64_t so_far, uint64_t of) { line.show(so_far, of); });
   }
+  absent_files absent;
+  if (restored.ok())
+    restored = backup->count_absent(absent);
   if (!restored.ok())
     return fail(failed, restored.text);
-  return how.json ? print(to_json(*backup))
+  return how.json ? print(to_json(*backup, absent))
                   : print(name_of(backup->number(), words.directory) + " of "
                           + in_utc(backup->record().time) + " is restored: start parleyd with "
-                          + "--data-dir " + words.to + "\n");
+                          + "--data-dir " + words.to + lacking(absent.count()) + "\n");
 }
 
 } // namespace
@@ -217,8 +253,14 @@ void add_backup_commands(CLI::App& to, options& out) {
     ->capture_default_str();
   made->add_option("--keep", words->keep, "Then lets go of all but so many of the newest; 0: none")
     ->capture_default_str();
+  made->add_flag("--allow-missing-files", words->allow_missing_files,
+                 "Makes it even if files of users are lost");
   add("list", "Shows what there is", list);
-  choose(add("verify", "Compares all files with what was written, and opens the store", verify));
+  auto verified =
+    add("verify", "Checks that it is as written, and has all shards and files of users", verify);
+  verified->add_flag("--allow-missing-files", words->allow_missing_files,
+                     "Accepts it even if it lacks files of users");
+  choose(verified);
   auto restored = add("restore", "Puts one into an empty directory, and checks it there", restore);
   restored->add_option("DATA-DIR", words->to, "For a node to start in")->required();
   restored->add_flag("--alone", words->alone,
