@@ -24,7 +24,8 @@ add_library(parley_node STATIC
   options_manual.cpp options_safety.cpp
   runtime.cpp
   service_manager.cpp
-  webhook_routes.cpp)
+  webhook_routes.cpp
+  readiness.cpp)
 target_link_libraries(parley_node
   PUBLIC parley_actors prometheus-cpp::core
   PRIVATE parley_pages parley_persistence parley_cli PkgConfig::HTTPLIB)

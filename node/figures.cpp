@@ -245,14 +245,13 @@ void gather_process(gathering& out) {
 
 } // namespace
 
-std::vector<MetricFamily> gather_figures(const directory& dir, const store& disk,
-                                         const dates& when) {
+std::vector<MetricFamily> gather_figures(const directory& dir, const store& disk, const dates& when,
+                                         bool ready) {
   gathering result;
   auto build = family("parley_build_info", "The version of the program.", MetricType::Gauge);
   add(build, 1, {{"version", version}});
   result.put(std::move(build));
-  result.gauge("parley_ready", "Whether the node may get clients.",
-               why_not_ready(dir, disk).empty() ? 1 : 0);
+  result.gauge("parley_ready", "Whether the node may get clients.", ready ? 1 : 0);
   gather_meters(dir.meters, result);
   gather_state(dir, result);
   gather_files(dir.file_board.found().report, result);
@@ -310,17 +309,13 @@ std::string why_not_healthy(const directory& dir, const store& disk) {
   return {};
 }
 
-std::string why_not_ready(const directory& dir, const store& disk) {
+std::string why_not_serving(const directory& dir, const store& disk) {
   if (auto ill = why_not_healthy(dir, disk); !ill.empty())
     return ill;
   if (dir.draining.load())
     return "the node is draining";
   if (auto writes = disk.condition(); !writes.ok())
     return writes.text;
-  if (!dir.replicas.empty() && std::any_of(dir.groups.begin(), dir.groups.end(), [](const auto& x) {
-        return x.leader.load() == 0;
-      }))
-    return "some shard has no leader";
   return {};
 }
 

@@ -24,13 +24,13 @@ struct dates {
 
 /// Everything, as Prometheus wants it. From any thread; takes less than a millisecond.
 std::vector<prometheus::MetricFamily> gather_figures(const directory& dir, const store& disk,
-                                                     const dates& when);
+                                                     const dates& when, bool ready);
 
 /// The same for parleyctl.
 facts as_facts(const std::vector<prometheus::MetricFamily>& all);
 
-/// Why the node should get no clients now; empty if it may.
-std::string why_not_ready(const directory& dir, const store& disk);
+/// Why the node should get no clients now, whatever the other nodes do; empty if it may.
+std::string why_not_serving(const directory& dir, const store& disk);
 
 /// Why the node must be started again; empty if it need not.
 std::string why_not_healthy(const directory& dir, const store& disk);

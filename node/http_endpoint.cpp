@@ -117,8 +117,8 @@ status http_endpoint::open(const address& at, const sources& from) {
     if (auto full = from.not_writing(); why_not.empty() && !full.empty())
       to.set_content("ok, but writes are refused: " + full + "\n", plain);
   });
-  http.Get("/readyz", [ask = from.not_ready](const httplib::Request&, httplib::Response& to) {
-    answer(to, ask());
+  http.Get("/readyz", [ask = from.not_ready](const httplib::Request& x, httplib::Response& to) {
+    answer(to, ask(x.has_param("all")));
   });
   auto order = [give = from.order](const httplib::Request& x, httplib::Response& to) {
     answer(to, give(read_call(x)));

@@ -19,7 +19,7 @@ public:
   struct sources {
     std::function<std::string()> metrics;     ///< In Prometheus' text format.
     std::function<std::string()> not_healthy; ///< Why; empty if it is.
-    std::function<std::string()> not_ready;
+    std::function<std::string(bool all)> not_ready; ///< `all`: every shard needs a leader.
     std::function<std::string()> not_writing; ///< Why; also when that passes by itself.
     std::function<core::http_answer(const operator_calls::call&)> order;
   };

@@ -152,6 +152,7 @@ status node::open(node_options options) {
   if (cluster_)
     if (auto begun = cluster_->begin(); !begun.ok())
       return begun;
+  started_at_ = std::chrono::steady_clock::now();
   caf::anon_send(dir_->dispatcher, dispatcher_event{webhooks_ptr{}}); // Now it may read.
   clients_.accept();
   if (auto opened = open_admin_endpoint(options); !opened.ok())
@@ -185,7 +186,7 @@ status node::rule_web(const node_options& options) {
     rules->address = advertised_web(options, dir_->advertised);
     rules->nodes = [this] { return dir_->peers.client_addresses({}, 0, &node_info::web); };
     rules->healthy = [this] { return why_not_healthy(*dir_, *disk_).empty(); };
-    rules->ready = [this] { return why_not_ready(*dir_, *disk_).empty(); };
+    rules->ready = [this] { return why_not_ready().empty(); };
   }
   return {};
 }
@@ -283,6 +284,7 @@ void node::look_after() {
   if (journal_watch_.look(dir_->journal)
       >= std::chrono::seconds{limits::journal_hangs_after}.count())
     end_process("event=journal-hangs text=\"nothing was written for a minute\"");
+  (void)why_not_ready(); // Its start may end while nobody asks.
   using namespace std::chrono;
   auto steady = duration_cast<microseconds>(steady_clock::now().time_since_epoch());
   if (steady < expire_audit_at_)

@@ -7,6 +7,7 @@
 #include "node/figures.hpp"
 #include "node/http_endpoint.hpp"
 #include "node/machine.hpp"
+#include "node/readiness.hpp"
 #include "node/runtime.hpp"
 #include "persistence/file_store.hpp"
 #include "persistence/store.hpp"
@@ -105,6 +106,11 @@ private:
   status open_admin_endpoint(const node_options& options);
   status open_http_endpoint(const node_options& options);
   std::vector<prometheus::MetricFamily> figures() const;
+  leaders_seen look_at_leaders() const;
+
+  /// Returns an empty text if the node may get clients. With `all`, every shard needs a leader.
+  std::string why_not_ready(bool all = false) const;
+
   status make_trial_certificate(const node_options& options);
   status read_jwt_rules(const node_options& options);
 
@@ -127,6 +133,8 @@ private:
   std::unique_ptr<http_endpoint> http_;
   archiver_actor archiver_;
   journal_watch journal_watch_;
+  std::chrono::steady_clock::time_point started_at_; ///< When it began to look for other nodes.
+  mutable readiness readiness_;
   std::chrono::days audit_for_{};
   std::chrono::microseconds expire_audit_at_{}; ///< By the steady clock.
   uint64_t epoch_ = 0;                          ///< How often this store was started.

@@ -91,7 +91,24 @@ status node::open_admin_endpoint(const node_options& options) {
 std::vector<prometheus::MetricFamily> node::figures() const {
   return gather_figures(*dir_, *disk_,
                         {last_backup_of(data_dir_), certificate_ends_.load(),
-                         cluster_ ? cluster_->certificate_ends() : 0});
+                         cluster_ ? cluster_->certificate_ends() : 0},
+                        why_not_ready().empty());
+}
+
+leaders_seen node::look_at_leaders() const {
+  using namespace std::chrono;
+  leaders_seen result{
+    {}, dir_->peers.any_stays(), duration_cast<seconds>(steady_clock::now() - started_at_)};
+  for (size_t i = 0; i < group_count; ++i)
+    result.leaderless[i] = dir_->groups[i].leader == 0;
+  return result;
+}
+
+std::string node::why_not_ready(bool all) const {
+  auto why = why_not_serving(*dir_, *disk_);
+  if (!why.empty() || !cluster_)
+    return why;
+  return all ? readiness::why_not_all(look_at_leaders()) : readiness_.why_not(look_at_leaders());
 }
 
 status node::open_http_endpoint(const node_options& options) {
@@ -115,7 +132,7 @@ status node::open_http_endpoint(const node_options& options) {
                                   return text.str();
                                 },
                                 [this] { return why_not_healthy(*dir_, *disk_); },
-                                [this] { return why_not_ready(*dir_, *disk_); },
+                                [this](bool all) { return why_not_ready(all); },
                                 [this] { return disk_->condition().text; }, order});
   if (opened.ok()) {
     http_ = std::move(endpoint);

@@ -33,4 +33,7 @@ inline constexpr unsigned backup_fetches = 3;
 /// How often a backup looks whether such an attempt has ended.
 inline constexpr auto backup_looks_every = std::chrono::milliseconds{100};
 
+/// A node that has just started waits this long for all shards to have leaders. Then most will do.
+inline constexpr auto ready_with_most_after = std::chrono::seconds{10};
+
 } // namespace parley::limits

@@ -52,6 +52,8 @@ spec:
             periodSeconds: 2
             failureThreshold: 300
           livenessProbe: {httpGet: {path: /healthz, port: clients}, timeoutSeconds: 5}
+          # Not /readyz?all: one shard without a leader would take all pods out of the Service.
+          # A new pod is ready when all shards have leaders, or after 10 s when most have.
           readinessProbe: {httpGet: {path: /readyz, port: clients}, periodSeconds: 2}
           resources: {requests: {cpu: 500m, memory: 1Gi}, limits: {memory: 1Gi}}
           securityContext:

@@ -1,7 +1,8 @@
 # Real nodes over real sockets.
 
 # But for these: parts of the program by themselves.
-parley_test(NAME node_parts_test SOURCES machine_test.cpp options_file_test.cpp LIBS parley_node)
+parley_test(NAME node_parts_test SOURCES machine_test.cpp options_file_test.cpp readiness_test.cpp
+  LIBS parley_node)
 
 # Those that measure no time take turns with the tests of pages.
 set(BESIDE RESOURCE_LOCK pages COST 90)

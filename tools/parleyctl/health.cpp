@@ -12,6 +12,7 @@ namespace {
 struct probe {
   std::string at = "127.0.0.1:7712";
   bool ready = false;
+  bool all = false;
 
   int run(const options& how) const {
     auto node = parse_address(at);
@@ -21,12 +22,12 @@ struct probe {
     std::chrono::duration<double> patience{how.timeout};
     client.set_connection_timeout(patience);
     client.set_read_timeout(patience);
-    auto answer = client.Get(ready ? "/readyz" : "/healthz");
+    auto answer = client.Get(all ? "/readyz?all" : ready ? "/readyz" : "/healthz");
     if (!answer)
       return fail(no_answer, at + " does not answer");
     if (answer->status != 200)
       return fail(failed, text::printable(answer->body.substr(0, answer->body.find('\n'))));
-    std::string state = ready ? "ready" : "healthy";
+    std::string state = ready || all ? "ready" : "healthy";
     return how.json ? print(nlohmann::json{{state, true}}) : print(state + "\n");
   }
 };
@@ -37,6 +38,7 @@ void add_health(CLI::App& to, options& out) {
   auto what = std::make_shared<probe>();
   auto command = to.add_subcommand("health", "Whether the node works; needs no key");
   command->add_flag("--ready", what->ready, "Whether it serves clients, too");
+  command->add_flag("--all", what->all, "Whether it is ready, and all shards have leaders");
   command->add_option("--http", what->at, "Its address for monitoring")
     ->type_name("HOST:PORT")
     ->envname("PARLEY_HTTP_LISTEN")

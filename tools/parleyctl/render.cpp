@@ -185,9 +185,17 @@ size_t led_by_nobody(const admin::cluster_status& x) {
     std::count_if(x.groups.begin(), x.groups.end(), [](auto& y) { return !y.leader; }));
 }
 
+std::string leaderless_groups(const admin::cluster_status& x) {
+  std::string result;
+  for (size_t i = 0; i < x.groups.size(); ++i)
+    if (!x.groups[i].leader)
+      result += " " + std::to_string(i) + (i == map_group.value ? " (the map)" : "");
+  return result;
+}
+
 /// Returns a line for each node that has such files, with their number in each shard.
 std::string file_lines(const admin::cluster_status& x, const char* what,
-                       uint64_t admin::cluster_status::replica_files::*kind, const char* meaning) {
+                       uint64_t admin::cluster_status::replica_files::* kind, const char* meaning) {
   std::map<node_id, std::pair<uint64_t, std::string>> by_node;
   for (size_t shard = 0; shard < x.groups.size(); ++shard)
     for (auto& files : x.groups[shard].files)
@@ -232,7 +240,7 @@ std::string cluster_lines(const admin::cluster_status& x) {
                                          + count(x.replicas, "replicas of each group; as node ")
                                          + std::to_string(x.asked.value) + " sees it");
   if (auto nobody = led_by_nobody(x); nobody != 0)
-    result += line("nobody", "leads " + count(nobody, "groups"));
+    result += line("nobody", "leads " + count(nobody, "groups:") + leaderless_groups(x));
   if (auto missing = to_come(x); missing != 0)
     result += line("moving", count(missing, "replicas are on their way"));
   using files = admin::cluster_status::replica_files;
