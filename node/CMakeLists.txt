@@ -25,10 +25,11 @@ add_library(parley_node STATIC
   runtime.cpp
   service_manager.cpp
   webhook_routes.cpp
-  readiness.cpp)
+  readiness.cpp
+  http_server.cpp)
 target_link_libraries(parley_node
   PUBLIC parley_actors prometheus-cpp::core
-  PRIVATE parley_pages parley_persistence parley_cli PkgConfig::HTTPLIB)
+  PRIVATE parley_pages parley_persistence parley_cli)
 
 # Rows and frames are made by one thread and freed by another: an allocator that
 # is made for that. Sanitizers bring their own.

@@ -1,145 +1,102 @@
 #include "node/http_endpoint.hpp"
 
-#include "schema/limits.hpp"
+#include "actors/core/web/url.hpp"
+#include "node/http_server.hpp"
+#include "node/listening_socket.hpp"
+#include "schema/json/request.hpp"
 
-#include <httplib.h>
+#include <caf/io/network/native_socket.hpp>
 
-#include <cerrno>
-#include <condition_variable>
-#include <cstring>
-#include <functional>
-#include <mutex>
+#include <algorithm>
+#include <optional>
 #include <string>
 #include <string_view>
-#include <thread>
 #include <utility>
+#include <vector>
 
 namespace parley {
 
 namespace {
 
-constexpr auto plain = "text/plain; charset=utf-8";
-constexpr auto prometheus_text = "text/plain; version=0.0.4; charset=utf-8";
+constexpr std::string_view orders_path = "/v1/";
+
+core::http_answer in_plain_text(unsigned status, const std::string& line) {
+  return {status, {{"Content-Type", "text/plain; charset=utf-8"}}, line + "\n"};
+}
 
 /// 200 and "ok", or 503 and why not.
-void answer(httplib::Response& to, const std::string& why_not) {
-  to.status = why_not.empty() ? 200 : 503;
-  to.set_content((why_not.empty() ? "ok" : why_not) + "\n", plain);
+core::http_answer ok_unless(const std::string& why_not) {
+  return why_not.empty() ? in_plain_text(200, "ok") : in_plain_text(503, why_not);
 }
 
-void answer(httplib::Response& to, const core::http_answer& x) {
-  to.status = static_cast<int>(x.status);
-  for (auto& [name, value] : x.fields)
-    to.set_header(std::string{name}, value);
-  to.body = x.body;
+core::http_answer show_health(const http_endpoint::sources& from) {
+  auto why_not = from.not_healthy();
+  auto full = from.not_writing();
+  return why_not.empty() && !full.empty()
+           ? in_plain_text(200, "ok, but writes are refused: " + full)
+           : ok_unless(why_not);
 }
 
-operator_calls::call read_call(const httplib::Request& x) {
+/// Throws wire::bad_json.
+nlohmann::json query_of(const core::http_request& x) {
+  auto text = std::string_view{x.target}.substr(std::min(x.path().size() + 1, x.target.size()));
+  std::optional<nlohmann::json> query = core::read_query(text);
+  if (!query)
+    throw wire::bad_json{"the query of the URL is malformed, or has a name twice"};
+  return *std::move(query);
+}
+
+/// Returns an empty text if there is none.
+std::string bearer_key(const core::http_request& x) {
   constexpr std::string_view scheme = "Bearer ";
-  auto key = x.get_header_value("Authorization");
-  key = key.starts_with(scheme) ? key.substr(scheme.size()) : "";
-  return {x.method == "HEAD" ? "GET" : x.method,
-          x.matches[1],
-          x.params,
-          std::move(key),
-          x.body,
-          x.remote_addr};
+  auto field = x.field("authorization").value_or("");
+  if (!core::equal_words(field.substr(0, scheme.size()), scheme))
+    return {};
+  return std::string{
+    field.substr(std::min(field.find_first_not_of(' ', scheme.size()), field.size()))};
 }
 
-/// A thread for each connection, so that nobody waits for one who says nothing, but for a limit.
-class connection_threads final : public httplib::TaskQueue {
-public:
-  /// Nothing in older versions of cpp-httplib, bool in later ones.
-  using accepted = decltype(std::declval<httplib::TaskQueue&>().enqueue({}));
-
-  accepted enqueue(std::function<void()> serve) override {
-    std::unique_lock lock{mutex_};
-    ended_.wait(lock, [this] { return count_ < limits::http_connections; });
-    ++count_;
-    std::thread{[this, serve = std::move(serve)] {
-      serve();
-      std::lock_guard lock{mutex_};
-      --count_;
-      ended_.notify_all();
-    }}.detach();
-    return static_cast<accepted>(true);
-  }
-
-  void shutdown() override {
-    std::unique_lock lock{mutex_};
-    ended_.wait(lock, [this] { return count_ == 0; });
-  }
-
-private:
-  std::mutex mutex_;
-  std::condition_variable ended_;
-  size_t count_ = 0;
-};
+/// Throws wire::bad_json.
+core::http_answer route(const http_endpoint::sources& from, const core::http_request& x,
+                        const std::string& peer) {
+  auto method = x.method == "HEAD" ? "GET" : x.method;
+  auto path = core::decode_percent(x.path()).value_or("");
+  if (path.starts_with(orders_path))
+    return from.order(
+      {method, path.substr(orders_path.size()), query_of(x), bearer_key(x), x.body, peer});
+  if (method == "GET" && path == "/metrics")
+    return {200, {{"Content-Type", "text/plain; version=0.0.4; charset=utf-8"}}, from.metrics()};
+  if (method == "GET" && path == "/healthz")
+    return show_health(from);
+  if (method == "GET" && path == "/readyz")
+    return ok_unless(from.not_ready(query_of(x).contains("all")));
+  return core::http_answer::problem(404, name_of(ec::unsupported),
+                                    "this port has GET /metrics, /healthz and /readyz, and the "
+                                    "operator's paths under /v1/");
+}
 
 } // namespace
 
-struct http_endpoint::server {
-  httplib::Server http;
-  int listening = -1;
-  std::thread thread;
-};
-
 http_endpoint::http_endpoint() = default;
 
-http_endpoint::~http_endpoint() {
-  if (!server_)
-    return;
-  server_->http.stop();
-  if (server_->thread.joinable())
-    server_->thread.join();
-}
+http_endpoint::~http_endpoint() = default;
 
 status http_endpoint::open(const address& at, const sources& from) {
-  auto made = std::make_unique<server>();
-  auto& http = made->http;
-  http.new_task_queue = [] { return new connection_threads; };
-  http.set_keep_alive_max_count(1); // A scraper that holds its connection would hold a thread.
-  http.set_payload_max_length(limits::http_request_bytes);
-  http.set_read_timeout(limits::http_patience);
-  http.set_write_timeout(limits::http_patience);
-  // By default two programs may share the port, and neither would notice.
-  http.set_socket_options([&listening = made->listening](int socket) {
-    int yes = 1;
-    ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
-    listening = socket;
-  });
-  http.Get("/metrics", [ask = from.metrics](const httplib::Request&, httplib::Response& to) {
-    to.set_content(ask(), prometheus_text);
-  });
-  http.Get("/healthz", [from](const httplib::Request&, httplib::Response& to) {
-    auto why_not = from.not_healthy();
-    answer(to, why_not);
-    if (auto full = from.not_writing(); why_not.empty() && !full.empty())
-      to.set_content("ok, but writes are refused: " + full + "\n", plain);
-  });
-  http.Get("/readyz", [ask = from.not_ready](const httplib::Request& x, httplib::Response& to) {
-    answer(to, ask(x.has_param("all")));
-  });
-  auto order = [give = from.order](const httplib::Request& x, httplib::Response& to) {
-    answer(to, give(read_call(x)));
+  std::vector<int> sockets;
+  if (auto bound = listen_on(at, 1, sockets); !bound.ok())
+    return {bound.code, bound.text + " (--http-listen)"};
+  auto bound = caf::io::network::local_port_of_fd(sockets.front());
+  port_ = bound ? *bound : at.port;
+  auto answer = [from](const core::http_request& x, const std::string& peer) {
+    try {
+      return route(from, x, peer);
+    } catch (const wire::bad_json& wrong) {
+      return core::http_answer::problem(400, name_of(ec::malformed), wrong.what());
+    } catch (const std::exception& failed) { // It would end the process.
+      return core::http_answer::problem(500, name_of(ec::internal), failed.what());
+    }
   };
-  http.Get("/v1/((?:reports|erasures)(?:/[^/]+)?|reports/[^/]+/files/[^/]+)", order);
-  http.Post("/v1/(erasures|(?:users/@|reports/|erasures/)[^/]+/[a-z-]+)", order);
-  std::string webhooks = "/v1/(webhooks(?:/[^/]+){0,2})";
-  http.Get(webhooks, order).Post(webhooks, order).Patch(webhooks, order).Delete(webhooks, order);
-  auto port = at.port == 0                          ? http.bind_to_any_port(at.host)
-              : http.bind_to_port(at.host, at.port) ? at.port
-                                                    : -1;
-  if (port < 0)
-    return {ec::internal, "cannot listen on " + at.host + ":" + std::to_string(at.port) + ": "
-                            + std::strerror(errno) + " (--http-listen)"};
-  // The library lets 5 wait to be accepted; a burst of scrapers would shut out a probe for 1 s.
-  ::listen(made->listening, SOMAXCONN);
-  port_ = static_cast<uint16_t>(port);
-  made->thread = std::thread{[&http] { http.listen_after_bind(); }};
-  while (!http.is_running()) // Until then it cannot be stopped.
-    std::this_thread::yield();
-  server_ = std::move(made);
+  server_ = std::make_unique<http_server>(sockets.front(), answer);
   return {};
 }
 

@@ -11,16 +11,18 @@
 
 namespace parley {
 
+class http_server;
+
 /// Where monitoring looks: `/metrics`, `/healthz`, `/readyz` over plain HTTP. It has
 /// threads of its own, and says nothing that names a user. Operators can give orders here, too.
 class http_endpoint {
 public:
   /// What it asks, from its own threads.
   struct sources {
-    std::function<std::string()> metrics;     ///< In Prometheus' text format.
-    std::function<std::string()> not_healthy; ///< Why; empty if it is.
+    std::function<std::string()> metrics;           ///< In Prometheus' text format.
+    std::function<std::string()> not_healthy;       ///< Why; empty if it is.
     std::function<std::string(bool all)> not_ready; ///< `all`: every shard needs a leader.
-    std::function<std::string()> not_writing; ///< Why; also when that passes by itself.
+    std::function<std::string()> not_writing;       ///< Why; also when that passes by itself.
     std::function<core::http_answer(const operator_calls::call&)> order;
   };
 
@@ -38,9 +40,7 @@ public:
   }
 
 private:
-  struct server;
-
-  std::unique_ptr<server> server_;
+  std::unique_ptr<http_server> server_;
   uint16_t port_ = 0;
 };
 

@@ -107,7 +107,8 @@ core::http_answer operator_calls::answer(const call& x) const {
     return problem(ec::malformed, wrong.what());
   }
   if (!asked)
-    return core::http_answer::problem(404, name_of(ec::unsupported), "there is nothing here");
+    return core::http_answer::problem(404, name_of(ec::unsupported),
+                                      "the operator's port has no " + x.method + " /v1/" + x.path);
   leave_out_own(*asked, std::get<caller>(who).api_key);
   auto bytes = ask(*asked, x, std::get<caller>(who));
   auto reply = admin::decode_reply(bytes);

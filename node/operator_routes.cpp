@@ -66,7 +66,8 @@ operator_request read_order_to_erase(wire::fields& in) {
   if (in.has("file"))
     return admin::give_command{admin::every_shard{}, erase_file{read_sha256(text_in(in, "file"))}};
   if (in.has("user"))
-    return admin::give_command{text_in(in, "user"), erase_user{in.get<time_us>("since")}};
+    return admin::give_command{std::string{wire::user_in(in, "user")},
+                               erase_user{in.get<time_us>("since")}};
   if (!in.has("conversation"))
     throw wire::bad_json{"'conversation', 'file' or 'user' is missing"};
   return admin::give_command{in.need<conversation_id>("conversation"),
@@ -110,26 +111,39 @@ operator_request read_post(const std::vector<std::string>& path, wire::fields& i
   return of ? read_decision(*of, path[2], in, now) : std::nullopt;
 }
 
+/// Returns the fields of the body and of the query together.
+nlohmann::json arguments_of(const operator_call& x) {
+  auto result = x.body.empty() ? nlohmann::json::object() : wire::parse_json(x.body);
+  if (!result.is_object())
+    throw wire::bad_json{"the body is no object in JSON"};
+  for (auto& [name, value] : x.query.items()) {
+    if (!result[name].is_null() && result[name] != value)
+      throw wire::bad_json{"'" + name + "' is in the query and in the body; give it once"};
+    result[name] = value;
+  }
+  return result;
+}
+
 } // namespace
 
 std::optional<admin::request_body> read_operator_call(const operator_call& x, time_us now) {
-  auto body = x.body.empty() ? nlohmann::json::object() : wire::parse_json(x.body);
-  if (!body.is_object())
-    throw wire::bad_json{"the body is no object in JSON"};
-  if (x.method == "GET")
-    for (auto& [name, value] : x.query)
-      body[name] = value;
+  auto body = arguments_of(x);
   std::vector<std::string> path;
   std::istringstream parts{x.path};
   for (std::string part; std::getline(parts, part, '/');)
     path.push_back(part);
+  if (path.empty())
+    return std::nullopt;
   wire::json_asker nobody{};
   wire::json_context context{nobody};
   wire::fields in{body, context};
   auto result = path.front() == "webhooks" ? read_webhook_call(x.method, path, in, now)
                 : x.method == "POST"       ? read_post(path, in, now)
-                                           : read_get(path, in);
-  if (auto given = result ? std::get_if<admin::give_command>(&*result) : nullptr)
+                : x.method == "GET"        ? read_get(path, in)
+                                           : std::nullopt;
+  if (!result)
+    return std::nullopt;
+  if (auto given = std::get_if<admin::give_command>(&*result))
     given->reason = text_in(in, "reason");
   in.end();
   return result;

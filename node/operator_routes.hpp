@@ -2,7 +2,8 @@
 
 #include "schema/admin.hpp"
 
-#include <map>
+#include <nlohmann/json.hpp>
+
 #include <optional>
 #include <string>
 
@@ -12,11 +13,11 @@ namespace parley {
 
 struct operator_call {
   std::string method;
-  std::string path; ///< Behind /v1/.
-  std::multimap<std::string, std::string> query;
-  std::string key;  ///< What a key file of the data directory has, or an API key.
-  std::string body; ///< In JSON; may be missing.
-  std::string peer; ///< Where it comes from, for the audit log.
+  std::string path;     ///< Behind /v1/.
+  nlohmann::json query; ///< An object.
+  std::string key;      ///< What a key file of the data directory has, or an API key.
+  std::string body;     ///< In JSON; may be missing.
+  std::string peer;     ///< Where it comes from, for the audit log.
 };
 
 /// Nothing if there is no such path. Throws wire::bad_json.

@@ -85,7 +85,7 @@ webhook_command read_webhook_command(std::string_view method, const std::vector<
                             : std::nullopt;
   webhook_id id;
   auto end = path[1].data() + path[1].size();
-  if (std::from_chars(path[1].data(), end, id.value).ptr != end || !id)
+  if (std::from_chars(path[1].data(), end, id.value).ptr != end || !id || path.size() > 3)
     return std::nullopt;
   return read_for_one(std::string{method} + (path.size() > 2 ? "/" + path[2] : ""), id, in, now);
 }

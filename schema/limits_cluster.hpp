@@ -36,4 +36,8 @@ inline constexpr auto backup_looks_every = std::chrono::milliseconds{100};
 /// A node that has just started waits this long for all shards to have leaders. Then most will do.
 inline constexpr auto ready_with_most_after = std::chrono::seconds{10};
 
+/// While all limits::http_connections are taken and another one waits, a connection whose request
+/// has not arrived within this time gives up its place: probes send theirs at once.
+inline constexpr auto http_crowded_patience = std::chrono::seconds{1};
+
 } // namespace parley::limits

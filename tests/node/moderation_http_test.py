@@ -1,6 +1,8 @@
 """Cases and erasing over HTTP, at the operator's port of a real node."""
 
+import json
 import pathlib
+import socket
 import time
 import unittest
 from typing import Any
@@ -72,6 +74,45 @@ class Moderation(unittest.TestCase):
                 (404, "admin.key", "GET", "reports/none", None)):
             with self.subTest(path):
                 self.assertEqual(self.call(method, path, body, key).status, status)
+
+    def test_the_query_of_an_order_is_read(self) -> None:
+        self.send("from before")
+        self.assertEqual(self.call("POST", "erasures?since=2100-01-01", {"user": "@eve"}).status,
+                         202)
+        until = time.monotonic() + 20
+        while self.call("GET", "erasures").json["state"] != "hidden":
+            self.assertLess(time.monotonic(), until)
+        left = self.node.ask("GET", "/v1/conversations/@eve/messages", token=self.bob)
+        self.assertIn(b"from before", left.bytes)
+        self.assertEqual(self.call("POST", "users/@eve/lock?until=2100-01-01").status, 204)
+        self.assertIn("locked_until", json.dumps(self.node.ctl("inspect", "user", "eve")))
+
+    def test_a_query_that_may_be_misread_is_refused(self) -> None:
+        for method, path, body in (
+                ("POST", "erasures?sinse=2100-01-01", {"user": "eve"}),
+                ("POST", "erasures?since=", {"user": "eve"}),
+                ("POST", "erasures?since=2100-01-01&since=2000-01-01", {"user": "eve"}),
+                ("POST", "erasures?since=2100-01-01", {"user": "eve", "since": "2000-01-01"}),
+                ("PATCH", "webhooks/1?stat=off", None),
+                ("DELETE", "webhooks/1?dry_run=true", None)):
+            with self.subTest(path):
+                self.assertEqual(self.call(method, path, body).status, 400)
+
+    def test_an_order_needs_no_body_and_no_capital_in_bearer(self) -> None:
+        with socket.create_connection(("127.0.0.1", self.node.monitoring)) as line:
+            line.sendall("POST /v1/users/@eve/lock HTTP/1.1\r\nHost: node\r\nAuthorization: "
+                         f"bearer {self.node.secret('admin.key')}\r\n\r\n".encode())
+            self.assertRegex(line.recv(100), b"^HTTP/1.1 204 ")
+
+    def test_a_patch_with_one_wrong_field_changes_nothing(self) -> None:
+        added = self.call("POST", "webhooks", {"url": "http://127.0.0.1:9/", "state": "off"})
+        self.assertEqual(added.status, 201, added.bytes)
+        before = self.call("GET", "webhooks/1").json
+        for wrong in ({"events": ["no.such"]}, {"timeout_ms": "long"}, {"colour": "red"}):
+            with self.subTest(wrong):
+                said = self.call("PATCH", "webhooks/1", {"url": "http://127.0.0.1:9/new", **wrong})
+                self.assertEqual(said.status, 400)
+                self.assertEqual(self.call("GET", "webhooks/1").json, before)
 
     def test_an_erased_message_is_on_no_disk(self) -> None:
         text = "QZXJVKWPFGBYMHDU"

@@ -4,9 +4,11 @@
 It scrapes a node that is used, and knows everything that the dashboard and the alerts in
 docs/monitoring ask for; its promtool finds the rules and the text of /metrics in order.
 """
+import contextlib
 import json
 import os
 import re
+import select
 import socket
 import subprocess
 import sys
@@ -138,6 +140,42 @@ class Monitoring(unittest.TestCase):
         self.assertEqual(fetch(f"http://127.0.0.1:{self.http}/healthz", patience=4), "ok\n")
         for other in others:
             other.close()
+
+    def exchange(self, request):
+        with socket.create_connection(("127.0.0.1", self.http), timeout=PATIENCE) as line:
+            line.sendall(request)
+            return line.makefile("rb").read().decode()
+
+    def test_a_request_that_is_too_large_is_refused_before_its_end(self):
+        post = b"POST /v1/erasures HTTP/1.1\r\nHost: node\r\n"
+        for request, refusal in (
+                (b"GET /" + b"a" * 20000, "431 .* 16384 bytes"),
+                (b"GET /healthz HTTP/1.1\r\n" + b"X: a\r\n" * 4000, "431 .* 16384 bytes"),
+                (post + b"Content-Length: 70000\r\n\r\n", "413 .* 65536 bytes"),
+                (post + b"Transfer-Encoding: chunked\r\n\r\n"
+                 + (b"1000\r\n" + bytes(4096) + b"\r\n") * 17, "413 .* 65536 bytes")):
+            self.assertRegex(self.exchange(request), "(?s)^HTTP/1.1 " + refusal)
+
+    def test_a_request_that_trickles_is_refused(self):
+        with socket.create_connection(("127.0.0.1", self.http)) as line:
+            line.sendall(b"GET /metrics HTTP/1.1\r\n")
+            until = time.monotonic() + PATIENCE
+            while not select.select([line], [], [], 0.5)[0]:
+                self.assertLess(time.monotonic(), until)
+                line.sendall(b"X: a\r\n")
+            self.assertRegex(line.recv(1000).decode(), "(?s)^HTTP/1.1 408 .* within 5 s")
+
+    def test_silent_connections_make_room_for_a_probe(self):
+        with contextlib.ExitStack() as stack:
+            silent = [stack.enter_context(socket.create_connection(("127.0.0.1", self.http)))
+                      for _ in range(64)]
+            self.assertEqual(fetch(f"http://127.0.0.1:{self.http}/healthz", PATIENCE), "ok\n")
+            refused = select.select(silent, [], [], 0)[0]
+            self.assertRegex(refused[0].recv(1000).decode(), "^HTTP/1.1 408 ")
+
+    def test_an_answer_to_head_has_no_body(self):
+        said = self.exchange(b"HEAD /readyz?all HTTP/1.0\r\n\r\n")
+        self.assertRegex(said, "(?s)^HTTP/1.1 200 .*Content-Length: 3\r\n.*\r\n\r\n$")
 
     def test_a_burst_of_connections_is_queued_whole(self):
         # The kernel accepts them at once, or drops them and lets them ask again after 1 s.

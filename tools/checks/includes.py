@@ -48,7 +48,7 @@ LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
        for subject in ("files", "cluster")},
     "actors": (CORE | CARRIED_OUT | {"actors"}, {"caf", "posix"}),
     "node": (CORE | CARRIED_OUT | {"persistence", "actors", "cli", "node", "web"},
-             {"caf", "posix", "CLI", "nlohmann", "prometheus", "httplib"}),
+             {"caf", "posix", "CLI", "nlohmann", "prometheus"}),
     "web": ({"web"}, set()),
     "cli": ({"cli"}, {"CLI"}),
     "tools": ({"schema", "actors/core/net", "cli", "tools"},
