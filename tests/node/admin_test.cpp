@@ -348,4 +348,19 @@ BOOST_AUTO_TEST_CASE(a_crowd_at_the_door_is_sent_away_and_clients_are_not) {
   wait_until("there is room", [&] { return ctl(node, {"status"}).status == 0; });
 }
 
+BOOST_AUTO_TEST_CASE(a_period_that_may_mean_two_things_is_refused_with_both) {
+  auto is_refused = [](std::vector<std::string> words, const std::string& why) {
+    auto said = ctl_offline(std::move(words));
+    BOOST_TEST(said.status == 2);
+    BOOST_TEST(said.err.find(why) != std::string::npos, said.err);
+  };
+  is_refused({"erase", "user", "eve", "--since", "2M"}, "2m for minutes, or 60d for months");
+  is_refused({"erase", "user", "eve", "--since", "30"}, "may mean seconds or days");
+  is_refused({"erase", "user", "eve", "--since", ""}, "is no period");
+  is_refused({"erase", "user", "eve", "--since", "2026-12-01"}, "is no period");
+  is_refused({"erase", "user", "eve", "--since", "0s"}, "is not between 1s and");
+  is_refused({"backup", "create", "/backups", "--keep", "7d"}, "backups, not a period");
+  is_refused({"backup", "create", "/backups", "--keep", "010"}, "decimal or octal");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

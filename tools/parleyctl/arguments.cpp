@@ -4,6 +4,7 @@
 #include "schema/limits.hpp"
 #include "tools/parleyctl/names.hpp"
 
+#include <charconv>
 #include <chrono>
 #include <map>
 
@@ -28,12 +29,38 @@ std::string check_sha256(const std::string& text) {
                                                          : text + " is no SHA-256 of 64 digits";
 }
 
+namespace {
+
+/// Replaces a period such as 10m by its seconds. Returns what is wrong with it, or an empty text.
+std::string to_seconds(std::string& text) {
+  static const std::map<std::string, uint64_t> units{
+    {"s", 1}, {"m", 60}, {"h", 3600}, {"d", 86400}};
+  uint64_t count = 0;
+  auto [end, wrong] = std::from_chars(text.data(), text.data() + text.size(), count);
+  auto unit = CLI::detail::trim_copy(end);
+  auto digits = std::to_string(count);
+  if (wrong == std::errc{} && unit.empty())
+    return text + " has no unit, and may mean seconds or days: write " + digits + "s, " + digits
+           + "m, " + digits + "h or " + digits + "d";
+  if (wrong == std::errc{} && unit == "M")
+    return text + " may mean minutes or months: write " + digits + "m for minutes, or "
+           + std::to_string(30 * count) + "d for months of 30 days";
+  auto known = units.find(unit);
+  if (wrong != std::errc{} || known == units.end())
+    return "\"" + text + "\" is no period: write a whole number and s, m, h or d, as in 30m or 7d";
+  if (count == 0 || count > limits::retention_seconds_max / known->second)
+    return text + " is not between 1s and "
+           + std::to_string(limits::retention_seconds_max / units.at("d")) + "d";
+  text = std::to_string(count * known->second);
+  return {};
+}
+
+} // namespace
+
 CLI::Option* add_time(CLI::App& to, const char* name, uint64_t& out, const char* help) {
-  std::map<std::string, uint64_t> units{{"s", 1}, {"m", 60}, {"h", 3600}, {"d", 86400}};
   return to.add_option(name, out, help)
     ->type_name("TIME")
-    ->transform(CLI::AsNumberWithUnit(std::move(units), CLI::AsNumberWithUnit::UNIT_REQUIRED))
-    ->check(CLI::Range(uint64_t{1}, limits::retention_seconds_max));
+    ->transform(CLI::Validator{to_seconds, ""});
 }
 
 void add_text(CLI::App& to, const char* name, std::string& out, size_t most, const char* help) {

@@ -121,10 +121,20 @@ int create(const options& how, const backup_words& words) {
   }
 }
 
+std::string check_keep(const std::string& text) {
+  auto is_count = !text.empty() && text.find_first_not_of("0123456789") == std::string::npos;
+  if (!is_count)
+    return "\"" + text + "\" is no count: this is a number of backups, not a period";
+  if (text.size() > 1 && text.starts_with('0'))
+    return text + " may be decimal or octal: write it without the leading 0";
+  return {};
+}
+
 // -- without a node ----------------------------------------------------------------------
 
 nlohmann::json to_json(const known_backup& x) {
-  nlohmann::json result{{"number", x.number}, {"whole", x.whole && x.record && x.record->missing == 0}};
+  nlohmann::json result{{"number", x.number},
+                        {"whole", x.whole && x.record && x.record->missing == 0}};
   if (x.record)
     result.update({{"time", x.record->time},
                    {"node", x.record->node.value},
@@ -133,7 +143,7 @@ nlohmann::json to_json(const known_backup& x) {
                    {"files", x.record->files},
                    {"bytes", x.record->bytes},
                    {"copied", x.record->copied},
- {"missing_files", x.record->missing}});
+                   {"missing_files", x.record->missing}});
   return result;
 }
 
@@ -204,7 +214,7 @@ int verify(const options& how, const backup_words& words) {
                   : print(name_of(backup->number(), words.directory) + " of "
                           + in_utc(backup->record().time)
                           + (absent.count() == 0 ? " is whole: " : " is as it was written: ")
- + std::to_string(backup->record().files) + " files, "
+                          + std::to_string(backup->record().files) + " files, "
                           + in_bytes(backup->record().bytes) + lacking(absent.count()) + "\n");
 }
 
@@ -251,7 +261,8 @@ void add_backup_commands(CLI::App& to, options& out) {
   auto made = add("create", "Makes one while the node works; DIRECTORY is on its machine", create);
   made->add_option("--rate", words->rate, "MiB a second that are copied at most; 0: any")
     ->capture_default_str();
-  made->add_option("--keep", words->keep, "Then lets go of all but so many of the newest; 0: none")
+  made->add_option("--keep", words->keep, "Then deletes all but so many of the newest; 0 keeps all")
+    ->check(check_keep)
     ->capture_default_str();
   made->add_flag("--allow-missing-files", words->allow_missing_files,
                  "Makes it even if files of users are lost");
