@@ -177,10 +177,15 @@ void file_store::drop(const upload_key& x) {
 
 status file_store::rename(const upload_key& from, const upload_key& to) {
   std::error_code error;
-  fs::rename(upload_path(from), upload_path(to), error);
-  begun_.erase(from.user); // What is there is looked through again.
-  return error ? status{ec::storage_failed, "cannot rename an upload: " + error.message()}
-               : status{};
+  auto path = upload_path(to);
+  fs::rename(upload_path(from), path, error);
+  if (error)
+    return {ec::storage_failed, "cannot rename an upload: " + error.message()};
+  if (auto known = begun_.find(to.user); known != begun_.end()) {
+    std::erase(known->second, path);
+    known->second.push_back(std::move(path)); // The old name drops out at the next upload.
+  }
+  return {};
 }
 
 status file_store::read(const upload_key& x, uint64_t offset, uint64_t limit,

@@ -10,8 +10,12 @@
 #include <boost/test/unit_test.hpp>
 
 #include <algorithm>
+#include <array>
 #include <fstream>
 #include <random>
+
+#include <sys/inotify.h>
+#include <unistd.h>
 
 using namespace parley;
 using namespace parley::testing;
@@ -343,6 +347,28 @@ BOOST_FIXTURE_TEST_CASE(an_encrypted_file_that_lost_its_header_is_damaged_or_beg
   BOOST_TEST((complete(key).code == ec::bad_file));
   put(bob, text_of(5000));
   BOOST_TEST(complete(key).ok());
+}
+
+BOOST_AUTO_TEST_CASE(uploads_that_get_their_name_late_do_not_read_the_users_directory) {
+  temp_dir data;
+  std::unique_ptr<file_store> store;
+  BOOST_REQUIRE(file_store::open(data.path(), 0, nullptr, store).ok());
+  auto named = [](char x) { return upload_key{{1, 2}, *file_ref::of(std::string(32, x), 2)}; };
+  auto begin_and_rename = [&](char x) {
+    BOOST_REQUIRE(store->append(named('?'), 0, "a").ok());
+    BOOST_REQUIRE(store->rename(named('?'), named(x)).ok());
+  };
+  begin_and_rename('a');
+  auto watch = ::inotify_init1(IN_NONBLOCK);
+  auto directory = std::filesystem::directory_iterator{data.path() / "files/uploads"} -> path();
+  BOOST_REQUIRE(::inotify_add_watch(watch, directory.c_str(), IN_ACCESS) >= 0);
+  for (auto x = 'b'; x <= 'j'; ++x)
+    begin_and_rename(x);
+  std::array<char, 4096> events{};
+  BOOST_TEST(::read(watch, events.data(), events.size()) == -1);
+  ::close(watch);
+  auto left = std::distance(std::filesystem::directory_iterator{directory}, {});
+  BOOST_TEST(static_cast<size_t>(left) == limits::uploads_per_user);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -114,11 +114,13 @@ void file_replicator::on_want(node_id from, const file_message& x, shard_id shar
     return;
   if (mine.from && now_.steady < mine.asked_at + limits::file_ask_again_after)
     return; // It is coming.
-  auto fetched = std::count_if(uploads_.begin(), uploads_.end(), [](const auto& y) {
-    return y.second.from && !y.second.whole && !y.second.check;
+  std::erase_if(copied_, [this](const upload_key& y) {
+    auto at = uploads_.find(y);
+    return at == uploads_.end() || !at->second.is_coming() || at->second.check;
   });
-  if (!mine.from && static_cast<size_t>(fetched) >= fetched_at_once)
+  if (!mine.from && copied_.size() >= fetched_at_once)
     return; // It is said again.
+  copied_.insert(key);
   mine.from = from;
   ask_for_piece(key, mine);
 }
