@@ -40,4 +40,8 @@ inline constexpr auto ready_with_most_after = std::chrono::seconds{10};
 /// has not arrived within this time gives up its place: probes send theirs at once.
 inline constexpr auto http_crowded_patience = std::chrono::seconds{1};
 
+/// Bytes that may wait on one connection to a node that does not read, over all links that were
+/// begun on it: one window that was given up, and the next.
+inline constexpr size_t peer_unread_bytes = 64 << 20;
+
 } // namespace parley::limits

@@ -1,6 +1,7 @@
 #include "actors/core/cluster/link.hpp"
 
 #include "schema/limits.hpp"
+#include "schema/limits_cluster.hpp"
 
 #include <utility>
 
@@ -93,9 +94,15 @@ link::link(const node_self& self, node_id other)
 
 // -- the state of the link -------------------------------------------------------------
 
-void link::begin(time now) {
+void link::abandon() {
   ++link_;
-  number_ = sent_ = confirmed_ = 0;
+  abandoned_ += sent_ - confirmed_;
+  sent_ = confirmed_ = 0;
+}
+
+void link::begin(time now) {
+  abandon();
+  number_ = 0;
   progress_at_ = now;
   lost_ = false;
   renewed_ = true;
@@ -104,6 +111,7 @@ void link::begin(time now) {
 void link::connected(time now) {
   connected_ = true;
   begin(now);
+  abandoned_ = 0;
 }
 
 void link::disconnected() {
@@ -111,13 +119,9 @@ void link::disconnected() {
   lost_ = true;
 }
 
-void link::give_up() {
-  lost_ = true;
-  sent_ = confirmed_ = 0;
-}
-
 void link::refused(time now) {
-  give_up();
+  lost_ = true;
+  sent_ = confirmed_ = 0; // The other side reads what it refuses.
   refused_until_ = now + limits::refused_again_after;
 }
 
@@ -126,7 +130,8 @@ bool link::open(time now) const {
     return false;
   auto on_its_way = sent_ - confirmed_;
   auto silent = on_its_way > 0 && now >= progress_at_ + limits::peer_silence;
-  return on_its_way < limits::peer_window_bytes && !silent;
+  return on_its_way < limits::peer_window_bytes
+         && abandoned_ + on_its_way < limits::peer_unread_bytes && !silent;
 }
 
 bool link::renewed() noexcept {
@@ -220,6 +225,8 @@ void link::pack(std::vector<frame>& out) {
 // -- in ---------------------------------------------------------------------------------
 
 void link::take_confirmation(const peer_frame& x, time now) {
+  if (x.taken_link == link_)
+    abandoned_ = 0;
   if (x.taken_link == link_ && x.taken > confirmed_) {
     confirmed_ = std::min(x.taken, sent_);
     progress_at_ = now;
@@ -229,8 +236,10 @@ void link::take_confirmation(const peer_frame& x, time now) {
   if (std::pair taken{x.taken_link, x.taken}; std::exchange(reported_, taken) != taken)
     reported_at_ = now; // It may be reading what an earlier link left.
   if (now >= progress_at_ + limits::peer_given_up_after
-      && now >= reported_at_ + limits::peer_silence)
-    give_up();
+      && now >= reported_at_ + limits::peer_silence) {
+    abandon();
+    lost_ = true;
+  }
 }
 
 link::arrival link::hear(peer_frame&& x, time now) {

@@ -31,6 +31,9 @@ struct node_self {
 /// Frames may also vanish without a disconnection: when the other side connects anew, CAF moves
 /// to that connection and reports nothing. So a link whose other side speaks but confirms nothing
 /// begins again, and a silent one sends an empty frame now and then.
+///
+/// What a link leaves unconfirmed may still wait in the connection. It counts against
+/// limits::peer_unread_bytes until the other side has heard a later link.
 class link {
 public:
   using time = std::chrono::microseconds;
@@ -74,7 +77,7 @@ public:
 
 private:
   void begin(time now);
-  void give_up();
+  void abandon();
   void take_confirmation(const peer_frame& x, time now);
   void pack(std::vector<frame>& out);
 
@@ -89,6 +92,7 @@ private:
   uint64_t number_ = 0;
   uint64_t sent_ = 0;      ///< Bytes of messages and mail on this link ...
   uint64_t confirmed_ = 0; ///< ... and those that arrived.
+  uint64_t abandoned_ = 0; ///< Bytes that earlier links left unconfirmed.
   time refused_until_{};
   time progress_at_{}; ///< When something was confirmed, or nothing was on its way.
   time packed_at_{};

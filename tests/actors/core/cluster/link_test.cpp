@@ -1,6 +1,7 @@
 #include "actors/core/cluster/link.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
+#include "schema/limits_cluster.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -222,6 +223,26 @@ BOOST_AUTO_TEST_CASE(a_slow_reader_of_an_earlier_link_gets_no_more) {
     pass(there, here, true);
   }
   BOOST_TEST(!here.open(now));
+}
+
+BOOST_AUTO_TEST_CASE(what_waits_for_a_node_that_speaks_and_does_not_read_is_bounded) {
+  constexpr size_t part = 8 << 20;
+  size_t waiting = 0;
+  for (size_t i = 0; i < 2 * limits::peer_unread_bytes / part; ++i) {
+    here.say(message(part));
+    for (auto& x : here.take(now, false))
+      waiting += x.size_bytes();
+    now += limits::peer_given_up_after;
+    pass(there, here, true);
+  }
+  BOOST_TEST(waiting >= limits::peer_unread_bytes);
+  BOOST_TEST(waiting < limits::peer_unread_bytes + part);
+  BOOST_TEST(!here.open(now));
+  now += limits::peer_given_up_after; // It reads again.
+  exchange();
+  here.say(mail(1));
+  auto got = pass(here, there);
+  BOOST_TEST((got.renewed && got.mails.size() == 1u));
 }
 
 BOOST_AUTO_TEST_CASE(a_quiet_link_stays_open) {
