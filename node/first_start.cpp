@@ -6,7 +6,6 @@
 #include <caf/scoped_actor.hpp>
 
 #include <algorithm>
-#include <csignal>
 #include <map>
 #include <thread>
 
@@ -26,13 +25,6 @@ std::string ask_exchange(caf::actor_system& system, const address& at, const fra
     self->receive([&result](const std::string& x) { result = x; }, caf::after(patience) >> [] {});
   }
   return result;
-}
-
-/// main() takes signals only once the node has started.
-bool is_told_to_stop() {
-  sigset_t pending;
-  sigpending(&pending);
-  return sigismember(&pending, SIGTERM) == 1 || sigismember(&pending, SIGINT) == 1;
 }
 
 class enquiry {

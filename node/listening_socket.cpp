@@ -17,10 +17,10 @@ namespace {
 
 using address_list = std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)>;
 
-address_list addresses_of(const address& x) {
+address_list addresses_of(const address& x, int flags = 0) {
   addrinfo wanted{};
   wanted.ai_socktype = SOCK_STREAM;
-  wanted.ai_flags = AI_PASSIVE;
+  wanted.ai_flags = AI_PASSIVE | flags;
   addrinfo* found = nullptr;
   if (::getaddrinfo(x.host.c_str(), std::to_string(x.port).c_str(), &wanted, &found) != 0)
     found = nullptr;
@@ -75,6 +75,15 @@ int listen_beside(int first) {
 }
 
 } // namespace
+
+bool is_name_of_no_address_here(const std::string& host) {
+  if (addresses_of({host, 0}, AI_NUMERICHOST))
+    return false;
+  auto socket = listen_on_first({host, 0});
+  if (socket != -1)
+    ::close(socket);
+  return socket == -1;
+}
 
 status listen_on(const address& at, size_t count, std::vector<int>& out) {
   std::vector<int> made;

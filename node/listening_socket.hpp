@@ -4,6 +4,7 @@
 #include "schema/error.hpp"
 
 #include <cstddef>
+#include <string>
 #include <vector>
 
 namespace parley {
@@ -15,5 +16,8 @@ namespace parley {
 /// What they accept is cut off by the kernel after limits::dead_after in which its
 /// other side took nothing, also when a session closed with something left to write.
 status listen_on(const address& at, size_t count, std::vector<int>& out);
+
+/// Whether `host` is a name, not an address, and has no address of this machine at present.
+bool is_name_of_no_address_here(const std::string& host);
 
 } // namespace parley

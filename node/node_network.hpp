@@ -39,4 +39,7 @@ private:
   bool listens_ = false;
 };
 
+/// For waits during the start: main() takes signals only once the node has started.
+bool is_told_to_stop();
+
 } // namespace parley

@@ -44,4 +44,8 @@ inline constexpr auto http_crowded_patience = std::chrono::seconds{1};
 /// begun on it: one window that was given up, and the next.
 inline constexpr size_t peer_unread_bytes = 64 << 20;
 
+/// How long a starting node waits for its own host name to lead to its machine. Kubernetes' DNS
+/// may give no address, or that of the pod before, for 30 s.
+inline constexpr auto own_name_within = std::chrono::seconds{120};
+
 } // namespace parley::limits

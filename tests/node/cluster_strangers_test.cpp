@@ -2,6 +2,7 @@
 #include "node/cluster.hpp"
 #include "schema/address.hpp"
 #include "tests/support/cluster_operator.hpp"
+#include "tests/support/mounts.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <caf/actor_system.hpp>
@@ -10,6 +11,7 @@
 #include <caf/scoped_actor.hpp>
 
 #include <filesystem>
+#include <fstream>
 
 // Who does not belong to a cluster, or cannot speak with it, is told so in a
 // line, and the cluster goes on as if nobody had come.
@@ -149,6 +151,42 @@ BOOST_AUTO_TEST_CASE(a_node_of_another_version_is_told_which_versions_meet) {
   wait_until_served(nodes[1]);
   nodes[2].start();
   nodes.wait_until_served();
+}
+
+BOOST_AUTO_TEST_CASE(a_node_waits_until_its_own_name_is_known,
+                     *boost::unit_test::precondition(mounts_allowed)) {
+  temp_dir place;
+  auto in_place = [&place](const char* name, const std::string& text) {
+    std::ofstream{place.path() / name} << text << "\n";
+    return (place.path() / name).string();
+  };
+  auto names = "mount --bind " + in_place("nsswitch.conf", "hosts: files")
+               + " /etc/nsswitch.conf && mount --bind " + in_place("hosts", "") + " /etc/hosts";
+  child_process node{{"/usr/bin/unshare",
+                      "-m",
+                      "sh",
+                      "-c",
+                      names + " && exec \"$@\"",
+                      "-",
+                      PARLEYD,
+                      "--data-dir",
+                      place.path() / "data",
+                      "--listen",
+                      "127.0.0.1:0",
+                      "--admin-listen",
+                      "none",
+                      "--http-listen",
+                      "none",
+                      "--allow-plaintext",
+                      "--cluster-key",
+                      in_place("key", std::string(64, 'a')),
+                      "--node",
+                      "1",
+                      "--nodes",
+                      "1=new-pod:" + std::to_string(free_port())}};
+  wait_until("it waits", [&] { return count_in(node.err(), "event=waiting-for-name") == 1; });
+  in_place("hosts", "127.0.0.1 new-pod");
+  wait_until("it starts", [&] { return count_in(node.err(), "event=started") == 1; });
 }
 
 BOOST_AUTO_TEST_SUITE_END()
