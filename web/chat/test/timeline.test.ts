@@ -133,13 +133,14 @@ suite("the timeline", fixture.stop, () => {
     await becomes(() => readBy(ada, toAda), 2);
     const notified = await ada.page.evaluateHandle(() => {
       const titles: string[] = [];
-      Object.assign(window, { Notification: class {
+      class Fake {
         static permission = "granted";
-        static requestPermission = (): Promise<string> => Promise.resolve("granted");
+        static requestPermission = () => Promise.resolve("granted");
         constructor(title: string) {
           titles.push(title);
         }
-      } });
+      }
+      Object.assign(window, { Notification: Fake });
       return titles;
     });
     await ada.click("settings");

@@ -14,7 +14,8 @@ export function dial(url: URL, opened: () => void, closed: (event: { error?: Err
     ? connectTls({ host, port, servername: isIP(host) ? undefined : host }, opened)
     : connectPlain({ host, port }, opened);
   let error: Error | undefined;
-  return connection.setNoDelay(true).on("error", (cause: Error) => error ??= cause).on("close", () => closed({ error }));
+  return connection.setNoDelay(true).on("error", (cause: Error) => error ??= cause)
+    .on("close", () => closed({ error }));
 }
 
 export function hangUp(connection: Connection): void {
