@@ -115,7 +115,7 @@ void fields::end() const {
 
 bool fields::is_blank(std::string_view name) {
   auto value = find(name);
-  return value == nullptr || *value == "";
+  return value == nullptr || (value->is_string() && value->get_ref<const std::string&>().empty());
 }
 
 time_us fields::get_end(std::string_view name) {
