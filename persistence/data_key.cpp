@@ -81,7 +81,12 @@ status read_data_key(const fs::path& file, std::string& out) {
   struct stat info{};
   if (::stat(file.c_str(), &info) != 0)
     return {ec::storage_failed, "cannot read " + file.string() + ": " + std::strerror(errno)};
-  if ((info.st_mode & 077) != 0)
+  // Kubernetes mounts a Secret for root and the pod's group, and nobody can change that.
+  if (info.st_uid == 0 && (info.st_mode & 037) != 0)
+    return {ec::forbidden, "others than root and its group can use " + file.string()
+                             + ", or the group can change it; chmod 640 it, or give its Secret"
+                               " defaultMode: 0440"};
+  if (info.st_uid != 0 && (info.st_mode & 077) != 0)
     return {ec::forbidden, "others than its owner can use " + file.string() + "; chmod 600 it"};
   auto key = read_hex(file);
   if (!key || key->size() != disk_cipher::key_bytes)

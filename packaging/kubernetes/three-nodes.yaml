@@ -63,7 +63,7 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/parley}
             - {name: keys, mountPath: /etc/parley, readOnly: true}
-      volumes: [{name: keys, secret: {secretName: parley-nodes}}]
+      volumes: [{name: keys, secret: {secretName: parley-nodes, defaultMode: 0440}}]
   volumeClaimTemplates:
     - metadata: {name: data}
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}

@@ -12,6 +12,8 @@
 #include <thread>
 #include <vector>
 
+#include <unistd.h>
+
 // Who may open a data directory, and how its key is changed.
 
 using namespace parley;
@@ -183,6 +185,7 @@ BOOST_AUTO_TEST_CASE(a_key_is_64_digits_in_a_file_of_its_owner) {
   BOOST_TEST(read_data_key(file, found).text.ends_with("No such file or directory"));
   write(file, to_hex(first_key) + "\n");
   fs::permissions(file, fs::perms{0640});
+  BOOST_REQUIRE(::geteuid() != 0 || ::chown(file.c_str(), 10001, 10001) == 0);
   auto open_to_others = read_data_key(file, found);
   BOOST_TEST(open_to_others.text
              == "others than its owner can use " + file.string() + "; chmod 600 it");
@@ -193,6 +196,19 @@ BOOST_AUTO_TEST_CASE(a_key_is_64_digits_in_a_file_of_its_owner) {
     write(file, text);
     BOOST_TEST(read_data_key(file, found).text
                == "cannot read a data key (64 hex digits) from " + file.string());
+  }
+}
+
+BOOST_AUTO_TEST_CASE(the_group_may_read_a_key_that_root_owns,
+                     *boost::unit_test::precondition([](auto) { return ::geteuid() == 0; })) {
+  auto file = place.path() / "key";
+  write(file, to_hex(first_key) + "\n");
+  std::string found;
+  fs::permissions(file, fs::perms{0440});
+  BOOST_TEST(read_data_key(file, found).text == "");
+  for (auto mode : {0460, 0644}) {
+    fs::permissions(file, static_cast<fs::perms>(mode));
+    BOOST_TEST(read_data_key(file, found).text.ends_with("defaultMode: 0440"));
   }
 }
 
