@@ -187,6 +187,7 @@ status node::rule_web(const node_options& options) {
     rules->nodes = [this] { return dir_->peers.client_addresses({}, 0, &node_info::web); };
     rules->healthy = [this] { return why_not_healthy(*dir_, *disk_).empty(); };
     rules->ready = [this] { return why_not_ready().empty(); };
+    rules->all_ready = [this] { return why_not_ready(true).empty(); };
   }
   return {};
 }

@@ -1,6 +1,7 @@
 #include "node/options.hpp"
 
 #include "actors/core/web/network.hpp"
+#include "actors/core/web/web_rules.hpp"
 #include "actors/log.hpp"
 #include "cli/generate.hpp"
 #include "cli/numbers.hpp"
@@ -18,7 +19,7 @@
 namespace parley {
 
 bool is_loopback(const std::string& host) {
-  return host == "localhost" || host == "::1" || host.starts_with("127.");
+  return core::is_loopback_host(host);
 }
 
 namespace {
@@ -229,7 +230,8 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     .add_option("--web-origin", out.web_origins,
                 "Whose pages may connect to this node besides its own, as in "
                 "https://app.example.org; may be given several times; *: all")
-    ->type_name("URL");
+    ->type_name("URL")
+    ->check([](const std::string& text) { return core::fault_of_origin(text); });
   app
     .add_option("--tls-cert", out.tls.certificate,
                 "Certificate for clients, with those between it and its authority (PEM): they must "

@@ -127,6 +127,14 @@ class UploadsTest(TwoPeople):
             self.assertEqual(self.stream(content).json,
                              {"sha256": hashlib.sha256(content).hexdigest(), "size": len(content)})
 
+    def test_a_long_stream_is_stored_up_to_the_limit(self) -> None:
+        for seq, content in enumerate((PICTURE, PICTURE[:2 << 16]), 1):
+            file = {"name": "a", **self.stream(content).json}
+            self.node.ask("POST", "/v1/conversations/@bob/messages", {"file": file}, self.ada)
+            path = f"/v1/conversations/@ada/messages/{seq}/file"
+            self.assertEqual(self.node.ask("GET", path, token=self.bob).bytes, content)
+        self.assertIn("1048576 bytes", self.stream(bytes((1 << 20) + 1)).json["title"])
+
     def test_a_stream_may_be_a_part_of_a_known_file(self) -> None:
         path = f"/v1/files/{hashlib.sha256(PICTURE).hexdigest()}?size={len(PICTURE)}"
         self.assertEqual(self.stream(PICTURE[:99_000], path).json.get("held"), 99_000)

@@ -3,11 +3,13 @@
 import datetime
 import http.client
 import socket
+import subprocess
+import tempfile
 import time
 import unittest
 from typing import Any
 
-from http_node import Answer, Node
+from http_node import BIN, Answer, Node
 
 TO_BOB = "/v1/conversations/@bob/messages"
 
@@ -144,6 +146,11 @@ class BodiesTest(Town):
         self.assert_refused(self.ask("PUT", f"/v1/files/{'0' * 64}", b"x"), "'size'")
         self.assert_refused(self.ask("GET", "/v1/users/bob"), "@", "not bob", status=404)
 
+    def test_a_search_without_a_word_says_so(self) -> None:
+        self.done("POST", TO_BOB, {"text": "hi"})
+        self.assert_refused(self.ask("POST", "/v1/conversations/@bob/search", {"text": "?"}),
+                            "no word")
+
     def test_a_body_that_is_no_json_is_refused_with_the_cause(self) -> None:
         for body, cause in (('{"text": "Grüße"}'.encode("latin-1"), "UTF-8"),
                             (b'{"text": "hi",}', "byte 15"), (b"[" * 17 + b"]" * 17, "16 levels"),
@@ -263,6 +270,17 @@ class DoorTest(Town):
                     self.assertGreaterEqual(int(answer.readline().split()[1]), 400)
                     self.assertGreater(int(http.client.parse_headers(answer)["Content-Length"]), 0)
                     self.assertEqual(answer.read(), b"", path)
+
+
+class OptionsTest(unittest.TestCase):
+    def test_the_node_does_not_start_with_an_origin_that_no_browser_sends(self) -> None:
+        with tempfile.TemporaryDirectory() as data:
+            ended = subprocess.run(
+                [f"{BIN}/parleyd", "--data-dir", data, "--listen", "127.0.0.1:0", "--admin-listen",
+                 "none", "--http-listen", "none", "--web-origin", "app.example.org"],
+                capture_output=True, text=True, timeout=30, check=False)
+        self.assertEqual(ended.returncode, 2)
+        self.assertIn("needs a scheme", ended.stderr)
 
 
 class AddressLimitsTest(unittest.TestCase):

@@ -74,7 +74,7 @@ void file_replicator::on(put_piece&& x) {
   if (!mine.whole && !mine.check)
     if (auto added = add(key, mine, x.offset, x.data); !added.ok())
       return out_->answer(x.from, wire::make_error(added.code));
-  if (mine.length < x.file.size || (x.unnamed && !x.found))
+  if (x.unnamed ? !x.found || mine.length != x.found->size : mine.length < x.file.size)
     return out_->answer(x.from, wire::file_state{mine.length, false});
   if (x.unnamed)
     return name(key, std::move(x));

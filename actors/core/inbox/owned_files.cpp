@@ -41,6 +41,9 @@ void owned_files::decide(const waiting_request& x, const wire::put_file& body) {
   auto file = file_ref::of(body.hash, body.size);
   if (!file)
     return io_.refuse(x, ec::malformed);
+  if (body.unnamed && body.size == limits::file_bytes_max) // A stream: what has come must fit.
+    return admit({x.from->session, x.what.number}, {file->hash, body.offset + body.data.size()},
+                 [this, x, file = *file](bool) { put(x, file, false); });
   if (admitted_.contains(*file))
     return put(x, *file, false);
   admit({x.from->session, x.what.number}, *file, [this, x, file = *file](bool kept) {
@@ -54,6 +57,7 @@ void owned_files::decide(const waiting_request& x, const wire::put_file& body) {
 
 void owned_files::put(const waiting_request& x, const file_ref& file, bool kept) {
   auto& body = std::get<wire::put_file>(x.what.body);
+  auto end = body.offset + body.data.size();
   state_.out->files.push_back(put_piece{{x.from->session, x.what.number},
                                         state_.id,
                                         file,
@@ -62,7 +66,7 @@ void owned_files::put(const waiting_request& x, const file_ref& file, bool kept)
                                         x.what.bytes,
                                         kept,
                                         body.unnamed,
-                                        file_ref::of(body.found, body.size)});
+                                        file_ref::of(body.found, end)});
 }
 
 void owned_files::on(const take_file& x) {

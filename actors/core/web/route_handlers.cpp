@@ -130,7 +130,7 @@ void show_health(http_call& x) {
 }
 
 void show_readiness(http_call& x) {
-  auto& ready = x.rules().ready;
+  auto& ready = x.arguments().contains("all") ? x.rules().all_ready : x.rules().ready;
   x.reply(!ready || ready() ? 200 : 503);
 }
 

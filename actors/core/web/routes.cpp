@@ -45,7 +45,7 @@ constexpr route table[]{
    .who = caller::anyone},
   {.method = "GET",
    .path = "/readyz",
-   .does = "200 while the node may get clients",
+   .does = "200 while the node may get clients; with ?all, only while all shards have leaders",
    .handle = show_readiness,
    .who = caller::anyone},
   {.method = "GET",

@@ -25,6 +25,7 @@ struct web_rules {
   std::function<std::vector<std::string>()> nodes{}; ///< Addresses of the others of the cluster.
   std::function<bool()> healthy{};                   ///< For who watches the node.
   std::function<bool()> ready{};                     ///< For who sends it clients.
+  std::function<bool()> all_ready{};                 ///< And all shards have leaders.
   std::shared_ptr<const web_page> chat{};            ///< For who has no client; none: not here.
   web_file library{};                                ///< For pages.
   std::string sign_in_url{}; ///< Where the chat sends people for a JSON Web Token.

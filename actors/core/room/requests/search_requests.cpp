@@ -44,8 +44,10 @@ void search_requests::decide(const waiting_request& x, const wire::search& body)
   if (!room_.rules.search)
     return log_.refuse(x, ec::unsupported);
   search_query wanted{body.text};
-  if (wanted.terms().empty())
-    return log_.refuse(x, ec::bad_text);
+  if (wanted.terms().empty()) {
+    room_.out->count(ec::bad_text);
+    return log_.answer(x, wire::make_error(ec::bad_text, "'text' has no word to search for"));
+  }
   auto limit =
     body.limit == 0 ? limits::found_rows : std::min<size_t>(body.limit, limits::found_rows);
   auto before = std::min(body.before == 0 ? UINT64_MAX : body.before, room_.committed_head + 1);
