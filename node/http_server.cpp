@@ -3,7 +3,6 @@
 #include "actors/core/web/http_reader.hpp"
 #include "schema/error.hpp"
 #include "schema/limits.hpp"
-#include "schema/limits_cluster.hpp"
 
 #include <caf/io/network/native_socket.hpp>
 

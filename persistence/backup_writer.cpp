@@ -7,7 +7,6 @@
 #include "persistence/store.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-#include "schema/limits_cluster.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>

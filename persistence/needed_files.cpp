@@ -1,6 +1,6 @@
 #include "persistence/needed_files.hpp"
 
-#include "schema/limits_cluster.hpp"
+#include "schema/limits.hpp"
 #include "schema/record.hpp"
 
 #include <string>

@@ -58,6 +58,10 @@ inline constexpr size_t mentions_counted = 1000;
 inline constexpr size_t file_name_bytes = 256;
 inline constexpr size_t file_hash_bytes = 32;
 
+/// Bytes of a file's media type. RFC 6838, 4.2 allows 127 on each side of the slash, and the types
+/// of Office files have up to 73.
+inline constexpr size_t file_type_bytes = 255;
+
 /// Bytes of a file that travel together, and that share a checksum on disk: a page,
 /// which a message does not wait long behind.
 inline constexpr size_t file_piece_bytes = 64 << 10;
@@ -104,6 +108,24 @@ inline constexpr auto upload_idle = 60s;
 
 /// Files that a node fetches at a time because it should have them and has not.
 inline constexpr size_t files_mended = 4;
+
+/// Bytes a second that a node fetches of files that it lacks: half of a gigabit link.
+inline constexpr uint64_t file_mend_rate = 64 << 20;
+
+/// Rows of files that are compared with the disk in one step. An upload waits behind a step.
+inline constexpr size_t file_census_rows = 256;
+
+/// Pause between two rounds over the files of a shard. It doubles up to the second value while
+/// rounds leave files missing, because each round reads all rows of files in the shard.
+inline constexpr auto file_census_pause = 2s;
+inline constexpr auto file_census_pause_max = 60s;
+
+/// Lost files of one shard that the log names after a round.
+inline constexpr size_t lost_files_logged = 10;
+
+/// A leaving node that is unreachable for this long, which is longer than a restart, no longer
+/// counts as a possible source of files.
+inline constexpr auto leaving_node_gone_after = 60s;
 
 /// Bytes of a reaction: an emoji of a family with skin tones has 41.
 inline constexpr size_t reaction_bytes = 64;
@@ -345,6 +367,10 @@ inline constexpr auto raft_hasty_election = 150ms;
 /// link. Two full bursts of Raft and a crowd's worth of pushes fit.
 inline constexpr size_t peer_window_bytes = 32 << 20;
 
+/// Bytes that may wait on one connection to a node that does not read, over all links that were
+/// begun on it: one window that was given up, and the next.
+inline constexpr size_t peer_unread_bytes = 64 << 20;
+
 /// Bytes of one frame between nodes beyond which the next one begins.
 inline constexpr size_t peer_frame_bytes = 1 << 20;
 
@@ -392,6 +418,13 @@ inline constexpr auto peer_speaks_within = 3s;
 /// and ends a connection after so long without an answer.
 inline constexpr auto peer_asked_after = 1s;
 inline constexpr auto peer_given_up_after = 4s;
+
+/// How long a starting node waits for its own host name to lead to its machine. Kubernetes' DNS
+/// may give no address, or that of the pod before, for 30 s.
+inline constexpr auto own_name_within = 120s;
+
+/// A node that has just started waits this long for all shards to have leaders. Then most will do.
+inline constexpr auto ready_with_most_after = 10s;
 
 /// Shards that a node copies at a time: one is read while the other one is written.
 inline constexpr unsigned copies_at_once = 2;
@@ -768,6 +801,21 @@ inline constexpr auto web_request_within = 10s;
 /// Bytes of a message in JSON after the login: as large as a piece of a file is in hexadecimal.
 inline constexpr size_t web_text_bytes = 192 << 10;
 
+/// Levels of lists and objects in a request in JSON. Requests have four at most, and copying a
+/// value recurses.
+inline constexpr size_t json_nesting = 16;
+
+/// Bytes of a wrong value that a refusal or a log line repeats: enough to recognize it.
+inline constexpr size_t quoted_value_bytes = 80;
+
+/// Bytes of requests in JSON that wait for the answer to a login. Frames may have
+/// anonymous_frame_bytes there, and the same requests are up to three times as long in JSON.
+inline constexpr size_t json_behind_login_bytes = 192 << 10;
+
+/// Reads of up to page_rows rows for one page of all accounts or rooms over HTTP: one for each
+/// shard, and three times as many for direct chats and closed accounts, which are skipped.
+inline constexpr size_t reads_per_listing = 256;
+
 /// How long the body of an upload may pause, and a connection may be idle: a proxy must be the one
 /// that closes, or it would send a request into a connection that is just being closed.
 inline constexpr auto web_body_pause = 30s;
@@ -786,6 +834,10 @@ inline constexpr auto web_ping_after = 25s;
 inline constexpr size_t http_connections = 64;
 inline constexpr size_t http_request_bytes = 16 << 10;
 inline constexpr auto http_patience = 5s;
+
+/// While all http_connections are taken and another one waits, a connection whose request
+/// has not arrived within this time gives up its place: probes send theirs at once.
+inline constexpr auto http_crowded_patience = 1s;
 
 /// Actors in one list for an operator, some 300 bytes each; and how long their messages
 /// may be counted for it.
@@ -1092,5 +1144,12 @@ inline constexpr uint64_t disk_reserve_files = 1000;
 /// Bytes a second that a backup copies, unless whoever makes it says otherwise: what a disk
 /// gives beside its clients.
 inline constexpr uint64_t backup_rate = 64ull << 20;
+
+/// Times that a backup has its node fetch missing files before it fails. The first attempt may
+/// miss a file whose row is still on its way from the log to the store.
+inline constexpr unsigned backup_fetches = 3;
+
+/// How often a backup looks whether such an attempt has ended.
+inline constexpr auto backup_looks_every = 100ms;
 
 } // namespace parley::limits

@@ -5,7 +5,7 @@
 #include "persistence/backup_places.hpp"
 #include "persistence/backup_record.hpp"
 #include "persistence/rocks_store.hpp"
-#include "schema/limits_cluster.hpp"
+#include "schema/limits.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "schema/identity.hpp"
 #include "schema/json/request.hpp"
-#include "schema/limits_edge.hpp"
+#include "schema/limits.hpp"
 
 #include <charconv>
 #include <string>

@@ -1,6 +1,6 @@
 #include "node/readiness.hpp"
 
-#include "schema/limits_cluster.hpp"
+#include "schema/limits.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 #include "actors/core/cluster/file_watch.hpp"
 
-#include "schema/limits_cluster.hpp"
+#include "schema/limits.hpp"
 
 #include <utility>
 

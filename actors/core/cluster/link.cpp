@@ -1,7 +1,6 @@
 #include "actors/core/cluster/link.hpp"
 
 #include "schema/limits.hpp"
-#include "schema/limits_cluster.hpp"
 
 #include <utility>
 

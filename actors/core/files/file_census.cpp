@@ -1,6 +1,6 @@
 #include "actors/core/files/file_census.hpp"
 
-#include "schema/limits_cluster.hpp"
+#include "schema/limits.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,6 @@
 
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
-#include "schema/limits_cluster.hpp"
 
 #include <algorithm>
 #include <utility>

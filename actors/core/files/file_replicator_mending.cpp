@@ -1,7 +1,6 @@
 #include "actors/core/files/file_replicator.hpp"
 
 #include "schema/limits.hpp"
-#include "schema/limits_cluster.hpp"
 
 #include <algorithm>
 #include <utility>

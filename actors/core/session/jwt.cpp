@@ -2,7 +2,6 @@
 
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-#include "schema/limits_edge.hpp"
 
 #include <jwt.h>
 

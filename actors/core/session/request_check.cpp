@@ -4,7 +4,6 @@
 #include "actors/core/session/reserved_names.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-#include "schema/limits_edge.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>

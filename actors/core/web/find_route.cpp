@@ -3,7 +3,6 @@
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-#include "schema/limits_edge.hpp"
 
 #include <algorithm>
 #include <optional>

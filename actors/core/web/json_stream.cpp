@@ -4,7 +4,7 @@
 #include "schema/identity.hpp"
 #include "schema/json/fields.hpp"
 #include "schema/json/json.hpp"
-#include "schema/limits_edge.hpp"
+#include "schema/limits.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -6,7 +6,6 @@
 #include "schema/json/fields.hpp"
 #include "schema/json/json.hpp"
 #include "schema/limits.hpp"
-#include "schema/limits_edge.hpp"
 
 #include <algorithm>
 #include <memory>

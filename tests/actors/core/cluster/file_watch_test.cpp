@@ -1,7 +1,7 @@
 #include "actors/core/cluster/file_watch.hpp"
 
 #include "actors/core/cluster/membership.hpp"
-#include "schema/limits_cluster.hpp"
+#include "schema/limits.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -4,7 +4,6 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-#include "schema/limits_cluster.hpp"
 #include "schema/record.hpp"
 #include "tests/support/temp_dir.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits_edge.hpp"
+#include "schema/limits.hpp"
 
 #include <boost/test/unit_test.hpp>
 
