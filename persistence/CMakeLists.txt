@@ -6,7 +6,7 @@
 add_library(parley_persistence STATIC
   backup_places.cpp backup_reader.cpp backup_record.cpp backup_writer.cpp
   data_directory.cpp data_key.cpp disk_cipher.cpp disk_space.cpp file_completion.cpp file_copy.cpp file_store.cpp
-  memory_store.cpp message_rows.cpp open_file.cpp query.cpp reclaiming.cpp
+  memory_store.cpp message_rows.cpp note_restore.cpp open_file.cpp query.cpp reclaiming.cpp
   raft/configuration.cpp raft/entry_log.cpp raft/feed.cpp raft/group.cpp raft/group_leading.cpp
   raft/group_letters.cpp raft/library.cpp raft/library_types.cpp raft/outlet.cpp raft/read_rounds.cpp
   raft/rows.cpp

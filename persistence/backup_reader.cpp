@@ -4,6 +4,7 @@
 #include "persistence/disk_cipher.hpp"
 #include "persistence/disk_space.hpp"
 #include "persistence/file_copy.hpp"
+#include "persistence/note_restore.hpp"
 #include "persistence/open_file.hpp"
 #include "persistence/rocks_store.hpp"
 #include "persistence/secrets.hpp"
@@ -202,9 +203,8 @@ status backup_reader::fill(const fs::path& to, const bytes_seen& seen) const {
     return copied;
   if (auto opened = check_store(to); !opened.ok())
     return opened;
-  if (record_.clustered)
-    if (auto alone = leave_cluster(to); !alone.ok())
-      return alone;
+  if (auto prepared = prepare_store(to); !prepared.ok())
+    return prepared;
   std::error_code error;
   fs::remove(record_path(to), error);
   return sync_directory(to);
@@ -225,12 +225,14 @@ status backup_reader::copy_all(const fs::path& to, const bytes_seen& seen) const
   return copied.ok() ? root.sync_disk() : copied;
 }
 
-status backup_reader::leave_cluster(const fs::path& in) const {
+status backup_reader::prepare_store(const fs::path& in) const {
   rocks_options options;
   options.cipher = cipher_;
   std::unique_ptr<store> rows;
-  auto opened = open_rocks_store(in, options, rows);
-  return opened.ok() ? stand_alone(*rows) : opened;
+  auto done = open_rocks_store(in, options, rows);
+  if (done.ok() && record_.clustered)
+    done = stand_alone(*rows);
+  return done.ok() ? note_restore(*rows, record_.time) : done;
 }
 
 /// It is plain where a node runs.

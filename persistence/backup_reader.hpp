@@ -61,7 +61,7 @@ private:
   status restore_secret(const summed_file& x, const std::filesystem::path& to) const;
   status open_store(const std::filesystem::path& in, std::unique_ptr<const row_view>& out) const;
   status check_store(const std::filesystem::path& in) const;
-  status leave_cluster(const std::filesystem::path& in) const;
+  status prepare_store(const std::filesystem::path& in) const;
   status damaged(const std::string& what) const;
 
   std::filesystem::path path_;

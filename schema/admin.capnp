@@ -62,6 +62,8 @@ struct AdminRequest {
     # Chosen at random after the order; 0: only ask.
     file @1 :Data;
     # SHA-256 of a file that was erased, if one was.
+    about @2 :Command.Subject;
+    # Counts only without `purge`.
   }
 
   enum Renew {
@@ -139,6 +141,14 @@ struct Command {
   }
   reason @27 :Text;
   # For the audit log.
+  about @36 :Subject;
+  # Of countErasures.
+
+  struct Subject {
+    # Leaves out orders to erase that are about others. Nodes of 0.2.0 count all.
+    conversation @0 :Client.Id;
+    user @1 :Client.Id;
+  }
 
   struct EraseUnlisted {
     user @0 :Client.Id;

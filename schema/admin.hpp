@@ -65,8 +65,9 @@ struct give_command {
 /// Whether all that was ordered to be erased is hidden. If it is, every node that is up purges its
 /// disk, once for each `purge`; ask again until they have.
 struct ask_erasure {
-  uint64_t purge = 0; ///< Chosen at random after the order; 0: only ask.
-  std::string file{}; ///< SHA-256 of a file that was erased, if one was.
+  uint64_t purge = 0;     ///< Chosen at random after the order; 0: only ask.
+  std::string file{};     ///< SHA-256 of a file that was erased, if one was.
+  count_erasures about{}; ///< Counts only without `purge`.
 };
 
 enum class worker_order : uint16_t { rate, waiting, memory, handled, age, idle, open };

@@ -76,8 +76,18 @@ ask_dispatcher read_question(schema::Command::AskDispatcher::Reader x) {
   return result;
 }
 
-std::optional<decltype(command::what)> read_what(schema::Command::What::Reader x) {
+count_erasures read_subject(schema::Command::Subject::Reader x) {
+  return {read_id<conversation_id>(x.getConversation()), read_id<user_id>(x.getUser())};
+}
+
+void write_subject(schema::Command::Subject::Builder out, const count_erasures& x) {
+  write_id(out.initConversation(), x.conversation);
+  write_id(out.initUser(), x.user);
+}
+
+std::optional<decltype(command::what)> read_what(schema::Command::Reader whole) {
   using which = schema::Command::What;
+  auto x = whole.getWhat();
   switch (x.which()) {
     case which::LOOK:
       return inspect_state{};
@@ -107,7 +117,7 @@ std::optional<decltype(command::what)> read_what(schema::Command::What::Reader x
     case which::ERASE_FILE:
       return erase_file{std::string{view(x.getEraseFile())}};
     case which::COUNT_ERASURES:
-      return count_erasures{};
+      return read_subject(whole.getAbout());
     case which::LIST_CASES:
       return list_cases{x.getListCases().getDecided(), x.getListCases().getLimit()};
     case which::SHOW_CASE:
@@ -183,7 +193,7 @@ request_body read_body(schema::AdminRequest::Reader x) {
       break;
     case which::COMMAND: {
       auto to = read_addressee(x.getCommand().getTo());
-      auto what = read_what(x.getCommand().getWhat());
+      auto what = read_what(x.getCommand());
       if (to && what)
         return give_command{*std::move(to), *std::move(what),
                             std::string{view(x.getCommand().getReason())}};
@@ -206,7 +216,8 @@ request_body read_body(schema::AdminRequest::Reader x) {
     case which::LOG:
       return change_log{std::string{view(x.getLog())}};
     case which::ERASURE:
-      return ask_erasure{x.getErasure().getPurge(), std::string{view(x.getErasure().getFile())}};
+      return ask_erasure{x.getErasure().getPurge(), std::string{view(x.getErasure().getFile())},
+                         read_subject(x.getErasure().getAbout())};
     case which::BACKUP: {
       auto y = x.getBackup();
       return make_backup{view(y.getDirectory()), y.getRate(), y.getKeep(),
@@ -457,6 +468,8 @@ struct request_writer {
     auto y = out.initCommand();
     std::visit(addressee_writer{y.getTo()}, x.to);
     std::visit(command_writer{y.getWhat()}, x.what);
+    if (auto count = std::get_if<count_erasures>(&x.what))
+      write_subject(y.initAbout(), *count);
     if (!x.reason.empty())
       set_text(y.initReason(count_of(x.reason)), x.reason);
   }
@@ -465,6 +478,7 @@ struct request_writer {
     auto y = out.initErasure();
     y.setPurge(x.purge);
     y.setFile(as_data(x.file));
+    write_subject(y.initAbout(), x.about);
   }
 
   void operator()(const list_workers& x) {

@@ -53,7 +53,8 @@ void admin_query_state::ask(const admin::ask_erasure&) {
 
 void admin_query_state::count_orders() {
   wait(limits::report_within);
-  send_to_every_shard(count_erasures{});
+  auto& asked = std::get<admin::ask_erasure>(question_);
+  send_to_every_shard(asked.purge == 0 ? asked.about : count_erasures{});
 }
 
 void admin_query_state::orders_counted(const admin::ask_erasure& x) {

@@ -85,6 +85,16 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "events have waited at {{ $labels.instance }} for more than five minutes"
+      - alert: ParleyWebhookRefuses
+        expr: increase(parley_webhook_events_total{outcome="refused"}[1h]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "a receiver has refused events of {{ $labels.instance }}, which are dead letters now"
+      - alert: ParleyWebhookEventsLost
+        expr: increase(parley_webhook_events_total{outcome="lost"}[1h]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has deleted events that their receiver never took"
       - alert: ParleyBeforeSendFails
         expr: rate(parley_before_send_total{outcome=~"failed_.*"}[5m]) > 0
         for: 10m

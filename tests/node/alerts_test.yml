@@ -20,6 +20,8 @@ tests:
       - {series: 'parley_files_missing{instance="a"}', values: '0 900x200'}
       - {series: 'parley_files_lost{instance="a"}', values: '0 1x200'}
       - {series: 'parley_webhook_oldest_seconds{instance="a"}', values: '0+60x200'}
+      - {series: 'parley_webhook_events_total{instance="a", outcome="refused"}', values: '0+1x200'}
+      - {series: 'parley_webhook_events_total{instance="a", outcome="lost"}', values: '0+1x200'}
       - {series: 'parley_before_send_total{instance="a", outcome="failed_open"}', values: '0+1x200'}
     promql_expr_test:
       - {eval_time: 0m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
@@ -39,6 +41,8 @@ tests:
           - {labels: '{alertname="ParleyFilesMissing"}', value: 1}
           - {labels: '{alertname="ParleyFilesLost"}', value: 1}
           - {labels: '{alertname="ParleyWebhookBehind"}', value: 1}
+          - {labels: '{alertname="ParleyWebhookRefuses"}', value: 1}
+          - {labels: '{alertname="ParleyWebhookEventsLost"}', value: 1}
           - {labels: '{alertname="ParleyBeforeSendFails"}', value: 1}
   - interval: 4m
     input_series:

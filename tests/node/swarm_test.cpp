@@ -366,6 +366,30 @@ BOOST_AUTO_TEST_CASE(a_report_that_cannot_be_written_is_said_before_anybody_logs
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_token_that_nobody_named_goes_only_to_a_node_that_knows_it) {
+  static std::atomic<size_t> logins = 0;
+  struct counts_logins : lying_proxy::lie {
+    std::vector<frame> to_node(const frame& bytes, const wire::client_frame& x,
+                               std::vector<frame>&) override {
+      logins += std::holds_alternative<wire::login>(x.body);
+      return {bytes};
+    }
+  };
+  lying_proxy proxy{node.port(), [] { return std::make_unique<counts_logins>(); }};
+  temp_dir place;
+  auto file = place.path() / "parley-data/service.token";
+  auto import = [&] {
+    return run({"/usr/bin/env", "-C", place.path(), PARLEY_SWARM, "--connect", proxy.endpoint(),
+                "--scenario", "import", "--users", "2"});
+  };
+  std::filesystem::create_directory(file.parent_path());
+  std::ofstream{file} << std::string(64, 'a') << "\n";
+  BOOST_TEST(import().err.find("--service-token") != std::string::npos);
+  BOOST_TEST(logins == 0u);
+  std::ofstream{file} << std::ifstream{node.data_dir() / "service.token"}.rdbuf();
+  BOOST_TEST(import().status == 0);
+}
+
 BOOST_AUTO_TEST_CASE(a_wrong_service_token_is_no_success) {
   temp_dir place;
   auto file = place.path() / "token";

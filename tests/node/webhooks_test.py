@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shutil
 import signal
 import ssl
 import subprocess
@@ -73,6 +74,23 @@ class Events(Town):
                          {**stored, "conversation_kind": "direct", "to": "bob"})
         self.assertEqual(got.events[0]["id"], f"{sent['conversation']}/{sent['seq']}")
         self.assertRegex(got.bodies[0]["timestamp"], r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z$")
+
+    def test_after_a_restore_no_new_event_has_the_id_of_an_old_one(self) -> None:
+        got = self.hook("--events", "message.created")
+        backups, data = (f"{self.node.place.name}/{x}" for x in ("backups", "data"))
+        self.send("one")
+        self.node.ctl("backup", "create", backups)
+        self.send("two")
+        got.texts_up_to("two")
+        self.node.kill()
+        shutil.rmtree(data)
+        subprocess.run([os.path.join(BIN, "parleyctl"), "backup", "restore", backups, data],
+                       check=True, capture_output=True)
+        self.node.start()
+        self.assertEqual(self.send("three")["seq"], 2)
+        got.texts_up_to("three")
+        named = {(x["id"], x["data"]["text"]) for x in got.events}
+        self.assertEqual((len(named), len(dict(named))), (3, 3))
 
     def test_what_a_block_keeps_back_is_marked(self) -> None:
         got = self.hook()

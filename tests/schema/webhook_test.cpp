@@ -1,6 +1,7 @@
 #include "schema/webhook.hpp"
 
 #include "schema/admin.hpp"
+#include "schema/identity.hpp"
 #include "tests/schema/hex.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -32,18 +33,24 @@ BOOST_AUTO_TEST_CASE(a_pattern_names_one_type_a_family_or_all) {
 
 // DO NOT CHANGE: these bytes are on disk.
 BOOST_AUTO_TEST_CASE(golden_bytes_of_the_webhooks) {
-  auto bytes = encode(webhooks{8, {9}, {with_every_field()}});
+  std::string list = "010000006f000000 0400000005000800 0100000000000000 1f00000004000000 "
+                     "0500000000000000 0600000000000000 0700000000000000 1d0000004a000000 "
+                     "210000000e000000 2500000017000000 2d0000000e000000 310000000e000000 "
+                     "3500000022000000 350000001a000000 350000001a000000 687474703a2f2f78 "
+                     "0000000000000000 010000003a000000 726f6f6d2e2a0000 0400000002000000 "
+                     "0200000000000000 0300000000000000 0100000022000000 6164610000000000 "
+                     "0100000032000000 6f72646572000000 612f620000000000 6e65770000000000 "
+                     "6f6c640000000000";
+  auto bytes = encode(webhooks{8, {9}, {with_every_field()}, 10});
   BOOST_TEST(hex(bytes.bytes())
-             == "0000000020000000 0000000002000100 0800000000000000 0900000000000000 "
-                "010000006f000000 0400000005000800 0100000000000000 1f00000004000000 "
-                "0500000000000000 0600000000000000 0700000000000000 1d0000004a000000 "
-                "210000000e000000 2500000017000000 2d0000000e000000 310000000e000000 "
-                "3500000022000000 350000001a000000 350000001a000000 687474703a2f2f78 "
-                "0000000000000000 010000003a000000 726f6f6d2e2a0000 0400000002000000 "
-                "0200000000000000 0300000000000000 0100000022000000 6164610000000000 "
-                "0100000032000000 6f72646572000000 612f620000000000 6e65770000000000 "
-                "6f6c640000000000");
-  BOOST_TEST((decode_webhooks(bytes.bytes())->all.at(0) == with_every_field()));
+             == "0000000021000000 0000000003000100 0800000000000000 0900000000000000 "
+                "0a00000000000000 "
+                  + list);
+  BOOST_TEST(decode_webhooks(bytes.bytes())->restored == 10);
+  auto of_0_2_0 = "0000000020000000 0000000002000100 0800000000000000 0900000000000000 " + list;
+  std::erase(of_0_2_0, ' ');
+  auto released = decode_webhooks(frame{*from_hex(of_0_2_0)}.bytes());
+  BOOST_TEST((released->all.at(0) == with_every_field() && released->restored == 0));
 }
 
 BOOST_AUTO_TEST_CASE(golden_bytes_of_places) {

@@ -1,6 +1,7 @@
 #include "tools/parley/options.hpp"
 
 #include "cli/generate.hpp"
+#include "cli/numbers.hpp"
 #include "schema/error.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
@@ -351,6 +352,7 @@ options parse_options(int argc, char** argv) {
   online->add_option("name", result.to, "A user's name; service accounts may ask for others");
   add_times(*online, result);
   online->add_flag("--json", result.json, "Days and sessions, as one JSON object per line");
+  cli::refuse_octal_numbers(app);
   take_words_as_they_are(app);
   try {
     app.parse(words_of(argc, argv));

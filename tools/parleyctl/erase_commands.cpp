@@ -1,5 +1,6 @@
 #include "tools/parleyctl/erase_commands.hpp"
 
+#include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "tools/parleyctl/arguments.hpp"
 #include "tools/parleyctl/console.hpp"
@@ -75,13 +76,23 @@ fact cases_with_copies(patient_connection& node, const admin::give_command& orde
   return cases;
 }
 
+/// A file may be in messages of anybody, so its erasure waits for all orders.
+count_erasures subject_of(const admin::addressee& x) {
+  if (auto in = std::get_if<conversation_id>(&x))
+    return {.conversation = *in};
+  if (auto name = std::get_if<std::string>(&x))
+    return {.user = user_of(normalize_name(*name).value_or(*name))};
+  auto id = std::get_if<user_id>(&x);
+  return {.user = id != nullptr ? *id : user_id{}};
+}
+
 int run_erase(const options& how, const erase_words& words, erase_plan plan) {
   patient_connection node{how};
   plan.order.reason = words.reason;
   confirm(plan.text + (words.yes ? "" : evidence_lines(cases_with_copies(node, plan.order))),
           words.yes);
   node.ask(plan.order);
-  auto result = node.wait_for({});
+  auto result = node.wait_for({.about = subject_of(plan.order.to)});
   if (!how.json)
     print(hidden_line());
   auto cases = cases_with_copies(node, plan.order);

@@ -2,6 +2,7 @@
 
 #include "cli/completion.hpp"
 #include "cli/generate.hpp"
+#include "cli/numbers.hpp"
 #include "cli/wrap.hpp"
 #include "tools/parleyctl/backup_commands.hpp"
 #include "tools/parleyctl/check_web.hpp"
@@ -121,6 +122,7 @@ options parse_options(int argc, char** argv) {
            [](const CLI::App& x) { return cli::manual_of(x, cli::section::administration); });
   add_text("completion", "For bash: source <(parleyctl completion)", cli::bash_completion);
   cli::add_self_description(app, cli::section::administration);
+  cli::refuse_octal_numbers(app);
   try {
     app.parse(argc, argv);
   } catch (const CLI::Success& asked) {

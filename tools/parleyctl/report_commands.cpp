@@ -81,7 +81,7 @@ int erase_reported(const options& how, const report_words& x) {
   patient_connection node{how};
   confirm("This erases the reported messages for good. The evidence stays.\n", x.yes);
   auto decided = node.ask(x.decision(record::case_decision::erased));
-  node.wait_for({});
+  node.wait_for({.about = {.conversation = x.which().conversation}});
   if (!how.json)
     return print(facts_lines(decided, width()) + hidden_line());
   decided.push_back({"hidden", true});
