@@ -12,7 +12,10 @@ namespace parley::core {
 
 void file_replicator::update_census() {
   for (uint8_t i = 0; i < shard_count; ++i) {
-    census_.hold({i}, places_.holds({i}));
+    auto held = places_.holds({i});
+    census_.hold({i}, held);
+    if (!held)
+      continue;
     // A replica that was stopped or cut off gets rows of new files when it finds a leader.
     if (auto leader = places_.leader({i}); std::exchange(leaders_[i], leader) != leader)
       census_.suspect({i});
