@@ -40,10 +40,7 @@ core::http_answer show_health(const http_endpoint::sources& from) {
 /// Throws wire::bad_json.
 nlohmann::json query_of(const core::http_request& x) {
   auto text = std::string_view{x.target}.substr(std::min(x.path().size() + 1, x.target.size()));
-  std::optional<nlohmann::json> query = core::read_query(text);
-  if (!query)
-    throw wire::bad_json{"the query of the URL is malformed, or has a name twice"};
-  return *std::move(query);
+  return core::read_query(text);
 }
 
 /// Returns an empty text if there is none.

@@ -75,7 +75,7 @@ constexpr meaning meanings[]{
   {"location", an_object, "latitude, longitude and label"},
   {"reply_to", a_number, "The message that this one answers"},
   {"mentions", some_names, "Members who are to notice"},
-  {"forwarded", a_text, "Who wrote it first; any name but yours is dropped"},
+  {"forwarded", a_text, "Your own name marks a forward; any other name is dropped"},
   {"pinned", a_truth, "Stands before others"},
   {"muted_until", a_moment, "Until then; \"forever\"; 0: no longer"},
   {"hidden", a_truth, "Until something is written in it"},
