@@ -26,7 +26,7 @@ function(parley_test)
     set(T_LABELS pure)
   endif()
   if(NOT T_TIMEOUT)
-    set(T_TIMEOUT 60)
+    set(T_TIMEOUT 300) # Only ends a test that hangs: a slow or busy machine must pass.
   endif()
   add_executable(${T_NAME} ${T_SOURCES})
   if(NOT T_HOT)

@@ -360,7 +360,7 @@ BOOST_AUTO_TEST_CASE(a_period_that_may_mean_two_things_is_refused_with_both) {
   is_refused({"erase", "user", "eve", "--since", "2026-12-01"}, "is no period");
   is_refused({"erase", "user", "eve", "--since", "0s"}, "is not between 1s and");
   is_refused({"backup", "create", "/backups", "--keep", "7d"}, "backups, not a period");
-  is_refused({"backup", "create", "/backups", "--keep", "010"}, "decimal or octal");
+  is_refused({"backup", "create", "/backups", "--keep", "010"}, "10 or, in octal, 8");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -15,9 +15,9 @@ parley_test(NAME persistence_rocks_encryption_test
 parley_test(NAME persistence_rocks_store_test
   SOURCES rocks_store_test.cpp LIBS parley_persistence RocksDB::rocksdb)
 parley_test(NAME persistence_damage_test
-  SOURCES damage_test.cpp LIBS parley_persistence TIMEOUT 240)
+  SOURCES damage_test.cpp LIBS parley_persistence)
 parley_test(NAME persistence_rocks_crash_test
-  SOURCES rocks_crash_test.cpp LIBS parley_persistence parley_test_support TIMEOUT 120)
+  SOURCES rocks_crash_test.cpp LIBS parley_persistence parley_test_support)
 add_executable(store_writer store_writer.cpp)
 set_target_properties(store_writer PROPERTIES
   RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})

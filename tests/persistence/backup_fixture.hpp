@@ -81,11 +81,19 @@ struct backup_fixture {
     BOOST_REQUIRE(testing::write(*rows, change).ok());
   }
 
+  /// The rows of a shard before the settings of webhooks, in which a restore notes itself, and
+  /// those behind.
+  static std::array<key_range, 2> rows_of(uint8_t shard) {
+    auto all = keys::everything({shard});
+    auto note = keys::with_prefix(keys::webhooks({shard}));
+    return {{{all.from, note.from}, {note.to, all.to}}};
+  }
+
   static size_t count_in(const row_view& from) {
     size_t result = 0;
     for (uint8_t i = 0; i < shard_count; ++i)
-      BOOST_TEST(
-        from.scan(keys::everything({i}), [&result](auto, auto) { return ++result, true; }).ok());
+      for (auto& range : rows_of(i))
+        BOOST_TEST(from.scan(range, [&result](auto, auto) { return ++result, true; }).ok());
     return result;
   }
 

@@ -257,8 +257,9 @@ BOOST_FIXTURE_TEST_CASE(a_node_of_a_cluster_comes_back_only_as_one_on_its_own, c
   BOOST_TEST(restore(0, true).text == "");
   auto again = open_in(restored);
   for (uint8_t i = 0; i < shard_count; ++i) {
-    BOOST_TEST(numbers(*again, keys::everything({i})) == std::vector<uint64_t>{7},
-               boost::test_tools::per_element());
+    auto found = numbers(*again, rows_of(i)[0]);
+    std::ranges::copy(numbers(*again, rows_of(i)[1]), std::back_inserter(found));
+    BOOST_TEST(found == std::vector<uint64_t>{7}, boost::test_tools::per_element());
     raft::persisted left;
     BOOST_TEST(raft::load_group(*again, {i}, left).ok());
     BOOST_TEST((left.entries.empty() && !left.snapshot && left.state.current_term == 0));

@@ -281,8 +281,10 @@ void cluster_node::carry(name from, writer_id as, actions&& what) {
   if (world_.setting.mutations.never_show_sessions)
     std::erase_if(what.inboxes,
                   [](const inbox_mail& x) { return std::holds_alternative<pulse>(x.what); });
+  // As in a store that an earlier release began. Appends of one step may write the same row.
+  auto early = !what.appends.empty() && world_.chance(0.5);
   for (auto& x : what.appends) {
-    if (world_.chance(0.5)) // As in a store that an earlier release began.
+    if (early)
       x.what = testing::in_early_rows(std::move(x.what));
     hand_to_replica(from, std::move(x), [this](append& y) { take(y.group, std::move(y)); });
   }

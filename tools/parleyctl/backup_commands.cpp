@@ -125,8 +125,6 @@ std::string check_keep(const std::string& text) {
   auto is_count = !text.empty() && text.find_first_not_of("0123456789") == std::string::npos;
   if (!is_count)
     return "\"" + text + "\" is no count: this is a number of backups, not a period";
-  if (text.size() > 1 && text.starts_with('0'))
-    return text + " may be decimal or octal: write it without the leading 0";
   return {};
 }
 

@@ -152,9 +152,9 @@ suite("the timeline", fixture.stop, () => {
     await ada.sees(".unread-line + .message", "are you there?");
     assert.deepEqual(await notified.jsonValue(), [bob.user]);
     await ada.page.evaluate(() => new Promise(resolve => setTimeout(resolve, 300))); // The page's timer comes first.
-    const typed = new Promise(resolve => toAda.on("typing", resolve)); // It would follow a `read` on the connection.
-    await ada.box.fill("y");
-    await typed;
+    let typed = false; // It would follow a `read` on the connection.
+    toAda.on("typing", () => typed = true);
+    await until(() => ada.box.press("y").then(() => typed)); // Typing is shown only every few seconds.
     assert.equal(await readBy(ada, toAda), 2);
     await ada.setFocused(true);
     await becomes(() => readBy(ada, toAda), 3);
