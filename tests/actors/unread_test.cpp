@@ -241,7 +241,10 @@ private:
     what.content.body = "hello again";
     if (what.kind >= wire::revision_kind::react)
       what.reaction = "+1";
-    wrote(at, x.who, ask(x.who, wire::revise{at.id, ++requests_, 0, what}), {});
+    auto said = ask(x.who, wire::revise{at.id, ++requests_, 0, what});
+    if (what.kind == wire::revision_kind::recall && said.as<wire::sent>() != nullptr)
+      at.timeline[what.target - 1].mentioned.clear();
+    wrote(at, x.who, said, {});
   }
 
   void read(chat& at, step x) {

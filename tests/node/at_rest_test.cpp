@@ -36,7 +36,7 @@ struct keys_of_an_operator {
     std::vector<std::string> command{PARLEYD, "--listen", "127.0.0.1:0", "--data-dir",
                                      node.data_dir()};
     command.insert(command.end(), flags.begin(), flags.end());
-    auto done = run(command, environment);
+    auto done = run(command, std::move(environment));
     BOOST_TEST(done.status == 1);
     BOOST_TEST(done.err.find('\n') == done.err.size() - 1);
     return done.err;

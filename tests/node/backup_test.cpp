@@ -151,7 +151,7 @@ BOOST_AUTO_TEST_CASE(a_long_backup_is_not_cut_off_and_keeps_out_a_second_one) {
   child_process slow{{PARLEYCTL, "--node", node.admin_endpoint(), "--key-file",
                       node.data_dir() / "admin.key", "--timeout", "1", "backup", "create", backups,
                       "--rate", "1"}};
-  wait_until("it has copied something", [&] { return slow.err().find("%") != std::string::npos; });
+  wait_until("it has copied something", [&] { return slow.err().find('%') != std::string::npos; });
   BOOST_TEST(refused(ctl(node, {"backup", "create", place.path() / "others"}),
                      "this node makes another backup"));
   auto began = steady::now();
@@ -172,7 +172,7 @@ BOOST_AUTO_TEST_CASE(a_node_stops_in_the_middle_of_a_backup) {
   put_mebibytes(ada, 2);
   child_process slow{{PARLEYCTL, "--node", node.admin_endpoint(), "--key-file",
                       node.data_dir() / "admin.key", "backup", "create", backups, "--rate", "1"}};
-  wait_until("it has copied something", [&] { return slow.err().find("%") != std::string::npos; });
+  wait_until("it has copied something", [&] { return slow.err().find('%') != std::string::npos; });
   BOOST_TEST(node.stop() == 0);
   BOOST_TEST(slow.wait() == 1);
   node.start();

@@ -214,7 +214,8 @@ BOOST_AUTO_TEST_CASE(links_over_tls_outlive_strangers_renewals_and_the_death_of_
   auto file = [&](const std::string& name) { return (place.path() / name).string(); };
   auto openssl = [](words command) {
     command.insert(command.begin(), "/usr/bin/openssl");
-    BOOST_REQUIRE(run(std::move(command)).status == 0);
+    auto done = run(std::move(command));
+    BOOST_REQUIRE(done.status == 0);
   };
   openssl({"req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=ca", "-keyout",
            file("ca.key"), "-out", file("ca.pem")});

@@ -28,7 +28,8 @@ class Caller:
     def ask(self, method: str, path: str, body: dict[str, Any] | None = None) -> Any:
         """Repeats the request while the node says that it may succeed later."""
         while True:
-            self.connection.request(method, f"/v1/{path}", body and json.dumps(body), self.fields)
+            text = None if body is None else json.dumps(body)
+            self.connection.request(method, f"/v1/{path}", text, self.fields)
             answer = self.connection.getresponse()
             said = json.loads(answer.read() or "null")
             if answer.status < 300:
