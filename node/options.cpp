@@ -231,7 +231,8 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
                 "Whose pages may connect to this node besides its own, as in "
                 "https://app.example.org; may be given several times; *: all")
     ->type_name("URL")
-    ->check([](const std::string& text) { return core::fault_of_origin(text); });
+    ->check(
+      [](const std::string& text) { return text.empty() ? "" : core::fault_of_origin(text); });
   app
     .add_option("--tls-cert", out.tls.certificate,
                 "Certificate for clients, with those between it and its authority (PEM): they must "

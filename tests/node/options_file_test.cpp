@@ -113,7 +113,7 @@ BOOST_AUTO_TEST_CASE(a_value_that_may_mean_two_things_is_refused_with_both) {
   refuses("keep-messages = 0100", "1", "100 or, in octal, 64");
   refuses("keep-for = 1d\nsearch = true\nkeep-for = 90d", "3", "90d here and 1d in line 1");
   BOOST_TEST(!parse("keep-for = 2D\nkeep-reports = 5m\nkeep-messages = 0"), said);
-  BOOST_TEST((read.keep.seconds == 2 * 86'400 && read.keep_reports == 300));
+  BOOST_TEST((read.keep.seconds == 172'800 && read.keep_reports == 300));
 }
 
 BOOST_AUTO_TEST_CASE(it_does_not_matter_which_editor_wrote_it) {
