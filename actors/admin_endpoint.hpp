@@ -2,7 +2,7 @@
 
 #include "actors/backup_board.hpp"
 #include "actors/directory.hpp"
-#include "schema/admin_rights.hpp"
+#include "schema/admin/admin_rights.hpp"
 #include "schema/identity.hpp"
 
 #include <atomic>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/file_report.hpp"
+#include "schema/peer/file_report.hpp"
 
 #include <atomic>
 #include <mutex>

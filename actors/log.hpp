@@ -2,7 +2,7 @@
 
 #include "actors/core/telemetry/line_rates.hpp"
 #include "schema/limits.hpp"
-#include "schema/logfmt.hpp"
+#include "schema/text/logfmt.hpp"
 
 #include <spdlog/fmt/fmt.h>
 #include <spdlog/spdlog.h>

@@ -3,9 +3,9 @@
 #include "actors/core/cluster/membership.hpp"
 #include "actors/core/mail/batches.hpp"
 #include "actors/core/webhooks/post.hpp"
-#include "schema/cluster_map.hpp"
-#include "schema/peer_frame.hpp"
-#include "schema/raft_message.hpp"
+#include "schema/peer/cluster_map.hpp"
+#include "schema/peer/peer_frame.hpp"
+#include "schema/peer/raft_message.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/type_id.hpp>

@@ -4,7 +4,7 @@
 #include "node/node_network.hpp"
 #include "node/options.hpp"
 #include "persistence/store.hpp"
-#include "schema/effect.hpp"
+#include "schema/rows/effect.hpp"
 
 #include <memory>
 #include <string>

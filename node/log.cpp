@@ -3,7 +3,7 @@
 #include "actors/log.hpp"
 #include "node/log_file.hpp"
 #include "node/log_queue.hpp"
-#include "schema/logfmt.hpp"
+#include "schema/text/logfmt.hpp"
 
 #include <spdlog/details/periodic_worker.h>
 #include <spdlog/pattern_formatter.h>

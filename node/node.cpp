@@ -18,7 +18,7 @@
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-#include "schema/text_file.hpp"
+#include "schema/text/text_file.hpp"
 #include "web/pages.hpp"
 
 #include <caf/scoped_actor.hpp>

@@ -1,6 +1,6 @@
 #include "node/options_file.hpp"
 
-#include "schema/text_file.hpp"
+#include "schema/text/text_file.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #include "node/options_safety.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/text_file.hpp"
+#include "schema/text/text_file.hpp"
 
 #include <map>
 #include <sstream>

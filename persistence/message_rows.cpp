@@ -1,6 +1,6 @@
 #include "persistence/message_rows.hpp"
 
-#include "schema/message_row.hpp"
+#include "schema/rows/message_row.hpp"
 
 namespace parley {
 

@@ -4,8 +4,8 @@
 
 namespace parley {
 
-// Messages, whatever rows they share (schema/message_row.hpp): shown as if each had a row of its
-// own. Ranges are of messages of one conversation (keys::messages).
+// Messages, whatever rows they share (schema/rows/message_row.hpp): shown as if each had a row of
+// its own. Ranges are of messages of one conversation (keys::messages).
 
 /// Shows the messages in `range` in order.
 status scan_messages(const row_view& from, const key_range& range, const row_view::visitor& visit);

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "persistence/store.hpp"
-#include "schema/shard_read.hpp"
+#include "schema/peer/shard_read.hpp"
 
 #include <vector>
 

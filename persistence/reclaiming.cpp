@@ -2,7 +2,7 @@
 
 #include "schema/keys.hpp"
 #include "schema/limits.hpp"
-#include "schema/message_row.hpp"
+#include "schema/rows/message_row.hpp"
 
 namespace parley {
 

@@ -3,7 +3,7 @@
 #include "persistence/open_file.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-#include "schema/text_file.hpp"
+#include "schema/text/text_file.hpp"
 
 #include <fcntl.h>
 #include <sys/stat.h>

@@ -2,7 +2,7 @@
 
 #include "persistence/raft/rows.hpp"
 #include "persistence/store.hpp"
-#include "schema/cluster_map.hpp"
+#include "schema/peer/cluster_map.hpp"
 #include "schema/record.hpp"
 
 #include <limits>

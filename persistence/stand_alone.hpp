@@ -1,7 +1,7 @@
 #pragma once
 
-#include "schema/effect.hpp"
 #include "schema/error.hpp"
+#include "schema/rows/effect.hpp"
 
 #include <vector>
 

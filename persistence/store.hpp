@@ -1,8 +1,8 @@
 #pragma once
 
-#include "schema/effect.hpp"
 #include "schema/error.hpp"
 #include "schema/keys.hpp"
+#include "schema/rows/effect.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -1,12 +1,12 @@
 #include "persistence/store_check.hpp"
 
-#include "schema/cluster_map.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
-#include "schema/message_row.hpp"
-#include "schema/raft_message.hpp"
+#include "schema/peer/cluster_map.hpp"
+#include "schema/peer/raft_message.hpp"
 #include "schema/record.hpp"
+#include "schema/rows/message_row.hpp"
 #include "schema/webhook.hpp"
 
 #include <algorithm>

@@ -8,9 +8,9 @@ capnp_generate_cpp(SCHEMA_SOURCES SCHEMA_HEADERS
   admin.capnp client.capnp cluster.capnp mail.capnp peer.capnp record.capnp webhook.capnp)
 
 set(SOURCES
-  account_record.cpp address.cpp admin_reply.cpp admin_request.cpp admin_rights.cpp admin_words.cpp base64.cpp body_digest.cpp cluster_map.cpp client_codec.cpp client_encoding.cpp contact_codec.cpp conversation_codec.cpp device_codec.cpp effect_codec.cpp error.cpp
-  file_message.cpp growing_codec.cpp identity.cpp keys.cpp logfmt.cpp
-  message_codec.cpp message_row.cpp outbox_record.cpp peer_frame.cpp presence_codec.cpp raft_message.cpp record.cpp request_name.cpp room_change_codec.cpp safety_codec.cpp safety_record.cpp server_codec.cpp service_codec.cpp shard_copy.cpp shard_read.cpp text_file.cpp user_codec.cpp webhook.cpp webhook_codec.cpp wire.cpp ${SCHEMA_SOURCES})
+  rows/account_record.cpp address.cpp admin/admin_reply.cpp admin/admin_request.cpp admin/admin_rights.cpp admin/admin_words.cpp text/base64.cpp client/body_digest.cpp peer/cluster_map.cpp client/client_codec.cpp client/client_encoding.cpp client/contact_codec.cpp client/conversation_codec.cpp client/device_codec.cpp rows/effect_codec.cpp error.cpp
+  peer/file_message.cpp client/growing_codec.cpp identity.cpp keys.cpp text/logfmt.cpp
+  client/message_codec.cpp rows/message_row.cpp rows/outbox_record.cpp peer/peer_frame.cpp client/presence_codec.cpp peer/raft_message.cpp rows/record.cpp client/request_name.cpp client/room_change_codec.cpp client/safety_codec.cpp rows/safety_record.cpp client/server_codec.cpp client/service_codec.cpp peer/shard_copy.cpp peer/shard_read.cpp text/text_file.cpp client/user_codec.cpp webhook.cpp admin/webhook_codec.cpp wire.cpp ${SCHEMA_SOURCES})
 set_source_files_properties(${SCHEMA_SOURCES} PROPERTIES COMPILE_OPTIONS -w)
 
 # It takes apart what strangers say, so its tests run under sanitizers in every build.

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "schema/cluster_map.hpp"
 #include "schema/command.hpp"
 #include "schema/error.hpp"
 #include "schema/frame.hpp"
 #include "schema/ids.hpp"
+#include "schema/peer/cluster_map.hpp"
 
 #include <array>
 #include <cstdint>

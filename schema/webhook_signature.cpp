@@ -1,6 +1,6 @@
 #include "schema/webhook_signature.hpp"
 
-#include "schema/base64.hpp"
+#include "schema/text/base64.hpp"
 
 #include <openssl/core_names.h>
 #include <openssl/evp.h>

@@ -5,7 +5,7 @@
 #include "actors/carry.hpp"
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
-#include "schema/admin_words.hpp"
+#include "schema/admin/admin_words.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 

@@ -6,8 +6,8 @@
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
 #include "actors/trace.hpp"
+#include "schema/client/request_name.hpp"
 #include "schema/limits.hpp"
-#include "schema/request_name.hpp"
 
 #include <algorithm>
 

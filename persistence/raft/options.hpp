@@ -2,7 +2,7 @@
 
 #include "persistence/raft/guards.hpp"
 #include "schema/limits.hpp"
-#include "schema/raft_message.hpp"
+#include "schema/peer/raft_message.hpp"
 
 #include <chrono>
 #include <functional>

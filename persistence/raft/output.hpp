@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/raft_message.hpp"
+#include "schema/peer/raft_message.hpp"
 
 #include <optional>
 #include <string>

@@ -2,8 +2,8 @@
 
 #include "persistence/raft/configuration.hpp"
 #include "persistence/store.hpp"
-#include "schema/effect_codec.hpp"
 #include "schema/record.hpp"
+#include "schema/rows/effect_codec.hpp"
 
 #include <limits>
 #include <utility>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "persistence/raft/output.hpp"
-#include "schema/effect.hpp"
 #include "schema/error.hpp"
+#include "schema/rows/effect.hpp"
 
 #include <optional>
 

@@ -1,7 +1,7 @@
 #include "actors/webhooks/http_client.hpp"
 
-#include "schema/base64.hpp"
 #include "schema/limits.hpp"
+#include "schema/text/base64.hpp"
 #include "schema/webhook_signature.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -3,7 +3,7 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-#include "schema/message_row.hpp"
+#include "schema/rows/message_row.hpp"
 
 #include <boost/test/unit_test.hpp>
 

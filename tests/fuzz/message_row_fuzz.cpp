@@ -1,5 +1,5 @@
 #include "schema/codec.hpp"
-#include "schema/message_row.hpp"
+#include "schema/rows/message_row.hpp"
 #include "tests/fuzz/round_trip.hpp"
 
 #include <algorithm>

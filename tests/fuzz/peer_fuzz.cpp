@@ -1,11 +1,11 @@
 #include "actors/core/mail/mail_codec.hpp"
-#include "schema/cluster_map.hpp"
-#include "schema/effect_codec.hpp"
-#include "schema/file_message.hpp"
-#include "schema/peer_frame.hpp"
-#include "schema/raft_message.hpp"
-#include "schema/shard_copy.hpp"
-#include "schema/shard_read.hpp"
+#include "schema/peer/cluster_map.hpp"
+#include "schema/peer/file_message.hpp"
+#include "schema/peer/peer_frame.hpp"
+#include "schema/peer/raft_message.hpp"
+#include "schema/peer/shard_copy.hpp"
+#include "schema/peer/shard_read.hpp"
+#include "schema/rows/effect_codec.hpp"
 #include "tests/fuzz/round_trip.hpp"
 
 #include <iterator>

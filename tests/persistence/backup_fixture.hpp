@@ -8,9 +8,9 @@
 #include "persistence/file_store.hpp"
 #include "persistence/raft/rows.hpp"
 #include "persistence/rocks_store.hpp"
-#include "schema/effect_codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/record.hpp"
+#include "schema/rows/effect_codec.hpp"
 #include "tests/persistence/rows.hpp"
 #include "tests/support/disk_search.hpp"
 

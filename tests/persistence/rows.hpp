@@ -2,8 +2,8 @@
 
 #include "persistence/disk_cipher.hpp"
 #include "persistence/store.hpp"
-#include "schema/message_row.hpp"
 #include "schema/record.hpp"
+#include "schema/rows/message_row.hpp"
 
 #include <algorithm>
 #include <cstdlib>

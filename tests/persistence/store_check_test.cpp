@@ -3,8 +3,8 @@
 #include "persistence/memory_store.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/message_row.hpp"
 #include "schema/record.hpp"
+#include "schema/rows/message_row.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
-#include "schema/effect.hpp"
 #include "schema/frame.hpp"
+#include "schema/rows/effect.hpp"
 
 #include <boost/test/unit_test.hpp>
 

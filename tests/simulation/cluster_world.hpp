@@ -3,7 +3,7 @@
 #include "actors/core/cluster/membership.hpp"
 #include "actors/core/mail/actions.hpp"
 #include "persistence/raft/group.hpp"
-#include "schema/peer_frame.hpp"
+#include "schema/peer/peer_frame.hpp"
 #include "tests/simulation/agenda.hpp"
 #include "tests/simulation/device.hpp"
 #include "tests/simulation/growth.hpp"

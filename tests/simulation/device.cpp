@@ -1,6 +1,6 @@
 #include "tests/simulation/device.hpp"
 
-#include "schema/body_digest.hpp"
+#include "schema/client/body_digest.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "tools/client/sends.hpp"

@@ -1,6 +1,6 @@
 #include "persistence/raft/rows.hpp"
-#include "schema/effect_codec.hpp"
 #include "schema/record.hpp"
+#include "schema/rows/effect_codec.hpp"
 #include "tests/simulation/raft_words.hpp"
 #include "tests/simulation/raft_world.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "persistence/memory_store.hpp"
 #include "persistence/raft/group.hpp"
-#include "schema/effect.hpp"
+#include "schema/rows/effect.hpp"
 
 #include "tests/simulation/agenda.hpp"
 

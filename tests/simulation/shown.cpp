@@ -1,6 +1,6 @@
 #include "tests/simulation/shown.hpp"
 
-#include "schema/body_digest.hpp"
+#include "schema/client/body_digest.hpp"
 
 #include <algorithm>
 #include <iterator>

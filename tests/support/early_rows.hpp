@@ -1,9 +1,9 @@
 #pragma once
 
 #include "schema/codec.hpp"
-#include "schema/effect.hpp"
-#include "schema/message_row.hpp"
 #include "schema/record.hpp"
+#include "schema/rows/effect.hpp"
+#include "schema/rows/message_row.hpp"
 
 #include <string>
 

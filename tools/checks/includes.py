@@ -212,7 +212,7 @@ def self_test() -> int:
     files = {"actors/chat/room.cpp", "actors/chat/inbox.cpp", "actors/threads/run_queue.cpp"}
     right = [
         ("schema/ids.hpp", "#include <vector>"),
-        ("schema/client_codec.cpp", '#include "schema/client.capnp.h"\n#include <capnp/message.h>'),
+        ("schema/client/client_codec.cpp", '#include "schema/client.capnp.h"\n#include <capnp/message.h>'),
         ("persistence/rocks_store.cpp", "#include <rocksdb/db.h>"),
         ("persistence/raft/library_types.hpp", "#include <raft.h>"),
         ("actors/core/room/room.cpp", '#include "actors/core/room/room.hpp"'),

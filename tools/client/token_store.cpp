@@ -1,7 +1,7 @@
 #include "tools/client/token_store.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/text_file.hpp"
+#include "schema/text/text_file.hpp"
 #include "tools/client/secret_file.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "tools/parley/login.hpp"
 
-#include "schema/text_file.hpp"
+#include "schema/text/text_file.hpp"
 #include "tools/client/secret_file.hpp"
 
 #include <cstdio>

@@ -2,7 +2,7 @@
 
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-#include "schema/text_file.hpp"
+#include "schema/text/text_file.hpp"
 
 #include <poll.h>
 #include <unistd.h>

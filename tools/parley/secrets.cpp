@@ -1,6 +1,6 @@
 #include "tools/parley/secrets.hpp"
 
-#include "schema/text_file.hpp"
+#include "schema/text/text_file.hpp"
 #include "tools/parley/ask_secret.hpp"
 
 #include <cstdlib>

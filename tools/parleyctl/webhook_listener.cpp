@@ -1,7 +1,7 @@
 #include "tools/parleyctl/webhook_listener.hpp"
 
-#include "schema/base64.hpp"
 #include "schema/limits.hpp"
+#include "schema/text/base64.hpp"
 #include "schema/webhook_signature.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/patient_connection.hpp"

@@ -1,6 +1,6 @@
 #include "tools/swarm/bot.hpp"
 
-#include "schema/body_digest.hpp"
+#include "schema/client/body_digest.hpp"
 #include "schema/identity.hpp"
 #include "tools/swarm/world.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/peer_frame.hpp"
+#include "schema/peer/peer_frame.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "schema/cluster_map.hpp"
-#include "schema/file_report.hpp"
+#include "schema/peer/cluster_map.hpp"
+#include "schema/peer/file_report.hpp"
 
 #include <chrono>
 #include <map>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/core/mail/mail_codec.hpp"
-#include "schema/peer_frame.hpp"
+#include "schema/peer/peer_frame.hpp"
 
 #include <chrono>
 #include <unordered_map>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "schema/cluster_map.hpp"
 #include "schema/error.hpp"
-#include "schema/raft_message.hpp"
+#include "schema/peer/cluster_map.hpp"
+#include "schema/peer/raft_message.hpp"
 
 #include <variant>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "schema/cluster_map.hpp"
 #include "schema/error.hpp"
-#include "schema/peer_frame.hpp"
+#include "schema/peer/cluster_map.hpp"
+#include "schema/peer/peer_frame.hpp"
 
 #include <span>
 

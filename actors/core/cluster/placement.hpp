@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/cluster_map.hpp"
+#include "schema/peer/cluster_map.hpp"
 
 #include <cstdint>
 #include <vector>

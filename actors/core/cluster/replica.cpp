@@ -1,8 +1,8 @@
 #include "actors/core/cluster/replica.hpp"
 
 #include "persistence/raft/rows.hpp"
-#include "schema/effect_codec.hpp"
 #include "schema/record.hpp"
+#include "schema/rows/effect_codec.hpp"
 
 #include <algorithm>
 

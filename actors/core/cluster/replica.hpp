@@ -4,9 +4,9 @@
 #include "actors/core/mail/mail.hpp"
 #include "persistence/raft/group.hpp"
 #include "persistence/store.hpp"
-#include "schema/cluster_map.hpp"
-#include "schema/peer_frame.hpp"
-#include "schema/shard_copy.hpp"
+#include "schema/peer/cluster_map.hpp"
+#include "schema/peer/peer_frame.hpp"
+#include "schema/peer/shard_copy.hpp"
 
 #include <deque>
 #include <map>

@@ -1,8 +1,8 @@
 #include "actors/core/cluster/replica.hpp"
 
-#include "schema/effect_codec.hpp"
 #include "schema/limits.hpp"
 #include "schema/record.hpp"
+#include "schema/rows/effect_codec.hpp"
 
 #include <algorithm>
 

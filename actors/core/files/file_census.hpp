@@ -2,7 +2,7 @@
 
 #include "persistence/file_store.hpp"
 #include "persistence/needed_files.hpp"
-#include "schema/file_report.hpp"
+#include "schema/peer/file_report.hpp"
 
 #include <array>
 #include <chrono>

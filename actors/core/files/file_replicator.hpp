@@ -5,8 +5,8 @@
 #include "actors/core/mail/actions.hpp"
 #include "persistence/file_store.hpp"
 #include "persistence/store.hpp"
-#include "schema/file_message.hpp"
-#include "schema/peer_frame.hpp"
+#include "schema/peer/file_message.hpp"
+#include "schema/peer/peer_frame.hpp"
 
 #include <array>
 #include <functional>

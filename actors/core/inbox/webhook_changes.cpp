@@ -1,9 +1,9 @@
 #include "actors/core/inbox/webhook_changes.hpp"
 
-#include "schema/base64.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "schema/text/base64.hpp"
 
 #include <algorithm>
 

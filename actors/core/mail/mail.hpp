@@ -3,13 +3,13 @@
 #include "actors/core/mail/origin.hpp"
 #include "actors/core/mail/webhook_mail.hpp"
 #include "schema/command.hpp"
-#include "schema/effect.hpp"
 #include "schema/error.hpp"
 #include "schema/file_ref.hpp"
 #include "schema/ids.hpp"
 #include "schema/one_of.hpp"
+#include "schema/peer/shard_read.hpp"
 #include "schema/record.hpp"
-#include "schema/shard_read.hpp"
+#include "schema/rows/effect.hpp"
 #include "schema/wire.hpp"
 
 #include <chrono>

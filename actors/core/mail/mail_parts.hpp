@@ -5,7 +5,7 @@
 #include "schema/capnp_frame.hpp"
 #include "schema/codec.hpp"
 #include "schema/mail.capnp.h"
-#include "schema/record_parts.hpp"
+#include "schema/rows/record_parts.hpp"
 
 #include <memory>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "schema/command.hpp"
-#include "schema/effect.hpp"
+#include "schema/rows/effect.hpp"
 #include "schema/webhook.hpp"
 
 #include <string>

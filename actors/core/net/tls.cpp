@@ -1,6 +1,6 @@
 #include "actors/core/net/tls.hpp"
 
-#include "schema/text_file.hpp"
+#include "schema/text/text_file.hpp"
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "schema/ids.hpp"
-#include "schema/shard_read.hpp"
+#include "schema/peer/shard_read.hpp"
 #include "schema/wire.hpp"
 
 #include <functional>

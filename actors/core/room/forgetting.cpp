@@ -5,7 +5,7 @@
 #include "actors/core/room/direct_chat.hpp"
 #include "actors/core/room/membership.hpp"
 #include "actors/core/timeline/present.hpp"
-#include "schema/message_row.hpp"
+#include "schema/rows/message_row.hpp"
 
 #include <set>
 

@@ -2,7 +2,7 @@
 
 #include "actors/core/timeline/retention.hpp"
 #include "schema/codec.hpp"
-#include "schema/message_row.hpp"
+#include "schema/rows/message_row.hpp"
 
 #include <algorithm>
 #include <span>

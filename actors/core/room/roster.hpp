@@ -1,7 +1,7 @@
 #pragma once
 
-#include "schema/effect.hpp"
 #include "schema/record.hpp"
+#include "schema/rows/effect.hpp"
 
 #include <map>
 #include <vector>

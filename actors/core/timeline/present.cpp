@@ -1,7 +1,7 @@
 #include "actors/core/timeline/present.hpp"
 
 #include "actors/core/timeline/tombstone.hpp"
-#include "schema/message_row.hpp"
+#include "schema/rows/message_row.hpp"
 
 namespace parley::core {
 

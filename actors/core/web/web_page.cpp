@@ -1,7 +1,7 @@
 #include "actors/core/web/web_page.hpp"
 
-#include "schema/base64.hpp"
 #include "schema/identity.hpp"
+#include "schema/text/base64.hpp"
 
 namespace parley::core {
 

@@ -2,7 +2,7 @@
 
 #include "actors/core/mail/webhook_mail.hpp"
 #include "actors/core/webhooks/event_batch.hpp"
-#include "schema/shard_read.hpp"
+#include "schema/peer/shard_read.hpp"
 
 #include <span>
 #include <vector>

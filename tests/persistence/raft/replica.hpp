@@ -4,7 +4,7 @@
 
 #include "persistence/memory_store.hpp"
 #include "persistence/raft/rows.hpp"
-#include "schema/effect_codec.hpp"
+#include "schema/rows/effect_codec.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 #include "actors/core/room/requests/grow_requests.hpp"
 
-#include "schema/body_digest.hpp"
+#include "schema/client/body_digest.hpp"
 #include "schema/codec.hpp"
 
 #include <algorithm>

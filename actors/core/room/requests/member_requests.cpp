@@ -2,7 +2,7 @@
 
 #include "actors/core/room/membership.hpp"
 #include "actors/core/timeline/visibility.hpp"
-#include "schema/body_digest.hpp"
+#include "schema/client/body_digest.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 

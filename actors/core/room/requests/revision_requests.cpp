@@ -5,10 +5,10 @@
 #include "actors/core/room/forwards.hpp"
 #include "actors/core/room/search_index.hpp"
 #include "actors/core/timeline/present.hpp"
-#include "schema/body_digest.hpp"
+#include "schema/client/body_digest.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/message_row.hpp"
+#include "schema/rows/message_row.hpp"
 
 #include <algorithm>
 #include <set>

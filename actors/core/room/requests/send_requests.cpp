@@ -4,7 +4,7 @@
 #include "actors/core/room/file_names.hpp"
 #include "actors/core/room/forwards.hpp"
 #include "actors/core/room/search_index.hpp"
-#include "schema/body_digest.hpp"
+#include "schema/client/body_digest.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 

@@ -1,6 +1,6 @@
 #include "actors/core/cluster/admission.hpp"
 
-#include "schema/cluster_map.hpp"
+#include "schema/peer/cluster_map.hpp"
 
 #include <boost/test/unit_test.hpp>
 

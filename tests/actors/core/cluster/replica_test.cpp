@@ -3,8 +3,8 @@
 #include "actors/core/cluster/membership.hpp"
 #include "persistence/memory_store.hpp"
 #include "persistence/raft/rows.hpp"
-#include "schema/effect_codec.hpp"
 #include "schema/record.hpp"
+#include "schema/rows/effect_codec.hpp"
 
 #include <boost/test/unit_test.hpp>
 

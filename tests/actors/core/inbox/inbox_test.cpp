@@ -1,9 +1,9 @@
 #include "actors/core/inbox/inbox.hpp"
 
 #include "schema/codec.hpp"
-#include "schema/effect_codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "schema/rows/effect_codec.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -4,8 +4,8 @@
 #include "persistence/memory_store.hpp"
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
-#include "schema/effect_codec.hpp"
 #include "schema/identity.hpp"
+#include "schema/rows/effect_codec.hpp"
 #include "tests/support/codes.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,0 +1,41 @@
+#include "schema/admin/admin_rights.hpp"
+
+#include "schema/admin/admin_words.hpp"
+
+#include <array>
+
+namespace parley::admin {
+
+namespace {
+
+bool is_for_moderators(const request_body& x) {
+  if (auto erasure = std::get_if<ask_erasure>(&x))
+    return erasure->purge == 0;
+  auto given = std::get_if<give_command>(&x);
+  return given != nullptr
+         && is_any<list_cases, show_case, read_case_file, decide_case>(given->what);
+}
+
+} // namespace
+
+std::string_view word_of(key_kind x) {
+  constexpr std::array<std::string_view, 4> words{"full", "viewer", "moderator", "api"};
+  return words[static_cast<size_t>(x)];
+}
+
+std::string_view why_not(key_kind key, const request_body& x) {
+  if (key == key_kind::moderator && !is_for_moderators(x))
+    return "this key is only good for reading and deciding cases";
+  auto given = std::get_if<give_command>(&x);
+  auto of_webhooks = given != nullptr && is_of_webhooks(given->what);
+  if (key == key_kind::api && !of_webhooks)
+    return "an API key is only good for webhooks here";
+  if (key == key_kind::viewer && of_webhooks) // A URL may be a secret, and a listener gets texts.
+    return "webhooks need admin.key";
+  if (key == key_kind::viewer && !word_of(x).empty())
+    return is_for_moderators(x) ? "cases need moderator.key or admin.key"
+                                : "this key is only good for looking";
+  return {};
+}
+
+} // namespace parley::admin
