@@ -11,67 +11,67 @@ add_library(parley_core STATIC
   core/cluster/membership.cpp
   core/cluster/newcomer.cpp
   core/cluster/placement.cpp
-  core/inbox/account_closing.cpp
-  core/inbox/contact_book.cpp
-  core/inbox/conversation_heads.cpp
-  core/inbox/conversation_requests.cpp
-  core/inbox/cursor_writer.cpp
-  core/inbox/daily_limits.cpp
-  core/inbox/delivery.cpp
-  core/inbox/delivery_rule.cpp
-  core/inbox/erased_words.cpp
-  core/inbox/erasing.cpp
-  core/inbox/held_copies.cpp
+  core/inbox/erasing/account_closing.cpp
+  core/inbox/people/contact_book.cpp
+  core/inbox/delivery/conversation_heads.cpp
+  core/inbox/delivery/conversation_requests.cpp
+  core/inbox/delivery/cursor_writer.cpp
+  core/inbox/people/daily_limits.cpp
+  core/inbox/delivery/delivery.cpp
+  core/inbox/delivery/delivery_rule.cpp
+  core/inbox/erasing/erased_words.cpp
+  core/inbox/erasing/erasing.cpp
+  core/inbox/erasing/held_copies.cpp
   core/inbox/inbox.cpp
   core/inbox/inbox_commands.cpp
   core/inbox/inbox_devices.cpp
   core/inbox/inbox_io.cpp
   core/inbox/inbox_memberships.cpp
   core/inbox/inbox_state.cpp
-  core/inbox/known_devices.cpp
-  core/inbox/list_places.cpp
+  core/inbox/logins/known_devices.cpp
+  core/inbox/delivery/list_places.cpp
   core/inbox/listing.cpp
-  core/inbox/logins.cpp
+  core/inbox/logins/logins.cpp
   core/inbox/notification_feed.cpp
-  core/inbox/online_sessions.cpp
-  core/inbox/online_times.cpp
+  core/inbox/logins/online_sessions.cpp
+  core/inbox/logins/online_times.cpp
   core/inbox/owned_files.cpp
-  core/inbox/presence.cpp
-  core/inbox/presence_book.cpp
-  core/inbox/privacy.cpp
-  core/inbox/profile.cpp
-  core/inbox/quiet_logins.cpp
-  core/inbox/receipt_queue.cpp
-  core/inbox/unlisted_limit.cpp
-  core/inbox/user_contacts.cpp
+  core/inbox/people/presence.cpp
+  core/inbox/people/presence_book.cpp
+  core/inbox/people/privacy.cpp
+  core/inbox/people/profile.cpp
+  core/inbox/logins/quiet_logins.cpp
+  core/inbox/delivery/receipt_queue.cpp
+  core/inbox/erasing/unlisted_limit.cpp
+  core/inbox/people/user_contacts.cpp
   core/inbox/webhook_book.cpp
   core/inbox/webhook_changes.cpp
   core/mail/batches.cpp
   core/mail/before_send.cpp
   core/mail/mail.cpp
   core/mail/mail_codec.cpp
-  core/room/absentees.cpp
-  core/room/audience.cpp
+  core/room/members/absentees.cpp
+  core/room/members/audience.cpp
   core/room/backfill.cpp
-  core/room/case_book.cpp
-  core/room/case_commands.cpp
-  core/room/client_ids.cpp
-  core/room/contact_relation.cpp
-  core/room/direct_chat.cpp
-  core/room/evidence.cpp
-  core/room/exactly_once.cpp
-  core/room/file_names.cpp
-  core/room/find_place.cpp
-  core/room/forgetting.cpp
+  core/room/moderation/case_book.cpp
+  core/room/moderation/case_commands.cpp
+  core/room/timeline/client_ids.cpp
+  core/room/members/contact_relation.cpp
+  core/room/members/direct_chat.cpp
+  core/room/moderation/evidence.cpp
+  core/room/timeline/exactly_once.cpp
+  core/room/timeline/file_names.cpp
+  core/room/timeline/find_place.cpp
+  core/room/moderation/forgetting.cpp
   core/room/housekeeping.cpp
-  core/room/inbox_checks.cpp
+  core/room/members/inbox_checks.cpp
   core/room/lookups.cpp
-  core/room/member_cursors.cpp
-  core/room/membership.cpp
-  core/room/moderation_log.cpp
-  core/room/named_results.cpp
-  core/room/people.cpp
-  core/room/recall_targets.cpp
+  core/room/members/member_cursors.cpp
+  core/room/members/membership.cpp
+  core/room/moderation/moderation_log.cpp
+  core/room/timeline/named_results.cpp
+  core/room/members/people.cpp
+  core/room/moderation/recall_targets.cpp
   core/room/requests/contact_requests.cpp
   core/room/requests/file_requests.cpp
   core/room/requests/grow_requests.cpp
@@ -85,17 +85,17 @@ add_library(parley_core STATIC
   core/room/requests/search_requests.cpp
   core/room/requests/send_requests.cpp
   core/room/requests/settings_requests.cpp
-  core/room/retention_line.cpp
+  core/room/timeline/retention_line.cpp
   core/room/room.cpp
   core/room/room_commands.cpp
-  core/room/room_log.cpp
-  core/room/room_pace.cpp
+  core/room/timeline/room_log.cpp
+  core/room/moderation/room_pace.cpp
   core/room/room_state.cpp
-  core/room/roster.cpp
-  core/room/search_index.cpp
-  core/room/search_terms.cpp
+  core/room/members/roster.cpp
+  core/room/timeline/search_index.cpp
+  core/room/timeline/search_terms.cpp
   core/room/webhook_places.cpp
-  core/room/wipes.cpp
+  core/room/moderation/wipes.cpp
   core/session/address_limits.cpp
   core/session/login_attempts.cpp
   core/session/request_check.cpp
@@ -124,12 +124,12 @@ target_precompile_headers(parley_core PRIVATE core/mail/actions.hpp ../schema/co
 
 # What stands between a browser and a session.
 add_library(parley_web STATIC
-  core/web/api_docs.cpp
+  core/web/api/api_docs.cpp
   core/web/byte_range.cpp
   core/web/credentials.cpp
-  core/web/file_calls.cpp
-  core/web/file_links.cpp
-  core/web/find_route.cpp
+  core/web/api/file_calls.cpp
+  core/web/api/file_links.cpp
+  core/web/api/find_route.cpp
   core/web/http_answer.cpp
   core/web/http_call.cpp
   core/web/http_reader.cpp
@@ -139,14 +139,14 @@ add_library(parley_web STATIC
   core/web/inner_client.cpp
   core/web/json_stream.cpp
   core/web/network.cpp
-  core/web/route_handlers.cpp
-  core/web/routes.cpp
+  core/web/api/route_handlers.cpp
+  core/web/api/routes.cpp
   core/web/url.cpp
   core/web/web_connection.cpp
   core/web/web_page.cpp
   core/web/web_rules.cpp
-  core/web/change_calls.cpp
-  core/web/list_calls.cpp)
+  core/web/api/change_calls.cpp
+  core/web/api/list_calls.cpp)
 target_link_libraries(parley_web
   PUBLIC parley_websocket parley_json
   PRIVATE parley_core Boost::headers OpenSSL::Crypto)

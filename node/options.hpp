@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/cluster/connector.hpp"
-#include "actors/core/inbox/login_rules.hpp"
-#include "actors/core/inbox/stranger_rules.hpp"
-#include "actors/core/room/writing.hpp"
+#include "actors/core/inbox/logins/login_rules.hpp"
+#include "actors/core/inbox/people/stranger_rules.hpp"
+#include "actors/core/room/members/writing.hpp"
 #include "actors/core/session/jwt.hpp"
 #include "cli/version.hpp"
 #include "schema/ids.hpp"

@@ -3,25 +3,25 @@
 
 # The sources of a program are compiled together, so each keeps its helpers inside its suite.
 parley_test(NAME room_test
-  SOURCES core/room/audience_test.cpp core/room/client_ids_test.cpp
-          core/room/contact_relation_test.cpp core/room/exactly_once_test.cpp
-          core/room/inbox_checks_test.cpp core/room/live_flow_test.cpp core/room/lookups_test.cpp
-          core/room/member_cursors_test.cpp core/room/permissions_test.cpp
-          core/room/posting_list_test.cpp core/room/room_changes_test.cpp
+  SOURCES core/room/members/audience_test.cpp core/room/timeline/client_ids_test.cpp
+          core/room/members/contact_relation_test.cpp core/room/timeline/exactly_once_test.cpp
+          core/room/members/inbox_checks_test.cpp core/room/timeline/live_flow_test.cpp core/room/lookups_test.cpp
+          core/room/members/member_cursors_test.cpp core/room/permissions_test.cpp
+          core/room/timeline/posting_list_test.cpp core/room/room_changes_test.cpp
           core/room/room_clock_test.cpp core/room/room_contacts_test.cpp
           core/room/room_files_test.cpp core/room/room_history_test.cpp core/room/room_live_test.cpp
-          core/room/room_log_test.cpp core/room/room_named_test.cpp
+          core/room/timeline/room_log_test.cpp core/room/room_named_test.cpp
           core/room/room_notifications_test.cpp core/room/room_readers_test.cpp
           core/room/room_retention_test.cpp core/room/room_revisions_test.cpp
           core/room/room_growing_test.cpp core/room/room_safety_test.cpp
           core/room/room_search_test.cpp core/room/room_service_test.cpp core/room/room_test.cpp
-          core/room/roster_test.cpp core/room/search_terms_test.cpp
+          core/room/members/roster_test.cpp core/room/timeline/search_terms_test.cpp
   LIBS parley_core parley_persistence)
 target_compile_definitions(room_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 
 parley_test(NAME inbox_test
-  SOURCES core/inbox/contact_book_test.cpp core/inbox/conversation_list_test.cpp
-          core/inbox/delivery_rule_test.cpp core/inbox/device_window_test.cpp
+  SOURCES core/inbox/people/contact_book_test.cpp core/inbox/delivery/conversation_list_test.cpp
+          core/inbox/delivery/delivery_rule_test.cpp core/inbox/delivery/device_window_test.cpp
           core/inbox/inbox_clock_test.cpp core/inbox/inbox_devices_test.cpp
           core/inbox/inbox_files_test.cpp core/inbox/inbox_guesses_test.cpp
           core/inbox/inbox_io_test.cpp core/inbox/inbox_list_test.cpp
@@ -29,9 +29,9 @@ parley_test(NAME inbox_test
           core/inbox/inbox_profile_test.cpp core/inbox/inbox_quiet_test.cpp
           core/inbox/inbox_receipts_test.cpp core/inbox/inbox_test.cpp
           core/inbox/inbox_trimmed_test.cpp core/inbox/inbox_watchers_test.cpp
-          core/inbox/list_places_test.cpp core/inbox/online_times_test.cpp
-          core/inbox/presence_book_test.cpp core/inbox/presence_pace_test.cpp
-          core/inbox/receipt_queue_test.cpp core/inbox/held_copies_test.cpp
+          core/inbox/delivery/list_places_test.cpp core/inbox/logins/online_times_test.cpp
+          core/inbox/people/presence_book_test.cpp core/inbox/people/presence_pace_test.cpp
+          core/inbox/delivery/receipt_queue_test.cpp core/inbox/erasing/held_copies_test.cpp
           core/inbox/inbox_catch_up_test.cpp core/inbox/inbox_erasing_test.cpp
   LIBS parley_core parley_persistence)
 
@@ -60,7 +60,7 @@ parley_test(NAME tls_test SOURCES core/net/tls_test.cpp LIBS parley_tls OpenSSL:
 
 parley_test(NAME web_test
   SOURCES core/web/http_parts_test.cpp core/web/http_reader_test.cpp core/web/network_test.cpp
-          core/web/json_stream_test.cpp core/web/routes_test.cpp core/web/web_connection_test.cpp
+          core/web/json_stream_test.cpp core/web/api/routes_test.cpp core/web/web_connection_test.cpp
           core/net/websocket_client_test.cpp core/net/websocket_test.cpp
   LIBS parley_web)
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/core/base/farewell.hpp"
-#include "actors/core/room/contact_relation.hpp"
+#include "actors/core/room/members/contact_relation.hpp"
 #include "schema/identity.hpp"
 #include "schema/keys.hpp"
 

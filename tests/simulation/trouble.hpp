@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/core/inbox/stranger_rules.hpp"
+#include "actors/core/inbox/people/stranger_rules.hpp"
 #include "schema/record.hpp"
 #include "tests/simulation/departure.hpp"
 #include "tests/simulation/device.hpp"

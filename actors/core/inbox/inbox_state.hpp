@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/core/inbox/conversation_list.hpp"
-#include "actors/core/inbox/list_places.hpp"
-#include "actors/core/inbox/online_device.hpp"
+#include "actors/core/inbox/delivery/conversation_list.hpp"
+#include "actors/core/inbox/delivery/list_places.hpp"
+#include "actors/core/inbox/delivery/online_device.hpp"
 
 #include <optional>
 #include <vector>

@@ -1,8 +1,8 @@
 #include "actors/core/inbox/notification_feed.hpp"
 
 #include "actors/core/base/page.hpp"
-#include "actors/core/inbox/known_devices.hpp"
-#include "actors/core/inbox/mentions.hpp"
+#include "actors/core/inbox/delivery/mentions.hpp"
+#include "actors/core/inbox/logins/known_devices.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"

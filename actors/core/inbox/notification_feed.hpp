@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/core/inbox/inbox_io.hpp"
-#include "actors/core/inbox/presence.hpp"
+#include "actors/core/inbox/people/presence.hpp"
 
 #include <functional>
 

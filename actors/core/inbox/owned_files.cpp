@@ -1,6 +1,6 @@
 #include "actors/core/inbox/owned_files.hpp"
 
-#include "actors/core/inbox/erasing.hpp"
+#include "actors/core/inbox/erasing/erasing.hpp"
 #include "schema/avatar.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"

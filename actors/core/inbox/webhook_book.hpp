@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/core/inbox/held_copies.hpp"
+#include "actors/core/inbox/erasing/held_copies.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 
 #include <functional>

@@ -1,8 +1,8 @@
 #include "actors/core/room/backfill.hpp"
 
 #include "actors/core/base/page.hpp"
-#include "actors/core/room/membership.hpp"
-#include "actors/core/room/moderation_log.hpp"
+#include "actors/core/room/members/membership.hpp"
+#include "actors/core/room/moderation/moderation_log.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/core/room/lookups.hpp"
-#include "actors/core/room/people.hpp"
-#include "actors/core/room/room_log.hpp"
+#include "actors/core/room/members/people.hpp"
+#include "actors/core/room/timeline/room_log.hpp"
 
 #include <vector>
 

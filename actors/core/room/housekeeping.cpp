@@ -1,8 +1,8 @@
 #include "actors/core/room/housekeeping.hpp"
 
 #include "actors/core/base/page.hpp"
-#include "actors/core/room/forgetting.hpp"
-#include "actors/core/room/membership.hpp"
+#include "actors/core/room/members/membership.hpp"
+#include "actors/core/room/moderation/forgetting.hpp"
 #include "schema/codec.hpp"
 
 #include <algorithm>

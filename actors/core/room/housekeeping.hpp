@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/core/room/case_book.hpp"
+#include "actors/core/room/moderation/case_book.hpp"
 
 namespace parley::core {
 

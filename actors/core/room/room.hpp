@@ -1,15 +1,15 @@
 #pragma once
 
 #include "actors/core/base/fifo.hpp"
-#include "actors/core/room/absentees.hpp"
-#include "actors/core/room/audience.hpp"
 #include "actors/core/room/backfill.hpp"
-#include "actors/core/room/case_commands.hpp"
-#include "actors/core/room/exactly_once.hpp"
 #include "actors/core/room/housekeeping.hpp"
-#include "actors/core/room/inbox_checks.hpp"
 #include "actors/core/room/lookups.hpp"
-#include "actors/core/room/member_cursors.hpp"
+#include "actors/core/room/members/absentees.hpp"
+#include "actors/core/room/members/audience.hpp"
+#include "actors/core/room/members/inbox_checks.hpp"
+#include "actors/core/room/members/member_cursors.hpp"
+#include "actors/core/room/moderation/case_commands.hpp"
+#include "actors/core/room/moderation/wipes.hpp"
 #include "actors/core/room/requests/contact_requests.hpp"
 #include "actors/core/room/requests/file_requests.hpp"
 #include "actors/core/room/requests/grow_requests.hpp"
@@ -23,10 +23,10 @@
 #include "actors/core/room/requests/search_requests.hpp"
 #include "actors/core/room/requests/send_requests.hpp"
 #include "actors/core/room/requests/settings_requests.hpp"
-#include "actors/core/room/retention_line.hpp"
-#include "actors/core/room/room_log.hpp"
 #include "actors/core/room/room_state.hpp"
-#include "actors/core/room/wipes.hpp"
+#include "actors/core/room/timeline/exactly_once.hpp"
+#include "actors/core/room/timeline/retention_line.hpp"
+#include "actors/core/room/timeline/room_log.hpp"
 
 #include <map>
 #include <vector>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/core/room/writing.hpp"
+#include "actors/core/room/members/writing.hpp"
 #include "actors/core/timeline/retention.hpp"
 #include "schema/limits.hpp"
 

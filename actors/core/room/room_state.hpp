@@ -2,10 +2,10 @@
 
 #include "actors/core/mail/actions.hpp"
 #include "actors/core/mail/before_send.hpp"
-#include "actors/core/room/contact_relation.hpp"
+#include "actors/core/room/members/contact_relation.hpp"
+#include "actors/core/room/members/roster.hpp"
 #include "actors/core/room/permissions.hpp"
 #include "actors/core/room/room_rules.hpp"
-#include "actors/core/room/roster.hpp"
 
 #include <optional>
 

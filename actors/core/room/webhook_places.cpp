@@ -1,7 +1,7 @@
 #include "actors/core/room/webhook_places.hpp"
 
-#include "actors/core/room/find_place.hpp"
-#include "actors/core/room/room_log.hpp"
+#include "actors/core/room/timeline/find_place.hpp"
+#include "actors/core/room/timeline/room_log.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/identity.hpp"
 

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "actors/core/web/file_links.hpp"
+#include "actors/core/web/api/file_links.hpp"
+#include "actors/core/web/api/routes.hpp"
 #include "actors/core/web/http_answer.hpp"
 #include "actors/core/web/http_reader.hpp"
 #include "actors/core/web/inner_client.hpp"
-#include "actors/core/web/routes.hpp"
 #include "actors/core/web/web_rules.hpp"
 
 #include <functional>

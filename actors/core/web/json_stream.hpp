@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/core/web/file_links.hpp"
+#include "actors/core/web/api/file_links.hpp"
 #include "actors/core/web/web_commons.hpp"
 #include "schema/json/request.hpp"
 #include "schema/limits.hpp"

@@ -1,7 +1,7 @@
 #include "actors/core/room/requests/contact_requests.hpp"
 
-#include "actors/core/room/direct_chat.hpp"
-#include "actors/core/room/membership.hpp"
+#include "actors/core/room/members/direct_chat.hpp"
+#include "actors/core/room/members/membership.hpp"
 #include "schema/identity.hpp"
 
 namespace parley::core {

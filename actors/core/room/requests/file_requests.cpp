@@ -1,6 +1,6 @@
 #include "actors/core/room/requests/file_requests.hpp"
 
-#include "actors/core/room/file_names.hpp"
+#include "actors/core/room/timeline/file_names.hpp"
 #include "schema/codec.hpp"
 
 namespace parley::core {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/core/room/lookups.hpp"
-#include "actors/core/room/room_log.hpp"
+#include "actors/core/room/timeline/room_log.hpp"
 
 #include <functional>
 

@@ -1,7 +1,7 @@
 #include "actors/core/room/requests/history_requests.hpp"
 
 #include "actors/core/base/page.hpp"
-#include "actors/core/room/moderation_log.hpp"
+#include "actors/core/room/moderation/moderation_log.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "actors/core/timeline/tombstone.hpp"
 #include "actors/core/timeline/visibility.hpp"

@@ -1,7 +1,7 @@
 #include "actors/core/room/requests/list_requests.hpp"
 
 #include "actors/core/base/page.hpp"
-#include "actors/core/room/membership.hpp"
+#include "actors/core/room/members/membership.hpp"
 #include "schema/codec.hpp"
 
 #include <algorithm>

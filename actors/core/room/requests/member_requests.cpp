@@ -1,6 +1,6 @@
 #include "actors/core/room/requests/member_requests.hpp"
 
-#include "actors/core/room/membership.hpp"
+#include "actors/core/room/members/membership.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/client/body_digest.hpp"
 #include "schema/identity.hpp"

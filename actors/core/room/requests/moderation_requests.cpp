@@ -1,7 +1,7 @@
 #include "actors/core/room/requests/moderation_requests.hpp"
 
-#include "actors/core/room/membership.hpp"
-#include "actors/core/room/wipes.hpp"
+#include "actors/core/room/members/membership.hpp"
+#include "actors/core/room/moderation/wipes.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 

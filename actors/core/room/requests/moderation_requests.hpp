@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/core/room/inbox_checks.hpp"
-#include "actors/core/room/moderation_log.hpp"
-#include "actors/core/room/people.hpp"
+#include "actors/core/room/members/inbox_checks.hpp"
+#include "actors/core/room/members/people.hpp"
+#include "actors/core/room/moderation/moderation_log.hpp"
 
 namespace parley::core {
 

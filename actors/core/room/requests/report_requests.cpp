@@ -1,6 +1,6 @@
 #include "actors/core/room/requests/report_requests.hpp"
 
-#include "actors/core/room/evidence.hpp"
+#include "actors/core/room/moderation/evidence.hpp"
 
 #include <algorithm>
 

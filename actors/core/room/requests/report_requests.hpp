@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/core/room/case_book.hpp"
-#include "actors/core/room/inbox_checks.hpp"
+#include "actors/core/room/members/inbox_checks.hpp"
+#include "actors/core/room/moderation/case_book.hpp"
 
 #include <optional>
 

@@ -1,9 +1,9 @@
 #include "actors/core/room/requests/revision_requests.hpp"
 
-#include "actors/core/room/direct_chat.hpp"
-#include "actors/core/room/file_names.hpp"
-#include "actors/core/room/forwards.hpp"
-#include "actors/core/room/search_index.hpp"
+#include "actors/core/room/members/direct_chat.hpp"
+#include "actors/core/room/timeline/file_names.hpp"
+#include "actors/core/room/timeline/forwards.hpp"
+#include "actors/core/room/timeline/search_index.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "schema/client/body_digest.hpp"
 #include "schema/codec.hpp"

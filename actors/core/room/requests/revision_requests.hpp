@@ -1,10 +1,10 @@
 #pragma once
 
 #include "actors/core/room/cached_rows.hpp"
-#include "actors/core/room/exactly_once.hpp"
-#include "actors/core/room/inbox_checks.hpp"
-#include "actors/core/room/moderation_log.hpp"
-#include "actors/core/room/room_pace.hpp"
+#include "actors/core/room/members/inbox_checks.hpp"
+#include "actors/core/room/moderation/moderation_log.hpp"
+#include "actors/core/room/moderation/room_pace.hpp"
+#include "actors/core/room/timeline/exactly_once.hpp"
 
 #include <map>
 #include <optional>

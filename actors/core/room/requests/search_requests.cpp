@@ -1,6 +1,6 @@
 #include "actors/core/room/requests/search_requests.hpp"
 
-#include "actors/core/room/search_index.hpp"
+#include "actors/core/room/timeline/search_index.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "schema/codec.hpp"
 

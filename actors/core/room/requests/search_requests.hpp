@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/core/room/lookups.hpp"
-#include "actors/core/room/posting_list.hpp"
-#include "actors/core/room/room_log.hpp"
-#include "actors/core/room/search_terms.hpp"
+#include "actors/core/room/timeline/posting_list.hpp"
+#include "actors/core/room/timeline/room_log.hpp"
+#include "actors/core/room/timeline/search_terms.hpp"
 
 #include <vector>
 

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "actors/core/room/absentees.hpp"
-#include "actors/core/room/exactly_once.hpp"
-#include "actors/core/room/inbox_checks.hpp"
-#include "actors/core/room/live_flow.hpp"
-#include "actors/core/room/room_pace.hpp"
+#include "actors/core/room/members/absentees.hpp"
+#include "actors/core/room/members/inbox_checks.hpp"
+#include "actors/core/room/moderation/room_pace.hpp"
+#include "actors/core/room/timeline/exactly_once.hpp"
+#include "actors/core/room/timeline/live_flow.hpp"
 
 #include <map>
 #include <string>

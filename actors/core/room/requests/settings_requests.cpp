@@ -1,6 +1,6 @@
 #include "actors/core/room/requests/settings_requests.hpp"
 
-#include "actors/core/room/membership.hpp"
+#include "actors/core/room/members/membership.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/core/room/moderation_log.hpp"
-#include "actors/core/room/retention_line.hpp"
+#include "actors/core/room/moderation/moderation_log.hpp"
+#include "actors/core/room/timeline/retention_line.hpp"
 
 #include <string_view>
 

@@ -1,6 +1,6 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
-#include "actors/core/room/membership.hpp"
+#include "actors/core/room/members/membership.hpp"
 #include "schema/limits.hpp"
 #include "tests/support/read_row.hpp"
 

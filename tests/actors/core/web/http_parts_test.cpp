@@ -1,6 +1,6 @@
+#include "actors/core/web/api/file_links.hpp"
 #include "actors/core/web/byte_range.hpp"
 #include "actors/core/web/credentials.hpp"
-#include "actors/core/web/file_links.hpp"
 #include "actors/core/web/url.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/request.hpp"

@@ -1,0 +1,349 @@
+#include "actors/core/inbox/delivery/conversation_requests.hpp"
+
+#include "actors/core/base/page.hpp"
+#include "actors/core/inbox/delivery/delivery_rule.hpp"
+#include "actors/core/inbox/delivery/mentions.hpp"
+#include "actors/core/timeline/tombstone.hpp"
+#include "schema/codec.hpp"
+#include "schema/limits.hpp"
+
+#include <algorithm>
+#include <span>
+
+namespace parley::core {
+
+namespace {
+
+/// Where a conversation stands: those that are pinned first, then the one that
+/// something happened in last.
+struct sort_key {
+  bool pinned = false;
+  time_us active = 0;
+  conversation_id id;
+
+  friend bool operator<(const sort_key& x, const sort_key& y) {
+    if (x.pinned != y.pinned)
+      return x.pinned;
+    return x.active != y.active ? x.active > y.active : x.id < y.id;
+  }
+};
+
+} // namespace
+
+conversation_requests::conversation_requests(inbox_state& state, inbox_io& io,
+                                             conversation_heads& heads, receipt_queue& receipts,
+                                             presence& people)
+    : state_(state), io_(io), heads_(heads), receipts_(receipts), people_(people) {
+  // nop
+}
+
+void conversation_requests::go_on() {
+  going_on_ = true;
+  ask_again();
+  going_on_ = false;
+}
+
+/// Who has no device waits still.
+void conversation_requests::forget() {
+  std::erase_if(waiting_, [](const waiting_request& x) { return !x.from->quiet; });
+}
+
+void conversation_requests::ask_again() {
+  for (auto& x : std::exchange(waiting_, {}))
+    std::visit(
+      [this, &x](auto& body) {
+        if constexpr (requires { this->decide(x, body); })
+          decide(x, body);
+      },
+      x.what.body);
+}
+
+/// Without a device nobody is told how far conversations go: so that is asked for each request.
+bool conversation_requests::must_ask() const noexcept {
+  return state_.devices.empty() && !going_on_;
+}
+
+// -- reading and changing -----------------------------------------------------------------
+
+list_entry* conversation_requests::entry_or_wait(const waiting_request& x, conversation_id id) {
+  auto at = state_.list.find(id);
+  if (at == state_.list.end())
+    io_.refuse(x, ec::unknown_conversation);
+  else if (must_ask())
+    heads_.ask_once({id});
+  if (at == state_.list.end())
+    return nullptr;
+  if (at->second.head_known)
+    return &at->second;
+  waiting_.push_back(x);
+  return nullptr;
+}
+
+void conversation_requests::decide(const waiting_request& x, const wire::read& body) {
+  auto id = body.to.conversation;
+  auto at = entry_or_wait(x, id);
+  if (at == nullptr)
+    return;
+  auto& known = *at;
+  auto seq = std::min(body.to.seq, known.visible_head());
+  if (seq <= known.box.read_seq)
+    return show_state(x, id);
+  if (seq == known.head && known.box.left == 0) // Of a stay that has ended no room has told.
+    return move_read_cursor(x, id, seq, known.head_ordinal);
+  io_.load({{keys::messages(id, seq, seq)}, {keys::with_prefix(keys::conversation(id))}},
+           [this, x, id, seq](const rows& found) {
+             auto& known = state_.list.at(id);
+             learn_first(known, found.results[1]);
+             if (seq < known.first)
+               return read_all_that_expired(x, id);
+             if (found.results[0].empty()) {
+               heads_.doubt(known);
+               waiting_.push_back(x);
+               return;
+             }
+             auto stored = wire::decode_server(found.results[0][0].value);
+             if (!stored)
+               return io_.refuse(x, ec::internal);
+             move_read_cursor(x, id, seq, std::get<wire::message>(stored->body).ordinal);
+           });
+}
+
+/// To somewhere in it; nothing of it can be unread.
+void conversation_requests::read_all_that_expired(const waiting_request& x, conversation_id id) {
+  auto& known = state_.list.at(id);
+  auto first = known.first;
+  if (first > known.visible_head())
+    return move_read_cursor(x, id, known.visible_head(), known.head_ordinal);
+  io_.load({{keys::messages(id, first, first)}}, [this, x, id, first](const rows& found) {
+    auto stored =
+      found.results[0].empty() ? std::nullopt : wire::decode_server(found.results[0][0].value);
+    if (!stored)
+      return io_.refuse(x, ec::retry);
+    auto& message = std::get<wire::message>(stored->body);
+    auto counts = std::holds_alternative<wire::content>(message.body);
+    move_read_cursor(x, id, first - 1, message.ordinal - counts);
+  });
+}
+
+void conversation_requests::move_read_cursor(const waiting_request& x, conversation_id id,
+                                             seq_t seq, ordinal_t ordinal) {
+  auto& known = state_.list.at(id);
+  if (seq > known.box.read_seq) {
+    if (state_.out->traces())
+      state_.out->tracer->note(
+        {state_.now.wall, id, seq, passed::read, x.from->name, x.from->device},
+        known.box.read_seq + 1);
+    known.box.read_seq = seq;
+    known.box.read_ordinal = ordinal;
+    receipts_.add(id, known);
+  }
+  write_box(x, id);
+}
+
+void conversation_requests::decide(const waiting_request& x,
+                                   const wire::change_conversation& body) {
+  auto at = entry_or_wait(x, body.id);
+  if (at == nullptr)
+    return;
+  auto before = at->box.settings;
+  if (auto code = apply(*at, body); code != ec::none)
+    return io_.refuse(x, code);
+  if (at->box.settings == before)
+    return show_state(x, body.id);
+  write_box(x, body.id);
+}
+
+ec conversation_requests::apply(list_entry& of, const wire::change_conversation& what) const {
+  auto& settings = of.box.settings;
+  switch (what.what) {
+    case wire::conversation_change::pin: {
+      auto pinned = [](const auto& x) { return x.second.box.settings.pinned; };
+      auto count =
+        static_cast<size_t>(std::count_if(state_.list.begin(), state_.list.end(), pinned));
+      if (what.yes && !settings.pinned && count >= limits::pins_per_user)
+        return ec::too_many_pins;
+      settings.pinned = what.yes;
+      return ec::none;
+    }
+    case wire::conversation_change::mute:
+      settings.muted_until = what.until;
+      return ec::none;
+    case wire::conversation_change::hide:
+      if (what.yes != of.hidden())
+        settings.hidden_below = what.yes ? of.head_ordinal + 1 : 0;
+      return ec::none;
+  }
+  return ec::unsupported;
+}
+
+/// Answers when it is durable, and shows all devices what has become of it.
+void conversation_requests::write_box(const waiting_request& x, conversation_id id) {
+  auto& known = state_.list.at(id);
+  effect change;
+  change.put(keys::mailbox(state_.id, id), record::encode(known.box));
+  known.box_dirty = false;
+  io_.commit_for(x, std::move(change), [this, x, id] {
+    count_mentions({id}, [this, x, id] {
+      std::vector<std::pair<session_id, frame>> told;
+      for (auto& to : state_.devices)
+        if (to.who->session != x.from->session && to.cursors_loaded)
+          told.emplace_back(to.who->session,
+                            wire::encode_answer(0, describe_to(to, id, state_.list.at(id))));
+      // As an answer from memory: more may have changed, and not be durable yet.
+      io_.commit({}, [this, told = std::move(told)] {
+        for (auto& [session, bytes] : told)
+          state_.out->answer(session, 0, bytes);
+      });
+      show_state(x, id);
+    });
+  });
+}
+
+void conversation_requests::show_state(const waiting_request& x, conversation_id id) {
+  count_mentions({id}, [this, x, id] {
+    auto& known = state_.list.at(id);
+    if (known.mentions_known())
+      return io_.answer_from_memory(x, describe(id, known));
+    heads_.doubt(known);
+    waiting_.push_back(x);
+  });
+}
+
+// -- mentions -------------------------------------------------------------------------------
+
+/// Of what is unread, up to the head: all of it is there if the head is.
+query conversation_requests::mentions_of(conversation_id id, const list_entry& x) const {
+  return {keys::mentions(id, state_.id, x.box.read_seq + 1, x.visible_head()),
+          limits::mentions_counted};
+}
+
+/// Counts again where something has changed, as far as the copy goes that is read.
+void conversation_requests::count_mentions(std::vector<conversation_id> in,
+                                           const std::function<void()>& then) {
+  std::erase_if(in, [this](auto id) { return state_.list.at(id).mentions_known(); });
+  if (in.empty())
+    return then();
+  std::vector<std::pair<conversation_id, mention_count>> asked;
+  std::vector<query> queries;
+  while (!in.empty() && asked.size() < limits::mentions_counted_at_once) {
+    auto id = in.back();
+    in.pop_back();
+    auto& known = state_.list.at(id);
+    asked.push_back({id, {known.box.read_seq, known.head}});
+    queries.push_back({keys::messages(id, known.head, known.head)});
+    queries.push_back(mentions_of(id, known));
+  }
+  io_.load(std::move(queries), [this, asked, in, then](const rows& found) {
+    for (size_t i = 0; i < asked.size(); ++i) {
+      auto [id, counted] = asked[i];
+      counted.count = count_welcome(found.results[2 * i + 1], state_, people_);
+      if (found.results[2 * i].empty())
+        counted.head = 0; // There may be more.
+      state_.list.at(id).mentions = counted;
+    }
+    count_mentions(in, then);
+  });
+}
+
+// -- the list -------------------------------------------------------------------------------
+
+void conversation_requests::decide(const waiting_request& x, const wire::list_conversations& body) {
+  if (must_ask())
+    ask_for_page(body);
+  if (!state_.list.heads_known()) {
+    waiting_.push_back(x);
+    return;
+  }
+  auto what = select(body);
+  auto counted = what.sums ? shown_and_not_counted() : what.ids;
+  count_mentions(std::move(counted), [this, x, what = std::move(what)] { show_page(x, what); });
+}
+
+/// The first page needs all heads, for the order and the sums. Further pages ask only for their
+/// own.
+void conversation_requests::ask_for_page(const wire::list_conversations& what) {
+  if (what.after && state_.list.heads_known() && state_.now.steady < order_kept_until_)
+    return heads_.ask_once(select(what).ids);
+  order_kept_until_ = state_.now.steady + limits::list_order_kept;
+  heads_.ask_once(state_.list.ids());
+}
+
+std::vector<conversation_id> conversation_requests::shown_and_not_counted() const {
+  std::vector<conversation_id> result;
+  for (auto& [id, x] : state_.list)
+    if (!x.hidden() && !x.mentions_known())
+      result.push_back(id);
+  return result;
+}
+
+conversation_requests::selection
+conversation_requests::select(const wire::list_conversations& what) const {
+  using list = wire::conversation_list;
+  auto after = what.which == list::all ? sort_key{{}, {}, what.after}
+                                       : sort_key{what.pinned, what.active, what.after};
+  std::vector<sort_key> found;
+  selection result;
+  result.sums = what.which == list::shown;
+  for (auto& [id, x] : state_.list) {
+    if (what.which != list::all && x.hidden() != (what.which == list::hidden))
+      continue;
+    ++result.total;
+    auto at = what.which == list::all ? sort_key{{}, {}, id}
+                                      : sort_key{x.box.settings.pinned, x.active(), id};
+    if (!what.after || after < at)
+      found.push_back(at);
+  }
+  auto limit = rows_of_page(what.limit);
+  result.more = found.size() > limit;
+  auto end = found.begin() + static_cast<ptrdiff_t>(std::min(found.size(), limit));
+  std::partial_sort(found.begin(), end, found.end());
+  std::for_each(found.begin(), end, [&result](auto& x) { result.ids.push_back(x.id); });
+  return result;
+}
+
+void conversation_requests::show_page(const waiting_request& x, const selection& what) {
+  std::vector<query> queries;
+  for (auto id : what.ids) {
+    auto head = state_.list.at(id).last_visible();
+    queries.push_back({.range = keys::messages(id, 0, head), .last = true});
+    queries.push_back({keys::hidden(id, state_.id, head, head)});
+    queries.push_back({keys::with_prefix(keys::conversation(id))});
+  }
+  io_.load(std::move(queries), [this, x, what](const rows& found) {
+    wire::conversations_page page{{}, what.more, what.total};
+    if (what.sums)
+      sum_up(page);
+    std::vector<frame> lasts;
+    size_t bytes = 0;
+    for (size_t i = 0; i < what.ids.size(); ++i) {
+      auto& last = lasts.emplace_back();
+      auto results = std::span{found.results}.subspan(3 * i, 3);
+      auto& known = state_.list.at(what.ids[i]);
+      learn_first(known, results[2]);
+      if (!results[0].empty() && keys::seq_at_end(results[0][0].key.bytes()) >= known.first)
+        last = results[0][0].value;
+      if (!last.empty() && !results[1].empty())
+        last = tombstone_of(last, {wire::tombstone_kind::hidden, 0});
+      bytes += last.size_bytes();
+      if (bytes > limits::page_bytes) {
+        page.more = true;
+        break;
+      }
+      auto state = describe(what.ids[i], state_.list.at(what.ids[i]));
+      state.last = last.bytes();
+      page.conversations.push_back(state);
+    }
+    io_.answer_from_memory(x, std::move(page));
+  });
+}
+
+void conversation_requests::sum_up(wire::conversations_page& page) const {
+  for (auto& [id, x] : state_.list) {
+    if (x.hidden() || x.unread() == 0)
+      continue;
+    (x.box.is_muted(state_.now.trusted()) ? page.muted_unread : page.unread) += x.unread();
+    page.mentions += x.mentions.count;
+  }
+}
+
+} // namespace parley::core

@@ -1,0 +1,70 @@
+#pragma once
+
+#include "actors/core/inbox/delivery/conversation_heads.hpp"
+#include "actors/core/inbox/delivery/receipt_queue.hpp"
+#include "actors/core/inbox/inbox_io.hpp"
+
+#include <functional>
+#include <vector>
+
+namespace parley::core {
+
+/// The conversation list as the user sees it: in which order, what is unread, what the user made of
+/// each. Requests wait until the heads are known that they need.
+class conversation_requests {
+public:
+  conversation_requests(inbox_state& state, inbox_io& io, conversation_heads& heads,
+                        receipt_queue& receipts, presence& people);
+
+  void decide(const waiting_request& x, const wire::read& body);
+  void decide(const waiting_request& x, const wire::list_conversations& body);
+  void decide(const waiting_request& x, const wire::change_conversation& body);
+
+  /// All heads are known.
+  void go_on();
+
+  /// Nobody is there any more who asked.
+  void forget();
+
+  /// The devices are gone, but somebody without one waits.
+  void ask_again();
+
+private:
+  /// The conversations of one page, and how many there are on all.
+  struct selection {
+    std::vector<conversation_id> ids;
+    uint32_t total = 0;
+    bool more = false;
+    bool sums = false; ///< And what is unread in all that are shown.
+  };
+
+  bool must_ask() const noexcept;
+
+  /// Null if the request was refused, or waits until it is known how far that one goes.
+  list_entry* entry_or_wait(const waiting_request& x, conversation_id id);
+  void read_all_that_expired(const waiting_request& x, conversation_id id);
+  void move_read_cursor(const waiting_request& x, conversation_id id, seq_t seq, ordinal_t ordinal);
+  ec apply(list_entry& of, const wire::change_conversation& what) const;
+  void write_box(const waiting_request& x, conversation_id id);
+  void show_state(const waiting_request& x, conversation_id id);
+
+  query mentions_of(conversation_id id, const list_entry& x) const;
+  void count_mentions(std::vector<conversation_id> in, const std::function<void()>& then);
+
+  void ask_for_page(const wire::list_conversations& what);
+  selection select(const wire::list_conversations& what) const;
+  std::vector<conversation_id> shown_and_not_counted() const;
+  void show_page(const waiting_request& x, const selection& what);
+  void sum_up(wire::conversations_page& page) const;
+
+  inbox_state& state_;
+  inbox_io& io_;
+  conversation_heads& heads_;
+  receipt_queue& receipts_;
+  presence& people_;
+  std::vector<waiting_request> waiting_;
+  std::chrono::microseconds order_kept_until_{};
+  bool going_on_ = false;
+};
+
+} // namespace parley::core

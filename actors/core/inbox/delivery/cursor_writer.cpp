@@ -1,0 +1,71 @@
+#include "actors/core/inbox/delivery/cursor_writer.hpp"
+
+#include "actors/core/base/stagger.hpp"
+#include "schema/limits.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace parley::core {
+
+cursor_writer::cursor_writer(inbox_state& state, inbox_io& io, online_sessions& sessions)
+    : state_(state), io_(io), sessions_(sessions) {
+  // nop
+}
+
+void cursor_writer::write_soon() {
+  if (write_at_ == never)
+    write_at_ = next_staggered(state_.id, state_.now.steady, limits::cursor_write_after);
+}
+
+void cursor_writer::write() {
+  write_at_ = never;
+  effect change;
+  for (auto& x : state_.devices)
+    if (x.is_ready())
+      put(change, x);
+  for (auto& [id, known] : state_.list)
+    if (std::exchange(known.box_dirty, false) && state_.is_open()) // Else it may be erased.
+      change.put(keys::mailbox(state_.id, id), record::encode(known.box));
+  constexpr std::chrono::microseconds often = limits::last_seen_every;
+  auto since = state_.account ? state_.now.trusted() - state_.account->last_seen : 0;
+  auto went_back = since < 0; // The clock.
+  if (!state_.devices.empty() && (went_back || since >= often.count()))
+    sessions_.note(change);
+  io_.write_droppable(std::move(change));
+}
+
+void cursor_writer::put(effect& what, online_device& from) const {
+  for (auto& [id, p] : from.conversations)
+    if (p.acked != p.written) {
+      p.written = p.acked;
+      what.put(
+        keys::cursor(state_.id, from.id, id),
+        record::encode(record::cursor{p.acked, p.acked - std::min(p.acked, p.heard), p.began}));
+    }
+}
+
+void cursor_writer::note_own(conversation_id id, list_entry& x, seq_t seq, ordinal_t ordinal) {
+  x.wrote = x.wrote || seq != 0;
+  auto settles = x.box.guest && seq >= x.box.joined;
+  if (settles) {
+    state_.places.discount(id, x.box);
+    x.box.guest = false;
+    state_.places.count(id, x.box);
+  }
+  if (seq > x.box.read_seq) {
+    x.box.read_seq = seq;
+    x.box.read_ordinal = ordinal;
+  } else if (!settles) {
+    return;
+  }
+  x.box_dirty = true;
+  write_soon();
+}
+
+void cursor_writer::tick() {
+  if (state_.now.steady >= write_at_)
+    write();
+}
+
+} // namespace parley::core

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "actors/core/inbox/inbox_io.hpp"
+#include "actors/core/inbox/logins/online_sessions.hpp"
+
+namespace parley::core {
+
+/// How far devices have received, and how far the user has read: written now and then, not for each
+/// step. What a crash loses of it is delivered, or shown as unread, a second time.
+class cursor_writer {
+public:
+  cursor_writer(inbox_state& state, inbox_io& io, online_sessions& sessions);
+
+  /// Something moved.
+  void write_soon();
+
+  /// All that moved, and when the user was online, if that was not written for a while.
+  void write();
+
+  /// What a device acknowledged.
+  void put(effect& what, online_device& from) const;
+
+  /// Users have read what they write.
+  void note_own(conversation_id id, list_entry& x, seq_t seq, ordinal_t ordinal);
+
+  void tick();
+  std::chrono::microseconds deadline() const noexcept {
+    return write_at_;
+  }
+
+private:
+  inbox_state& state_;
+  inbox_io& io_;
+  online_sessions& sessions_;
+  std::chrono::microseconds write_at_ = never;
+};
+
+} // namespace parley::core

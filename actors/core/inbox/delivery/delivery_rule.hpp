@@ -1,0 +1,37 @@
+#pragma once
+
+#include "actors/core/inbox/delivery/conversation_list.hpp"
+#include "actors/core/inbox/delivery/online_device.hpp"
+
+#include <optional>
+
+namespace parley::core {
+
+// The delivery rule, per device and conversation: a message is pushed only if it is the next
+// visible one after `sent` (sent + 1, within a stay) and the device's window has room; otherwise
+// only the head moves. While sent < head, pages are read from history, within the window. So there
+// are no modes: catching up, a resend and a slow device are all "sent is behind head", and old
+// comes before new.
+
+/// How far the device is, as far as it can be there.
+device_progress& progress_of(online_device& to, conversation_id id, const list_entry& x);
+
+/// The next message to push. The device passes over what lies before a stay as soon as it is told
+/// where that begins; so nothing of it is said before the device has acknowledged all of the one
+/// before: of that, something may be lost on its way.
+std::optional<seq_t> next_of(const list_entry& x, const device_progress& p);
+
+/// The stay that the device goes on with, or what is left of it if it is behind what has expired.
+std::optional<record::stay> stay_ahead(const list_entry& x, const device_progress& p);
+
+/// Where what is left of a conversation begins, from its row.
+void learn_first(list_entry& of, const std::vector<row>& conversation);
+
+/// What clients see of a conversation.
+wire::conversation describe(conversation_id id, const list_entry& x);
+
+/// The same for one device, with the place where it goes on. It passes over what lies before the
+/// stay that it is told of: while it is behind in an earlier one, that is the one.
+wire::conversation describe_to(online_device& to, conversation_id id, const list_entry& x);
+
+} // namespace parley::core

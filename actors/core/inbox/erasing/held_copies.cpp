@@ -1,0 +1,107 @@
+#include "actors/core/inbox/erasing/held_copies.hpp"
+
+#include "schema/identity.hpp"
+#include "schema/limits.hpp"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+namespace parley::core {
+
+namespace {
+
+constexpr auto under_way_for = limits::webhook_answer_within + 2 * limits::webhook_shard_within;
+
+} // namespace
+
+held_copies::held_copies(inbox_state& state, inbox_io& io) : state_(state), io_(io) {
+  // nop
+}
+
+void held_copies::take(const wipe_order& x) {
+  state_.use();
+  if (state_.id != nobody_in(shard_of(state_.id)))
+    return erase_title(x);
+  forget_old_orders();
+  if (orders_.size() >= limits::copy_orders
+      || !unconfirmed_.emplace(x.confirms.conversation, x.confirms.version).second)
+    return;
+  orders_.push_back({x, state_.now.steady + under_way_for});
+  erased_.add(x);
+  if (!searching_)
+    begin_pass();
+}
+
+void held_copies::forget_old_orders() {
+  while (orders_.size() > unconfirmed_.size()
+         && state_.now.steady >= orders_.front().needed_until) {
+    erased_.remove(orders_.front());
+    orders_.pop_front();
+  }
+}
+
+void held_copies::erase_title(const wipe_order& x) {
+  effect change;
+  auto id = x.confirms.conversation;
+  auto at = state_.list.find(id);
+  if (state_.is_open() && at != state_.list.end() && at->second.box.left != 0) {
+    at->second.box.title = deleted_name;
+    change.put(keys::mailbox(state_.id, id), record::encode(at->second.box));
+  }
+  io_.commit(std::move(change),
+             [this, id, done = x.confirms] { state_.out->tell_relay(shard_of(id), done); });
+}
+
+/// An event that becomes a dead letter during the pass goes through without_erased.
+void held_copies::begin_pass() {
+  searching_ = true;
+  auto shard = shard_of(state_.id);
+  search(keys::notices(shard), &erased_words::of_notice,
+         [this, shard, served = unconfirmed_.size()] {
+           search(keys::person_events(shard), &erased_words::of_event, [this, shard, served] {
+             search(keys::dead_letters(shard), &erased_words::of_event,
+                    [this, served] { end_pass(served); });
+           });
+         });
+}
+
+void held_copies::search(key_range rows, eraser erase, std::function<void()> then) {
+  auto erase_page = [this, erase](const std::vector<row>& page) {
+    effect change;
+    for (auto& row : page)
+      if (auto now = (erased_.*erase)(row))
+        change.put(row.key, *std::move(now));
+    if (!change.empty())
+      io_.commit(std::move(change), [] {});
+  };
+  io_.read_pages(rows, erase_page, [this, then = std::move(then)] { io_.commit({}, then); });
+}
+
+void held_copies::end_pass(size_t served) {
+  searching_ = false;
+  auto oldest = orders_.end() - static_cast<ptrdiff_t>(unconfirmed_.size());
+  for (auto& x : std::span{oldest, served}) {
+    x.needed_until = state_.now.steady + under_way_for;
+    unconfirmed_.erase({x.confirms.conversation, x.confirms.version});
+    state_.out->tell_relay(shard_of(x.confirms.conversation), x.confirms);
+  }
+  if (!unconfirmed_.empty())
+    begin_pass();
+}
+
+effect held_copies::without_erased(const effect& rows_of_dispatcher) const {
+  effect result;
+  result.cleared = rows_of_dispatcher.cleared;
+  for (auto& row : rows_of_dispatcher.rows) {
+    auto may_have = !orders_.empty() && !row.value.empty();
+    result.put(row.key, may_have ? erased_.of_event(row).value_or(row.value) : row.value);
+  }
+  return result;
+}
+
+std::chrono::microseconds held_copies::needed_until() const noexcept {
+  return orders_.empty() ? std::chrono::microseconds{} : orders_.back().needed_until;
+}
+
+} // namespace parley::core

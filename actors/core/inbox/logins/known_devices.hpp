@@ -1,0 +1,79 @@
+#pragma once
+
+#include "actors/core/inbox/inbox_io.hpp"
+#include "actors/core/inbox/logins/login_rules.hpp"
+#include "actors/core/inbox/logins/online_sessions.hpp"
+
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace parley::core {
+
+/// The devices of a user that have a token: which may log in, how long they are remembered, and how
+/// the user logs them out.
+class known_devices {
+public:
+  /// Disconnects those of them that are online.
+  using disconnect = std::function<void(const std::vector<device_id>&, ec why)>;
+
+  known_devices(inbox_state& state, inbox_io& io, online_sessions& sessions, disconnect drop);
+
+  /// What the operator allows.
+  void rule(const login_rules& x) noexcept {
+    rules_ = x;
+  }
+
+  const login_rules& rules() const noexcept {
+    return rules_;
+  }
+
+  /// Null if there are too many, and all are online. `token` is new, and so is the device unless it
+  /// was named before. `quiet`: it logs in for requests only.
+  record::device* add(const wire::login& what, bool quiet, std::string& token);
+
+  /// Their tokens are worth nothing once this is durable.
+  effect forget(const std::vector<device_id>& which);
+
+  /// Takes over what a login says of its device; whether that is news.
+  static bool describe(record::device& known, const wire::login& what);
+  static wire::device_kind kind_of(const record::device& known, const wire::login& what);
+
+  /// Tells the devices that are online of a new one.
+  void announce(const record::device& x) const;
+
+  /// Tells a device of those that were added since it was last used, at `away_since`.
+  void announce_since(const online_device& to, time_us away_since) const;
+
+  bool has_expired(const record::device& x) const;
+
+  /// Others of the same kind that are online.
+  std::vector<device_id> rivals_of(device_id id, wire::device_kind kind) const;
+
+  /// Whether such a device may come while these are online.
+  bool may_come(device_id id, wire::device_kind kind) const;
+
+  void decide(const waiting_request& x, const wire::list_devices& body);
+  void decide(const waiting_request& x, const wire::revoke& body);
+
+  /// A newer client's kind is `other`.
+  static std::string_view name_of(wire::device_kind x) noexcept {
+    auto at = static_cast<size_t>(x);
+    return wire::device_kind_names[at < wire::device_kind_names.size() ? at : 0];
+  }
+
+private:
+  wire::device shown(const record::device& x, device_id to = {}) const;
+  void make_place();
+  time_us expiry_of(const record::device& x) const;
+  void tell_webhooks(event_type type, const record::device& x);
+  void forget_cursors(device_id of);
+
+  inbox_state& state_;
+  inbox_io& io_;
+  online_sessions& sessions_;
+  disconnect disconnect_;
+  login_rules rules_;
+};
+
+} // namespace parley::core

@@ -1,0 +1,255 @@
+#include "actors/core/inbox/logins/logins.hpp"
+
+#include "schema/codec.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits.hpp"
+
+namespace parley::core {
+
+namespace {
+
+constexpr rate guess_rate{limits::account_guess_every, limits::account_guesses};
+
+/// Nobody if it makes a new device.
+device_id named_by(user_id user, const wire::login& x) {
+  return x.device.empty() ? device_id{} : device_of(user, x.device);
+}
+
+bool is_quiet(const waiting_request& x) {
+  return std::holds_alternative<wire::quiet_login>(x.what.body);
+}
+
+} // namespace
+
+logins::logins(inbox_state& state, inbox_io& io, known_devices& devices, quiet_logins& quiet,
+               known_devices::disconnect disconnect, welcome let_in)
+    : state_(state), io_(io), devices_(devices), quiet_(quiet), disconnect_(std::move(disconnect)),
+      welcome_(std::move(let_in)) {
+  // nop
+}
+
+void logins::decide(const waiting_request& x, const wire::register_account& body) {
+  if (state_.account)
+    return io_.refuse(x, ec::name_taken);
+  if (registering_)
+    return io_.refuse(x, ec::overloaded);
+  registering_ = true;
+  io_.hash(std::string{body.password}, {},
+           [this, x, name = *normalize_name(body.name)](const auto& done) {
+             registering_ = false;
+             if (state_.account) {
+               io_.refuse(x, ec::name_taken); // By who came with a JSON Web Token.
+             } else if (done.code == ec::none) {
+               state_.account =
+                 record::account{name, record::role::person, done.hash, {}, state_.now.wall};
+               state_.account->registered = true;
+               io_.tell_webhooks(event_type::user_registered, {{"by", "password"}});
+               io_.commit_for(x, state_.account_row(), [this, x] { io_.answer(x, wire::done{}); });
+             } else {
+               io_.refuse(x, done.code);
+             }
+             for (auto& waiting : std::exchange(waiting_, {}))
+               decide(waiting, *wire::login_in(waiting.what.body));
+           });
+}
+
+void logins::decide(const waiting_request& x, const wire::login& body) {
+  if (registering_) { // Sent right behind: the account is about to be there.
+    if (waiting_.size() == limits::backlog)
+      return io_.refuse(x, ec::overloaded);
+    waiting_.push_back(x);
+    return;
+  }
+  if (!body.token.empty())
+    return login_with_token(x, body);
+  if (!body.jwt.empty())
+    return login_with_jwt(x, body);
+  check_password(x, body.password, [this, x, name = *normalize_name(body.name)] {
+    if (state_.account->name != name)
+      return io_.refuse(x, ec::wrong_credentials);
+    login_with_new_device(x, *wire::login_in(x.what.body));
+  });
+}
+
+void logins::check_password(const waiting_request& x, std::string_view password,
+                            std::function<void()> then) {
+  if (!guesses_.take(guess_rate, state_.now.steady))
+    return io_.refuse(x, ec::too_many_attempts);
+  compare(std::string{password}, [this, x, then = std::move(then)](ec code) {
+    if (code != ec::wrong_credentials)
+      guesses_.give_back(guess_rate);
+    if (code != ec::none)
+      return io_.refuse(x, code);
+    then();
+  });
+}
+
+/// An unknown name costs as much as a wrong password, so time tells nothing. A password that
+/// was changed while it was compared is wrong.
+void logins::compare(std::string password, std::function<void(ec)> then) {
+  io_.hash(std::move(password), expected_hash(),
+           [this, expected = expected_hash(), then = std::move(then)](const hashed& done) {
+             auto right = done.matches && state_.account && expected == expected_hash();
+             then(done.code == ec::none && !right ? ec::wrong_credentials : done.code);
+           });
+}
+
+std::string logins::expected_hash() const {
+  auto known = state_.account && !state_.account->password_hash.empty();
+  return known ? state_.account->password_hash : "none"; // Matches nothing.
+}
+
+/// A stranger cannot tell whether there is such a token, or such a user.
+void logins::decide(const waiting_request& x, const wire::prove& body) {
+  auto hash = make_token();
+  if (state_.account)
+    for (auto& known : state_.account->devices)
+      if (token_name(known.token_hash) == body.token)
+        hash = known.token_hash;
+  auto proof = proof_of(hash, body.challenge);
+  io_.answer_from_memory(x, wire::proof{proof});
+}
+
+void logins::login_with_token(const waiting_request& x, const wire::login& body) {
+  if (!state_.account || state_.account->name != normalize_name(body.name))
+    return io_.refuse(x, ec::wrong_credentials);
+  auto wanted = hash_token(body.token);
+  for (auto& known : state_.account->devices)
+    if (same_secret(known.token_hash, wanted)) {
+      if (devices_.has_expired(known))
+        return io_.refuse(x, ec::token_expired);
+      if (state_.is_locked())
+        return io_.refuse(x, ec::locked);
+      if (!is_quiet(x) && !devices_.may_come(known.id, known_devices::kind_of(known, body)))
+        return io_.refuse(x, ec::kind_online);
+      auto moved = std::exchange(known.address, x.from->address) != x.from->address;
+      if (known_devices::describe(known, body) || moved)
+        io_.commit(state_.account_row(), [] {});
+      return let_in(x, known, {});
+    }
+  if (!is_quiet(x) || !quiet_.let_in_by_key(x, body.token))
+    io_.refuse(x, ec::wrong_credentials);
+}
+
+void logins::let_in(const waiting_request& x, record::device& known, std::string token) {
+  if (is_quiet(x))
+    quiet_.let_in(x, known, std::move(token));
+  else
+    welcome_(x, known, std::move(token), wire::login_in(x.what.body)->resume);
+}
+
+/// Who has one need not have an account yet.
+void logins::login_with_jwt(const waiting_request& x, const wire::login& body) {
+  auto name = *normalize_name(body.name);
+  io_.check_jwt(std::string{body.jwt}, name, [this, x, name](const hashed& done) {
+    if (done.code != ec::none)
+      return io_.refuse(x, done.code);
+    if (!done.matches
+        || (state_.account
+            && (!state_.is_open() || state_.account->name != name
+                || state_.account->role != record::role::person)))
+      return io_.refuse(x, ec::wrong_credentials);
+    if (state_.is_locked())
+      return io_.refuse(x, ec::locked);
+    if (!state_.account) {
+      state_.account = record::account{name, record::role::person, {}, {}, state_.now.wall};
+      io_.tell_webhooks(event_type::user_registered, {{"by", "jwt"}});
+    }
+    if (state_.account->subject.empty())
+      state_.account->subject = done.subject;
+    if (state_.account->subject != done.subject) // To the issuer, Ada is not ada.
+      return io_.refuse(x, ec::wrong_credentials);
+    login_with_new_device(x, *wire::login_in(x.what.body));
+  });
+}
+
+void logins::login_with_new_device(const waiting_request& x, const wire::login& body) {
+  if (state_.is_locked())
+    return io_.refuse(x, ec::locked);
+  auto quiet = is_quiet(x);
+  if (!quiet && !devices_.may_come(named_by(state_.id, body), body.kind))
+    return io_.refuse(x, ec::kind_online);
+  std::string token;
+  auto fresh = state_.known_device(named_by(state_.id, body)) == nullptr;
+  auto added = devices_.add(body, quiet, token);
+  if (added == nullptr)
+    return io_.refuse(x, ec::too_many_devices);
+  added->address = x.from->address;
+  io_.commit_for(x, state_.account_row(), [this, x, quiet, id = added->id, token, fresh] {
+    auto known = state_.known_device(id);
+    if (known == nullptr)
+      return io_.refuse(x, ec::wrong_credentials);     // Logged out meanwhile.
+    if (!quiet && !devices_.may_come(id, known->kind)) // Another one was faster.
+      return io_.commit_for(x, devices_.forget({id}),
+                            [this, x] { io_.refuse(x, ec::kind_online); });
+    if (fresh)
+      devices_.announce(*known);
+    let_in(x, *known, token);
+  });
+}
+
+void logins::decide(const waiting_request& x, const wire::logout&) {
+  if (!state_.account)
+    return io_.refuse(x, ec::wrong_credentials);
+  io_.commit_for(x, devices_.forget({x.from->device}), [this, x] {
+    io_.answer(x, wire::done{});
+    disconnect_({x.from->device}, ec::revoked);
+  });
+}
+
+void logins::decide(const waiting_request& x, const wire::change_password& body) {
+  if (!state_.account)
+    return io_.refuse(x, ec::wrong_credentials);
+  // Wrong passwords of strangers do not count here: the user, who is inside, may always change it.
+  compare(std::string{body.old_password},
+          [this, x, fresh = std::string{body.new_password}](ec code) {
+            if (code != ec::none)
+              return io_.refuse(x, code);
+            io_.hash(fresh, {}, [this, x, old = state_.account->password_hash](const hashed& done) {
+              if (done.code != ec::none)
+                return io_.refuse(x, done.code);
+              if (state_.account->password_hash != old) // Somebody else was faster.
+                return io_.refuse(x, ec::wrong_credentials);
+              replace_password(x, done.hash);
+            });
+          });
+}
+
+/// Whoever came in by the old one is out, but for the device that changes it.
+void logins::replace_password(const waiting_request& x, const std::string& hash) {
+  state_.account->password_hash = hash;
+  std::vector<device_id> others;
+  for (auto& known : state_.account->devices)
+    if (known.id != x.from->device)
+      others.push_back(known.id);
+  io_.commit_for(x, devices_.forget(others), [this, x, others] {
+    io_.answer(x, wire::done{});
+    disconnect_(others, ec::revoked);
+  });
+}
+
+void logins::decide(const waiting_request& x, const wire::import_account& body) {
+  if (!x.from->is_service())
+    return io_.refuse(x, ec::forbidden);
+  if (registering_
+      || (state_.account
+          && (!state_.is_open() || !state_.account->password_hash.empty()
+              || state_.account->role != record::role::person)))
+    return io_.refuse(x, ec::name_taken);
+  if (!state_.account) {
+    state_.account =
+      record::account{*normalize_name(body.name), record::role::person, {}, {}, state_.now.wall};
+    io_.tell_webhooks(event_type::user_registered, {{"by", "service"}});
+  }
+  std::string token;
+  auto added = devices_.add({}, false, token);
+  if (added == nullptr)
+    return io_.refuse(x, ec::too_many_devices);
+  io_.commit_for(x, state_.account_row(), [this, x, token, id = added->id] {
+    if (auto known = state_.known_device(id))
+      devices_.announce(*known);
+    io_.answer(x, wire::session{state_.id, id, token, state_.now.wall});
+  });
+}
+
+} // namespace parley::core

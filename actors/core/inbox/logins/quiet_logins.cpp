@@ -1,0 +1,138 @@
+#include "actors/core/inbox/logins/quiet_logins.hpp"
+
+#include "schema/codec.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+namespace parley::core {
+
+quiet_logins::quiet_logins(inbox_state& state, inbox_io& io, known_devices& devices)
+    : state_(state), io_(io), devices_(devices) {
+  // nop
+}
+
+/// Once it is known that this is still the newest state.
+void quiet_logins::answer(const waiting_request& x, origin who, std::string token,
+                          std::string ticket_key) {
+  who.session = x.from->session;
+  who.user = state_.id;
+  who.role = state_.account->role;
+  who.name = state_.account->name;
+  who.quiet = true;
+  io_.commit_for(x, {},
+                 [this, x, who = std::make_shared<const origin>(std::move(who)),
+                  token = std::move(token), ticket_key = std::move(ticket_key)] {
+                   state_.out->parcel_for(x.from->session).login = who;
+                   io_.answer(
+                     x, wire::session{who->user, who->device, token, state_.now.wall, ticket_key});
+                 });
+}
+
+bool quiet_logins::is_worth_noting(time_us last_used) const {
+  constexpr std::chrono::microseconds often = limits::quiet_use_noted_every;
+  return state_.now.trusted() - last_used >= often.count();
+}
+
+void quiet_logins::let_in(const waiting_request& x, record::device& known, std::string token) {
+  if (is_worth_noting(known.last_used)) {
+    known.last_used = state_.now.trusted();
+    io_.write_droppable(state_.account_row());
+  }
+  answer(x, {.device = known.id}, std::move(token), ticket_key_of(known.token_hash));
+}
+
+/// Null if no key has this token.
+const record::api_key* quiet_logins::use_key(std::string_view token) {
+  auto wanted = hash_token(token);
+  auto& keys = state_.account->keys;
+  auto known = std::find_if(keys.begin(), keys.end(), [&wanted](const record::api_key& key) {
+    return same_secret(key.token_hash, wanted);
+  });
+  if (known == keys.end())
+    return nullptr;
+  if (is_worth_noting(known->last_used)) {
+    known->last_used = state_.now.trusted();
+    io_.write_droppable(state_.account_row());
+  }
+  return &*known;
+}
+
+bool quiet_logins::let_in_by_key(const waiting_request& x, std::string_view token) {
+  auto known = use_key(token);
+  if (known != nullptr)
+    answer(x, {.device = device_of(state_.id, known->name), .scopes = known->scopes}, {}, {});
+  return known != nullptr;
+}
+
+void quiet_logins::decide(const waiting_request& x, const wire::ticket_login& body) {
+  auto known = state_.known_device(body.device);
+  if (known == nullptr
+      || !same_secret(body.proof, ticket_proof(ticket_key_of(known->token_hash),
+                                               body.file.conversation, body.file.seq, body.until)))
+    return io_.refuse(x, ec::wrong_credentials);
+  constexpr time_us second = 1'000'000;
+  if (devices_.has_expired(*known) || state_.now.trusted() / second >= body.until)
+    return io_.refuse(x, ec::token_expired);
+  if (state_.is_locked())
+    return io_.refuse(x, ec::locked);
+  answer(x, {.device = known->id, .file = body.file}, {}, {});
+}
+
+/// Of a person only: a service would bring rights that the key does not give.
+void quiet_logins::decide(const waiting_request& x, const wire::act_for&) {
+  if (!state_.is_open())
+    return io_.refuse(x, ec::unknown_user);
+  if (state_.account->role != record::role::person)
+    return io_.refuse(x, ec::forbidden);
+  if (state_.is_locked())
+    return io_.refuse(x, ec::locked);
+  auto may_all = (x.from->scopes & scope::act) != 0;
+  auto may = may_all ? scope::all : static_cast<scopes>(x.from->scopes & scope::rooms);
+  answer(x, {.device = x.from->device, .scopes = may, .actor = x.from->name}, {}, {});
+}
+
+// -- for operators --------------------------------------------------------------------------
+
+void quiet_logins::execute(uint64_t ticket, const add_key& x) {
+  auto refuse = [&](ec code) { state_.out->outcomes.push_back({ticket, code}); };
+  if (state_.failed())
+    return refuse(state_.failure);
+  if (!state_.account && x.user.empty())
+    return refuse(ec::unknown_user);
+  if (!state_.account)
+    state_.account = record::account{x.user, record::role::service, {}, {}, state_.now.wall};
+  auto& account = *state_.account;
+  if (account.role != record::role::service)
+    return refuse(ec::name_taken);
+  std::erase_if(account.keys, [&x](const record::api_key& key) { return key.name == x.name; });
+  if (account.keys.size() >= limits::keys_per_service)
+    return refuse(ec::too_many_devices);
+  auto token = make_token();
+  account.keys.push_back({x.name, hash_token(token), x.allows, state_.now.trusted()});
+  io_.commit(state_.account_row(), [this, ticket, token, name = account.name] {
+    state_.out->outcomes.push_back(
+      {ticket, ec::none, {{"key", std::string{api_key_mark} + name + "~" + to_hex(token)}}});
+  });
+}
+
+void quiet_logins::execute(uint64_t ticket, const remove_key& x) {
+  auto gone = std::erase_if(state_.account->keys,
+                            [&x](const record::api_key& key) { return key.name == x.name; });
+  if (gone == 0)
+    return state_.out->outcomes.push_back({ticket, ec::no_request});
+  io_.commit(state_.account_row(),
+             [this, ticket] { state_.out->outcomes.push_back({ticket, ec::none}); });
+}
+
+void quiet_logins::execute(uint64_t ticket, const check_key& x) {
+  outcome result{ticket, ec::wrong_credentials};
+  if (auto known = state_.is_locked() ? nullptr : use_key(x.token))
+    result = {ticket, ec::none, {{"name", known->name}, {"scopes", known->scopes}}};
+  io_.commit({}, [this, result] { state_.out->outcomes.push_back(result); });
+}
+
+} // namespace parley::core

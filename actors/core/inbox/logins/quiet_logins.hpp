@@ -1,0 +1,42 @@
+#pragma once
+
+#include "actors/core/inbox/inbox_io.hpp"
+#include "actors/core/inbox/logins/known_devices.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace parley::core {
+
+/// Lets in who sends requests only, over any number of connections: devices, API keys, services in
+/// the user's name, and tickets for a file. The inbox does not remember them: they are not online,
+/// and get no pushes.
+class quiet_logins {
+public:
+  quiet_logins(inbox_state& state, inbox_io& io, known_devices& devices);
+
+  /// One of the user's devices. `token` is new, or empty.
+  void let_in(const waiting_request& x, record::device& known, std::string token);
+
+  /// False if it is not the token of an API key.
+  bool let_in_by_key(const waiting_request& x, std::string_view token);
+
+  void decide(const waiting_request& x, const wire::ticket_login& body);
+  void decide(const waiting_request& x, const wire::act_for& body);
+
+  // For operators: the facts have the new key, which nobody is shown again.
+  void execute(uint64_t ticket, const add_key& x);
+  void execute(uint64_t ticket, const remove_key& x);
+  void execute(uint64_t ticket, const check_key& x);
+
+private:
+  const record::api_key* use_key(std::string_view token);
+  void answer(const waiting_request& x, origin who, std::string token, std::string ticket_key);
+  bool is_worth_noting(time_us last_used) const;
+
+  inbox_state& state_;
+  inbox_io& io_;
+  known_devices& devices_;
+};
+
+} // namespace parley::core

@@ -1,0 +1,77 @@
+#include "actors/core/inbox/people/profile.hpp"
+
+#include "actors/core/mail/before_send.hpp"
+#include "schema/avatar.hpp"
+#include "schema/codec.hpp"
+#include "schema/identity.hpp"
+
+namespace parley::core {
+
+profile::profile(inbox_state& state, inbox_io& io, presence& people)
+    : state_(state), io_(io), people_(people) {
+  // nop
+}
+
+void profile::decide(const waiting_request& x, const wire::set_profile& body) {
+  if (!state_.account)
+    return io_.refuse(x, ec::wrong_credentials);
+  auto is_news = body.shown.display_name != state_.account->profile.display_name;
+  if (auto code =
+        state_.hooks && is_news ? verdict_on(*state_.hooks, *x.from, {}, x.what.body) : ec::none;
+      code != ec::none)
+    return io_.refuse(x, {code, x.from->refusal});
+  state_.account->profile = {std::string{body.shown.display_name}, std::string{body.shown.avatar}};
+  io_.commit_for(x, state_.account_row(), [this, x] { io_.answer(x, wire::done{}); });
+}
+
+void profile::decide(const waiting_request& x, const wire::ask_profile&) {
+  if (!is_shown(x))
+    return;
+  auto& account = *state_.account;
+  io_.answer_from_memory(x,
+                         wire::user_profile{state_.id,
+                                            account.name,
+                                            {account.profile.display_name, account.profile.avatar},
+                                            account.role == record::role::service});
+}
+
+void profile::decide(const waiting_request& x, const wire::get_avatar& body) {
+  if (!is_shown(x))
+    return;
+  auto named = avatar_file(state_.account->profile.avatar);
+  if (!named || named->hash_bytes() != body.hash)
+    return io_.refuse(x, ec::unknown_file);
+  query row{keys::with_prefix(keys::kept_file(state_.id, named->id()))};
+  io_.load({row}, [this, x, body](const rows& found) {
+    auto& all = found.results[0];
+    auto kept =
+      all.empty() ? std::nullopt : record::decode<record::kept_file>(all[0].value.bytes());
+    if (!kept || kept->file.hash_bytes() != body.hash)
+      return io_.refuse(x, ec::unknown_file); // A hash opens nobody else's file.
+    if (kept->file.size > limits::avatar_file_bytes)
+      return io_.refuse(x, ec::too_large);
+    state_.out->files.push_back(
+      get_piece{{x.from->session, x.what.number}, kept->file, shard_of(state_.id), body.offset});
+  });
+}
+
+/// Who tries many names gets one answer for all strangers, whether there is such a user or not.
+bool profile::is_shown(const waiting_request& x) {
+  constexpr std::chrono::milliseconds wait = limits::name_miss_every;
+  auto known = people_.find(x.from->user);
+  auto chats = state_.list.find(direct_conversation(state_.id, x.from->user)) != state_.list.end();
+  auto stranger = x.from->user != state_.id && !chats && (known == nullptr || !known->contact);
+  if (x.what.probing && stranger) {
+    io_.answer(x, wire::error{ec::too_fast, too_many_misses, true, wait.count()});
+    return false;
+  }
+  if (!state_.is_open())
+    io_.commit_for(x, {}, [this, x] {
+      state_.out->count(ec::unknown_user);
+      io_.answer(x, wire::make_error(ec::unknown_user));
+      ++state_.out->parcel_for(x.from->session).misses;
+    });
+  return state_.is_open();
+}
+
+} // namespace parley::core

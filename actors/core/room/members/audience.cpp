@@ -1,0 +1,43 @@
+#include "actors/core/room/members/audience.hpp"
+
+#include <algorithm>
+
+namespace parley::core {
+
+void audience::add(user_id user) {
+  auto at = std::lower_bound(users_.begin(), users_.end(), user);
+  if (at == users_.end() || *at != user)
+    users_.insert(at, user);
+}
+
+bool audience::remove(user_id user) {
+  return std::erase(users_, user) != 0;
+}
+
+bool audience::has(user_id user) const {
+  return std::binary_search(users_.begin(), users_.end(), user);
+}
+
+void audience::tell(conversation_id of, const std::variant<new_messages, show>& what,
+                    actions& out) const {
+  for (auto at = users_.begin(); at != users_.end();) {
+    auto shard = shard_of(*at);
+    auto end = std::find_if(at, users_.end(), [shard](user_id x) { return shard_of(x) != shard; });
+    out.tells.push_back({of, {at, end}, what});
+    at = end;
+  }
+}
+
+void audience::tell_some(conversation_id of, const show& what, std::vector<parley::tell>& out,
+                         const std::function<bool(user_id)>& is_told) const {
+  auto first = out.size();
+  for (auto user : users_) {
+    if (!is_told(user))
+      continue;
+    if (out.size() == first || shard_of(out.back().to.front()) != shard_of(user))
+      out.push_back({of, {}, what});
+    out.back().to.push_back(user);
+  }
+}
+
+} // namespace parley::core

@@ -1,0 +1,146 @@
+#include "actors/core/room/members/inbox_checks.hpp"
+
+#include "actors/core/net/backoff.hpp"
+#include "actors/core/room/timeline/file_names.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits.hpp"
+
+#include <algorithm>
+
+namespace parley::core {
+
+void refuse_probe(const waiting_request& x, room_log& log) {
+  constexpr std::chrono::microseconds until_next_miss = limits::name_miss_every;
+  log.postpone(x, until_next_miss.count(), too_many_misses);
+}
+
+bool inbox_checks::know_user(user_id user, user_id host) {
+  return know(user, {room_.id, host});
+}
+
+bool inbox_checks::know_host(user_id host, const std::vector<std::string_view>& reaches,
+                             const record::report_made& report) {
+  if (users_.contains(host))
+    return true;
+  check_user question{room_.id, host, {}, report};
+  for (auto given : reaches)
+    if (auto name = normalize_name(given); name && !room_.members.current(user_of(*name)))
+      question.reaches.push_back(user_of(*name));
+  return know(host, std::move(question));
+}
+
+bool inbox_checks::know(user_id user, check_user question) {
+  if (users_.contains(user))
+    return true;
+  if (auto [at, fresh] = asked_users_.emplace(user, std::move(question)); fresh) {
+    await_answers(0);
+    room_.out->inboxes.push_back({user, at->second});
+  }
+  return false;
+}
+
+bool inbox_checks::admits(const waiting_request& x, room_log& log) const {
+  auto wait = time_us{of(x.from->user).wait_ms} * 1000;
+  if (x.what.probing)
+    refuse_probe(x, log);
+  else if (wait != 0)
+    log.postpone(x, wait, "this account reaches no more new people today");
+  return !x.what.probing && wait == 0;
+}
+
+bool inbox_checks::may_name_users(const waiting_request& x, room_log& log) const {
+  auto is_full = [](const auto& y) { return y.second.unlisted_full; };
+  if (x.from->is_service() || std::ranges::none_of(users_, is_full))
+    return true;
+  log.refuse(x, ec::too_many_conversations,
+             "only contacts can name a user whom " + std::to_string(limits::unlisted_per_user)
+               + " conversations outside their list have named");
+  return false;
+}
+
+bool inbox_checks::know_users(const std::vector<std::string_view>& names, user_id host) {
+  auto all = true;
+  for (auto given : names)
+    if (auto name = normalize_name(given))
+      all = know_user(user_of(*name), host) && all;
+  return all;
+}
+
+bool inbox_checks::know_file(user_id user, const wire::content& x) {
+  auto file = file_in(x);
+  if (!file || files_.contains({user, *file}))
+    return true;
+  if (asked_files_.insert({user, *file}).second) {
+    asked_files_at_ = room_.now.steady;
+    await_answers(0);
+    ask({user, *file});
+  }
+  return false;
+}
+
+void inbox_checks::ask(const named_file& x) const {
+  room_.out->inboxes.push_back({x.first, check_file{room_.id, x.second}});
+}
+
+/// A question is lost when the inbox's shard changes its leader, and a client waits meanwhile. So
+/// the first repeat comes after one election timeout.
+void inbox_checks::await_answers(unsigned repeats) {
+  repeats_ = repeats;
+  repeat_at_ =
+    room_.now.steady + backoff(limits::raft_election, repeats, limits::ask_again_after, 0, 0);
+}
+
+bool inbox_checks::take(const user_checked& x) {
+  auto asked = asked_users_.find(x.user);
+  if (asked == asked_users_.end() || (x.counted != 0 && x.counted != asked->second.digest()))
+    return false;
+  asked_users_.erase(asked);
+  users_[x.user] = x;
+  return true;
+}
+
+bool inbox_checks::take(const file_checked& x) {
+  auto asked = asked_files_.erase({x.user, x.file}) != 0;
+  if (asked)
+    files_[{x.user, x.file}] = x.kept ? ec::none : ec::unknown_file;
+  return asked;
+}
+
+const user_checked& inbox_checks::of(user_id user) const {
+  static const user_checked nobody{};
+  auto at = users_.find(user);
+  return at == users_.end() ? nobody : at->second;
+}
+
+ec inbox_checks::may_name(user_id user, const wire::content& x) const {
+  auto file = file_in(x);
+  if (!file)
+    return ec::none;
+  auto at = files_.find({user, *file});
+  return at == files_.end() ? ec::unknown_file : at->second;
+}
+
+void inbox_checks::forget() {
+  users_.clear();
+  files_.clear();
+}
+
+void inbox_checks::ask_again() {
+  if (room_.now.steady < deadline())
+    return;
+  await_answers(repeats_ + 1);
+  if (!asked_files_.empty() && room_.now.steady >= asked_files_at_ + limits::answer_within)
+    for (auto& x : std::exchange(asked_files_, {}))
+      files_[x] = ec::retry;
+  for (auto& x : asked_files_)
+    ask(x);
+  for (auto& [user, question] : asked_users_)
+    room_.out->inboxes.push_back({user, question});
+}
+
+std::chrono::microseconds inbox_checks::deadline() const noexcept {
+  auto asks = !asked_users_.empty() || !asked_files_.empty();
+  return asks ? repeat_at_ : never;
+}
+
+} // namespace parley::core

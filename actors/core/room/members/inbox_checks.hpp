@@ -1,0 +1,77 @@
+#pragma once
+
+#include "actors/core/room/timeline/room_log.hpp"
+
+#include <map>
+#include <set>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace parley::core {
+
+/// For a request that names a user, from somebody who has tried too many names.
+void refuse_probe(const waiting_request& x, room_log& log);
+
+/// What inboxes say of the users and files that the request at the front of a room names. Each
+/// question is repeated until it is answered.
+class inbox_checks {
+public:
+  explicit inbox_checks(room_state& room) : room_(room) {
+    // nop
+  }
+
+  /// Whether the user's inbox has said how they are; asks if not. `host` is who names them.
+  bool know_user(user_id user, user_id host);
+  bool know_users(const std::vector<std::string_view>& names, user_id host);
+
+  /// The same for who asks, whose inbox counts the people whom the request reaches, or its report.
+  /// Comes before all other questions.
+  bool know_host(user_id host, const std::vector<std::string_view>& reaches,
+                 const record::report_made& report = {});
+
+  /// Whether a request that names other users is within the limits of who asks. Refuses it if not.
+  bool admits(const waiting_request& x, room_log& log) const;
+
+  /// Whether each user whose inbox was asked can be named in another conversation. Refuses the
+  /// request if not.
+  bool may_name_users(const waiting_request& x, room_log& log) const;
+
+  /// Whether the user's inbox has said if they have the file that `x` names, if it names one.
+  bool know_file(user_id user, const wire::content& x);
+
+  /// False if nobody asked.
+  bool take(const user_checked& x);
+  bool take(const file_checked& x);
+
+  /// As the inbox said; no such user if it said nothing.
+  const user_checked& of(user_id user) const;
+
+  /// Whether the user may send a content with this file.
+  ec may_name(user_id user, const wire::content& x) const;
+
+  /// The request is decided: the next one asks anew.
+  void forget();
+
+  /// Nobody waits for ever for a file of a user whose shard cannot be reached: then it is `retry`.
+  void ask_again();
+  std::chrono::microseconds deadline() const noexcept;
+
+private:
+  using named_file = std::pair<user_id, file_ref>;
+
+  bool know(user_id user, check_user question);
+  void ask(const named_file& x) const;
+  void await_answers(unsigned repeats);
+
+  room_state& room_;
+  std::map<user_id, user_checked> users_;
+  std::map<user_id, check_user> asked_users_;
+  std::map<named_file, ec> files_; ///< Why they cannot be named.
+  std::set<named_file> asked_files_;
+  std::chrono::microseconds asked_files_at_ = never; ///< Nothing was heard since.
+  std::chrono::microseconds repeat_at_ = never;
+  unsigned repeats_ = 0;
+};
+
+} // namespace parley::core

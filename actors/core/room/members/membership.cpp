@@ -1,0 +1,153 @@
+#include "actors/core/room/members/membership.hpp"
+
+#include "actors/core/timeline/visibility.hpp"
+
+#include <algorithm>
+
+namespace parley::core {
+
+namespace {
+
+/// Counts that the member has come back by themselves.
+void count_return(record::member& x, time_us now) {
+  if (std::exchange(x.returned_on, day_of(now)) != day_of(now))
+    x.returns = 0;
+  ++x.returns;
+}
+
+} // namespace
+
+void change_members(room_state& room, room_log& log, const waiting_request& x,
+                    wire::event_kind kind, const people& who, bool pending) {
+  if (who.empty())
+    return log.answer(x, wire::change{room.id, room.head, pending});
+  using event = wire::event_kind;
+  auto now = room.now.trusted();
+  auto enters = kind != event::left && kind != event::removed && kind != event::banned;
+  auto host = room.members.current(x.from->user);
+  auto vouched =
+    kind == event::created || (kind == event::added && host->role() != wire::room_role::member);
+  auto seq = log.store(*x.from, 0, wire::event{kind, names_of(who)}).seq;
+  outbox_added news{
+    {room.id, seq, room.conversation->kind, {}}, x.from->session, x.what.number, pending};
+  for (auto& [user, name] : who) {
+    auto outside = room.members.list_of(user, now);
+    auto found = room.members.find(user);
+    auto member = found == nullptr ? record::member{} : *found;
+    if (enters) {
+      if (outside != wire::member_list::invited && kind == event::joined && found != nullptr)
+        count_return(member, now);
+      member.name = name;
+      member.shown = member.truly = {seq - 1, seq - 1};
+      member.vouched = vouched;
+      member.before = room.ordinal;
+      begin_stay(member, seq);
+    } else {
+      member.left = seq;
+      log.building().removed.push_back(user);
+    }
+    member.since = now;
+    member.removed = !enters && kind != event::left;
+    member.admin = false;
+    member.owner = kind == event::created && user == x.from->user;
+    room.members.put(user, member, log.rows());
+    news.row.members.push_back(listed_as(room, user, room.conversation->title));
+    news.row.members.back().guest = user != x.from->user && outside != wire::member_list::asking;
+  }
+  log.put_outbox(std::move(news));
+  if (enters)
+    drop_outsiders(room, log, ids_of(who));
+}
+
+void let_go(room_state& room, room_log& log, const waiting_request& x) {
+  auto& who = *x.from;
+  if (room.members.current(who.user)->owner) {
+    room.conversation->orphaned = room.head + 1;
+    log.put_conversation();
+  }
+  change_members(room, log, x, wire::event_kind::left, {{who.user, who.name}});
+}
+
+void invite_people(room_state& room, room_log& log, const origin& from, const people& who) {
+  if (who.empty())
+    return;
+  constexpr std::chrono::microseconds holds = limits::invitation_for;
+  auto now = room.now.trusted();
+  auto until = now + holds.count();
+  record::outbox row{room.id, log.next_version(), room.conversation->kind, {}};
+  row.invitation = {room.id, room.conversation->title, from.name, until,
+                    static_cast<uint32_t>(room.members.size())};
+  for (auto& [user, name] : who) {
+    room.members.put_outsider(user, {name, false, now, until, {}, from.user}, log.rows());
+    row.invited.push_back(user);
+  }
+  log.put_outbox({std::move(row), {}, 0});
+  log.expect(until);
+}
+
+void end_invitations(room_state& room, room_log& log, std::vector<user_id> users, bool erases) {
+  if (users.empty())
+    return;
+  record::outbox row{room.id, log.next_version(), room.conversation->kind, {}};
+  row.invitation = {room.id};
+  row.invited = std::move(users);
+  row.erases = erases;
+  log.put_outbox({std::move(row), {}, 0});
+}
+
+void drop_outsiders(room_state& room, room_log& log, std::span<const user_id> users, bool erases) {
+  auto& outsiders = room.members.outsiders();
+  std::vector<user_id> guests;
+  for (auto user : users) {
+    if (auto at = outsiders.find(user); at != outsiders.end() && at->second.invited_by)
+      guests.push_back(user);
+    room.members.erase_outsider(user, log.rows());
+  }
+  end_invitations(room, log, std::move(guests), erases);
+}
+
+void note_strangers(room_state& room, room_log& log, const people& who) {
+  if (who.empty() || room.rules.upgrading)
+    return;
+  record::outbox row{room.id, log.next_version(), {}, {}};
+  row.invitation = {.room = room.id, .is_note = true};
+  row.invited = ids_of(who);
+  log.put_outbox({std::move(row), {}, 0});
+}
+
+void give_title(record::conversation& x, user_id by, time_us at) {
+  note_earlier_title(x, std::exchange(x.titled_by, by));
+  x.titled_at = at;
+}
+
+void note_earlier_title(record::conversation& x, user_id by) {
+  if (by && !may_have_titled(x, by))
+    x.titled_before.push_back(by);
+}
+
+bool may_have_titled(const record::conversation& x, user_id user) {
+  return x.titled_before.size() >= limits::earlier_titles
+         || std::ranges::count(x.titled_before, user) != 0;
+}
+
+void change_conversation(room_state& room, room_log& log, const waiting_request& x,
+                         wire::event what) {
+  log.put_conversation();
+  auto seq = log.store(*x.from, 0, std::move(what)).seq;
+  log.answer(x, wire::change{room.id, seq, false});
+}
+
+void mark_dissolved(room_state& room, room_log& log) {
+  log.flush();
+  room.conversation->dissolved = true;
+  room.conversation->dissolved_at = room.now.trusted();
+}
+
+record::membership listed_as(const room_state& room, user_id user, const std::string& title) {
+  auto& member = *room.members.find(user);
+  auto is_counted = room.is_direct() || member.since != 0; // Rooms of format 9 have neither.
+  auto before = is_counted ? member.before : room.ordinal;
+  return {user, title, member.joined, member.left, before, member.earlier};
+}
+
+} // namespace parley::core

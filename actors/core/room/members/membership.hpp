@@ -1,0 +1,59 @@
+#pragma once
+
+#include "actors/core/room/members/people.hpp"
+#include "actors/core/room/timeline/room_log.hpp"
+
+#include <span>
+
+namespace parley::core {
+
+// Who belongs to a room changes in three places at once: its timeline, the members' rows, and,
+// through the outbox, the conversation lists of those users.
+
+/// Lets `who` in or out; answered when their lists have it. `pending`: others were invited.
+void change_members(room_state& room, room_log& log, const waiting_request& x,
+                    wire::event_kind kind, const people& who, bool pending = false);
+
+/// Who asks is a member, and leaves.
+void let_go(room_state& room, room_log& log, const waiting_request& x);
+
+/// Invites `who` in the name of `from`. Their inboxes hear of it through the outbox.
+void invite_people(room_state& room, room_log& log, const origin& from, const people& who);
+
+/// The invitation of these users is over in their lists. `erases`: an operator waits for that.
+void end_invitations(room_state& room, room_log& log, std::vector<user_id> users,
+                     bool erases = false);
+
+/// Erases the rows of those among `users` who ask, are invited or are banned. An invitation ends
+/// with its row, also one that has run out: the guest's list has the name of the host.
+void drop_outsiders(room_state& room, room_log& log, std::span<const user_id> users,
+                    bool erases = false);
+
+/// The conversation has the names or words of `who`, and is not in their lists. Their inboxes note
+/// it, so that erasing finds it. No device is told.
+void note_strangers(room_state& room, room_log& log, const people& who);
+
+/// The title is that of `by` from now on.
+void give_title(record::conversation& x, user_id by, time_us at);
+void note_earlier_title(record::conversation& x, user_id by);
+
+/// Whether an earlier title may be the user's. True for everybody if too many have given one.
+bool may_have_titled(const record::conversation& x, user_id user);
+
+/// The conversation itself changed: writes its row, tells of it in the timeline, and answers.
+void change_conversation(room_state& room, room_log& log, const waiting_request& x,
+                         wire::event what);
+
+/// Call before the event is stored. The last row of a conversation never leaves the disk, so it
+/// must have no messages.
+void mark_dissolved(room_state& room, room_log& log);
+
+/// The name of the member who may claim the room; empty: nobody.
+inline std::string_view offered_to(const record::conversation& x, time_us now) {
+  return now < x.offered_until ? x.offered_to : std::string_view{};
+}
+
+/// What the list of a member is to say of the conversation.
+record::membership listed_as(const room_state& room, user_id user, const std::string& title);
+
+} // namespace parley::core

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "actors/core/room/timeline/room_log.hpp"
+
+namespace parley::core {
+
+// Takes the name of a deleted account out of what a conversation keeps. `deleted_name` stands in
+// its place. The user's id stays: it is the hash of the name. So do the texts of other people.
+
+/// Whether the name is that of the sender, or stands among the members or mentions of the record.
+bool names(const wire::message& record, user_id user);
+
+/// Writes a row of messages or of the room's log again, if it has the name.
+void put_without_name(room_log& log, const row& x, user_id user);
+
+/// The user's rows as member and outsider, the conversation's row, and the other one's rows of a
+/// direct chat. From then on the user writes nothing here: see room_state::is_hidden_from.
+void forget_member(room_state& room, room_log& log, user_id user);
+
+/// Takes the name of `user` out of the contacts of whom they asked, even if the request has ended.
+/// It serves two users who have no chat.
+void forget_asker(room_state& room, room_log& log, user_id user);
+
+/// What the users of a wipe wrote outside the timeline: a greeting, and the title of a room, which
+/// becomes `deleted_name`.
+void forget_words(room_state& room, room_log& log, const record::wipe& what);
+
+// Orders for the shards that may have notices and events of the conversation
+// (core/inbox/held_copies.hpp).
+void forget_name_in_notices(room_state& room, room_log& log, const record::wipe& what);
+void forget_room_in_notices(room_state& room, room_log& log);
+
+} // namespace parley::core

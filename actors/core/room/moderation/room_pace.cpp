@@ -1,0 +1,36 @@
+#include "actors/core/room/moderation/room_pace.hpp"
+
+namespace parley::core {
+
+const record::member* room_pace::bound_member(user_id user) const {
+  auto member = room_.members.current(user);
+  return member != nullptr && member->role() == wire::room_role::member ? member : nullptr;
+}
+
+bool room_pace::lets_write(const waiting_request& x) {
+  auto member = bound_member(x.from->user);
+  if (member == nullptr || member->vouched || room_.conversation->newcomers == 0)
+    return true;
+  std::chrono::microseconds wait = std::chrono::seconds{room_.conversation->newcomers};
+  auto left = member->since + wait.count() - room_.now.trusted();
+  if (left > 0)
+    log_.postpone(x, left, "newcomers wait before they write here");
+  return left <= 0;
+}
+
+bool room_pace::takes_turn(const waiting_request& x) {
+  std::chrono::seconds every{room_.conversation->slow};
+  if (every.count() == 0 || bound_member(x.from->user) == nullptr)
+    return true;
+  auto now = room_.now.steady;
+  auto [last, fresh] = sent_at_.try_emplace(x.from->user, now);
+  if (auto left = last->second + every - now; !fresh && left.count() > 0) {
+    log_.postpone(x, left.count(), "this room is in slow mode");
+    return false;
+  }
+  last->second = now;
+  needed_until_ = now + every;
+  return true;
+}
+
+} // namespace parley::core

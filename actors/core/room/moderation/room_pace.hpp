@@ -1,0 +1,41 @@
+#pragma once
+
+#include "actors/core/room/timeline/room_log.hpp"
+
+#include <map>
+
+namespace parley::core {
+
+/// Slow mode, and the wait of newcomers. Admins and services are free of both. The times of the
+/// last messages live in memory: a new life of the room may allow one more.
+class room_pace {
+public:
+  room_pace(room_state& room, room_log& log) : room_(room), log_(log) {
+    // nop
+  }
+
+  /// Whether a message may be sent now; then it counts. Postpones it if not.
+  bool lets_send(const waiting_request& x) {
+    auto& rules = *room_.conversation;
+    return (rules.slow == 0 && rules.newcomers == 0) || (lets_write(x) && takes_turn(x));
+  }
+
+  /// The same for edits and reactions, which only newcomers have to wait for.
+  bool lets_write(const waiting_request& x);
+
+  /// Until then the room has to remember who wrote.
+  std::chrono::microseconds needed_until() const noexcept {
+    return needed_until_;
+  }
+
+private:
+  bool takes_turn(const waiting_request& x);
+  const record::member* bound_member(user_id user) const;
+
+  room_state& room_;
+  room_log& log_;
+  std::map<user_id, std::chrono::microseconds> sent_at_; ///< At most one for each member.
+  std::chrono::microseconds needed_until_{};
+};
+
+} // namespace parley::core

@@ -1,0 +1,194 @@
+#include "actors/core/room/timeline/room_log.hpp"
+
+#include "actors/core/timeline/retention.hpp"
+#include "schema/codec.hpp"
+#include "schema/rows/message_row.hpp"
+
+#include <algorithm>
+#include <span>
+
+namespace parley::core {
+
+room_log::room_log(room_state& room, webhook_places& places, writer_id writer, uint64_t epoch)
+    : room_(room), places_(places), writer_(writer), epoch_(epoch) {
+  // nop
+}
+
+// -- what is put into an append -----------------------------------------------------------
+
+pending_append& room_log::building() {
+  if (!building_) {
+    building_.emplace();
+    building_->number = ++appends_;
+  }
+  return *building_;
+}
+
+stored_message& room_log::store(const origin& from, uint64_t counter,
+                                decltype(wire::message::body) body) {
+  auto& pending = building();
+  room_.ordinal += std::holds_alternative<wire::content>(body);
+  room_.last_time = std::max(room_.last_time, room_.now.wall);
+  if (room_.conversation->first_time == nothing_left) {
+    room_.conversation->first_time = room_.last_time;
+    put_conversation();
+  }
+  auto seq = ++room_.head;
+  auto bytes =
+    wire::encode_answer(0, wire::message{room_.id, seq, room_.ordinal, room_.last_time, from.user,
+                                         from.name, from.sender(), counter, std::move(body)});
+  pending.bytes_to_come += bytes.size_bytes();
+  return pending.messages.emplace_back(stored_message{
+    seq, room_.ordinal, room_.last_time, from.user, from.sender(), counter, std::move(bytes)});
+}
+
+void room_log::put_again(const key& at, frame value) {
+  auto& what = rows();
+  if (auto before = std::ranges::find(what.rows, at, &row::key); before != what.rows.end()) {
+    what.bytes -= before->value.size_bytes();
+    what.rows.erase(before);
+  }
+  what.put(at, std::move(value));
+}
+
+void room_log::put_conversation() {
+  auto row = room_.conversation.value_or(record::conversation{});
+  row.pair = room_.relation.state();
+  row.due = room_.due;
+  room_.row_written = true;
+  rows().put(keys::conversation(room_.id), record::encode(row));
+}
+
+void room_log::put_outbox(outbox_added news) {
+  rows().put(keys::outbox(room_.id, news.row.version), record::encode(news.row));
+  building().outbox.push_back(std::move(news));
+}
+
+uint64_t room_log::next_version(uint64_t kind) {
+  version_ = std::max(version_ + 1, static_cast<uint64_t>(room_.now.wall));
+  return version_ | kind;
+}
+
+void room_log::skip_version(uint64_t x) noexcept {
+  if ((x & (keys::outbox_of_time | keys::outbox_of_absence)) != 0)
+    version_ = std::max(version_, x % keys::outbox_of_time);
+}
+
+void room_log::expect(time_us end) {
+  if (end == 0 || (room_.due != 0 && room_.due <= end))
+    return;
+  room_.due = end;
+  put_conversation();
+}
+
+void room_log::answer(const waiting_request& x, wire::server_body body) {
+  if (x.confirms.version != 0) { // A broadcast. What may succeed later comes again.
+    auto refused = std::get_if<wire::error>(&body);
+    if (!room_.failed() && (refused == nullptr || !refused->retryable))
+      building().confirmed.push_back(x.confirms);
+    return;
+  }
+  auto bytes = wire::encode(wire::server_frame{x.what.number, std::move(body)});
+  if (room_.failed())
+    return room_.out->answer(x.from->session, x.what.number, std::move(bytes));
+  auto& parcels = building().answers;
+  if (parcels.empty() || parcels.back().to != x.from->session)
+    parcels.push_back({x.from->session, {}, {}, ec::none});
+  parcels.back().frames.push_back({x.what.number, std::move(bytes)});
+}
+
+void room_log::refuse(const waiting_request& x, ec code, std::string_view text) {
+  room_.out->count(code);
+  auto words = code == ec::refused ? x.from->refusal : std::string{};
+  if (!text.empty())
+    words = std::string{text} + ": " + std::string{text_of(code)};
+  answer(x, wire::make_error(code, words));
+  if (code == ec::unknown_user && building_ && !building_->answers.empty())
+    ++building_->answers.back().misses;
+}
+
+void room_log::postpone(const waiting_request& x, time_us wait, std::string_view why) {
+  room_.out->count(ec::too_fast);
+  auto ms = static_cast<uint32_t>(std::min<time_us>(wait / 1000 + 1, UINT32_MAX));
+  answer(x, wire::error{ec::too_fast, why, true, ms});
+}
+
+// -- appends --------------------------------------------------------------------------------
+
+void room_log::flush() {
+  if (!building_)
+    return;
+  put_messages(*building_);
+  put_results(*building_);
+  places_.cover(*building_);
+  room_.out->appends.push_back({shard_of(room_.id), epoch_, writer_, building_->number,
+                                std::move(building_->what), building_->droppable});
+  in_flight_.push_back(*std::move(building_));
+  building_.reset();
+}
+
+void room_log::flush_if_complete() {
+  if (building_ && (building_->full() || !building_->removed.empty()))
+    flush();
+}
+
+void room_log::append_apart(const std::function<void()>& put) {
+  flush();
+  put();
+  building().droppable = true;
+  flush();
+}
+
+void room_log::put_messages(pending_append& x) const {
+  std::vector<frame> row;
+  size_t bytes = 0;
+  for (auto& message : x.messages) {
+    row.push_back(message.bytes);
+    bytes += message.bytes.size_bytes();
+    auto next = &message + 1;
+    auto last = next == x.messages.data() + x.messages.size();
+    if (!last && bytes + next->bytes.size_bytes() <= limits::message_row_bytes)
+      continue;
+    x.what.put(keys::message(room_.id, message.seq + 1 - row.size()), join_messages(row));
+    row.clear();
+    bytes = 0;
+  }
+}
+
+void room_log::put_results(pending_append& x) const {
+  for (auto& [who, results] : std::exchange(x.results, {}))
+    for (std::span<const record::client_id> rest{results}; !rest.empty();) {
+      // Rows end at the same places in each lap of the ring, so that few are left behind.
+      auto most =
+        limits::client_ids_per_row - (rest.front().index - 1) % limits::client_ids_per_row;
+      auto row = rest.first(std::min(rest.size(), most));
+      x.what.put(keys::client_id(room_.id, who.first, who.second, row.front().index),
+                 record::encode(row));
+      rest = rest.subspan(row.size());
+    }
+}
+
+void room_log::fail(ec code) {
+  for (auto& pending : in_flight_)
+    refuse_all_of(pending, code);
+  if (building_)
+    refuse_all_of(*building_, code);
+  in_flight_.clear();
+  building_.reset();
+}
+
+void room_log::refuse_all_of(const pending_append& x, ec code) {
+  auto refuse = [this, code](session_id to, uint64_t request) {
+    room_.out->answer(to, request, wire::encode_answer(request, wire::make_error(code)));
+  };
+  for (auto& parcel : x.answers)
+    for (auto& frame : parcel.frames)
+      refuse(parcel.to, frame.request);
+  for (auto& news : x.outbox)
+    if (news.request != 0)
+      refuse(news.to, news.request);
+  for (auto& command : x.outcomes)
+    room_.out->outcomes.push_back({command.ticket, code});
+}
+
+} // namespace parley::core

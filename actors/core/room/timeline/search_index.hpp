@@ -1,0 +1,27 @@
+#pragma once
+
+#include "actors/core/room/timeline/room_log.hpp"
+
+#include <string>
+#include <vector>
+
+namespace parley::core {
+
+// Each term of a message has a row, in the message's own append:
+//
+//   term -> seqs, newest first
+
+/// What a search looks at; empty if clients have a kind of their own for it.
+std::string searched_text(const wire::message& x);
+
+/// The terms of a message, or of an edit of it. Those of a long text begin in appends of their own,
+/// so this comes before all other rows of the message. A crash between leaves terms that find
+/// nothing, because each hit is compared with the text.
+void put_terms(const room_state& room, room_log& log, seq_t seq, const wire::content& x);
+
+/// Of a message that is recalled. All of it is one append unless its edits were many and long;
+/// then a crash may leave words that find nothing until the recall comes again.
+void erase_terms(const room_state& room, room_log& log, seq_t seq,
+                 const std::vector<std::string>& texts);
+
+} // namespace parley::core

@@ -1,0 +1,133 @@
+#include "actors/core/web/api/change_calls.hpp"
+
+#include "actors/core/session/request_check.hpp"
+#include "actors/core/web/http_call.hpp"
+#include "schema/codec.hpp"
+#include "schema/json/json.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace parley::core {
+
+namespace {
+
+using json = nlohmann::json;
+
+/// One request of a PATCH.
+struct change_step {
+  std::vector<std::string> names; ///< The fields of the body that it changes.
+  std::string_view member;
+  json fields;
+};
+
+struct change_plan {
+  std::vector<change_step> steps;
+  std::function<void(const wire::server_body&)> finish; ///< Gets the answer to the last step.
+  size_t next = 0;
+  json done = json::array();
+};
+
+void change_next(http_call& x, const std::shared_ptr<change_plan>& plan) {
+  auto& step = plan->steps[plan->next++];
+  x.try_to(step.member, step.fields, [&x, plan, &step](const wire::server_body& said) {
+    auto refused = std::get_if<wire::error>(&said);
+    if (refused != nullptr && refused->code != ec::unchanged)
+      return x.refuse(*refused, {{"done", plan->done}});
+    for (auto& name : step.names)
+      plan->done.push_back(name);
+    if (plan->next == plan->steps.size())
+      plan->finish(said);
+    else
+      change_next(x, plan);
+  });
+}
+
+/// Returns what the session would find wrong with the fields of this step.
+complaint check_step(const http_call& x, const change_step& step) {
+  try {
+    auto bytes = wire::read_request(1, step.member, step.fields, x.by());
+    auto request = wire::decode_client(bytes);
+    return request ? check_request(request->body) : ec::too_large;
+  } catch (const wire::bad_json& wrong) {
+    return {ec::malformed, wrong.what()};
+  }
+}
+
+void refuse_whole(http_call& x, const complaint& why) {
+  x.refuse(wire::make_error(why.code, why.text), {{"done", json::array()}});
+}
+
+std::string changeable_fields(const http_call& x) {
+  std::string result;
+  for (auto& field : fields_in(x.way().body))
+    result.append(result.empty() ? "" : ", ").append(field.name);
+  return result;
+}
+
+void refuse_unknown(http_call& x, const std::string& name) {
+  refuse_whole(
+    x, {ec::malformed, "'" + name + "' cannot be changed here, only " + changeable_fields(x)});
+}
+
+void check_and_change(http_call& x, change_plan plan) {
+  if (plan.steps.empty())
+    return refuse_whole(
+      x, {ec::malformed, "there is nothing to change: give one of " + changeable_fields(x)});
+  for (auto& step : plan.steps)
+    if (auto wrong = check_step(x, step); wrong != ec::none)
+      return refuse_whole(x, wrong);
+  change_next(x, std::make_shared<change_plan>(std::move(plan)));
+}
+
+/// `now` is the profile before the change. A client may send it back whole.
+void change_profile_from(http_call& x, const json& now) {
+  change_step shown{
+    {}, "set_profile", {{"display_name", now["display_name"]}, {"avatar", now["avatar"]}}};
+  for (auto& [name, value] : x.arguments().items()) {
+    if (shown.fields.contains(name)) {
+      shown.fields[name] = value;
+      shown.names.push_back(name);
+    } else if (name != "visibility" && name != "avatar_url" && now.value(name, json{}) != value) {
+      return refuse_unknown(x, name);
+    }
+  }
+  change_plan plan{{}, [&x](const wire::server_body&) {
+                     x.ask("profile", json::object(),
+                           [&x](const wire::server_body& after) { x.reply(after); });
+                   }};
+  if (!shown.names.empty()) // First, for the before-send hook may refuse it.
+    plan.steps.push_back(std::move(shown));
+  if (auto& asked = x.arguments(); asked.contains("visibility"))
+    plan.steps.push_back({{"visibility"}, "set_presence", {{"visibility", asked["visibility"]}}});
+  check_and_change(x, std::move(plan));
+}
+
+} // namespace
+
+void change_each(http_call& x) {
+  auto changeable = fields_in(x.way().body);
+  auto in_path = json::object();
+  for (auto& [name, value] : x.arguments().items())
+    if (x.way().path.find("{" + name + "}") != std::string_view::npos)
+      in_path[name] = value;
+    else if (std::ranges::count(changeable, name, &route_field::name) == 0)
+      return refuse_unknown(x, name);
+  change_plan plan{{}, [&x](const wire::server_body& said) { x.reply(said); }};
+  for (auto& field : changeable)
+    if (x.arguments().contains(field.name)) {
+      auto& step = plan.steps.emplace_back(change_step{{field.name}, x.way().member, in_path});
+      step.fields[field.name] = x.arguments()[field.name];
+    }
+  check_and_change(x, std::move(plan));
+}
+
+void change_profile(http_call& x) {
+  x.ask("profile", json::object(),
+        [&x](const wire::server_body& said) { change_profile_from(x, wire::to_json(said).value); });
+}
+
+} // namespace parley::core

@@ -1,0 +1,102 @@
+#include "actors/core/web/api/routes.hpp"
+#include "actors/core/web/url.hpp"
+#include "schema/id_text.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace parley::core {
+
+namespace {
+
+/// Returns what the parameter must be if `part` cannot stand for it, and an empty text otherwise.
+std::string_view misfit(std::string_view parameter, std::string_view part) {
+  auto unless = [](bool fits, std::string_view right) { return fits ? "" : right; };
+  auto is_user = part.starts_with('@') && normalize_name(part.substr(1));
+  auto is_id = parse_hex<conversation_id>(part).has_value();
+  if (parameter == "name" || parameter == "members")
+    return unless(is_user, "@ and a name of a-z 0-9 . _ -, as in @bob");
+  if (parameter == "to" || parameter == "conversation")
+    return unless(is_user || is_id, "@ and a name, as in @bob, or 32 hexadecimal digits");
+  if (parameter == "room")
+    return unless(is_id, "32 hexadecimal digits");
+  if (parameter == "devices" || parameter == "link")
+    return unless(parse_hex<device_id>(part).has_value(), "16 hexadecimal digits");
+  if (parameter == "sha256")
+    return unless(from_hex(part).value_or("").size() == limits::file_hash_bytes,
+                  "64 hexadecimal digits");
+  if (parameter == "seq" || parameter == "target")
+    return unless(part.find_first_not_of("0123456789") == std::string_view::npos,
+                  "the number of a message");
+  return {};
+}
+
+std::string_view take_part(std::string_view& path) {
+  path.remove_prefix(1);
+  auto end = std::min(path.find('/'), path.size());
+  auto part = path.substr(0, end);
+  path.remove_prefix(end);
+  return part;
+}
+
+/// Returns the parameters of `path`, or the mistake in one. Returns nothing if the fixed parts
+/// differ.
+std::optional<destination> match(const route& way, std::string_view path) {
+  destination result{&way, {}};
+  auto pattern = way.path;
+  while (pattern.starts_with('/') && path.starts_with('/')) {
+    auto wanted = take_part(pattern);
+    auto part = take_part(path);
+    if (wanted.starts_with('{') ? part.empty() : wanted != part)
+      return std::nullopt;
+    if (!wanted.starts_with('{'))
+      continue;
+    std::string parameter{wanted.substr(1, wanted.size() - 2)};
+    auto value = decode_percent(part);
+    auto right = value ? misfit(parameter, *value) : "percent-encoded";
+    if (right.empty())
+      result.parameters[parameter] = *std::move(value);
+    else if (result.mistake.empty())
+      result.mistake = std::string{wanted} + " in " + std::string{way.path} + " must be "
+                       + std::string{right} + ", not "
+                       + std::string{part.substr(0, limits::quoted_value_bytes)};
+  }
+  return pattern.empty() && path.empty() ? std::optional{result} : std::nullopt;
+}
+
+} // namespace
+
+std::vector<route_field> fields_in(std::string_view list) {
+  std::vector<route_field> result;
+  while (!list.empty()) {
+    auto end = std::min(list.find(' '), list.size());
+    auto name = list.substr(0, end);
+    auto optional = name.ends_with('?');
+    name.remove_suffix(optional ? 1 : 0);
+    result.push_back({std::string{name}, optional});
+    list.remove_prefix(std::min(end + 1, list.size()));
+  }
+  return result;
+}
+
+destination find_route(std::string_view method, std::string_view path) {
+  destination result;
+  for (auto& x : all_routes()) {
+    auto found = match(x, path);
+    if (!found)
+      continue;
+    auto same_method = x.method == method || (x.method == "GET" && method == "HEAD");
+    if (!found->mistake.empty())
+      result.mistake = same_method || result.mistake.empty() ? found->mistake : result.mistake;
+    else if (same_method)
+      return *std::move(found);
+    else
+      result.methods.append(result.methods.empty() ? "" : ", ").append(x.method);
+  }
+  return result;
+}
+
+} // namespace parley::core
