@@ -17,7 +17,7 @@ template <class... Values>
                               const Values&... values) {
   if (!process_ends.test_and_set()) {
     log::say(log::level::critical, why, values...);
-    std::quick_exit(1); // Not before the logs are written (node/log_queue.hpp).
+    std::quick_exit(1); // Not before the logs are written (node/log/log_queue.hpp).
   }
   for (;;)
     process_ends.wait(true); // Somebody else is at it.

@@ -53,7 +53,7 @@ inline bool set_level(std::string_view name) {
   return true;
 }
 
-/// How many lines of each event this second has seen. node/log.cpp begins the next one.
+/// How many lines of each event this second has seen. node/log/log.cpp begins the next one.
 inline core::line_rates seconds;
 
 /// Whether such lines are written. Ask before anything is made for a line alone.

@@ -1,32 +1,32 @@
 # The composition root: one node, and the program that runs it.
 add_library(parley_node STATIC
-  audit_log.cpp
+  log/audit_log.cpp
   client_io.cpp
   cluster.cpp
   figures.cpp
   first_start.cpp
-  http_endpoint.cpp
+  http/http_endpoint.cpp
   listening_socket.cpp
-  log.cpp
-  log_file.cpp
-  log_queue.cpp
+  log/log.cpp
+  log/log_file.cpp
+  log/log_queue.cpp
   machine.cpp
   node.cpp
   node_certificate.cpp
   node_network.cpp
   node_operators.cpp
   node_store.cpp
-  operator_calls.cpp
-  operator_routes.cpp
-  options.cpp
-  options_environment.cpp
-  options_file.cpp
-  options_manual.cpp options_safety.cpp
+  http/operator_calls.cpp
+  http/operator_routes.cpp
+  options/options.cpp
+  options/options_environment.cpp
+  options/options_file.cpp
+  options/options_manual.cpp options/options_safety.cpp
   runtime.cpp
   service_manager.cpp
-  webhook_routes.cpp
+  http/webhook_routes.cpp
   readiness.cpp
-  http_server.cpp)
+  http/http_server.cpp)
 target_link_libraries(parley_node
   PUBLIC parley_actors prometheus-cpp::core
   PRIVATE parley_pages parley_persistence parley_cli)

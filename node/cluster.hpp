@@ -2,7 +2,7 @@
 
 #include "actors/cluster/connector.hpp"
 #include "node/node_network.hpp"
-#include "node/options.hpp"
+#include "node/options/options.hpp"
 #include "persistence/store.hpp"
 #include "schema/rows/effect.hpp"
 

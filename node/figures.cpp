@@ -1,7 +1,7 @@
 #include "node/figures.hpp"
 
-#include "node/options.hpp"
-#include "persistence/rocks_metrics.hpp"
+#include "node/options/options.hpp"
+#include "persistence/rocks/rocks_metrics.hpp"
 
 #include <algorithm>
 #include <chrono>

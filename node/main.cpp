@@ -1,5 +1,5 @@
 #include "actors/log.hpp"
-#include "node/log.hpp"
+#include "node/log/log.hpp"
 #include "node/node.hpp"
 #include "node/service_manager.hpp"
 

@@ -5,11 +5,11 @@
 #include "node/client_io.hpp"
 #include "node/cluster.hpp"
 #include "node/figures.hpp"
-#include "node/http_endpoint.hpp"
+#include "node/http/http_endpoint.hpp"
 #include "node/machine.hpp"
 #include "node/readiness.hpp"
 #include "node/runtime.hpp"
-#include "persistence/file_store.hpp"
+#include "persistence/files/file_store.hpp"
 #include "persistence/store.hpp"
 
 #include <atomic>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/core/net/tls.hpp"
-#include "node/options.hpp"
+#include "node/options/options.hpp"
 #include "schema/error.hpp"
 
 #include <memory>

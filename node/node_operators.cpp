@@ -2,10 +2,10 @@
 #include "actors/carry.hpp"
 #include "actors/log.hpp"
 #include "actors/storage/archiver.hpp"
+#include "node/http/operator_calls.hpp"
 #include "node/listening_socket.hpp"
 #include "node/node.hpp"
-#include "node/operator_calls.hpp"
-#include "persistence/backup_record.hpp"
+#include "persistence/backup/backup_record.hpp"
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
 

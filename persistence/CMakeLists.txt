@@ -4,20 +4,20 @@
 # OpenSSL in file_completion.cpp and disk_cipher.cpp.
 
 add_library(parley_persistence STATIC
-  backup_places.cpp backup_reader.cpp backup_record.cpp backup_writer.cpp
-  data_directory.cpp data_key.cpp disk_cipher.cpp disk_space.cpp file_completion.cpp file_copy.cpp file_store.cpp
-  memory_store.cpp message_rows.cpp note_restore.cpp open_file.cpp query.cpp reclaiming.cpp
+  backup/backup_places.cpp backup/backup_reader.cpp backup/backup_record.cpp backup/backup_writer.cpp
+  data_directory.cpp data_key.cpp disk_cipher.cpp disk_space.cpp files/file_completion.cpp backup/file_copy.cpp files/file_store.cpp
+  memory_store.cpp message_rows.cpp backup/note_restore.cpp open_file.cpp query.cpp reclaiming.cpp
   raft/configuration.cpp raft/entry_log.cpp raft/feed.cpp raft/group.cpp raft/group_leading.cpp
   raft/group_letters.cpp raft/library.cpp raft/library_types.cpp raft/outlet.cpp raft/read_rounds.cpp
   raft/rows.cpp
-  rocks_checksum.cpp rocks_encryption.cpp rocks_live_files.cpp rocks_log.cpp
-  rocks_metrics.cpp rocks_opening.cpp rocks_purge.cpp rocks_reclaiming.cpp rocks_records.cpp rocks_store.cpp rocks_tuning.cpp rocks_wal_cache.cpp secrets.cpp stand_alone.cpp store.cpp
-  store_check.cpp needed_files.cpp backup_check.cpp)
+  rocks/rocks_checksum.cpp rocks/rocks_encryption.cpp rocks/rocks_live_files.cpp rocks/rocks_log.cpp
+  rocks/rocks_metrics.cpp rocks/rocks_opening.cpp rocks/rocks_purge.cpp rocks/rocks_reclaiming.cpp rocks/rocks_records.cpp rocks/rocks_store.cpp rocks/rocks_tuning.cpp rocks/rocks_wal_cache.cpp secrets.cpp stand_alone.cpp store.cpp
+  store_check.cpp backup/needed_files.cpp backup/backup_check.cpp)
 target_link_libraries(parley_persistence
   PUBLIC parley_schema PRIVATE RocksDB::rocksdb Raft::raft PkgConfig::ISAL OpenSSL::Crypto)
 
 # See rocks_checksum.cpp.
 set(CRC32C _ZN7rocksdb6crc32c6ExtendEjPKcm)
-set_source_files_properties(rocks_checksum.cpp PROPERTIES
+set_source_files_properties(rocks/rocks_checksum.cpp PROPERTIES
   COMPILE_DEFINITIONS ROCKSDB_CRC32C="${CRC32C}")
 target_link_options(parley_persistence INTERFACE LINKER:--wrap=${CRC32C},-u,__wrap_${CRC32C})

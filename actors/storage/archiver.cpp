@@ -2,9 +2,9 @@
 
 #include "actors/directory.hpp"
 #include "actors/log.hpp"
-#include "persistence/backup_places.hpp"
-#include "persistence/backup_record.hpp"
-#include "persistence/rocks_store.hpp"
+#include "persistence/backup/backup_places.hpp"
+#include "persistence/backup/backup_record.hpp"
+#include "persistence/rocks/rocks_store.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>

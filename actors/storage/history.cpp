@@ -3,7 +3,7 @@
 #include "actors/actor_info.hpp"
 #include "actors/log.hpp"
 #include "persistence/query.hpp"
-#include "persistence/rocks_metrics.hpp"
+#include "persistence/rocks/rocks_metrics.hpp"
 
 #include <caf/actor_cast.hpp>
 

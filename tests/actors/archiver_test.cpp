@@ -1,6 +1,6 @@
 #include "actors/storage/archiver.hpp"
 
-#include "persistence/rocks_store.hpp"
+#include "persistence/rocks/rocks_store.hpp"
 #include "schema/identity.hpp"
 #include "tests/actors/fixture.hpp"
 #include "tests/support/temp_dir.hpp"

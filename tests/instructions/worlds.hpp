@@ -6,7 +6,7 @@
 #include "actors/cluster/peer.hpp"
 #include "actors/cluster/replica.hpp"
 #include "actors/core/cluster/membership.hpp"
-#include "persistence/rocks_store.hpp"
+#include "persistence/rocks/rocks_store.hpp"
 
 #include <algorithm>
 #include <memory>

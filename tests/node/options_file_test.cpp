@@ -1,4 +1,4 @@
-#include "node/options.hpp"
+#include "node/options/options.hpp"
 
 #include "tests/support/temp_dir.hpp"
 

@@ -9,11 +9,11 @@ parley_test(NAME persistence_message_rows_test
   SOURCES message_rows_test.cpp LIBS parley_persistence)
 parley_test(NAME persistence_memory_store_test
   SOURCES memory_store_test.cpp LIBS parley_persistence)
-parley_test(NAME persistence_file_store_test SOURCES file_store_test.cpp LIBS parley_persistence)
+parley_test(NAME persistence_file_store_test SOURCES files/file_store_test.cpp LIBS parley_persistence)
 parley_test(NAME persistence_rocks_encryption_test
-  SOURCES rocks_encryption_test.cpp LIBS parley_persistence RocksDB::rocksdb)
+  SOURCES rocks/rocks_encryption_test.cpp LIBS parley_persistence RocksDB::rocksdb)
 parley_test(NAME persistence_rocks_store_test
-  SOURCES rocks_store_test.cpp LIBS parley_persistence RocksDB::rocksdb)
+  SOURCES rocks/rocks_store_test.cpp LIBS parley_persistence RocksDB::rocksdb)
 parley_test(NAME persistence_damage_test
   SOURCES damage_test.cpp LIBS parley_persistence)
 parley_test(NAME persistence_rocks_crash_test
@@ -33,4 +33,4 @@ parley_test(NAME persistence_reclaiming_test
   SOURCES reclaiming_test.cpp LIBS parley_persistence)
 parley_test(NAME persistence_flush_pace_test SOURCES flush_pace_test.cpp)
 parley_test(NAME persistence_rocks_wal_cache_test
-  SOURCES rocks_wal_cache_test.cpp LIBS parley_persistence RocksDB::rocksdb)
+  SOURCES rocks/rocks_wal_cache_test.cpp LIBS parley_persistence RocksDB::rocksdb)

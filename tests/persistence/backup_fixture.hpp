@@ -1,13 +1,13 @@
 #pragma once
 
-#include "persistence/backup_reader.hpp"
-#include "persistence/backup_writer.hpp"
+#include "persistence/backup/backup_reader.hpp"
+#include "persistence/backup/backup_writer.hpp"
 
 #include "persistence/data_directory.hpp"
 #include "persistence/data_key.hpp"
-#include "persistence/file_store.hpp"
+#include "persistence/files/file_store.hpp"
 #include "persistence/raft/rows.hpp"
-#include "persistence/rocks_store.hpp"
+#include "persistence/rocks/rocks_store.hpp"
 #include "schema/identity.hpp"
 #include "schema/record.hpp"
 #include "schema/rows/effect_codec.hpp"

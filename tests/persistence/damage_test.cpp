@@ -1,6 +1,6 @@
 #include "persistence/data_directory.hpp"
 #include "persistence/raft/rows.hpp"
-#include "persistence/rocks_store.hpp"
+#include "persistence/rocks/rocks_store.hpp"
 #include "tests/persistence/rows.hpp"
 #include "tests/support/read_row.hpp"
 

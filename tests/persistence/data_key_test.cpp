@@ -2,7 +2,7 @@
 
 #include "persistence/data_directory.hpp"
 #include "persistence/disk_cipher.hpp"
-#include "persistence/rocks_store.hpp"
+#include "persistence/rocks/rocks_store.hpp"
 #include "schema/identity.hpp"
 #include "tests/support/temp_dir.hpp"
 

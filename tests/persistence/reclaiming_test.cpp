@@ -1,8 +1,8 @@
 #include "persistence/reclaiming.hpp"
 
 #include "persistence/memory_store.hpp"
-#include "persistence/rocks_metrics.hpp"
-#include "persistence/rocks_store.hpp"
+#include "persistence/rocks/rocks_metrics.hpp"
+#include "persistence/rocks/rocks_store.hpp"
 #include "tests/persistence/rows.hpp"
 #include "tests/support/deadline.hpp"
 

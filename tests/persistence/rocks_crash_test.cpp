@@ -1,5 +1,5 @@
 #include "persistence/data_directory.hpp"
-#include "persistence/rocks_store.hpp"
+#include "persistence/rocks/rocks_store.hpp"
 #include "tests/persistence/rows.hpp"
 #include "tests/support/child_process.hpp"
 #include "tests/support/read_row.hpp"

@@ -1,6 +1,6 @@
 #include "persistence/memory_store.hpp"
 #include "persistence/query.hpp"
-#include "persistence/rocks_store.hpp"
+#include "persistence/rocks/rocks_store.hpp"
 #include "tests/persistence/rows.hpp"
 #include "tests/support/read_row.hpp"
 

@@ -1,4 +1,4 @@
-#include "persistence/rocks_store.hpp"
+#include "persistence/rocks/rocks_store.hpp"
 #include "tests/persistence/rows.hpp"
 
 #include <iostream>

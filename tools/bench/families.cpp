@@ -1,5 +1,5 @@
-#include "persistence/rocks_metrics.hpp"
-#include "persistence/rocks_store.hpp"
+#include "persistence/rocks/rocks_metrics.hpp"
+#include "persistence/rocks/rocks_store.hpp"
 #include "schema/codec.hpp"
 #include "schema/record.hpp"
 

@@ -213,7 +213,7 @@ def self_test() -> int:
     right = [
         ("schema/ids.hpp", "#include <vector>"),
         ("schema/client/client_codec.cpp", '#include "schema/client.capnp.h"\n#include <capnp/message.h>'),
-        ("persistence/rocks_store.cpp", "#include <rocksdb/db.h>"),
+        ("persistence/rocks/rocks_store.cpp", "#include <rocksdb/db.h>"),
         ("persistence/raft/library_types.hpp", "#include <raft.h>"),
         ("actors/core/room/room.cpp", '#include "actors/core/room/room.hpp"'),
         ("actors/chat/room.cpp", '#include "actors/chat/room.hpp"'),
@@ -233,7 +233,7 @@ def self_test() -> int:
         ("schema/ids.hpp", "#include <capnp/message.h>"),
         ("schema/keys.cpp", '#include "persistence/store.hpp"'),
         ("persistence/store.hpp", "#include <rocksdb/db.h>"),
-        ("persistence/rocks_store.hpp", "#include <rocksdb/db.h>"),
+        ("persistence/rocks/rocks_store.hpp", "#include <rocksdb/db.h>"),
         ("persistence/raft/group.hpp", "#include <raft.h>"),
         ("persistence/store.cpp", "#include <raft.h>"),
         ("actors/core/room/room.cpp", "#include <caf/all.hpp>"),

@@ -1,6 +1,6 @@
 #include "tools/parleyctl/backup_commands.hpp"
 
-#include "persistence/backup_reader.hpp"
+#include "persistence/backup/backup_reader.hpp"
 #include "schema/limits.hpp"
 #include "tools/parleyctl/ask.hpp"
 #include "tools/parleyctl/console.hpp"

@@ -1,9 +1,9 @@
 #include "tools/parleyctl/store_commands.hpp"
 
 #include "persistence/data_key.hpp"
-#include "persistence/file_store.hpp"
+#include "persistence/files/file_store.hpp"
 #include "persistence/message_rows.hpp"
-#include "persistence/rocks_store.hpp"
+#include "persistence/rocks/rocks_store.hpp"
 #include "persistence/store_check.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "persistence/file_store.hpp"
-#include "persistence/needed_files.hpp"
+#include "persistence/backup/needed_files.hpp"
+#include "persistence/files/file_store.hpp"
 #include "schema/peer/file_report.hpp"
 
 #include <array>

@@ -3,7 +3,7 @@
 #include "actors/core/base/fifo.hpp"
 #include "actors/core/files/file_census.hpp"
 #include "actors/core/mail/actions.hpp"
-#include "persistence/file_store.hpp"
+#include "persistence/files/file_store.hpp"
 #include "persistence/store.hpp"
 #include "schema/peer/file_message.hpp"
 #include "schema/peer/peer_frame.hpp"
@@ -63,7 +63,7 @@ struct file_replicator_actions {
   void refuse_piece(const asker& to, ec code);
 };
 
-/// Keeps the files of one node (persistence/file_store.hpp), and copies of them on
+/// Keeps the files of one node (persistence/files/file_store.hpp), and copies of them on
 /// other nodes.
 ///
 ///   client --put_piece--> upload --+--> read <-- other nodes with the rows of its user

@@ -1,0 +1,81 @@
+#include "node/options/options_safety.hpp"
+
+#include "schema/identity.hpp"
+#include "schema/text/text_file.hpp"
+
+#include <map>
+#include <sstream>
+
+namespace parley {
+
+namespace {
+
+/// Names stand apart by spaces or lines; # begins a comment.
+void read_reserved_names(const std::string& file, std::vector<std::string>& out) {
+  text_file names;
+  if (auto read = read_text_file(file, names); !read.ok())
+    throw CLI::ValidationError{"--reserve-names", read.text};
+  std::istringstream in{names.text};
+  for (std::string word; in >> word;)
+    if (word.starts_with('#'))
+      std::getline(in, word);
+    else if (auto name = normalize_name(word))
+      out.push_back(*std::move(name));
+    else
+      throw CLI::ValidationError{"--reserve-names", word.append(" is no name, in ").append(file)};
+}
+
+std::string check_not_months(const std::string& given) {
+  auto text = CLI::detail::trim_copy(given);
+  if (!text.ends_with('M'))
+    return "";
+  auto count = CLI::detail::trim_copy(text.substr(0, text.size() - 1));
+  return text + " may mean minutes or months; write " + count
+         + "m for minutes, and months in days, as in 30d";
+}
+
+} // namespace
+
+void add_period(CLI::App& app, const char* name, uint64_t& seconds, const char* help) {
+  app.add_option(name, seconds, help)
+    ->type_name("TIME")
+    ->transform(CLI::AsNumberWithUnit(
+      std::map<std::string, uint64_t>{{"s", 1}, {"m", 60}, {"h", 3600}, {"d", 86400}},
+      CLI::AsNumberWithUnit::Options(CLI::AsNumberWithUnit::CASE_INSENSITIVE
+                                     | CLI::AsNumberWithUnit::UNIT_REQUIRED)))
+    ->transform(CLI::Validator{check_not_months, ""}) // The last transform runs first.
+    ->check(CLI::Range(uint64_t{1}, limits::retention_seconds_max));
+}
+
+void add_safety_options(CLI::App& app, node_options& out) {
+  add_period(app, "--keep-dissolved", out.keep_dissolved,
+             "Time after which a dissolved room is deleted; by default never; the same on all "
+             "nodes of a cluster");
+  add_period(app, "--keep-reports", out.keep_reports,
+             "Time for which a case and its evidence are kept after the decision; by default 30d");
+  app.add_option("--audit-days", out.audit_days, "Days for which lines stay in the audit log")
+    ->check(CLI::Range(uint64_t{1}, limits::retention_seconds_max / 86400))
+    ->capture_default_str();
+  app
+    .add_option("--keep-addresses", out.keep_addresses,
+                "Whether users are shown from which address each of their devices logged in")
+    ->type_name("yes|no")
+    ->default_str("yes");
+  app
+    .add_option("--strangers", out.strangers.at_first,
+                "New people whom an account that registered by itself may reach in a day, in its "
+                "first 30 days; 0: any number")
+    ->check(CLI::Range(uint32_t{0}, limits::strangers_max))
+    ->capture_default_str();
+  app.add_option("--strangers-later", out.strangers.later, "The same, after these 30 days")
+    ->check(CLI::Range(uint32_t{0}, limits::strangers_max))
+    ->capture_default_str();
+  app
+    .add_option_function<std::string>(
+      "--reserve-names",
+      [&out](const std::string& file) { read_reserved_names(file, out.reserved_names); },
+      "Names that nobody may register, besides admin, support and the like; one on each line")
+    ->type_name("FILE");
+}
+
+} // namespace parley
