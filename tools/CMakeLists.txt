@@ -1,5 +1,6 @@
 # Programs and libraries outside the node: nothing here sees actors or node.
 add_subdirectory(text)
+add_subdirectory(render)
 add_subdirectory(client)
 add_subdirectory(checker)
 add_subdirectory(swarm)

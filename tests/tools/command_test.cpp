@@ -1,7 +1,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "tools/parley/command.hpp"
-#include "tools/parley/render.hpp"
+#include "tools/render/render.hpp"
 
 using namespace parley;
 using namespace parley::chat;

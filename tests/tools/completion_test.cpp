@@ -1,4 +1,4 @@
-#include "tools/parley/completion.hpp"
+#include "tools/parley/console/completion.hpp"
 
 #include <boost/test/unit_test.hpp>
 

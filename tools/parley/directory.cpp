@@ -2,7 +2,7 @@
 
 #include "schema/identity.hpp"
 #include "tools/parley/command.hpp"
-#include "tools/parley/render.hpp"
+#include "tools/render/render.hpp"
 
 #include <algorithm>
 

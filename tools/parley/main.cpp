@@ -1,6 +1,6 @@
-#include "tools/parley/chat.hpp"
-#include "tools/parley/script.hpp"
-#include "tools/parley/terminal.hpp"
+#include "tools/parley/console/chat.hpp"
+#include "tools/parley/console/terminal.hpp"
+#include "tools/parley/script/script.hpp"
 
 #include <csignal>
 

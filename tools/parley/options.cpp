@@ -7,9 +7,9 @@
 #include "schema/limits.hpp"
 
 #include "tools/client/connect_options.hpp"
-#include "tools/parley/render.hpp"
 #include "tools/parley/safety_words.hpp"
-#include "tools/parley/time_text.hpp"
+#include "tools/render/render.hpp"
+#include "tools/render/time_text.hpp"
 #include "tools/text/suggestion.hpp"
 
 #include <CLI/CLI.hpp>

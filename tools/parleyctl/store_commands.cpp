@@ -8,11 +8,11 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/record.hpp"
-#include "tools/parley/render.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/data_key_option.hpp"
 #include "tools/parleyctl/names.hpp"
 #include "tools/parleyctl/render.hpp"
+#include "tools/render/render.hpp"
 
 #include <cstdio>
 #include <limits>

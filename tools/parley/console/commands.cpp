@@ -1,0 +1,179 @@
+#include "tools/parley/console/commands.hpp"
+
+#include "schema/codec.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits.hpp"
+#include "tools/render/render.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+namespace parley::chat {
+
+namespace {
+
+constexpr uint32_t history_lines = 20;
+
+} // namespace
+
+// -- writing --------------------------------------------------------------------
+
+void commands::write_here(const command& x) {
+  if (!view_.here())
+    return view_.say("! to whom? Start with /msg NAME TEXT or /room ROOM TEXT");
+  write(x.line);
+}
+
+// -- rooms ------------------------------------------------------------------------
+
+void commands::create_room(const command& x) {
+  make_room(x, false);
+}
+
+void commands::create_live_room(const command& x) {
+  make_room(x, true);
+}
+
+void commands::make_room(const command& x, bool live) {
+  if (x.words.size() < 2)
+    return go_nowhere("/room " + x.words[0] + " TITLE NAMES...; a title with blanks in quotes");
+  wire::create_room what{random_number(), x.words[1], {}};
+  what.members.assign(x.words.begin() + 2, x.words.end());
+  what.live = live;
+  enter(what, "created");
+}
+
+void commands::join(const command& x) {
+  if (x.words.empty())
+    return go_nowhere("/join ROOM: the 32 digits of the room's id");
+  with_room(x, [this](conversation_id id) { enter(wire::join{id}, "joined"); });
+}
+
+void commands::leave(const command& x) {
+  with_room(x, [this](conversation_id id) {
+    ask<wire::change>(wire::leave{id}, [this, id](const wire::change&) {
+      view_.say("  left " + to_text(id));
+      if (view_.here() && view_.here()->id == id)
+        view_.turn_away();
+    });
+  });
+}
+
+void commands::invite(const command& x) {
+  if (auto& room = view_.here())
+    change(wire::invite{room->id, {x.words.begin(), x.words.end()}}, "invited");
+  else
+    view_.say("! enter a room first: /room ROOM");
+}
+
+void commands::kick(const command& x) {
+  if (auto& room = view_.here())
+    change(wire::kick{room->id, {x.words.begin(), x.words.end()}}, "removed");
+  else
+    view_.say("! enter a room first: /room ROOM");
+}
+
+void commands::members(const command& x) {
+  with_room(x, [this](conversation_id id) {
+    ask_pages<wire::members_page, wire::list_members>(
+      {id, {}, static_cast<uint32_t>(limits::page_rows)}, [this](const auto& page, auto& next) {
+        for (auto& m : page.members) {
+          view_.names().learn(m.name);
+          view_.say(
+            "  " + std::string{m.name}
+            + (m.role == wire::room_role::member ? "" : " (" + std::string{name_of(m.role)} + ")")
+            + "  received " + std::to_string(m.delivered) + ", read " + std::to_string(m.read));
+          next.after = m.user;
+        }
+        if (page.more && !page.members.empty())
+          return true;
+        view_.say("  " + std::to_string(page.total) + " members");
+        return false;
+      });
+  });
+}
+
+// -- looking ------------------------------------------------------------------------
+
+void commands::history(const command& x) {
+  if (!view_.here())
+    return view_.say("! of what? Start with /msg NAME or /room ROOM");
+  auto lines = x.words.empty() ? std::optional<uint64_t>{history_lines} : number_in(x.words[0]);
+  if (lines.value_or(0) == 0 || *lines > UINT32_MAX)
+    return view_.say("! /history N: the last N messages");
+  wire::read_history what{view_.here()->id, 0, 0, static_cast<uint32_t>(*lines)};
+  what.back = true;
+  read_messages(std::make_shared<history_reader>(what), [](const history_reader&) {});
+}
+
+void commands::read_messages(const std::shared_ptr<history_reader>& reader,
+                             const std::function<void(const history_reader&)>& use) {
+  ask<wire::history_page>(reader->next(), [this, reader, use](const wire::history_page& page) {
+    if (reader->take(page))
+      return read_messages(reader, use);
+    for (auto& record : reader->records())
+      if (auto old = wire::decode_server(record))
+        view_.show(std::get<wire::message>(old->body));
+    use(*reader);
+  });
+}
+
+void commands::search(const command& x) {
+  if (!view_.here())
+    return view_.say("! in what? Start with /msg NAME or /room ROOM");
+  ask<wire::found>(wire::search{view_.here()->id, x.line}, [this](const wire::found& page) {
+    for (auto at = page.records.rbegin(); at != page.records.rend(); ++at)
+      if (auto old = wire::decode_server(*at))
+        view_.show(std::get<wire::message>(old->body));
+    if (page.next != 0)
+      view_.say("  there may be older ones");
+  });
+}
+
+// -- coming and going -----------------------------------------------------------------
+
+void commands::make_account(const command&) {
+  program_.log_in(true);
+}
+
+void commands::log_in(const command&) {
+  program_.log_in(false);
+}
+
+void commands::quit(const command&) {
+  program_.quit();
+}
+
+// -- what they share ------------------------------------------------------------------
+
+void commands::change(const wire::client_body& what, const std::string& verb) {
+  ask<wire::change>(what, [this, verb, adds = adds_people(what)](const wire::change& x) {
+    view_.say(x.asked ? "  asked to be let in" : "  " + verb + " " + to_text(x.room));
+    if (adds && x.pending)
+      view_.note("  " + std::string{perhaps_invited});
+  });
+}
+
+void commands::enter(const wire::client_body& what, const std::string& verb) {
+  if (!node_.started())
+    return go_nowhere("/login first");
+  begin_turn();
+  ask<wire::change>(
+    what,
+    [this, verb, adds = adds_people(what)](const wire::change& x) {
+      view_.say(x.asked ? "  asked to be let in" : "  " + verb + " " + to_text(x.room));
+      if (adds && x.pending)
+        view_.note("  " + std::string{perhaps_invited});
+      if (x.asked)
+        go_nowhere();
+      else
+        view_.turn_to({x.room, {}});
+      end_turn();
+    },
+    [this] {
+      go_nowhere();
+      end_turn();
+    });
+}
+
+} // namespace parley::chat

@@ -1,0 +1,167 @@
+#include "tools/render/render.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdio>
+
+// Messages as lines: what was written, what happened, what changed.
+
+namespace parley::chat {
+
+namespace {
+
+/// Who joins and who leaves does it; the others have it done to them.
+bool is_about_sender(std::string_view sender, const wire::event& x) {
+  auto needs_name =
+    x.kind == wire::event_kind::link_revoked || x.kind == wire::event_kind::recalled;
+  return !needs_name && x.members.size() == 1 && x.members[0] == sender;
+}
+
+std::string until_of(const wire::event& x) {
+  return x.until == 0 ? "" : " until " + to_time(x.until);
+}
+
+/// What an event has besides names.
+std::string detail_of(const wire::event& x) {
+  switch (x.kind) {
+    case wire::event_kind::appointed:
+      return " as " + std::string{name_of(x.role)};
+    case wire::event_kind::muted:
+      return x.until == 0 ? " no more" : " until " + to_time(x.until);
+    case wire::event_kind::renamed:
+    case wire::event_kind::announced:
+      return ": " + printable(x.text);
+    case wire::event_kind::access_changed:
+      return ": " + std::string{phrase_of(x.access)};
+    case wire::event_kind::keep_changed:
+      return ": " + to_text(x.keep);
+    case wire::event_kind::banned:
+      return until_of(x)
+             + (x.seconds == 0 ? "" : ", and recalled the last " + to_duration(x.seconds));
+    case wire::event_kind::offered:
+      return x.members.empty() ? " no more" : until_of(x);
+    case wire::event_kind::link_made:
+      return until_of(x);
+    case wire::event_kind::inviters_changed:
+      return ": " + std::string{name_of(x.role)} + (x.role == wire::room_role::owner ? "" : "s");
+    case wire::event_kind::slow_changed:
+    case wire::event_kind::newcomers_changed:
+      return ": " + (x.seconds == 0 ? "off" : to_duration(x.seconds));
+    default:
+      return {};
+  }
+}
+
+std::string number(seq_t seq) {
+  return "#" + std::to_string(seq);
+}
+
+// -- lines --------------------------------------------------------------------------
+
+/// What the lines of this program begin with where others have their texts.
+constexpr std::array own_beginnings{"* ", "(to #", "(from ", "[file ", "[at "};
+
+std::string written(std::string_view body) {
+  auto end = body.find_last_not_of("\r\n"); // A line end at the end says nothing.
+  body = body.substr(0, end == std::string_view::npos ? 0 : end + 1);
+  auto imitates = std::any_of(own_beginnings.begin(), own_beginnings.end(),
+                              [body](auto x) { return body.starts_with(x); });
+  return (imitates ? "\\" : "") + printable(body, text::next_line);
+}
+
+struct thing_line {
+  std::string operator()(std::monostate) const {
+    return {};
+  }
+
+  std::string operator()(const wire::file& x) const {
+    return "[file " + printable(x.name) + ", " + std::to_string(x.size) + " bytes]";
+  }
+
+  std::string operator()(const wire::location& x) const {
+    char degrees[64];
+    std::snprintf(degrees, sizeof degrees, "[at %.5f, %.5f", x.latitude, x.longitude);
+    return degrees + (x.label.empty() ? "" : ": " + printable(x.label)) + "]";
+  }
+};
+
+std::string to_line(const wire::content& x, std::string_view sender) {
+  std::string result;
+  if (x.extra) {
+    if (x.extra->reply_to != 0)
+      result += "(to " + number(x.extra->reply_to) + ") ";
+    if (!x.extra->forwarded.empty())
+      result += x.extra->forwarded == sender ? "(forwarded) "
+                                             : "(from " + printable(x.extra->forwarded) + ") ";
+    if (x.extra->thing.index() != 0)
+      return result + std::visit(thing_line{}, x.extra->thing);
+  }
+  if (x.is_text())
+    return result + written(x.body) + (x.is_interrupted() ? " (interrupted)" : "");
+  return result + "[" + printable(x.kind) + ", " + std::to_string(x.body.size()) + " bytes]";
+}
+
+struct line_of {
+  std::string_view sender;
+
+  std::string operator()(const wire::content& x) const {
+    return to_line(x, sender);
+  }
+
+  std::string operator()(const wire::event& x) const {
+    std::string result = "* " + std::string{phrase_of(x.kind)};
+    result += detail_of(x);
+    if (is_about_sender(sender, x))
+      return result;
+    auto between = ": ";
+    for (auto member : x.members) {
+      result.append(between).append(member);
+      between = ", ";
+    }
+    if (x.kind == wire::event_kind::banned && !x.text.empty())
+      result += "  \"" + printable(x.text) + "\"";
+    return result;
+  }
+
+  std::string operator()(const wire::revision& x) const {
+    switch (x.kind) {
+      case wire::revision_kind::edit:
+        return "* " + number(x.target) + " now says: " + to_line(x.content, sender);
+      case wire::revision_kind::recall:
+        return "* recalled " + number(x.target)
+               + (x.message == 0 ? "" : ", a reaction to " + number(x.message));
+      case wire::revision_kind::react:
+        return "* " + printable(x.reaction) + " to " + number(x.target) + " ("
+               + std::to_string(x.count) + ")";
+      case wire::revision_kind::unreact:
+        return "* no more " + printable(x.reaction) + " to " + number(x.target) + " ("
+               + std::to_string(x.count) + ")";
+    }
+    return "* changed " + number(x.target);
+  }
+
+  std::string operator()(const wire::revised& x) const {
+    auto result = to_line(x.content, sender);
+    if (x.edited != 0)
+      result += " (edited)";
+    for (auto& y : x.reactions)
+      result += "  " + printable(y.what) + " " + std::to_string(y.count);
+    return result;
+  }
+
+  std::string operator()(const wire::tombstone& x) const {
+    return "* " + std::string{name_of(x.why)};
+  }
+
+  std::string operator()(const wire::unknown&) const {
+    return "* something that this program does not know";
+  }
+};
+
+} // namespace
+
+std::string to_text(const wire::message& x) {
+  return std::visit(line_of{x.sender_name}, x.body);
+}
+
+} // namespace parley::chat
