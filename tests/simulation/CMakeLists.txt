@@ -4,23 +4,23 @@
 #   PARLEY_SEEDS=100000 build/tests/simulation_test
 
 parley_test(NAME simulation_test
-  SOURCES simulation_test.cpp troubled_test.cpp node_life.cpp simulated_node.cpp device.cpp shown.cpp
+  SOURCES node/simulation_test.cpp node/troubled_test.cpp node/node_life.cpp node/simulated_node.cpp device.cpp shown.cpp
           trouble.cpp trouble_orders.cpp eraser.cpp departure.cpp
-          shared_files.cpp own_data.cpp snoop.cpp growing_test.cpp growth.cpp
+          shared_files.cpp own_data.cpp snoop.cpp node/growing_test.cpp growth.cpp
   LIBS parley_actors parley_client parley_checker parley_allocator PkgConfig::SODIUM
   TIMEOUT 600 HOT)
 
 # One Raft group under the same regime. PARLEY_FIRST_SEED=N begins elsewhere.
 parley_test(NAME raft_simulation_test
-  SOURCES raft_test.cpp raft_host.cpp raft_words.cpp raft_world.cpp
-          raft_guard_test.cpp
+  SOURCES raft/raft_test.cpp raft/raft_host.cpp raft/raft_words.cpp raft/raft_world.cpp
+          raft/raft_guard_test.cpp
   LIBS parley_persistence parley_allocator
   TIMEOUT 1500 HOT)
 
 # Whole nodes and their clients under the same regime.
 parley_test(NAME cluster_simulation_test
-  SOURCES cluster_test.cpp cluster_node.cpp cluster_node_peers.cpp cluster_node_rows.cpp
-          cluster_world.cpp cluster_cables.cpp cluster_judge.cpp cluster_scene.cpp
+  SOURCES cluster/cluster_test.cpp cluster/cluster_node.cpp cluster/cluster_node_peers.cpp cluster/cluster_node_rows.cpp
+          cluster/cluster_world.cpp cluster/cluster_cables.cpp cluster/cluster_judge.cpp cluster/cluster_scene.cpp
           device.cpp shown.cpp trouble.cpp trouble_orders.cpp eraser.cpp departure.cpp
           shared_files.cpp own_data.cpp snoop.cpp growth.cpp
   LIBS parley_actors parley_client parley_checker parley_allocator PkgConfig::SODIUM

@@ -8,7 +8,8 @@
 // BAD_DISK_TIMES        a file to which each adds a line: milliseconds since the one
 //                       before ended, and that it took
 //
-// tools/bench/engine.py --sync-ms, tools/bench/paced.py and tests/node/full_disk_test.cpp do it.
+// tools/bench/engine.py --sync-ms, tools/bench/paced.py and tests/node/faults/full_disk_test.cpp do
+// it.
 
 #include <dlfcn.h>
 #include <unistd.h>

@@ -2,7 +2,7 @@
 #include "tests/persistence/raft/replica.hpp"
 #include "tests/support/own_process.hpp"
 
-// The guards that one replica shows. tests/simulation/raft_guard_test.cpp has the others.
+// The guards that one replica shows. tests/simulation/raft/raft_guard_test.cpp has the others.
 
 BOOST_AUTO_TEST_SUITE(raft_guards_test)
 

@@ -5,7 +5,7 @@
 #include "actors/core/cluster/link.hpp"
 #include "actors/core/cluster/replica.hpp"
 #include "persistence/memory_store.hpp"
-#include "tests/simulation/cluster_world.hpp"
+#include "tests/simulation/cluster/cluster_world.hpp"
 #include "tests/simulation/simulated_files.hpp"
 #include "tests/simulation/simulated_sessions.hpp"
 #include "tests/simulation/simulated_shard.hpp"

@@ -1,7 +1,7 @@
 #include "actors/core/cluster/admission.hpp"
 #include "schema/codec.hpp"
 #include "schema/record.hpp"
-#include "tests/simulation/cluster_node.hpp"
+#include "tests/simulation/cluster/cluster_node.hpp"
 
 #include <algorithm>
 

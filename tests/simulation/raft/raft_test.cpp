@@ -1,4 +1,4 @@
-#include "tests/simulation/raft_world.hpp"
+#include "tests/simulation/raft/raft_world.hpp"
 #include "tests/support/from_environment.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,4 +1,4 @@
-#include "tests/simulation/simulated_node.hpp"
+#include "tests/simulation/node/simulated_node.hpp"
 
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"

@@ -1,8 +1,8 @@
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/identity.hpp"
 #include "schema/record.hpp"
-#include "tests/simulation/cluster_node.hpp"
-#include "tests/simulation/cluster_world.hpp"
+#include "tests/simulation/cluster/cluster_node.hpp"
+#include "tests/simulation/cluster/cluster_world.hpp"
 #include "tests/simulation/contacts_agree.hpp"
 #include "tests/support/read_row.hpp"
 

@@ -1,5 +1,5 @@
 #include "tests/simulation/growth.hpp"
-#include "tests/simulation/node_life.hpp"
+#include "tests/simulation/node/node_life.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,4 +1,4 @@
-#include "tests/simulation/raft_world.hpp"
+#include "tests/simulation/raft/raft_world.hpp"
 #include "tests/support/own_process.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,8 +1,8 @@
 #include "persistence/raft/rows.hpp"
 #include "schema/record.hpp"
 #include "schema/rows/effect_codec.hpp"
-#include "tests/simulation/raft_words.hpp"
-#include "tests/simulation/raft_world.hpp"
+#include "tests/simulation/raft/raft_words.hpp"
+#include "tests/simulation/raft/raft_world.hpp"
 
 #include <algorithm>
 

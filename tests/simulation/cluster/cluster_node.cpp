@@ -1,4 +1,4 @@
-#include "tests/simulation/cluster_node.hpp"
+#include "tests/simulation/cluster/cluster_node.hpp"
 
 #include "actors/core/cluster/admission.hpp"
 #include "persistence/query.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "tests/simulation/device.hpp"
-#include "tests/simulation/simulated_node.hpp"
+#include "tests/simulation/node/simulated_node.hpp"
 
 #include <functional>
 #include <memory>

@@ -1,4 +1,4 @@
-#include "tests/simulation/node_life.hpp"
+#include "tests/simulation/node/node_life.hpp"
 #include "tests/simulation/snoop.hpp"
 #include "tests/simulation/trouble.hpp"
 

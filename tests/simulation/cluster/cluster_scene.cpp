@@ -1,5 +1,5 @@
-#include "tests/simulation/cluster_node.hpp"
-#include "tests/simulation/cluster_world.hpp"
+#include "tests/simulation/cluster/cluster_node.hpp"
+#include "tests/simulation/cluster/cluster_world.hpp"
 
 // The cluster as its operator has it.
 

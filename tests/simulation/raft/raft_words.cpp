@@ -1,4 +1,4 @@
-#include "tests/simulation/raft_words.hpp"
+#include "tests/simulation/raft/raft_words.hpp"
 
 #include <sstream>
 

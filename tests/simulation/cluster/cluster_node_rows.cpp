@@ -1,7 +1,7 @@
 #include "persistence/query.hpp"
 #include "persistence/raft/rows.hpp"
 #include "schema/record.hpp"
-#include "tests/simulation/cluster_node.hpp"
+#include "tests/simulation/cluster/cluster_node.hpp"
 #include "tests/support/read_row.hpp"
 
 // What actors/cluster/replica.cpp and actors/storage do: replicas, the journal, reads, and files.

@@ -1,4 +1,4 @@
-#include "tests/simulation/node_life.hpp"
+#include "tests/simulation/node/node_life.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,9 +1,9 @@
-#include "tests/simulation/cluster_world.hpp"
+#include "tests/simulation/cluster/cluster_world.hpp"
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/record.hpp"
-#include "tests/simulation/cluster_node.hpp"
+#include "tests/simulation/cluster/cluster_node.hpp"
 #include "tests/simulation/contacts_agree.hpp"
 #include "tests/simulation/seed_engine.hpp"
 #include "tests/support/read_row.hpp"
