@@ -9,6 +9,7 @@ out=$PWD/build-packages
 mkdir -p "$out/source"
 find "$out" "$out/source" -mindepth 1 -maxdepth 1 ! -name source ! -name 'obj-*' -exec rm -r {} +
 git ls-files -z | tar --create --null --files-from - | tar --extract --directory "$out/source"
+mv "$out/source/packaging/debian" "$out/source"
 
 PARLEY_COMMIT=$(git rev-parse --short=8 HEAD) # The copy has no history.
 export PARLEY_COMMIT

@@ -1,4 +1,4 @@
-# Three rings: pure, actors, process; see cmake/ParleyTest.cmake. The folders
+# Three rings: pure, actors, process; see tools/cmake/ParleyTest.cmake. The folders
 # mirror the tree, so that x/y.cpp is tested by tests/x/y_test.cpp.
 
 find_package(Boost CONFIG REQUIRED COMPONENTS unit_test_framework)

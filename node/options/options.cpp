@@ -3,12 +3,12 @@
 #include "actors/core/web/network.hpp"
 #include "actors/core/web/web_rules.hpp"
 #include "actors/log.hpp"
-#include "cli/generate.hpp"
-#include "cli/numbers.hpp"
 #include "node/options/options_environment.hpp"
 #include "node/options/options_file.hpp"
 #include "node/options/options_manual.hpp"
 #include "node/options/options_safety.hpp"
+#include "tools/cli/generate.hpp"
+#include "tools/cli/numbers.hpp"
 
 #include <CLI/CLI.hpp>
 

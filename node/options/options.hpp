@@ -5,9 +5,9 @@
 #include "actors/core/inbox/people/stranger_rules.hpp"
 #include "actors/core/room/members/writing.hpp"
 #include "actors/core/session/jwt.hpp"
-#include "cli/version.hpp"
 #include "schema/ids.hpp"
 #include "schema/limits.hpp"
+#include "tools/cli/version.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,8 +1,8 @@
 #include "node/options/options_manual.hpp"
 
-#include "cli/manual.hpp"
-#include "cli/wrap.hpp"
 #include "node/options/options_environment.hpp"
+#include "tools/cli/manual.hpp"
+#include "tools/cli/wrap.hpp"
 
 #include <algorithm>
 

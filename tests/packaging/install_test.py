@@ -83,7 +83,8 @@ class InstallTest(Installed):
         for name in PROGRAMS:
             self.assertRegex(output_of(BIN / name, "--version"),
                              rf"^{name} {re.escape(version)}(\+[0-9a-f]{{8,}})?\n$")
-        self.assertIn(f"({version})", (SOURCE / "debian/changelog").read_text().splitlines()[0])
+        changelog = (SOURCE / "packaging/debian/changelog").read_text()
+        self.assertIn(f"({version})", changelog.splitlines()[0])
         images = {tag for x in (SOURCE / "packaging").rglob("*.yaml")
                   for tag in re.findall(r"image: \S+:(\S+)", x.read_text())}
         self.assertEqual(images, {version})

@@ -7,7 +7,7 @@ set -eu
 cd "$(dirname "$0")/../.."
 
 sources() {
-  find actors cli node persistence schema tests tools \( -name '*.cpp' -o -name '*.hpp' \) -print0
+  find actors node persistence schema tests tools \( -name '*.cpp' -o -name '*.hpp' \) -print0
 }
 
 if [ "${1:-}" = --fix ]; then

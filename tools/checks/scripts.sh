@@ -1,15 +1,15 @@
 #!/bin/sh
 # Runs flake8 on the Python files, mypy on those that are no tests, shellcheck on the shell scripts,
-# and tsc and ESLint on TypeScript. What they ask for is in setup.cfg, tsconfig.json and
-# web/eslint.config.js.
+# and tsc and ESLint on TypeScript. What they ask for is in tools/setup.cfg, tsconfig.json
+# and web/eslint.config.js.
 set -eu
 cd "$(dirname "$0")/../.."
 status=0
 
-flake8 || status=1
-mypy --no-error-summary packaging tools web/examples/webhooks || status=1
+flake8 --config tools/setup.cfg || status=1
+mypy --config-file tools/setup.cfg --no-error-summary packaging tools web/examples/webhooks || status=1
 web/test/check.sh || status=1
-shellcheck debian/*.config debian/*.post* || status=1
+shellcheck packaging/debian/*.config packaging/debian/*.post* || status=1
 find packaging tests tools web -name node_modules -prune -o -name '*.sh' \
   -exec shellcheck check run .ci/run tools/build tools/install-packages {} + || status=1
 [ $status = 0 ] && echo "scripts: nothing found"

@@ -1,10 +1,10 @@
 #include "tools/parley/options.hpp"
 
-#include "cli/generate.hpp"
-#include "cli/numbers.hpp"
 #include "schema/error.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "tools/cli/generate.hpp"
+#include "tools/cli/numbers.hpp"
 
 #include "tools/client/connect_options.hpp"
 #include "tools/parley/safety_words.hpp"

@@ -1,9 +1,9 @@
 #include "tools/parleyctl/options.hpp"
 
-#include "cli/completion.hpp"
-#include "cli/generate.hpp"
-#include "cli/numbers.hpp"
-#include "cli/wrap.hpp"
+#include "tools/cli/completion.hpp"
+#include "tools/cli/generate.hpp"
+#include "tools/cli/numbers.hpp"
+#include "tools/cli/wrap.hpp"
 #include "tools/parleyctl/backup_commands.hpp"
 #include "tools/parleyctl/check_web.hpp"
 #include "tools/parleyctl/commands.hpp"

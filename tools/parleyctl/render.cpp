@@ -1,6 +1,6 @@
 #include "tools/parleyctl/render.hpp"
 
-#include "cli/version.hpp"
+#include "tools/cli/version.hpp"
 #include <algorithm>
 #include <cstdio>
 #include <iterator>

@@ -1,9 +1,9 @@
 #include "tools/swarm/options.hpp"
 
-#include "cli/generate.hpp"
-#include "cli/numbers.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "tools/cli/generate.hpp"
+#include "tools/cli/numbers.hpp"
 
 #include "tools/client/connect_options.hpp"
 

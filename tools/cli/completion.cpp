@@ -1,4 +1,4 @@
-#include "cli/completion.hpp"
+#include "tools/cli/completion.hpp"
 
 // Each script follows the commands that are typed already, and offers what may come there.
 

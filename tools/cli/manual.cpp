@@ -1,6 +1,6 @@
-#include "cli/manual.hpp"
+#include "tools/cli/manual.hpp"
 
-#include "cli/version.hpp"
+#include "tools/cli/version.hpp"
 
 namespace parley::cli {
 

@@ -1,7 +1,7 @@
-#include "cli/generate.hpp"
+#include "tools/cli/generate.hpp"
 
-#include "cli/completion.hpp"
-#include "cli/version.hpp"
+#include "tools/cli/completion.hpp"
+#include "tools/cli/version.hpp"
 
 #include <iostream>
 

@@ -1,4 +1,4 @@
-#include "cli/numbers.hpp"
+#include "tools/cli/numbers.hpp"
 
 #include <cstdlib>
 #include <string>

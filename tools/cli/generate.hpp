@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cli/manual.hpp"
+#include "tools/cli/manual.hpp"
 
 #include <functional>
 #include <map>
