@@ -19,7 +19,7 @@
 //   log::warn("event=peer-lost node={}", other);
 //
 // Strings are put in quotes and escaped where they have to be, so a format never has
-// quotes around {}. docs/operations.md has a table of all events.
+// quotes around {}. docs/reference/log-events.md has all events.
 
 namespace parley::log {
 

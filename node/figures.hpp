@@ -11,7 +11,7 @@
 
 // What a node counts of itself, gathered when somebody asks. Names and units follow
 // https://prometheus.io/docs/practices/naming/ and are there to stay: dashboards look for
-// them (docs/metrics.md).
+// them (docs/reference/metrics.md).
 
 namespace parley {
 

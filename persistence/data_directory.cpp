@@ -61,7 +61,7 @@ fs::path rocksdb_directory(const fs::path& dir) {
 status damaged_directory(const fs::path& dir, const std::string& what) {
   return refuse(dir, "is damaged: " + what
                        + "; replace the node in its cluster or restore a backup"
-                         " (docs/operations.md, Damage)");
+                         " (docs/operate/trouble.md, Damage)");
 }
 
 status prepare_data_directory(const fs::path& dir) {

@@ -13,7 +13,7 @@ std::filesystem::path rocksdb_directory(const std::filesystem::path& dir);
 
 /// Makes `dir` ready to hold a store: creates it if need be, durably, and
 /// refuses one that cannot be written or that holds something else. An error's
-/// text is one line for the operator. docs/disk.md has the layout.
+/// text is one line for the operator. docs/internals/disk.md has the layout.
 status prepare_data_directory(const std::filesystem::path& dir);
 
 /// For who looks into a directory that no node uses: while it lives, none can. Leaves no

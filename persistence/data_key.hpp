@@ -23,7 +23,7 @@ status read_data_key(const std::filesystem::path& file, std::string& out);
 /// key. Without a key (empty) the directory has to be plain, and `out` stays empty.
 ///
 /// Refuses the wrong key, or none, or one for what is plain, in one line for the
-/// operator. docs/at-rest.md has the layout.
+/// operator. docs/operate/at-rest.md has the layout.
 status unlock_data_directory(const std::filesystem::path& dir, const std::string& key,
                              std::shared_ptr<const disk_cipher>& out);
 

@@ -18,7 +18,7 @@
 # Every request but ack and pong carries a request id of the client's choice other than 0 and is answered once, with the
 # same id. Pushes carry 0. Evolution follows Cap'n Proto's rules: fields and union members are only ever added; a
 # member the other side does not know is answered with `unsupported` and the connection stays open.
-# docs/wire.md explains each exchange.
+# docs/build/protocol.md explains each exchange.
 
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("parley::wire::schema");
@@ -134,7 +134,7 @@ struct Tombstone {
 }
 
 enum Role {
-  # What a member may do is a table in docs/wire.md.
+  # What a member may do is a table in docs/build/protocol.md.
   member @0;
   admin @1;
   owner @2;
@@ -543,7 +543,7 @@ struct ClientFrame {
   }
 
   struct Ticket {
-    # Who has it may read the file that a message names. docs/web.md says how it is made.
+    # Who has it may read the file that a message names. docs/build/http.md says how it is made.
     name @0 :Text;
     device @1 :UInt64;
     file @2 :Cursor;
@@ -594,7 +594,7 @@ struct ClientFrame {
     # Asks a node to show that it knows a device's token, before the client sends the token there. Answered by proof.
     name @0 :Text;
     token @1 :UInt64;
-    # Names the token, and tells nothing of it: docs/wire.md says how it is made.
+    # Names the token, and tells nothing of it: docs/build/protocol.md says how it is made.
     challenge @2 :Data;
     # Random bytes.
   }

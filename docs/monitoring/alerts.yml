@@ -1,4 +1,4 @@
-# For Prometheus: rule_files: [alerts.yml]. docs/monitoring.md says what to do about each.
+# For Prometheus: rule_files: [alerts.yml]. docs/operate/monitoring.md says what to do about each.
 groups:
   - name: parley
     rules:

@@ -57,10 +57,10 @@ status check_all_shards(const row_view& rows) {
 status check_shard_count(size_t held) {
   if (held == shard_count)
     return {};
-  return {ec::forbidden, "a backup of " + std::to_string(held) + " of the "
-                           + std::to_string(shard_count)
-                           + " shards cannot be restored; back up a node that holds all, or give it"
-                             " the others with `parleyctl cluster move` (docs/cluster.md, Backup)"};
+  return {ec::forbidden,
+          "a backup of " + std::to_string(held) + " of the " + std::to_string(shard_count)
+            + " shards cannot be restored; back up a node that holds all, or give it"
+              " the others with `parleyctl cluster move` (docs/operate/cluster.md, Backup)"};
 }
 
 status absent_files::count_in(shard_id shard, const row_view& rows, const file_store& files) {

@@ -322,7 +322,7 @@ status backup_writer::check_some() {
             + (record_.clustered ? "Try again when `parleyctl cluster status` shows none missing, "
                                    "or "
                                  : "Copy from an earlier backup, or ")
-            + "give --allow-missing-files (docs/trouble.md, Backups)"};
+            + "give --allow-missing-files (docs/operate/trouble.md, Backups)"};
 }
 
 status backup_writer::list_contents() {

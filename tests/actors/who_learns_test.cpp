@@ -3,7 +3,7 @@
 #include <fstream>
 #include <functional>
 
-// The table "Who learns what" of docs/people.md. Each row is lived twice: once Bob does it, and
+// The table "Who learns what" of docs/use/people.md. Each row is lived twice: once Bob does it, and
 // once he does not. Who receives anything else in the two lives, be it a push, an answer, an error
 // or the size of a page, has learned it.
 
@@ -132,7 +132,7 @@ std::string first_difference(const transcript& one, const transcript& other) {
 
 std::vector<std::vector<std::string>> rows_of_the_page() {
   static const std::regex cell{R"(\| ([^|]+) )"};
-  std::ifstream page{DOCS "/people.md"};
+  std::ifstream page{DOCS "/use/people.md"};
   std::string line;
   while (std::getline(page, line) && !line.starts_with("| about Bob |"))
     continue;

@@ -201,7 +201,7 @@ BOOST_AUTO_TEST_CASE(a_damaged_log_is_refused_with_its_place_and_what_to_do) {
   auto damaged = read_file(log);
   std::vector<std::string> start{"--listen", at_free_port(), "--data-dir", node.data_dir()};
   refuses(start, 1, "is damaged: Corruption: " + log.filename().string() + " at byte ");
-  refuses(start, 1, "replace the node in its cluster or restore a backup (docs/operations.md");
+  refuses(start, 1, "replace the node in its cluster or restore a backup (docs/operate/trouble.md");
   BOOST_TEST((read_file(log) == damaged));
 }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Other projects build the bots of client.hpp and docs/bots.md, in the ways that the page shows."""
+"""Other projects build the bots of client.hpp and docs/build/bots.md, in the ways that the page shows."""
 import os
 import pathlib
 import re
@@ -9,7 +9,7 @@ import unittest
 from http_node import PATIENCE, Node
 from installation import SOURCE, Installed, output_of
 
-PAGE = (SOURCE / "docs/bots.md").read_text()
+PAGE = (SOURCE / "docs/build/bots.md").read_text()
 HEADER = (SOURCE / "tools/client/client.hpp").read_text()
 GREETER = "\n".join(re.findall(r"^//   (.*)", HEADER, re.MULTILINE))
 

@@ -17,7 +17,7 @@ mmdebstrap --quiet --variant=apt --include=systemd-sysv,dbus --skip=cleanup/apt 
   --customize-hook='rm -f $1/packages/*dbgsym*; unset APT_CONFIG; chroot $1 sh -c \
     "apt-get install -qq --download-only --no-install-recommends g++ /packages/*.deb"' \
   "$suite" "$root" ${DEBIAN_MIRROR-} </dev/null
-cp docs/install.md tests/packaging/life_of_packages.sh "$root/packages"
+cp docs/operate/install.md tests/packaging/life_of_packages.sh "$root/packages"
 systemd-nspawn --quiet --boot --directory "$root" --private-network --register=no --keep-unit \
   --console=passive --link-journal=no \
   'systemd.run=/packages/life_of_packages.sh' </dev/null >"$place/boot.log" 2>&1 || tail "$place/boot.log"

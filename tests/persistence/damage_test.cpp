@@ -119,7 +119,7 @@ struct fixture {
   /// Whether the words are one line for the operator, who learns what to do.
   static bool explains(const status& done) {
     auto has = [&](const char* x) { return done.text.find(x) != std::string::npos; };
-    return has("is damaged") && has("docs/operations.md") && !has("\n");
+    return has("is damaged") && has("docs/operate/trouble.md") && !has("\n");
   }
 
   static bool names(const status& done, const fs::path& file) {

@@ -75,7 +75,7 @@ BOOST_AUTO_TEST_CASE(what_may_succeed_later_says_when) {
 }
 
 BOOST_AUTO_TEST_CASE(the_page_for_clients_shows_every_code) {
-  std::ifstream in{DOCS "/errors.md"};
+  std::ifstream in{DOCS "/reference/errors.md"};
   std::ostringstream page;
   page << in.rdbuf();
   for (int i = 1; i < int(ec::ec_count); ++i) {

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <sstream>
 
-// Whoever writes a client reads the limits in docs/wire.md.
+// Whoever writes a client reads the limits in docs/build/protocol.md.
 
 using namespace parley;
 
@@ -33,7 +33,7 @@ std::string a_minute(std::chrono::seconds every) {
 }
 
 std::string page() {
-  std::ifstream in{DOCS "/wire.md"};
+  std::ifstream in{DOCS "/build/protocol.md"};
   std::ostringstream text;
   text << in.rdbuf();
   return text.str();

@@ -75,7 +75,7 @@ private:
   std::chrono::microseconds next_{};
 };
 
-/// `kind` as in docs/disk.md.
+/// `kind` as in docs/internals/disk.md.
 inline key_range rows_of_kind(shard_id shard, char kind) {
   return keys::with_prefix(key{}.byte(shard.value).byte(kind));
 }

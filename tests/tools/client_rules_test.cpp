@@ -3,7 +3,7 @@
 
 #include <boost/test/unit_test.hpp>
 
-// The C++ library keeps the rules of docs/client.md, in the order of that page.
+// The C++ library keeps the rules of docs/build/clients.md, in the order of that page.
 
 using namespace parley;
 

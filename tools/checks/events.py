@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares the events that the node logs with the table in docs/operations.md.
+"""Compares the events that the node logs with the table in docs/operate/options.md.
 
 Each event stands there once, with the levels at which the code logs it; the audit log
 has a table of its own, which people keep.
@@ -10,7 +10,7 @@ import re
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-DOCS = ROOT / "docs" / "operations.md"
+DOCS = ROOT / "docs" / "operate" / "options.md"
 
 CALL = re.compile(r'log::(debug|info|warn|error)\(\s*"event=([\w-]+)')
 END = re.compile(r'end_process\(\s*"event=([\w-]+)')
@@ -39,7 +39,7 @@ def in_docs() -> dict[str, set[str]]:
 def main() -> int:
     code, docs = in_code(), in_docs()
     wrong = [f"{event}: {', '.join(sorted(code.get(event, ['nowhere'])))} in the code, "
-             f"{', '.join(sorted(docs.get(event, ['nothing'])))} in docs/operations.md"
+             f"{', '.join(sorted(docs.get(event, ['nothing'])))} in docs/operate/options.md"
              for event in sorted(code.keys() | docs.keys()) if code.get(event) != docs.get(event)]
     for line in wrong:
         print(line)

@@ -44,7 +44,7 @@
 //   }
 //
 // Each login with a password makes a device; who keeps the token of on_session
-// and gives it next time comes back as the same one, and misses nothing. See docs/bots.md.
+// and gives it next time comes back as the same one, and misses nothing. See docs/build/bots.md.
 
 namespace parley::client {
 

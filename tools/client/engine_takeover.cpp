@@ -4,7 +4,8 @@
 #include "schema/limits.hpp"
 
 // A login by password makes another device. The node does not recognise its repeats of what the
-// former one sent, so history has to show which of these messages were stored (docs/client.md).
+// former one sent, so history has to show which of these messages were stored
+// (docs/build/clients.md).
 
 namespace parley::client {
 

@@ -12,7 +12,7 @@ namespace parley::client {
 
 class engine;
 
-/// A message that this client writes in pieces while others read along (docs/assistants.md):
+/// A message that this client writes in pieces while others read along (docs/build/assistants.md):
 ///
 ///   auto answer = bot.grow(room);
 ///   answer.append("Let me ");

@@ -10,8 +10,8 @@
 
 namespace parley::client {
 
-/// Puts the pieces of growing messages together (docs/client.md). Pieces may be lost, and come
-/// again after an election; a text never has a hole.
+/// Puts the pieces of growing messages together (docs/build/clients.md). Pieces may be lost, and
+/// come again after an election; a text never has a hole.
 class growing_reader {
 public:
   /// Messages that are known at a time, with those that have just ended.

@@ -9,9 +9,9 @@
 
 namespace parley::client {
 
-/// What the writer of one growing message sends, and when (docs/client.md). One request is on its
-/// way at a time; what is appended meanwhile leaves together. Each answer says how much the room
-/// has, so after an election the text goes again from its beginning.
+/// What the writer of one growing message sends, and when (docs/build/clients.md). One request is
+/// on its way at a time; what is appended meanwhile leaves together. Each answer says how much the
+/// room has, so after an election the text goes again from its beginning.
 class growing_writer {
 public:
   /// To the user `peer` if there is one. `counter` is a random number other than 0.

@@ -81,9 +81,10 @@ int show_made(const options& how, const admin::backup_status& x, uint64_t count)
     return fail(failed,
                 x.text.empty() ? "another backup was begun since; see the node's log" : x.text);
   if (is_in_private_tmp(x))
-    return fail(failed, "the backup is not in " + x.directory
-                          + ": the node has a /tmp and /var/tmp of its own, which are deleted when"
-                            " it stops; give another directory (docs/install.md, The service)");
+    return fail(failed,
+                "the backup is not in " + x.directory
+                  + ": the node has a /tmp and /var/tmp of its own, which are deleted when"
+                    " it stops; give another directory (docs/operate/install.md, The service)");
   if (how.json)
     return print(nlohmann::json{{"number", x.number},
                                 {"directory", x.directory},

@@ -34,7 +34,7 @@ struct options {
   double timeout = 5; ///< Seconds.
 };
 
-/// Of a node that was started here, else of the one that is installed (docs/operations.md).
+/// Of a node that was started here, else of the one that is installed (docs/operate/options.md).
 std::filesystem::path key_of_node();
 
 /// Reads the command line. Ends the program after --help, and with one line

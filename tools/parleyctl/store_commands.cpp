@@ -200,7 +200,7 @@ void add_store_commands(CLI::App& to, options& out) {
     add_data_key(*command, words->data_key);
     return command;
   };
-  add("stats", "Counts what there is, by kinds of rows (docs/disk.md)", stats);
+  add("stats", "Counts what there is, by kinds of rows (docs/internals/disk.md)", stats);
   add("check", "Looks whether everything is there and fits together", check);
   add("dump", "Prints a conversation, one JSON object per line", dump)
     ->add_option("CONVERSATION", words->conversation, "Its id, or NAME,NAME of a direct chat")

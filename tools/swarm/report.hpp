@@ -25,7 +25,7 @@ struct phases {
   bool drained = false;
 };
 
-/// The result as one object; docs/swarm.md has its fields.
+/// The result as one object; docs/internals/swarm.md has its fields.
 nlohmann::json to_json(const options& how, const phases& took, const tally& counted,
                        const course& second_by_second, const checker::verdict& judged);
 

@@ -12,7 +12,7 @@
 namespace parley {
 
 struct question {
-  std::string_view about; ///< As docs/before-send.md lists them.
+  std::string_view about; ///< As docs/build/before-send.md lists them.
   wire::content what;
 };
 

@@ -37,7 +37,7 @@ struct permission_row {
   wire::room_role lowest; ///< That has it, like all above.
 };
 
-/// THE table: docs/wire.md shows it, and a test walks it.
+/// THE table: docs/build/protocol.md shows it, and a test walks it.
 inline constexpr std::array<permission_row, static_cast<size_t>(permission::count)> permissions{{
   {permission::write, "write, edit, react", wire::room_role::member},
   {permission::invite, "invite", wire::room_role::member},

@@ -94,7 +94,7 @@ consteval request_extras of_safety(parley::scopes needed = scope::none, bool pag
           .scopes = needed};
 }
 
-/// THE table of requests: docs/wire.md shows it, and a test walks it as everybody.
+/// THE table of requests: the reference shows it, and a test walks it as everybody.
 inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>> request_table{{
   row_for<wire::unknown>("none", right::anyone, by::session),
   row_for<wire::hello>("hello", right::anyone, by::session),

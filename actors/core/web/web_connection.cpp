@@ -15,7 +15,7 @@ namespace {
 constexpr std::array<std::pair<std::string_view, websocket_kind>, 2> subprotocols{
   {{"parley.capnp.1", websocket_kind::binary}, {"parley.json.1", websocket_kind::text}}};
 
-/// Of a goodbye: docs/errors.md has the numbers of errors.
+/// Of a goodbye: docs/reference/errors.md has the numbers of errors.
 constexpr uint16_t first_own_code = 4000;
 
 // RFC 6455, 7.4.1.

@@ -1,4 +1,4 @@
-// The web chat (docs/chat.md). State lives in plain classes in state/, which call redraw() when they change.
+// The web chat (docs/use/chat.md). State lives in plain classes in state/, which call redraw() when they change.
 
 import { h, render } from "preact";
 

@@ -1,4 +1,4 @@
-// The entry point parley-chat/growing: messages that others read while they are written (docs/assistants.md).
+// The entry point parley-chat/growing: messages that others read while they are written (docs/build/assistants.md).
 
 export { Growing, type GrowingText } from "./growing/reader.js";
 export { grow, type GrowOptions } from "./growing/writer.js";

@@ -83,7 +83,7 @@ suite("the package", () => node.remove().then(() => rmSync(cwd, { recursive: tru
 
   it("runs examples/assistant, which is the one in the manual", async () => {
     const source = readFileSync("examples/assistant/assistant.mjs", "utf8");
-    assert.ok(readFileSync("../docs/assistants.md", "utf8").includes(source));
+    assert.ok(readFileSync("../docs/build/assistants.md", "utf8").includes(source));
     const assistant = await User.create(node, "assistant", password);
     writeFileSync(join(cwd, "assistant.mjs"), source);
     const env = { ...process.env, PASSWORD: password };

@@ -1,4 +1,4 @@
-// Rules of docs/client.md that one real node does not provoke. The test plays the nodes.
+// Rules of docs/build/clients.md that one real node does not provoke. The test plays the nodes.
 
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";

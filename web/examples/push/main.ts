@@ -1,4 +1,4 @@
-// A push gateway for Parley. docs/push.md has the settings.
+// A push gateway for Parley. docs/build/push.md has the settings.
 //
 //   esbuild main.ts --bundle --platform=node --format=esm --outfile=push.mjs
 //   WEBHOOK_SECRET=whsec_... node push.mjs settings.json

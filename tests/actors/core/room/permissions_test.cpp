@@ -22,7 +22,7 @@ BOOST_AUTO_TEST_CASE(a_higher_role_may_what_a_lower_one_may) {
 }
 
 BOOST_AUTO_TEST_CASE(the_page_for_clients_shows_the_table) {
-  std::ifstream in{DOCS "/wire.md"};
+  std::ifstream in{DOCS "/build/protocol.md"};
   std::ostringstream page;
   page << in.rdbuf();
   for (auto& row : permissions) {
@@ -34,7 +34,7 @@ BOOST_AUTO_TEST_CASE(the_page_for_clients_shows_the_table) {
 }
 
 BOOST_AUTO_TEST_CASE(the_page_for_clients_shows_every_request) {
-  std::ifstream in{DOCS "/wire.md"};
+  std::ifstream in{DOCS "/build/protocol.md"};
   constexpr std::string_view begins[] = {"| anyone |", "| who is not logged in |",
                                          "| who is logged in |", "| who is in the conversation |",
                                          "| services |"};

@@ -380,7 +380,7 @@ export const en = {
   useHere: "Use it here",
   storeFailed: "This browser cannot store data. Keep the page open until your messages are sent.",
 
-  // Errors, by code (docs/errors.md)
+  // Errors, by code (docs/reference/errors.md)
   errorOther: "That did not work. Try again.",
   tryAgainLater: "A limit was reached. Try again {0}.",
   error_account_deleted: "Your account was deleted.",

@@ -380,7 +380,7 @@ export const zh: Texts = {
   useHere: "在这里使用",
   storeFailed: "浏览器无法保存数据，消息发出前请勿关闭页面。",
 
-  // Errors, by code (docs/errors.md)
+  // Errors, by code (docs/reference/errors.md)
   errorOther: "操作失败，请重试。",
   tryAgainLater: "已达到限制，请在{0}重试。",
   error_account_deleted: "你的账号已注销。",

@@ -248,7 +248,7 @@ export class Chat extends Emitter<Events> {
 
   // -- any request -------------------------------------------------------------------------------
 
-  /** A request of docs/wire.md, with the names of JSON. It waits up to 30 s, and is not repeated. */
+  /** A request of docs/build/protocol.md, with the names of JSON. It waits up to 30 s, and is not repeated. */
   request<T = Fields>(member: string, fields: object = {}): Promise<T> {
     return this.#tabs.request(member, fields);
   }

@@ -1,4 +1,4 @@
-// Puts the messages of one conversation in order, and finds the holes (docs/client.md, "Receiving").
+// Puts the messages of one conversation in order, and finds the holes (docs/build/clients.md, "Receiving").
 
 import { holeTimeout } from "../limits.js";
 import type { Message } from "../wire/types.js";

@@ -1,4 +1,4 @@
-// The order in which the entries of one conversation leave (docs/client.md, "Sending").
+// The order in which the entries of one conversation leave (docs/build/clients.md, "Sending").
 
 import type { Entry } from "../store/store.js";
 

@@ -1,4 +1,4 @@
-/** The codes of docs/errors.md. Later nodes may add others. */
+/** The codes of docs/reference/errors.md. Later nodes may add others. */
 type NodeCode =
   | "malformed" | "unsupported" | "too_large" | "hello_first" | "login_first" | "version" | "wrong_credentials"
   | "name_taken" | "bad_name" | "bad_password" | "bad_text" | "unknown_user" | "unknown_conversation" | "not_member"

@@ -1,4 +1,4 @@
-// The JSON of nodes (docs/web.md). Times are microseconds since 1970.
+// The JSON of nodes (docs/build/http.md). Times are microseconds since 1970.
 
 import type { Problem } from "./errors.js";
 

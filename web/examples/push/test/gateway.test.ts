@@ -64,7 +64,7 @@ class Setup {
   /** The program, with the settings of the manual but for addresses and files. Returns its log. */
   async startProgram(port: number): Promise<string[]> {
     await Promise.all([this.apns.start(), this.fcm.start()]);
-    const manual = /```json\n(.*?)```/s.exec(readFileSync("../docs/push.md", "utf8"))![1]!;
+    const manual = /```json\n(.*?)```/s.exec(readFileSync("../docs/build/push.md", "utf8"))![1]!;
     const { apns, fcm, ...rest } = JSON.parse(manual) as { apns: object; fcm: object };
     const settings = this.write("settings.json", {
       ...rest, port, devicesFile: this.devicesFile,

@@ -1,4 +1,4 @@
-// The receivers of docs/webhooks.md.
+// The receivers of docs/build/webhooks.md.
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
@@ -52,7 +52,7 @@ suite("webhook receivers", () => undefined, () => {
     it(`${file} has at most 15 lines, and is the one in the manual`, () => {
       const text = readFileSync(file, "utf8");
       assert.ok(text.trimEnd().split("\n").length <= 15);
-      assert.ok(readFileSync("../docs/webhooks.md", "utf8").includes("```" + fence + "\n" + text + "```"));
+      assert.ok(readFileSync("../docs/build/webhooks.md", "utf8").includes("```" + fence + "\n" + text + "```"));
     });
 
     it(`${file} accepts the published vector, either of two signatures, and five minutes of skew`, async () => {
