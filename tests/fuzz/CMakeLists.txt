@@ -22,7 +22,7 @@ set(peer_SOURCES ${CORE}/mail/mail.cpp ${CORE}/mail/mail_codec.cpp)
 set(message_row_SOURCES)
 set(jwt_SOURCES ${CORE}/session/jwt.cpp)
 set(jwt_LIBS PkgConfig::JWT nlohmann_json::nlohmann_json OpenSSL::Crypto)
-file(GLOB web_SOURCES
+file(GLOB_RECURSE web_SOURCES
   ${CORE}/web/*.cpp ${CORE}/net/websocket.cpp ${CORE}/webhooks/question_text.cpp
   ${CORE}/session/request_check.cpp ${CORE}/session/reserved_names.cpp
   ${CMAKE_SOURCE_DIR}/schema/json/*.cpp)

@@ -11,7 +11,7 @@ if(COMMIT)
   string(APPEND NUMBER +${COMMIT})
 endif()
 file(CONFIGURE OUTPUT ${OUT} CONTENT [[
-#include "cli/version.hpp"
+#include "tools/cli/version.hpp"
 
 const char* const parley::version = "@NUMBER@";
 ]] @ONLY)
