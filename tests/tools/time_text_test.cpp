@@ -1,4 +1,4 @@
-#include "tools/render/time_text.hpp"
+#include "tools/parley/time_text.hpp"
 
 #include <boost/test/unit_test.hpp>
 

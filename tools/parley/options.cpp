@@ -8,8 +8,8 @@
 
 #include "tools/client/connect_options.hpp"
 #include "tools/parley/safety_words.hpp"
+#include "tools/parley/time_text.hpp"
 #include "tools/render/render.hpp"
-#include "tools/render/time_text.hpp"
 #include "tools/text/suggestion.hpp"
 
 #include <CLI/CLI.hpp>

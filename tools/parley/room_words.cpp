@@ -4,7 +4,7 @@
 #include "schema/json/words.hpp"
 #include "schema/limits.hpp"
 #include "tools/parley/command.hpp"
-#include "tools/render/time_text.hpp"
+#include "tools/parley/time_text.hpp"
 #include "tools/text/printable.hpp"
 #include "tools/text/suggestion.hpp"
 

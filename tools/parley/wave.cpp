@@ -3,7 +3,7 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-#include "tools/render/time_text.hpp"
+#include "tools/parley/time_text.hpp"
 
 #include <algorithm>
 

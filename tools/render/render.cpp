@@ -1,7 +1,6 @@
 #include "tools/render/render.hpp"
 
 #include "schema/id_text.hpp"
-#include "tools/render/time_text.hpp"
 
 #include <chrono>
 #include <cstdio>
@@ -23,7 +22,7 @@ std::optional<conversation_id> parse_id(std::string_view text) {
 }
 
 std::string to_time(time_us time) {
-  auto then = static_cast<std::time_t>(time / one_second);
+  auto then = static_cast<std::time_t>(time / 1'000'000);
   auto now = std::time(nullptr);
   std::tm then_parts{};
   std::tm now_parts{};

@@ -2,8 +2,8 @@
 #include "schema/limits.hpp"
 #include "tools/parley/console/commands.hpp"
 #include "tools/parley/safety_words.hpp"
+#include "tools/parley/time_text.hpp"
 #include "tools/render/render.hpp"
-#include "tools/render/time_text.hpp"
 
 #include <algorithm>
 

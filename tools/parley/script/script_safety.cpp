@@ -2,8 +2,8 @@
 
 #include "schema/codec.hpp"
 #include "tools/parley/safety_words.hpp"
+#include "tools/parley/time_text.hpp"
 #include "tools/parley/wave.hpp"
-#include "tools/render/time_text.hpp"
 
 #include <algorithm>
 
