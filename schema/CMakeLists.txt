@@ -1,21 +1,46 @@
 # Frames, records, keys, effects, ids, limits, errors: std only, but for the
 # codecs (Cap'n Proto, LZ4) and identity.cpp (libsodium).
 
-set(CAPNPC_OUTPUT_DIR ${PROJECT_BINARY_DIR}/schema)
+set(GENERATED ${PROJECT_BINARY_DIR}/schema)
+set(SCHEMAS admin.capnp client.capnp cluster.capnp mail.capnp peer.capnp record.capnp webhook.capnp)
+file(MAKE_DIRECTORY ${GENERATED})
+
+set(CAPNPC_OUTPUT_DIR ${GENERATED})
 set(CAPNPC_SRC_PREFIX ${CMAKE_CURRENT_SOURCE_DIR})
-file(MAKE_DIRECTORY ${CAPNPC_OUTPUT_DIR})
-capnp_generate_cpp(SCHEMA_SOURCES SCHEMA_HEADERS
-  admin.capnp client.capnp cluster.capnp mail.capnp peer.capnp record.capnp webhook.capnp)
+capnp_generate_cpp(SCHEMA_SOURCES SCHEMA_HEADERS ${SCHEMAS})
+set_source_files_properties(${SCHEMA_SOURCES} PROPERTIES COMPILE_OPTIONS -w)
+
+# The code that copies fields. Everything else waits for its generator, which runs for a moment.
+add_executable(parley_generator
+  generator/json_code.cpp generator/json_schemas.cpp generator/main.cpp generator/mapping_code.cpp
+  generator/model.cpp)
+target_include_directories(parley_generator PRIVATE ${PROJECT_SOURCE_DIR})
+target_compile_features(parley_generator PRIVATE cxx_std_20)
+target_compile_options(parley_generator PRIVATE -O0 -g0)
+target_link_libraries(parley_generator PRIVATE CapnProto::capnp nlohmann_json::nlohmann_json)
+set_target_properties(parley_generator PROPERTIES
+  UNITY_BUILD_BATCH_SIZE 3 RUNTIME_OUTPUT_DIRECTORY ${GENERATED})
+list(TRANSFORM SCHEMAS REPLACE "(.*)capnp" "${GENERATED}/\\1mapping.hpp" OUTPUT_VARIABLE MAPPINGS)
+add_custom_command(OUTPUT ${MAPPINGS} ${GENERATED}/client.json.hpp ${GENERATED}/api_schemas.cpp
+  COMMAND ${CAPNP_EXECUTABLE} compile -I ${CAPNP_INCLUDE_DIRECTORY}
+          -o $<TARGET_FILE:parley_generator>:${GENERATED} ${SCHEMAS} json.capnp
+  DEPENDS parley_generator ${SCHEMAS} json.capnp
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR} COMMENT "Generating the mappings of fields" VERBATIM)
+add_custom_target(parley_generated DEPENDS ${MAPPINGS} ${SCHEMA_SOURCES})
 
 set(SOURCES
-  rows/account_record.cpp address.cpp admin/admin_reply.cpp admin/admin_request.cpp admin/admin_rights.cpp admin/admin_words.cpp text/base64.cpp client/body_digest.cpp peer/cluster_map.cpp client/client_codec.cpp client/client_encoding.cpp client/contact_codec.cpp client/conversation_codec.cpp client/device_codec.cpp rows/effect_codec.cpp error.cpp
-  peer/file_message.cpp client/growing_codec.cpp identity.cpp keys.cpp text/logfmt.cpp
-  client/message_codec.cpp rows/message_row.cpp rows/outbox_record.cpp peer/peer_frame.cpp client/presence_codec.cpp peer/raft_message.cpp rows/record.cpp client/request_name.cpp client/room_change_codec.cpp client/safety_codec.cpp rows/safety_record.cpp client/server_codec.cpp client/service_codec.cpp peer/shard_copy.cpp peer/shard_read.cpp text/text_file.cpp client/user_codec.cpp webhook.cpp admin/webhook_codec.cpp wire.cpp ${SCHEMA_SOURCES})
-set_source_files_properties(${SCHEMA_SOURCES} PROPERTIES COMPILE_OPTIONS -w)
+  address.cpp error.cpp identity.cpp keys.cpp webhook.cpp wire.cpp
+  admin/admin_rights.cpp admin/admin_words.cpp admin/codec.cpp
+  client/body_digest.cpp client/request_name.cpp client/codec.cpp
+  peer/cluster_map.cpp peer/codec.cpp peer/raft_message.cpp
+  rows/effect_codec.cpp rows/message_row.cpp rows/record.cpp
+  text/base64.cpp text/logfmt.cpp text/text_file.cpp
+  ${SCHEMA_SOURCES})
 
 # It takes apart what strangers say, so its tests run under sanitizers in every build.
 foreach(NAME parley_schema parley_schema_sanitized)
   add_library(${NAME} STATIC ${SOURCES})
+  add_dependencies(${NAME} parley_generated)
   target_include_directories(${NAME} PUBLIC ${PROJECT_SOURCE_DIR})
   target_include_directories(${NAME} PRIVATE ${PROJECT_BINARY_DIR})
   target_link_libraries(${NAME} PRIVATE CapnProto::capnp PkgConfig::SODIUM PkgConfig::LZ4)
@@ -26,8 +51,15 @@ target_link_options(parley_schema_sanitized PUBLIC ${SANITIZERS})
 
 # For people's programs, over HTTP and from the command line.
 add_library(parley_json STATIC
-  json/answer.cpp json/client_answer.cpp json/client_request.cpp json/content.cpp json/facts.cpp json/fields.cpp json/growing.cpp json/message.cpp json/people.cpp json/request.cpp json/safety.cpp json/text.cpp json/words.cpp json/parse.cpp json/times.cpp)
+  json/answer.cpp json/content.cpp json/facts.cpp json/fields.cpp json/forms.cpp json/message.cpp
+  json/parse.cpp json/request.cpp json/text.cpp json/times.cpp json/words.cpp)
+target_include_directories(parley_json PRIVATE ${PROJECT_BINARY_DIR})
 target_link_libraries(parley_json PUBLIC parley_schema nlohmann_json::nlohmann_json)
+
+# For the OpenAPI document.
+add_library(parley_api_schemas STATIC EXCLUDE_FROM_ALL ${GENERATED}/api_schemas.cpp)
+target_include_directories(parley_api_schemas PUBLIC ${PROJECT_SOURCE_DIR})
+add_dependencies(parley_api_schemas parley_generated)
 
 # For nodes, and for who listens to them.
 add_library(parley_signature STATIC webhook_signature.cpp)

@@ -17,10 +17,18 @@
 
 using Cxx = import "/capnp/c++.capnp";
 using Client = import "client.capnp";
+using Client.as;
+using Client.byHand;
+using Client.member;
+using Client.otherwise;
+using Client.rule;
+using Client.sparse;
+using Client.variant;
 $Cxx.namespace("parley::admin::schema");
+$Client.header("schema/admin.hpp");
 
-struct AdminRequest {
-  requestId @0 :UInt64;
+struct AdminRequest $variant("body") $otherwise("unknown") {
+  requestId @0 :UInt64 $member("number");
   union {
     none @1 :Void;
     hello @2 :Hello;
@@ -40,17 +48,17 @@ struct AdminRequest {
     # Who is at work, and how much.
     figures @9 :Void;
     # What the node counts and times of itself, as in /metrics.
-    follow @10 :Follow;
+    follow @10 :Follow $member("rule");
     # Remembers how messages pass through this node.
     stopFollowing @11 :Void;
     way @12 :Way;
     # Of a message that was followed, and who has it.
-    renew @13 :Renew;
+    renew @13 :Renew $member("what");
     backup @14 :Backup;
     # Make one of this node; answered at once with how it stands. Refused while another one is made.
     compact @15 :Void;
     # Merges all files of the store; answered with `facts` when it begins.
-    log @16 :Text;
+    log @16 :Text $member("level");
     # How much is logged from now on: debug, info, warn, error or off. Empty: only asks. Answered with `facts`.
     erasure @17 :Erasure;
     # Whether all that was ordered to be erased is hidden. If it is, every node that is up purges its disk, once for each
@@ -83,66 +91,66 @@ struct AdminRequest {
 }
 
 struct Command {
-  to :union {
-    none @0 :Void;
-    user @1 :Text;
-    conversation @2 :Client.Id;
-    session @3 :UInt64;
-    shard @4 :UInt8;
-    journal @5 :Void;
-    peer @6 :UInt64;
+  to :union $variant("to") {
+    none @0 :Void $member("");
+    user @1 :Text $as("std::string");
+    conversation @2 :Client.Id $as("conversation_id");
+    session @3 :UInt64 $as("session_id");
+    shard @4 :UInt8 $as("shard_id");
+    journal @5 :Void $as("the_journal");
+    peer @6 :UInt64 $as("node_id");
     # Another node.
-    userId @13 :Client.Id;
+    userId @13 :Client.Id $as("user_id");
     # For who has no device here, of whom `Workers` knows no name.
-    everyShard @17 :Void;
+    everyShard @17 :Void $as("every_shard");
   }
-  what :union {
-    look @7 :Void;
+  what :union $variant("what") {
+    look @7 :Void $as("inspect_state");
     # Everybody can be looked at; the rest is for users, conversations or sessions.
-    doze @8 :Void;
+    doze @8 :Void $as("passivate");
     # Lets go of what can be read again.
-    lock @9 :Int64;
+    lock @9 :Int64 $as("lock_account") $member("until");
     # The user is kept out until then, in microseconds since 1970; 0: not any more.
-    resetPassword @10 :Text;
+    resetPassword @10 :Text $as("reset_password") $member("password");
     # And logs all devices out.
-    kick @11 :UInt64;
+    kick @11 :UInt64 $as("disconnect_devices") $member("device");
     # This device of the user, or if it is 0 all.
-    dissolve @12 :Void;
-    addKey @14 :Key;
+    dissolve @12 :Void $as("dissolve");
+    addKey @14 :Key $as("add_key");
     # Makes an API key for this service, and the service if there is none. One of the same name is replaced.
-    removeKey @15 :Text;
-    close @16 :Void;
+    removeKey @15 :Text $as("remove_key") $member("name");
+    close @16 :Void $as("close_for_good");
     # The account.
-    eraseMessages @18 :List(UInt64);
-    eraseUser @19 :Int64;
+    eraseMessages @18 :List(UInt64) $as("erase_messages") $member("seqs");
+    eraseUser @19 :Int64 $as("erase_user") $member("since");
     # What the user wrote since then; 0: all, and the profile.
-    eraseFile @20 :Data;
+    eraseFile @20 :Data $as("erase_file") $member("hash");
     # SHA-256. To every shard, like the next two.
-    countErasures @21 :Void;
-    listCases @22 :ListCases;
-    showCase @23 :UInt64;
-    decideCase @24 :DecideCase;
-    keepCase @25 :KeepCase;
-    suspend @26 :Int64;
+    countErasures @21 :Void $as("count_erasures");
+    listCases @22 :ListCases $as("list_cases");
+    showCase @23 :UInt64 $as("show_case") $member("seq");
+    decideCase @24 :DecideCase $as("decide_case");
+    keepCase @25 :KeepCase $as("keep_case");
+    suspend @26 :Int64 $as("suspend_account") $member("until");
     # Like lock, but shortens none.
-    readCaseFile @28 :ReadCaseFile;
-    changeWebhook @29 :ChangeWebhook;
+    readCaseFile @28 :ReadCaseFile $as("read_case_file");
+    changeWebhook @29 :ChangeWebhook $as("change_webhook");
     # To every shard, like the next four; the node that is asked knows which ones it concerns.
-    copyWebhooks @30 :UInt64;
+    copyWebhooks @30 :UInt64 $as("copy_webhooks") $member("version");
     # A shard takes what shard 0 has, unless it has this version.
-    showWebhooks @31 :UInt64;
+    showWebhooks @31 :UInt64 $as("show_webhooks") $member("id");
     # One; 0: all.
-    askDispatcher @32 :AskDispatcher;
-    deadLetters @33 :DeadLetters;
-    checkKey @34 :Data;
+    askDispatcher @32 :AskDispatcher $as("ask_dispatcher");
+    deadLetters @33 :DeadLetters $as("dead_letters");
+    checkKey @34 :Data $as("check_key") $member("token");
     # To a service: the name and the scopes of the API key with this token.
-    eraseUnlisted @35 :EraseUnlisted;
+    eraseUnlisted @35 :EraseUnlisted $as("erase_unlisted");
     # Only between nodes: the first step of eraseUser, in every shard.
   }
-  reason @27 :Text;
-  # For the audit log.
-  about @36 :Subject;
+  about @36 :Subject $byHand;
   # Of countErasures.
+  reason @27 :Text $sparse;
+  # For the audit log.
 
   struct Subject {
     # Leaves out orders to erase that are about others. Nodes of 0.2.0 count all.
@@ -226,7 +234,7 @@ struct Command {
 
   struct Key {
     name @0 :Text;
-    scopes @1 :UInt16;
+    scopes @1 :UInt16 $member("allows");
   }
 }
 
@@ -252,7 +260,7 @@ struct Workers {
   }
 }
 
-struct Follow {
+struct Follow $variant("whom") $rule("zero_follows_every_message") {
   union {
     conversation @0 :Client.Id;
     user @1 :Text;
@@ -265,31 +273,31 @@ struct Follow {
 
 struct Way {
   conversation @0 :Client.Id;
-  seq @1 :UInt64;
+  seq @1 :UInt64 $member("which.seq");
   # Or if it is 0:
-  device @2 :UInt64;
-  counter @3 :UInt64;
+  device @2 :UInt64 $member("which.device");
+  counter @3 :UInt64 $member("which.counter");
   # As the sender numbered it.
 }
 
 struct Fact {
   # What somebody says of themselves. Names are there to stay; there may be more of them in time.
   name @0 :Text;
-  value :union {
+  value :union $variant("value") $otherwise("std::monostate") {
     none @1 :Void;
     text @2 :Text;
     number @3 :Int64;
     real @4 :Float64;
     yes @5 :Bool;
-    bytes @6 :UInt64;
+    bytes @6 :UInt64 $member("count");
     duration @7 :Int64;
     # In microseconds.
-    moment @8 :Int64;
+    moment @8 :Int64 $member("at");
     # In microseconds since 1970.
-    list @9 :UInt64;
+    list @9 :UInt64 $member("count");
     # The facts below are alike; of so many there are, not all may be shown.
   }
-  facts @10 :List(Fact);
+  facts @10 :List(Fact) $sparse;
 }
 
 struct Backup {
@@ -303,44 +311,44 @@ struct Backup {
   # Makes it even if the node cannot get some files of users.
 }
 
-struct Change {
+struct Change $variant("what") {
   union {
-    none @0 :Void;
-    join @1 :Node;
+    none @0 :Void $member("");
+    join @1 :Node $as("join_node");
     # Let a node in; or it listens elsewhere now; or it shall stay after all.
-    leave @2 :UInt64;
+    leave @2 :UInt64 $as("leave_node") $member("node");
     # Its replicas go to others; then it is removed and never let in again.
-    replace :group {
+    replace :group $as("replace_node") {
       node @3 :UInt64;
       by @4 :Node;
     }
-    move :group {
+    move :group $as("move_replica") {
       # Of one replica.
-      shard @5 :UInt8;
+      shard @5 :UInt8 $member("group");
       # 64: that of the cluster map.
       from @6 :UInt64;
       to @7 :UInt64;
     }
-    rebalance @8 :Void;
+    rebalance @8 :Void $as("rebalance");
     # Every replica goes where it would be if all nodes had come at once.
   }
 
   struct Node {
-    id @0 :UInt64;
-    host @1 :Text;
-    port @2 :UInt16;
+    id @0 :UInt64 $member("node");
+    host @1 :Text $member("at.host");
+    port @2 :UInt16 $member("at.port");
     zone @3 :Text;
   }
 }
 
-struct AdminReply {
-  requestId @0 :UInt64;
+struct AdminReply $variant("body") $otherwise("unknown") {
+  requestId @0 :UInt64 $member("number");
   union {
     none @1 :Void;
     welcome @2 :Welcome;
     status @3 :Status;
     draining @4 :Draining;
-    error @5 :Client.Error;
+    error @5 :Client.Error $byHand;
     cluster @6 :Cluster;
     facts @7 :List(Fact);
     backup @8 :BackupStatus;
@@ -359,7 +367,7 @@ struct AdminReply {
   }
 
   struct BackupStatus {
-    state @0 :State;
+    state @0 :State $member("is");
     count @1 :UInt64;
     # Of those that were begun since the node was started.
     directory @2 :Text;
@@ -417,7 +425,7 @@ struct AdminReply {
       voters @3 :List(UInt64);
       others @4 :List(UInt64);
       # Nodes that do: with a vote, and on their way in or out.
-      files @5 :List(Files);
+      files @5 :List(Files) $sparse;
       # Replicas that lack files, or have not yet compared their files with their rows.
     }
 
@@ -459,7 +467,7 @@ struct AdminReply {
     # Sorted files; logs come on top.
     memtableBytes @3 :UInt64;
     # Rows in memory.
-    refusal @4 :Text;
+    refusal @4 :Text $sparse;
     # Why writes are refused; empty: they are not.
   }
 

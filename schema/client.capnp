@@ -18,12 +18,15 @@
 # Every request but ack and pong carries a request id of the client's choice other than 0 and is answered once, with the
 # same id. Pushes carry 0. Evolution follows Cap'n Proto's rules: fields and union members are only ever added; a
 # member the other side does not know is answered with `unsupported` and the connection stays open.
-# docs/build/protocol.md explains each exchange.
+# docs/build/protocol.md explains each exchange. Times are microseconds since 1970, by the server's clock.
+#
+# Clients can ignore the annotations, which stand at the end. Comments become the descriptions of the OpenAPI document.
 
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("parley::wire::schema");
+$header("schema/wire.hpp");
 
-struct Id {
+struct Id $byHand {
   # 128 bits: a user (BLAKE2b of the normalized name) or a conversation.
   high @0 :UInt64;
   low @1 :UInt64;
@@ -32,10 +35,11 @@ struct Id {
 struct Cursor {
   # A place in a conversation.
   conversation @0 :Id;
-  seq @1 :UInt64;
+  seq @1 :UInt64 $required;
+  # The number of a message.
 }
 
-struct Content {
+struct Content $byHand $shape("Content") {
   # What a person or a bot wrote. The engine stores it and never looks into `custom`.
   union {
     text @0 :Text;
@@ -44,190 +48,202 @@ struct Content {
     location @3 :Location;
     composed @4 :Composed;
   }
-  interrupted @5 :Bool;
-  # Of a text that grew and was not finished. Only the node sets it.
+  interrupted @5 :Bool $json("");
+  # The text grew and was not finished. Only the node sets it.
 
-  struct Custom {
+  struct Custom $json("") {
     kind @0 :Text;
     body @1 :Data;
   }
 
-  struct File {
-    # A reference to what the sender put (putFile) or keeps (keepFile).
-    name @0 :Text;
+  struct File $json("File") $shape("PictureSize") {
+    # Refers to a file that the sender has uploaded or keeps.
+    name @0 :Text $required;
     type @1 :Text;
     # As in MIME: image/png. May be empty.
-    size @2 :UInt64;
-    hash @3 :Data;
-    # SHA-256 of the bytes.
-    width @4 :UInt32;
-    height @5 :UInt32;
+    size @2 :UInt64 $required;
+    # In bytes.
+    hash @3 :Data $json("sha256");
+    # The SHA-256 of the bytes.
+    width @4 :UInt32 $json("");
+    height @5 :UInt32 $json("");
     # Of a picture or film, in pixels, so that clients can leave room for it; 0: not known.
-    preview @6 :Data;
+    preview @6 :Data $sparse $optional;
     # A tiny picture to show until the file is loaded.
   }
 
-  struct Location {
-    latitude @0 :Float64;
-    longitude @1 :Float64;
-    # Degrees north and east.
+  struct Location $json("Location") {
+    # A place on Earth.
+    latitude @0 :Float64 $required;
+    # Degrees north.
+    longitude @1 :Float64 $required;
+    # Degrees east.
     label @2 :Text;
   }
 
-  struct Composed {
+  struct Composed $json("") {
     # Any of the above, with what stands around it: plain content stays small.
-    content @0 :Content;
+    content @0 :Content $member("");
     # Not composed itself.
     replyTo @1 :UInt64;
-    # Seq of the message in this conversation that this one answers; 0: none.
-    mentions @2 :List(Text);
-    # Names of members that are to notice.
-    forwarded @3 :Text;
-    # Name of who wrote it; empty: nobody is named. The node drops any name but that of the sender.
+    # The seq of the message in this conversation that this one answers; 0: none.
+    mentions @2 :List(Text) $sparse;
+    # The names of the members who are mentioned.
+    forwarded @3 :Text $sparse;
+    # The sender's own name marks a forwarded message. The node drops any other name.
   }
 }
 
-struct Revision {
+struct Revision $tag("kind") $json("") {
   # A change of an earlier message, numbered like a message so that all members see it in the same place.
   target @0 :UInt64;
-  # Seq of the message.
+  # The seq of the message.
   union {
-    edit @1 :Content;
-    # This is what it says from now on.
+    edit @1 :Content $member("content");
+    # The content of the message from now on.
     recall @2 :Void;
-    # It was never said: what it said is gone everywhere but where it was received.
-    react @3 :Text;
-    unreact @4 :Text;
+    # Removes the content everywhere but where it was received.
+    react @3 :Text $member("reaction");
+    unreact @4 :Text $member("reaction");
   }
   count @5 :UInt32;
   # In records: how many members react in this way now.
   message @6 :UInt64;
-  # In records of the recall of a reaction: seq of the message that has lost it.
+  # In records of the recall of a reaction: the seq of the message that has lost it.
 }
 
-struct Reaction {
+struct Reaction $json("") {
   what @0 :Text;
   count @1 :UInt32;
   record @2 :UInt64;
-  # Seq of the latest of these reactions, by which an admin recalls it; 0: not known.
+  # The seq of the latest of these reactions, by which an admin recalls it; 0: not known.
 }
 
-struct Revised {
-  # What a message that was changed has become; in history, in the place of its content.
+struct Revised $json("") {
+  # A message that was changed, as it is now. History shows it in the place of the first content.
   content @0 :Content;
   edited @1 :UInt64;
-  # Seq of the last edit; 0: only reactions came.
+  # The seq of the last edit; 0: there are only reactions.
   reactions @2 :List(Reaction);
 }
 
 struct Tombstone {
-  # A message that is no more, in its place. It counts as it did.
+  # Stands in the place of a message that is gone. It counts as the message did.
   why @0 :Why;
-  by @1 :UInt64;
-  # Seq of the recall.
+  by @1 :UInt64 $json("");
+  # The seq of the recall.
 
   enum Why {
+    # Why a message is gone.
     recalled @0;
     hidden @1;
-    # For the user who asks; others see it.
+    # The user has hidden it. Others see it.
   }
 }
 
 enum Role {
-  # What a member may do is a table in docs/build/protocol.md.
+  # The rank of a member in a room. docs/build/protocol.md has a table of what each may do.
   member @0;
   admin @1;
   owner @2;
 }
 
 struct Retention {
-  # How long messages are kept: what is over by either is deleted. 0: for ever.
+  # How long messages are kept. A message that is beyond either limit is deleted.
   seconds @0 :UInt64;
+  # The greatest age; 0: no limit.
   messages @1 :UInt64;
-  # The last so many of the conversation; events and changes do not count.
+  # How many of the last messages stay, without events and changes; 0: no limit.
 }
 
 enum Access {
-  # How one enters a room.
+  # How users enter a room.
   closed @0;
-  # Invited only.
+  # By invitation only.
   open @1;
-  # By oneself.
+  # By themselves.
   byRequest @2;
-  # By asking, until an admin approves.
+  # They ask, and an admin approves.
 }
 
-struct Event {
+struct Event $shape("EventValues") {
   # A change of a room, numbered like a message so that all members see it in the same place.
-  kind @0 :Kind;
+  kind @0 :Kind $json("event_kind");
   members @1 :List(Text);
-  # Names of those it happened to.
-  text @2 :Text;
-  # Of renamed and announced; the reason of banned.
-  until @3 :Int64;
-  # In microseconds since 1970. Of muted; 0: may write again. Of banned; 0: for ever. Of offered and linkMade.
-  role @4 :Role;
-  # Of appointed and invitersChanged.
-  access @5 :Access;
-  # Of accessChanged.
-  keep @6 :Retention;
-  # Of keepChanged.
-  seconds @7 :UInt32;
-  # Of slowChanged and newcomersChanged; of banned, how far back what they wrote was recalled.
+  # The names of the users whom it concerns.
+  text @2 :Text $sparse $optional;
+  # The new title or announcement, or the reason of a ban.
+  until @3 :Int64 $optional;
+  # The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link.
+  role @4 :Role $json("");
+  # Of `appointed` and `invitersChanged`.
+  access @5 :Access $json("");
+  # Of `accessChanged`.
+  keep @6 :Retention $sparse $json("");
+  # Of `keepChanged`.
+  seconds @7 :UInt32 $optional;
+  # The new value of `slowChanged` and `newcomersChanged`. Of `banned`: how far back messages were recalled.
 
   enum Kind {
+    # What happened in a room.
     created @0;
     added @1;
     joined @2;
     left @3;
     removed @4;
     banned @5;
+    # Only in the log of a room.
     unbanned @6;
+    # Only in the log of a room.
     asked @7;
-    # Would like to be let in.
+    # A user asks to be let in. Only in the log of a room.
     refused @8;
-    # Asked and will not be.
+    # A user who asked is not let in. Only in the log of a room.
     appointed @9;
-    # Has another role.
+    # A member has another role.
     muted @10;
+    # Only in the log of a room.
     quieted @11;
-    # Only admins may write ...
+    # Only admins may write.
     unquieted @12;
-    # ... and everybody again.
+    # Everybody may write again.
     renamed @13;
     announced @14;
     accessChanged @15;
     dissolved @16;
     # The last event of a room.
     keepChanged @17;
-    # How long messages are kept.
+    # Messages are kept for another time.
     offered @18;
-    # May claim the room. Without members: nobody may any more.
+    # A member may claim the room. Without members: the offer is withdrawn.
     invitersChanged @19;
     slowChanged @20;
     newcomersChanged @21;
     invited @22;
-    # This one and those that follow stand only in the log of a room, as do banned to refused, and muted.
+    # Only in the log of a room.
     recalled @23;
-    # An admin recalled what the member wrote.
+    # An admin recalled what the member wrote. Only in the log of a room.
     linkMade @24;
+    # Only in the log of a room.
     linkRevoked @25;
+    # Only in the log of a room.
   }
 }
 
-struct Message {
+struct Message $variant("body") $otherwise("unknown") $shape("MessageBody") {
   # Stored once and pushed as the bytes that were stored: a record is a whole ServerFrame.
   conversation @0 :Id;
   seq @1 :UInt64;
   # 1, 2, 3 ... without a gap in each conversation.
   ordinal @2 :UInt64;
-  # Number of countable messages up to this one; unread = ordinal(head) - ordinal(read cursor).
+  # The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
   time @3 :Int64;
-  # Microseconds since 1970, by the server's clock.
-  sender @4 :Id;
-  senderName @5 :Text;
-  device @6 :UInt64;
-  counter @7 :UInt64;
+  # When it was stored.
+  sender @4 :Id $json("sender_id");
+  senderName @5 :Text $json("sender");
+  # The name of the sender.
+  device @6 :UInt64 $json("");
+  counter @7 :UInt64 $json("");
   # The client message id is (device, counter).
   union {
     content @8 :Content;
@@ -239,78 +255,142 @@ struct Message {
 }
 
 enum ErrorCode {
-  # DO NOT RENUMBER.
+  # Why a request was refused or a connection was closed. DO NOT RENUMBER.
   none @0;
+  # There is no error.
   malformed @1;
+  # The request does not decode within the limits, or a field has an invalid value.
   unsupported @2;
+  # This node does not support the request.
   tooLarge @3;
+  # A frame, a text, a list or a file is over its limit.
   helloFirst @4;
+  # The first frame of a connection must be a `hello`.
   loginFirst @5;
+  # The request needs a login.
   version @6;
+  # The client uses another version of the protocol.
   wrongCredentials @7;
+  # The user does not exist, the password is wrong, or the token is not valid.
   nameTaken @8;
+  # Another account has this name, or the name is reserved.
   badName @9;
+  # The name is empty, is longer than `name_bytes`, or has a character that is not allowed.
   badPassword @10;
+  # The password is shorter than `password_bytes_min` or longer than `password_bytes_max`.
   badText @11;
+  # The text is empty or is not UTF-8.
   unknownUser @12;
+  # No account has this name.
   unknownConversation @13;
+  # The conversation does not exist.
   notMember @14;
+  # The user is not a member of the conversation. Over HTTP the code is `unknown_conversation` instead.
   forbidden @15;
+  # The user may not do this, for example because the user's role does not allow it.
   conflict @16;
+  # The device has used this client message id for another body.
   clientIdTooOld @17;
+  # The client message id is older than the results that the conversation keeps (`client_id_window`).
   outOfOrder @18;
+  # The message overtook one that the device sent before it.
   noCredit @19;
+  # The connection has too many unanswered requests (`credit_sends`, `credit_bytes`). Nothing was changed.
   overloaded @20;
+  # The node has more work than it can hold. Nothing was changed.
   retry @21;
+  # The outcome is unknown. A request that has no answer after `answer_within` gets this code from its connection.
+  # Repeating a send with the same client message id is harmless.
   storageFull @22;
+  # The disk is nearly full, and the node refuses writes. Nothing was changed.
   storageFailed @23;
+  # The disk failed, and the node must be restarted. The outcome is unknown, as after `retry`.
   badAck @24;
+  # The device acknowledged a message that was never sent to it.
   tooManyDevices @25;
+  # The user has `devices_per_user` devices and all are online, or a service has `keys_per_service` API keys.
   tooManyMembers @26;
+  # The room has too many members for this request (`members_per_room`, `renamed_members`, `readers_members`), or
+  # too many people who are asking, invited or banned (`outsiders_per_room`).
   tooManyConversations @27;
+  # A user's list of conversations is full (`conversations_per_user`).
   replaced @28;
+  # The same device logged in on another connection.
   idle @29;
+  # The client sent nothing for `dead_after`, or did not log in within `login_within`.
   unresponsive @30;
+  # The client did not acknowledge its pushes, or left more than `session_queue_bytes` unread.
   stopping @31;
+  # The node is stopping. Connect again later, or to another node.
   internal @32;
+  # The node has a defect. Its log has more.
   unknownMessage @33;
+  # The message does not exist, was recalled, or is not visible to the user.
   tooLate @34;
+  # The time in which the message may be changed is over (`edit_within`, `recall_within`).
   unchanged @35;
+  # The request would change nothing.
   tooMany @36;
+  # The message has as many edits or reactions as are kept (`edits_per_message`, `reactions_per_message`,
+  # `reactions_per_member`).
   muted @37;
+  # The user may not write in this room now: the user is muted, or the room is quiet.
   banned @38;
+  # The user is banned from the room.
   dissolved @39;
+  # The room was dissolved.
   badFile @40;
+  # The uploaded bytes do not match the hash of the file.
   unknownFile @41;
+  # The file does not exist, or the user may not read it or name it in a message.
   quotaExceeded @42;
+  # The user's files would exceed `--file-quota` or `files_per_user`.
   fileDamaged @43;
+  # The bytes on disk differ from those that were stored.
   blocked @44;
+  # The user has blocked the other user.
   notContact @45;
+  # Only contacts may do this.
   noRequest @46;
+  # There is no such contact request, or it is no longer open. For operators: the case, key or webhook does not exist.
   tooManyContacts @47;
+  # One of the two users has a full list of contacts, or the user has blocked as many (`contacts_per_user`).
   tooManyRequests @48;
+  # The user has `contact_requests` open contact requests, or the room has `links_per_room` links.
   tooManyPins @49;
+  # The user has pinned `pins_per_user` conversations.
   tokenExpired @50;
+  # The device was not used for `--token-days`. A login with the password makes a new token.
   revoked @51;
+  # The device was logged out: by itself, by another device or by an operator, or because the account was closed.
   kindOnline @52;
+  # Another device of this kind is online, and `--second-login` allows only one.
   displaced @53;
+  # Another device of this kind logged in, and `--second-login` allows only one.
   tooManyAttempts @54;
+  # There were too many wrong passwords for the account or from the address, or too many new accounts from the address.
   tooFast @55;
+  # The user did this too often, or too soon. Nothing was changed.
   tooManyConnections @56;
+  # The client's address has as many connections as `--connections-per-address` allows.
   locked @57;
+  # An operator has locked the account, so nobody can log in to it.
   kicked @58;
+  # An operator ended the connection. The device may connect again.
   refused @59;
+  # The before-send hook does not allow it.
 }
 
-struct Profile {
+struct Profile $json("ShownAs") {
   # How a user wants to be shown.
   displayName @0 :Text;
+  # The name that people see; may be empty.
   avatar @1 :Text;
-  # Where a picture is. `file:` and a SHA-256 in hexadecimal digits names a file of the user (getAvatar).
+  # Where the user's picture is. file:SHA256 names a file that the user has uploaded.
 }
 
 enum DeviceKind {
-  # What a device is. How many of a kind may be online is the deployment's choice.
+  # What a device is. The deployment decides how many of a kind may be online.
   other @0;
   mobile @1;
   desktop @2;
@@ -319,7 +399,7 @@ enum DeviceKind {
 }
 
 enum Visibility {
-  # Who may see how a user is.
+  # Who may see a user's presence.
   contacts @0;
   everyone @1;
   nobody @2;
@@ -333,7 +413,7 @@ enum Audience {
 }
 
 enum Reason {
-  # Of a report.
+  # Why something is reported.
   spam @0;
   abuse @1;
   threat @2;
@@ -343,207 +423,263 @@ enum Reason {
   other @6;
 }
 
-struct Error {
-  code @0 :ErrorCode;
+struct Error $rule("map_unknown_code") $shape("RetryAdvice") {
+  # A refusal.
+  code @0 :ErrorCode $form("error_code");
   text @1 :Text;
+  # The cause, for people.
   retryable @2 :Bool;
   # Whether the same request, with the same client message id, may succeed later.
-  retryAfterMs @3 :UInt32;
-  elsewhere @4 :List(Text);
-  # Only in closing: where other nodes listen for clients, HOST:PORT, best first. Go there at once.
+  retryAfterMs @3 :UInt32 $json("");
+  elsewhere @4 :List(Text) $member("") $json("");
+  # Only in `closing`: where other nodes listen for clients, HOST:PORT, best first. Go there at once.
 }
 
-struct ClientFrame {
-  requestId @0 :UInt64;
+struct ClientFrame $variant("body") $otherwise("unknown") {
+  # What a client sends: a request id and exactly one request.
+  requestId @0 :UInt64 $member("request") $json("id");
+  # Any number but 0, which the answer repeats. `ack` and `pong` need none.
   union {
-    none @1 :Void;
-    hello @2 :Hello;
-    register @3 :Register;
-    login @4 :Login;
-    logout @5 :Void;
-    changePassword @6 :ChangePassword;
-    importAccount @7 :ImportAccount;
-    send @8 :Send;
+    none @1 :Void $json("");
+    hello @2 :Hello $answer("welcome");
+    # Begins the connection.
+    register @3 :Register $answer("done");
+    # Creates an account.
+    login @4 :Login $shape("Resume") $answer("session");
+    # Logs a device in, or creates a new one.
+    logout @5 :Void $answer("done");
+    # Removes this device. Then the connection ends.
+    changePassword @6 :ChangePassword $answer("done");
+    # Changes the password, and logs all other devices out.
+    importAccount @7 :ImportAccount $answer("session");
+    # Creates an account without a password, and a token for it.
+    send @8 :Send $answer("sent");
+    # Sends a message.
     ack @9 :Ack;
-    read @10 :Cursor;
-    conversations @11 :ConversationsRequest;
-    history @12 :HistoryRequest;
-    createRoom @13 :CreateRoom;
-    invite @14 :MemberChange;
-    kick @15 :MemberChange;
-    join @16 :Id;
-    leave @17 :Id;
-    members @18 :MembersRequest;
-    ping @19 :Void;
+    # Acknowledges pushed messages.
+    read @10 :Cursor $member("to") $answer("conversation");
+    # Marks all messages up to this one as read.
+    conversations @11 :ConversationsRequest $answer("conversations");
+    # Lists the user's conversations.
+    history @12 :HistoryRequest $answer("history");
+    # Reads messages by number or time, oldest first.
+    createRoom @13 :CreateRoom $answer("change");
+    # Creates a room.
+    invite @14 :MemberChange $answer("change");
+    # Adds members to a room, or invites those who do not let the user add them.
+    kick @15 :MemberChange $answer("change");
+    # Removes members from a room.
+    join @16 :Id $member("room") $answer("change");
+    # Enters a room, accepts an invitation, or asks to be let in.
+    leave @17 :Id $member("room") $answer("change");
+    # Leaves a room, or declines an invitation.
+    members @18 :MembersRequest $answer("members");
+    # Lists the members of a room, and shows its settings.
+    ping @19 :Void $answer("pong");
+    # Asks for a sign of life.
     pong @20 :Void;
-    revise @21 :Revise;
-    versions @22 :Cursor;
-    # What the message said before it was edited; answered by versions.
-    hide @23 :Hide;
-    typing @24 :Id;
-    # The user is writing in this conversation. Answered by done, stored nowhere, and lost under pressure.
-    changeRoom @25 :ChangeRoom;
-    changeMembers @26 :ChangeMembers;
-    putFile @27 :PutFile;
-    getFile @28 :GetFile;
-    keepFile @29 :Cursor;
-    # Makes a file that a message names one's own as if one had put it, so that one may name it elsewhere. Answered by
-    # fileState.
-    changeContact @30 :ChangeContact;
-    contacts @31 :ContactsRequest;
-    setPresence @32 :SetPresence;
-    askPresence @33 :PresenceRequest;
-    changeConversation @34 :ChangeConversation;
-    readers @35 :ReadersRequest;
-    devices @36 :Void;
-    # The user's devices. Answered by devices.
-    revoke @37 :Revoke;
-    setProfile @38 :Profile;
-    # How the user wants to be shown from now on. Answered by done.
-    profile @39 :Text;
-    # How somebody, named, wants to be shown; empty: oneself. Answered by profile.
-    onlineTimes @40 :OnlineTimesRequest;
-    search @41 :SearchRequest;
-    broadcast @42 :Broadcast;
-    notices @43 :NoticesRequest;
-    confirmNotices @44 :ConfirmNotices;
-    prove @45 :Prove;
-    quietLogin @46 :Login;
-    # For requests only, over any number of connections at a time: the device is not shown online and gets no pushes.
-    # Answered by session. Another one may follow; from then on requests are those of that user. What is sent then is
-    # named by its counter: any number, which need not rise and holds for a day at least.
-    ticketLogin @47 :Ticket;
+    # Answers the node's `ping`.
+    revise @21 :Revise $answer("sent");
+    # Edits or recalls a message, or reacts to it.
+    versions @22 :Cursor $answer("versions");
+    # Shows what a message said before it was edited.
+    hide @23 :Hide $answer("done");
+    # Hides messages from this user, on all devices.
+    typing @24 :Id $member("conversation") $answer("done");
+    # Shows others that the user is writing. It is stored nowhere, and dropped under load.
+    changeRoom @25 :ChangeRoom $answer("change");
+    # Changes exactly one setting of a room. An event tells the members.
+    changeMembers @26 :ChangeMembers $answer("change");
+    # Bans, unbans, appoints, mutes, lets in or refuses users. It does exactly one of these.
+    putFile @27 :PutFile $answer("fileState");
+    # Uploads a piece of a file.
+    getFile @28 :GetFile $answer("filePiece");
+    # Downloads a piece of the file of a message or an edit that the user can see.
+    keepFile @29 :Cursor $answer("fileState");
+    # Makes the file of a message the user's own, so that the user may send it elsewhere.
+    changeContact @30 :ChangeContact $answer("change");
+    # Asks for a contact, accepts, removes or blocks one.
+    contacts @31 :ContactsRequest $answer("contacts");
+    # Lists contacts, contact requests or blocked users, ordered by id.
+    setPresence @32 :SetPresence $answer("done");
+    # Sets either the state of this device, or who may see the user's presence.
+    askPresence @33 :PresenceRequest $answer("presences");
+    # Asks for the presence of users, and watches it.
+    changeConversation @34 :ChangeConversation $answer("conversation");
+    # Pins, mutes or hides a conversation. It does exactly one of these, and the user's other devices are told.
+    readers @35 :ReadersRequest $answer("readers");
+    # Lists who has read a message, ordered by id.
+    devices @36 :Void $answer("devices");
+    # Lists the user's devices.
+    revoke @37 :Revoke $answer("done");
+    # Logs devices out for good: their tokens end, and their connections are closed.
+    setProfile @38 :Profile $member("shown") $answer("done");
+    # Sets the user's display name and picture.
+    profile @39 :Text $member("name") $form("name") $answer("profile");
+    # Reads the profile of the named user, or without a name the user's own.
+    onlineTimes @40 :OnlineTimesRequest $answer("onlineTimes");
+    # Shows when a user was online.
+    search @41 :SearchRequest $answer("found");
+    # Finds the messages of a conversation that have all of the words, newest first.
+    broadcast @42 :Broadcast $answer("sent");
+    # Writes to everybody who has an account, each in the direct chat with the service.
+    notices @43 :NoticesRequest $answer("notices");
+    # Lists who was away when something was written for them, oldest first. A notice comes again until it is confirmed.
+    confirmNotices @44 :ConfirmNotices $answer("done");
+    # Confirms notices.
+    prove @45 :Prove $answer("proof");
+    # Asks the node to show that it knows a device's token, before the client sends the token there.
+    quietLogin @46 :Login $answer("session");
+    # Logs in for requests only, over any number of connections: the device is not shown online and gets no pushes.
+    # Another one may follow; from then on requests are those of that user. What is sent then is named by its
+    # `counter`: any number, which need not rise and holds for a day at least.
+    ticketLogin @47 :Ticket $json("") $answer("session");
     # The same, to read one file.
-    actFor @48 :Text;
-    # For API keys, after a quietLogin: what follows is asked by this user. Answered by session.
-    accounts @49 :Page;
-    rooms @50 :Page;
-    # For service accounts: all of them, ordered by id.
-    closeAccount @51 :Text;
-    # Nobody logs in any more, and the user leaves all rooms. Empty: one's own. Answered by done.
-    getAvatar @52 :GetAvatar;
-    setPrivacy @53 :SetPrivacy;
-    privacy @54 :Void;
-    # Answered by privacy.
-    expel @55 :Expel;
-    enter @56 :Enter;
-    links @57 :LinksRequest;
-    roomLog @58 :RoomLogRequest;
-    invitations @59 :Page;
-    # To rooms, ordered by their ids. Answered by invitations. join accepts one, leave declines it.
-    report @60 :Report;
-    reports @61 :Void;
-    # Those that the user made. Answered by reports.
-    grow @62 :Grow;
-    growing @63 :GrowingRequest;
+    actFor @48 :Text $member("name") $form("name") $answer("session");
+    # For API keys, after a `quietLogin`: the requests that follow are those of the named user.
+    accounts @49 :Page $answer("accounts");
+    # Lists all accounts, ordered by id.
+    rooms @50 :Page $answer("rooms");
+    # Lists all rooms, ordered by id.
+    closeAccount @51 :Text $member("name") $form("name") $answer("done");
+    # Closes the named account, or without a name the user's own. Nobody logs in any more, and the user leaves all
+    # rooms.
+    getAvatar @52 :GetAvatar $answer("filePiece");
+    # Downloads a piece of the file that a user's profile names.
+    setPrivacy @53 :SetPrivacy $answer("privacy");
+    # Changes exactly one of the user's privacy settings.
+    privacy @54 :Void $answer("privacy");
+    # Shows the user's privacy settings.
+    expel @55 :Expel $answer("change");
+    # Bans users for a time and with a reason, and recalls what they wrote. They need not be members.
+    enter @56 :Enter $answer("change invitation");
+    # Joins a room by a link.
+    links @57 :LinksRequest $answer("links");
+    # Makes, revokes or lists links into a room. Admins see all links, and other members their own.
+    roomLog @58 :RoomLogRequest $answer("roomLog");
+    # For admins: shows what was done to people in a room, newest first.
+    invitations @59 :Page $answer("invitations");
+    # Lists the user's invitations, ordered by the ids of the rooms.
+    report @60 :Report $answer("done");
+    # Asks moderators to look at messages, a room or a user.
+    reports @61 :Void $answer("reports");
+    # Lists the reports that the user made.
+    grow @62 :Grow $answer("grown sent");
+    # Writes a text in pieces while members read along. Only the finished message is stored.
+    growing @63 :GrowingRequest $answer("piece");
+    # Asks for the text so far of a growing message, for a reader that lacks a part.
   }
 
-  struct Grow {
-    # Writes a text in pieces while members read along. The pieces are not stored; the message is, once, where it ends.
-    to :union {
+  struct Grow $shape("GrowingText") {
+    to :union $json("") {
       conversation @0 :Id;
       user @1 :Text;
       # A direct chat; the first piece makes it.
     }
-    counter @2 :UInt64;
-    # Names the message among those of the user in this conversation, for a day at least: a random number. It has
-    # nothing to do with the counters of send.
+    counter @2 :UInt64 $required $form("decimal");
+    # A random number that names the message among those of the user in this conversation, for a day at least. It has
+    # nothing to do with the counters of `send`.
     step @3 :Step;
     offset @4 :UInt32;
     # Of a piece: how many bytes of the text stand before it.
-    content @5 :Content;
+    content @5 :Content $json("");
     # A text.
 
     enum Step {
+      # What a `grow` does.
       piece @0;
-      # Whole characters; none shows that the writer is still there. Answered by grown. replyTo of the first one holds.
+      # Adds whole characters; an empty piece shows that the writer is still there. The answer is `grown`. The
+      # `replyTo` of the first piece holds.
       end @1;
-      # The whole message, which begins with all pieces. Answered by sent.
+      # Has the whole message, which begins with all pieces. The answer is `sent`.
       interrupt @2;
-      # The writer gives up, and the node stores what it has. No content. Answered by sent.
+      # Gives up, and the node stores what it has. It has no content. The answer is `sent`.
     }
   }
 
   struct GrowingRequest {
-    # The text so far of a growing message, for a reader that lacks a part. Answered by piece.
     conversation @0 :Id;
-    sender @1 :Id;
-    counter @2 :UInt64;
+    sender @1 :Id $json("sender_id");
+    counter @2 :UInt64 $required $form("decimal");
+    # As in the pieces.
   }
 
-  struct SetPrivacy {
-    # Answered by privacy. The members are those of ServerFrame.Privacy.
+  struct SetPrivacy $tag("what") {
     union {
-      write @0 :Audience;
-      add @1 :Audience;
-      mention @2 :Audience;
+      write @0 :Audience $member("who");
+      # Who may begin a direct chat.
+      add @1 :Audience $member("who");
+      # Who may add the user to rooms. Others can only invite.
+      mention @2 :Audience $member("who");
+      # Whose mentions count and notify.
       receipts @3 :Bool;
+      # Whether others see what the user read, and the user what they read.
     }
   }
 
   struct Expel {
-    # Bans, also who is not in. Answered by change.
     room @0 :Id;
-    members @1 :List(Text);
+    members @1 :List(Text) $required;
+    # Names of users.
     until @2 :Int64;
-    # In microseconds since 1970; 0: for ever.
+    # The end of the ban; 0: for ever.
     reason @3 :Text;
-    # For admins, and for who is banned.
+    # Admins and the banned user see it.
     wipe @4 :UInt32;
     # What they wrote in the last so many seconds is recalled, soon after the answer.
   }
 
   struct Enter {
-    # Joins by a link. Answered by change.
     room @0 :Id;
     code @1 :Data;
+    # The secret of the link.
     look @2 :Bool;
-    # Only asks what the link leads to. Answered by invitation.
+    # Only asks what the link leads to. The answer is `invitation`.
   }
 
-  struct LinksRequest {
-    # Answered by links: those of the room for admins, one's own for others.
+  struct LinksRequest $tag("what") $rule("limit_only_new_links") $shape("LinkChange") {
     room @0 :Id;
     union {
       list @1 :Void;
-      make @2 :Data;
+      make @2 :Data $member("code");
       # The code: 16 random bytes. The node keeps only its hash.
-      revoke @3 :UInt64;
+      revoke @3 :UInt64 $member("id");
       # The id of a link.
     }
-    seconds @4 :UInt32;
-    uses @5 :UInt32;
-    # Of make: how long it holds, and how many may come in. 0: 7 days, and 100.
+    seconds @4 :UInt32 $json("");
+    uses @5 :UInt32 $json("");
+    # Of `make`: how long it holds, and how many may come in. 0: 7 days, and 100.
   }
 
-  struct RoomLogRequest {
-    # For admins: what was done to people in a room, newest first. Answered by roomLog.
+  struct RoomLogRequest $shape("PageBefore") {
     room @0 :Id;
     before @1 :UInt64;
-    # 0: from the last entry on.
+    # Only entries with a lower number; 0: from the last entry on.
     limit @2 :UInt32;
+    # At most so many, up to 256.
   }
 
   struct Report {
-    # Asks moderators to look at messages, a room or a user. Answered by done.
-    conversation @0 :Id;
-    # None: the user is reported.
+    conversation @0 :Id $optional;
+    # Without it the user is reported.
     seqs @1 :List(UInt64);
-    # None: the conversation is reported.
-    user @2 :Text;
-    # With a live room: who wrote what the text quotes.
-    reason @3 :Reason;
+    # Up to 20 messages. Without any the conversation is reported.
+    user @2 :Text $form("name");
+    # The reported user. In a live room: who wrote what the text quotes.
+    reason @3 :Reason $required;
     text @4 :Text;
+    # A comment for the moderators.
   }
 
   struct Page {
-    after @0 :Id;
-    # As the page before said; none: from the first one on.
+    after @0 :Id $json("page") $optional $form("page");
+    # The `next` of the answer before; none: the first page.
     limit @1 :UInt32;
+    # At most so many, up to 256.
   }
 
-  struct Ticket {
-    # Who has it may read the file that a message names. docs/build/http.md says how it is made.
+  struct Ticket $json("") {
+    # Lets its holder read the file that a message names. docs/build/http.md says how it is made.
     name @0 :Text;
     device @1 :UInt64;
     file @2 :Cursor;
@@ -554,373 +690,393 @@ struct ClientFrame {
 
   struct Hello {
     version @0 :UInt32;
-    # Of this protocol: 1.
+    # The version of this protocol: 1.
     agent @1 :Text;
-    # Who is speaking, for the node's log.
-    features @2 :List(Text);
+    # The name of the client, for the node's log.
+    features @2 :List(Text) $member("") $json("");
     user @3 :Text;
-    # Who is going to log in, so that welcome can say which node is nearest; may be empty.
+    # Who is going to log in, so that `welcome` can name the nearest node; may be empty.
   }
 
   struct Register {
-    # Answered by done; then log in.
-    name @0 :Text;
-    password @1 :Text;
+    name @0 :Text $required;
+    # 1 to 64 of a-z 0-9 . _ -
+    password @1 :Text $required;
+    # 8 to 256 bytes.
   }
 
-  struct Login {
-    # Answered by session. With a password a new device is made and its token returned; with a token the device comes back.
-    name @0 :Text;
+  struct Login $rule("drop_quiet_resume") $shape("Credentials") {
+    # A password or a JSON Web Token creates a device, and the answer has its token. With that token the device comes
+    # back.
+    name @0 :Text $required;
+    # The name of the user.
     union {
       password @1 :Text;
       token @2 :Data;
       jwt @6 :Text;
-      # A JSON Web Token (RFC 7519) of whom the node trusts, with the name as its subject: like a password, and makes
-      # the account if there is none.
+      # A JSON Web Token (RFC 7519) of an issuer that the node trusts, with the name as its subject. It works like a
+      # password, and creates the account if there is none.
     }
-    resume @3 :List(Cursor);
-    # What this device already holds, where that may be more than it could acknowledge before the connection broke.
     kind @4 :DeviceKind;
-    label @5 :Text;
-    # What this device is and how its user calls it, for the list of devices. What is not said stays as it was.
-    device @7 :Text;
-    # A word of the program for this device. With a password or a JSON Web Token, the same word is the same device, with
-    # another token. Without a word a new device is made.
-    temporary @8 :Bool;
+    # For the list of devices. If it is not given, it stays as it was.
+    label @5 :Text $sparse;
+    # What the user calls this device. If it is not given, it stays as it was.
+    device @7 :Text $sparse $optional;
+    # The program's word for this device. With a password or a JSON Web Token, the same word is the same device, with
+    # another token. Without a word a new device is created.
+    temporary @8 :Bool $optional;
     # The program cannot keep a token: the device is forgotten an hour after it was used last.
+    resume @3 :List(Cursor) $sparse $json("");
+    # What this device already holds, where that may be more than it could acknowledge before the connection broke.
+    # `quietLogin` ignores it.
   }
 
   struct Prove {
-    # Asks a node to show that it knows a device's token, before the client sends the token there. Answered by proof.
-    name @0 :Text;
-    token @1 :UInt64;
-    # Names the token, and tells nothing of it: docs/build/protocol.md says how it is made.
+    name @0 :Text $required;
+    # The name of the user.
+    token @1 :UInt64 $json("token_name") $required $form("decimal");
+    # Names the token, and tells nothing of it. docs/build/protocol.md says how it is made.
     challenge @2 :Data;
     # Random bytes.
   }
 
-  struct Revoke {
-    # Logs devices out for good: their tokens are worth nothing, their connections are closed. Answered by done.
-    devices @0 :List(UInt64);
-    others @1 :Bool;
-    # All but the one that asks, whatever devices says.
+  struct Revoke $shape("WhichDevices") {
+    devices @0 :List(UInt64) $json("");
+    others @1 :Bool $json("");
+    # All but the one that asks, whatever `devices` says.
   }
 
   struct OnlineTimesRequest {
-    # When a user was online. Answered by onlineTimes.
-    name @0 :Text;
-    # Empty: oneself. Only service accounts may ask for others.
+    name @0 :Text $form("name");
+    # Empty: the user who asks. Only service accounts may ask for others.
     since @1 :Int64;
-    until @2 :Int64;
-    # Microseconds since 1970, not included; 0: now.
+    # From this time on.
+    until @2 :Int64 $form("end_time");
+    # Up to this time, which is not included; 0: now.
   }
 
   struct ChangePassword {
-    # Answered by done. Every other device is logged out and its token revoked.
-    old @0 :Text;
-    new @1 :Text;
+    old @0 :Text $member("old_password") $required;
+    # The password until now.
+    new @1 :Text $member("new_password") $required;
+    # 8 to 256 bytes.
   }
 
   struct ImportAccount {
-    # For service accounts: makes an account without a password, answered by a session with its token. Idempotent: an
-    # account that was imported before gets a fresh token.
-    name @0 :Text;
+    # It may be repeated: an account that was imported before gets a new token.
+    name @0 :Text $form("name");
   }
 
-  struct Send {
-    # Answered by sent once the message is durable.
-    to :union {
+  struct Send $shape("Addressee") {
+    # The answer comes once the message is durable.
+    to :union $json("") {
       conversation @0 :Id;
       user @1 :Text;
       # A direct chat; the first message makes it.
     }
-    counter @2 :UInt64;
-    # Client message id: rises with each message of this device in this conversation. A repeat keeps it.
-    previous @3 :UInt64;
-    # Counter of the message sent before this one, if that one may still be on its way; else 0. A message that overtook
-    # its predecessor is refused with outOfOrder.
-    content @4 :Content;
+    counter @2 :UInt64 $form("own_counter");
+    # The client message id: rises with each message of this device in this conversation. A repeat keeps it.
+    previous @3 :UInt64 $form("decimal");
+    # The counter of the message sent before this one, if that one may still be on its way; else 0. A message that
+    # overtook its predecessor is refused with `outOfOrder`.
+    content @4 :Content $flat;
   }
 
   struct Broadcast {
-    # For service accounts: to everybody who has an account, each in the direct chat with the service. Answered by sent
-    # once that is durable; counter and previous are those of send, among the broadcasts of a device.
-    counter @0 :UInt64;
-    previous @1 :UInt64;
-    content @2 :Content;
-    # A text, a location or a custom body, without an answer or mentions.
+    # The content is a text, a location or a custom body, without a reply or mentions.
+    counter @0 :UInt64 $form("own_counter");
+    # As in `send`, among the broadcasts of a device.
+    previous @1 :UInt64 $form("decimal");
+    # As in `send`.
+    content @2 :Content $flat;
   }
 
   struct NoticesRequest {
-    # For service accounts: who was away when something was written for them, oldest first. Answered by notices, the
-    # same ones until they are confirmed.
-    shard @0 :UInt8;
-    # 0 to 63: each has a feed of its own.
+    shard @0 :UInt8 $json("feed") $form("feed");
+    # 0 to 63: each shard has a feed of its own.
     limit @1 :UInt32;
+    # At most so many, up to 256.
   }
 
   struct ConfirmNotices {
-    # These are taken care of. Answered by done.
     notices @0 :List(Place);
-    # All of one shard.
+    # All of one feed.
 
-    struct Place {
-      # What names a notice.
-      time @0 :Int64;
-      user @1 :Id;
+    struct Place $json("NoticePlace") $shape("RestOfNotice") {
+      # The fields that name a notice. In JSON a notice may come back whole.
+      time @0 :Int64 $required $form("exact_time");
+      user @1 :Id $json("user_id");
       conversation @2 :Id;
-      seq @3 :UInt64;
+      seq @3 :UInt64 $required;
     }
   }
 
-  struct Revise {
-    # Changes a message. Answered by sent once the change is durable; counter and previous are those of send, and
-    # messages and changes of a device in a conversation have one order.
+  struct Revise $shape("Change") {
+    # The answer comes once the change is durable. Messages and changes of a device in a conversation have one order.
     conversation @0 :Id;
-    counter @1 :UInt64;
-    previous @2 :UInt64;
-    what @3 :Revision;
+    counter @1 :UInt64 $form("own_counter");
+    # As in `send`.
+    previous @2 :UInt64 $form("decimal");
+    # As in `send`.
+    what @3 :Revision $json("");
   }
 
   struct Hide {
-    # These messages are shown to this user no more, on any device. Answered by done.
     conversation @0 :Id;
-    seqs @1 :List(UInt64);
+    seqs @1 :List(UInt64) $required;
+    # The numbers of the messages.
   }
 
   struct PutFile {
-    # A piece of a file, in order. Answered by fileState: how far the file has come, and whether it is stored. Without
-    # data it only asks. A file that is complete is stored on enough disks before it is answered.
-    hash @0 :Data;
-    # SHA-256 of the whole file: the name that the pieces share, in whatever connection they come.
-    size @1 :UInt64;
+    # Pieces come in order. Without data it only asks how far the file has come. A complete file is stored on enough
+    # disks before the answer.
+    hash @0 :Data $json("sha256");
+    # The SHA-256 of the whole file: the name that the pieces share, in whatever connection they come.
+    size @1 :UInt64 $required;
+    # The bytes of the whole file.
     offset @2 :UInt64;
+    # How many bytes stand before this piece.
     data @3 :Data;
-    unnamed @4 :Bool;
+    unnamed @4 :Bool $json("");
     # The hash is not known yet: any 32 bytes name the upload until then.
-    found @5 :Data;
+    found @5 :Data $sparse $json("");
     # With the last piece of such an upload: the hash.
   }
 
   struct GetAvatar {
-    # A piece of the file that a user's profile names. Answered by filePiece.
-    name @0 :Text;
-    hash @1 :Data;
+    name @0 :Text $form("name");
+    hash @1 :Data $json("sha256");
+    # As in the profile, so that pieces of two pictures never mix.
     offset @2 :UInt64;
+    # How many bytes stand before the piece.
   }
 
   struct GetFile {
-    # A piece of the file that a message or an edit names, which the user must be able to see. Answered by filePiece.
     conversation @0 :Id;
-    seq @1 :UInt64;
+    seq @1 :UInt64 $required;
     offset @2 :UInt64;
-    about @3 :Bool;
-    # Only what it is: the answer has `file` and no data.
+    # How many bytes stand before the piece.
+    about @3 :Bool $json("");
+    # Asks only what the file is: the answer has `file` and no data.
   }
 
   struct Ack {
-    # This device holds everything up to these places. Not answered.
     cursors @0 :List(Cursor);
+    # This device holds everything up to these places.
   }
 
-  struct ConversationsRequest {
-    # The user's conversations in pages.
-    after @0 :Id;
-    # The last one of the page before ...
+  struct ConversationsRequest $shape("ListPlace") {
+    after @0 :Id $json("");
+    # The last conversation of the page before.
     limit @1 :UInt32;
-    which @2 :Which;
-    active @3 :Int64;
-    pinned @4 :Bool;
-    # ... and, unless all are asked for, what that page said of it.
+    # At most so many, up to 256.
+    which @2 :Which $json("");
+    active @3 :Int64 $json("");
+    pinned @4 :Bool $json("");
+    # Both as the page before had them for `after`, unless all are asked for.
 
-    enum Which {
+    enum Which $json("ConversationList") {
+      # Which conversations are listed, and in which order.
       all @0;
       # Ordered by id.
       shown @1;
-      # As a person wants to see them: pinned ones first, then where something happened last.
+      # Pinned ones first, then by the time of the last activity.
       hidden @2;
       # In the same order.
     }
   }
 
-  struct ChangeConversation {
-    # What a conversation is to the user. Answered by conversation, which the user's other devices are pushed.
-    id @0 :Id;
+  struct ChangeConversation $tag("what") {
+    id @0 :Id $json("conversation");
     union {
-      pin @1 :Bool;
-      mute @2 :Int64;
-      # Until then, in microseconds since 1970; 0: no longer; the largest number: for ever.
-      hide @3 :Bool;
-      # Until something is written in it.
+      pin @1 :Bool $member("yes") $json("pinned");
+      # Pinned conversations stand before others.
+      mute @2 :Int64 $member("until") $json("muted_until");
+      # The end of the mute; 0 lifts it. The largest number is for ever.
+      hide @3 :Bool $member("yes") $json("hidden");
+      # A hidden conversation is shown again when something is written in it.
     }
   }
 
   struct HistoryRequest {
-    # Messages from <= seq <= to, oldest first; to = 0 means the head.
     conversation @0 :Id;
     from @1 :UInt64;
+    # The lowest seq.
     to @2 :UInt64;
+    # The highest seq; 0: the head.
     limit @3 :UInt32;
+    # At most so many, up to 256.
     back @4 :Bool;
     # The last ones of these rather than the first ones.
     since @5 :Int64;
-    until @6 :Int64;
-    # And of since <= time <= until, in microseconds since 1970; 0: whenever.
+    # Only messages from this time on.
+    until @6 :Int64 $form("end_time");
+    # Only messages up to this time; 0: no limit.
   }
 
-  struct SearchRequest {
-    # Messages of a conversation with all of these words, newest first. Answered by found.
+  struct SearchRequest $shape("PageBefore") {
     conversation @0 :Id;
-    text @1 :Text;
+    text @1 :Text $required;
+    # The words.
     before @2 :UInt64;
-    # Of an earlier place than this; 0: from the head on.
+    # Only messages with a lower seq; 0: from the head on.
     limit @3 :UInt32;
+    # At most so many.
   }
 
-  struct CreateRoom {
-    # Answered by change. The same nonce of the same device makes the same room, so it may be repeated.
-    nonce @0 :UInt64;
-    title @1 :Text;
+  struct CreateRoom $shape("Entrance") {
+    nonce @0 :UInt64 $form("own_counter");
+    # The same nonce of the same device makes the same room, so the request may be repeated.
+    title @1 :Text $required;
     members @2 :List(Text);
-    # Names of those to invite; the creator is always in.
-    open @3 :Bool;
-    # Whether anyone may join: as access = open.
-    access @4 :Access;
+    # The names of the users to add. The creator is always a member.
+    open @3 :Bool $json("");
+    # The same as `access` = open.
+    access @4 :Access $json("");
     live @5 :Bool;
-    # What is written in it is not stored: whoever is online gets it, or is told how much there was.
+    # Messages are not stored: members who are online get them, or are told how many they missed.
   }
 
-  struct ChangeRoom {
-    # Answered by change. An event says it to all.
+  struct ChangeRoom $tag("what") {
     room @0 :Id;
     union {
-      title @1 :Text;
-      announcement @2 :Text;
-      # Empty: none any more.
+      title @1 :Text $member("text");
+      announcement @2 :Text $member("text");
+      # A text that all members see. An empty one removes it.
       access @3 :Access;
       quiet @4 :Bool;
       # Only admins may write.
-      transfer @5 :Text;
+      transfer @5 :Text $member("text") $json("owner") $form("name");
       # Offers the room to this member, who may claim it for 7 days. The owner's own name takes the offer back.
       dissolve @6 :Void;
+      # Ends the room. It can be read, and nothing more.
       keep @7 :Retention;
-      # How long messages are kept, if the deployment does not let them go sooner.
+      # How long messages are kept, if the deployment does not delete them sooner.
       claim @8 :Void;
-      # Takes a room that was offered, or has no owner. Who owned it becomes an admin.
+      # Takes a room that was offered to the user, or has no owner. The former owner becomes an admin.
       inviters @9 :Role;
       # The lowest role that may invite.
-      slow @10 :UInt32;
+      slow @10 :UInt32 $member("seconds");
       # Seconds between two messages of a member.
-      newcomers @11 :UInt32;
+      newcomers @11 :UInt32 $member("seconds");
       # Seconds after joining in which a member may not write.
     }
   }
 
-  struct ChangeMembers {
-    # Answered by change. An event says it to all.
+  struct ChangeMembers $tag("what") $words("change") {
     room @0 :Id;
-    members @1 :List(Text);
+    members @1 :List(Text) $required;
+    # Names of users.
     union {
       ban @2 :Void;
-      # Also who is not in.
+      # Bans them, whether they are members or not.
       unban @3 :Void;
+      # Ends their ban.
       role @4 :Role;
-      # Not owner: see transfer.
-      mute @5 :Int64;
-      # Until then, in microseconds since 1970; 0: no longer.
+      # Member or admin. `changeRoom` offers the room to another owner.
+      mute @5 :Int64 $member("until") $json("muted_until");
+      # The end of the mute; 0 lifts it.
       approve @6 :Void;
+      # Lets in users who have asked.
       refuse @7 :Void;
-      # Who asked to be let in.
+      # Refuses users who have asked.
     }
   }
 
-  struct ChangeContact {
-    # What is between the user and somebody else. Answered by change, which names their direct chat; each one's devices
-    # are pushed what has become of it.
-    name @0 :Text;
+  struct ChangeContact $tag("what") $shape("ContactChange") {
+    # The answer names the direct chat of the two. The devices of each are pushed the new state.
+    name @0 :Text $form("name");
+    # The other user.
     union {
-      request @1 :Text;
-      # May they be contacts? With a greeting, or none. If the other one has asked, they are from now on.
+      request @1 :Text $member("text");
+      # Asks to be contacts, with a greeting or without. If the other user has asked, they are contacts from now on.
       withdraw @2 :Void;
-      # What the user asked.
+      # Takes the user's request back.
       accept @3 :Void;
       reject @4 :Void;
-      # What the other one asked.
+      # Both answer the request of the other user.
       remove @5 :Void;
       # They are contacts no more.
       block @6 :Void;
-      # Nothing of the other one reaches the user in their chat. The other one is not told.
+      # Nothing of the other user reaches the user in their chat. The other user is not told.
       unblock @7 :Void;
-      remark @8 :Text;
+      remark @8 :Text $member("text");
       # A note of the user that nobody else sees; empty: none.
     }
   }
 
   struct ContactsRequest {
-    # In pages, ordered by id.
-    after @0 :Id;
+    after @0 :Id $json("page") $optional $form("page");
+    # Where the page before ended; none: the first page.
     limit @1 :UInt32;
+    # At most so many, up to 256.
     which @2 :Which;
 
-    enum Which {
+    enum Which $json("ContactList") {
+      # Which people are listed.
       contacts @0;
       asking @1;
-      # Whom the user asked ...
+      # Those whom the user has asked.
       asked @2;
-      # ... and who asked the user.
+      # Those who have asked the user.
       blocked @3;
     }
   }
 
-  struct SetPresence {
-    # Answered by done.
+  struct SetPresence $tag("what") $words("state") {
     union {
       active @0 :Void;
-      # Somebody is at this device: what it is after its login, until it says otherwise.
+      # Somebody is at this device, as after its login.
       away @1 :Void;
       # Nobody is. A user is away when all devices that are online are.
       visibility @2 :Visibility;
-      # Who may see it from now on; durable when it is answered.
+      # It is durable when it is answered.
     }
   }
 
   struct PresenceRequest {
-    # Answered by presences.
-    names @0 :List(Text);
+    names @0 :List(Text) $required;
+    # Names of users.
     wish @1 :Wish;
 
-    enum Wish {
+    enum Wish $json("PresenceWish") {
+      # What `askPresence` does.
       ask @0;
-      # How they are.
+      # Answers with their presence.
       watch @1;
-      # That, and this connection is told when it changes.
+      # Also pushes its changes to this connection.
       unwatch @2;
-      # It is not any more. Answered without presences.
+      # Ends these pushes. The answer has no presences.
     }
   }
 
   struct ReadersRequest {
-    # Who has read a message, in pages, ordered by id.
     conversation @0 :Id;
-    seq @1 :UInt64;
-    after @2 :Id;
+    seq @1 :UInt64 $required;
+    after @2 :Id $json("page") $optional $form("page");
+    # Where the page before ended; none: the first page.
     limit @3 :UInt32;
+    # At most so many, up to 256.
   }
 
   struct MemberChange {
     room @0 :Id;
-    members @1 :List(Text);
+    members @1 :List(Text) $required;
+    # Names of users.
   }
 
   struct MembersRequest {
-    # Members in pages, ordered by id.
     room @0 :Id;
-    after @1 :Id;
+    after @1 :Id $json("page") $optional $form("page");
+    # Where the page before ended; none: the first page.
     limit @2 :UInt32;
+    # At most so many, up to 256.
     which @3 :Which;
 
-    enum Which {
+    enum Which $json("MemberList") {
+      # Which people of a room are listed.
       members @0;
+      # Ordered by id.
       asking @1;
       banned @2;
       newest @3;
@@ -930,14 +1086,19 @@ struct ClientFrame {
   }
 }
 
-struct ServerFrame {
-  requestId @0 :UInt64;
+struct ServerFrame $variant("body") $otherwise("unknown") {
+  # What a node sends: exactly one answer or push.
+  requestId @0 :UInt64 $member("request") $json("id") $optional;
+  # The id of the request that it answers. A push has none.
   union {
-    none @1 :Void;
+    none @1 :Void $json("");
     message @2 :Message;
+    # Push: a new message, event or change in a conversation. The client acknowledges it.
     sent @3 :Sent;
     done @4 :Void;
+    # The request was carried out.
     error @5 :Error;
+    # Any request may get it instead of its answer.
     welcome @6 :Welcome;
     session @7 :Session;
     conversations @8 :ConversationsPage;
@@ -945,492 +1106,576 @@ struct ServerFrame {
     change @10 :Change;
     members @11 :MembersPage;
     conversation @12 :Conversation;
-    # Push: a conversation is new in the list, was left, or was read or changed on another device. Answer to read and
-    # changeConversation.
+    # Also a push: a conversation is new in the list, was left, or was read or changed on another device.
     receipt @13 :Receipt;
-    closing @14 :Error;
-    # Push: the server is about to close this connection, and why.
+    # Push: a member has received or read more.
+    closing @14 :Error $byHand $member("why") $shape("Elsewhere");
+    # Push: the node is about to close this connection, and says why.
     ping @15 :Void;
+    # Push: the node asks for a `pong`.
     pong @16 :Void;
+    # Answers the client's `ping`.
     versions @17 :VersionsPage;
     hidden @18 :Hidden;
-    # Push: the user hid these on some device.
+    # Push: the user hid messages on some device.
     typing @19 :Typing;
     # Push: a member is writing.
     fileState @20 :FileState;
     filePiece @21 :FilePiece;
     contact @22 :Contact;
-    # Push: what is between the user and this one changed.
+    # Push: the relation between the user and another user has changed.
     contacts @23 :ContactsPage;
     presence @24 :Presence;
-    # Push: how a contact, or somebody whom this connection watches, is from now on. Who was never named is offline.
+    # Push: the presence of a contact, or of a user whom this connection watches. Users who were never named are
+    # offline.
     presences @25 :Presences;
     presenceForgotten @26 :Void;
-    # Push: the node lost what it knew of presence. Nobody is online until it says so again, this connection is not
-    # away and watches nobody until it does.
+    # Push: the node has lost its state of presence. Everybody is offline until the node says otherwise, and this
+    # connection is neither away nor watching until it asks again.
     readers @27 :ReadersPage;
-    live @28 :Message;
-    # Push: what somebody wrote in a live room. It has no seq, and is not acknowledged.
+    live @28 :Message $member("what");
+    # Push: a message in a live room. It has no seq, and is not acknowledged.
     dropped @29 :Dropped;
-    # Push: what this device was not shown of a live room.
+    # Push: this device has missed messages of a live room.
     devices @30 :Devices;
     profile @31 :UserProfile;
     onlineTimes @32 :OnlineTimes;
     found @33 :Found;
     notices @34 :NoticesPage;
-    proof @35 :Data;
+    proof @35 :Data $member("bytes");
+    # Only a node that has the hash of the token can compute these bytes.
     accounts @36 :AccountsPage;
     rooms @37 :RoomsPage;
     privacy @38 :Privacy;
     invitation @39 :Invitation;
-    # Push: the user was invited, or that is over. Answer to enter.
+    # Also a push: the user was invited, or the invitation is over.
     invitations @40 :InvitationsPage;
     links @41 :Links;
     roomLog @42 :RoomLogPage;
-    logged @43 :Message;
+    logged @43 :Message $member("what");
     # Push, to admins: a new entry in the log of a room. It is not acknowledged.
-    deviceAdded @44 :Device;
+    deviceAdded @44 :Device $member("what");
     # Push: another device of the user logged in for the first time, now or while this one was away.
     reports @45 :Reports;
-    grown @46 :UInt32;
-    # Bytes of the text that the room has: the next piece begins there.
+    grown @46 :UInt32 $member("held");
+    # How many bytes of the text the room has. The next piece begins there.
     piece @47 :Piece;
-    # Push: a message grows. It is not acknowledged. Answer to growing.
+    # Also a push: a message grows. It is not acknowledged.
   }
 
   struct Piece {
+    # A part of a growing message.
     conversation @0 :Id;
-    sender @1 :Id;
-    senderName @2 :Text;
-    counter @3 :UInt64;
+    sender @1 :Id $json("sender_id");
+    senderName @2 :Text $json("sender");
+    counter @3 :UInt64 $form("decimal");
     # The stored message has the same sender and counter.
     offset @4 :UInt32;
+    # How many bytes of UTF-8 stand before it.
     text @5 :Text;
     # Empty: the message still grows, and has `offset` bytes.
-    replyTo @6 :UInt64;
-    over @7 :Bool;
+    replyTo @6 :UInt64 $optional;
+    # The seq of the message that it answers.
+    over @7 :Bool $optional;
     # It grows no more: it was stored, or its writer may not write any more.
   }
 
   struct Privacy {
+    # The privacy settings of a user.
     write @0 :Audience;
     # Who may begin a direct chat.
     add @1 :Audience;
-    # Who may add the user to rooms; others invite.
+    # Who may add the user to rooms. Others can only invite.
     mention @2 :Audience;
+    # Whose mentions count and notify.
     receipts @3 :Bool;
     # Whether others see what the user read, and the user what they read.
   }
 
   struct Invitation {
+    # An invitation to a room, or what a link leads to.
     room @0 :Id;
     title @1 :Text;
     by @2 :Text;
+    # The name of the user who invites.
     until @3 :Int64;
-    # In microseconds since 1970; 0: it is over.
+    # When it ends; 0: it is over.
     members @4 :UInt32;
+    # How many members the room has.
   }
 
-  struct InvitationsPage {
+  struct InvitationsPage $shape("NextPage") {
+    # Some of the user's invitations.
     invitations @0 :List(Invitation);
-    more @1 :Bool;
+    more @1 :Bool $json("");
   }
 
   struct Links {
+    # The links into a room.
     room @0 :Id;
-    links @1 :List(Link);
+    links @1 :List(Link) $member("all");
 
-    struct Link {
-      id @0 :UInt64;
+    struct Link $json("Link") {
+      # Lets the holders of its code into a room, also into a closed one.
+      id @0 :UInt64 $json("link") $form("short_id");
       by @1 :Text;
+      # The name of the member who made it.
       created @2 :Int64;
       until @3 :Int64;
+      # When it ends.
       uses @4 :UInt32;
-      # That are left.
-      code @5 :Data;
-      # Only in the answer to the request that made it.
+      # How many uses are left.
+      code @5 :Data $optional;
+      # The secret. Only the answer to the request that made the link has it.
     }
   }
 
   struct RoomLogPage {
+    # Some entries of the log of a room, newest first.
     room @0 :Id;
-    records @1 :List(Data);
-    # Each a framed ServerFrame with a message that is an event. Its seq counts the entries of the log.
-    next @2 :UInt64;
-    # `before` of the next request; 0: that was all.
+    records @1 :List(Data) $json("messages") $form("message");
+    # Each is an event, whose seq counts the entries of the log. In Cap'n Proto each is a framed ServerFrame.
+    next @2 :UInt64 $optional;
+    # The `before` of the next request; none: that was all.
   }
 
   struct Reports {
-    reports @0 :List(Made);
+    # The reports that the user made.
+    reports @0 :List(Made) $member("all");
     # Oldest first.
 
-    struct Made {
+    struct Made $json("Report") {
+      # A report that the user made.
       time @0 :Int64;
-      conversation @1 :Id;
+      conversation @1 :Id $optional;
       seq @2 :UInt64;
+      # 0: no message was reported.
       user @3 :Text;
       reason @4 :Reason;
     }
   }
 
   struct Welcome {
+    # The node's limits and features.
     version @0 :UInt32;
+    # The version of the protocol.
     agent @1 :Text;
+    # The node's program and its version.
     maxFrameBytes @2 :UInt32;
     maxTextBytes @3 :UInt32;
     creditSends @4 :UInt32;
-    # Sends that may be unanswered on this connection; more are refused with noCredit.
+    # How many sends may be unanswered on this connection. More are refused with `noCredit`.
     creditBytes @5 :UInt32;
+    # How many bytes these may have.
     pingSeconds @6 :UInt32;
-    features @7 :List(Text);
+    # After so many seconds of silence the node sends a `ping`.
     nodes @8 :List(Text);
-    # Where other nodes of the cluster listen for clients, HOST:PORT, best first: for when this one is gone.
+    # Where other nodes of the cluster listen for clients, best first: for when this one is gone.
     home @9 :Text;
-    # Where the user of the hello is served on the shortest path, HOST:PORT; empty if that is here, or not known.
-    deployment @10 :Data;
-    # Names the node, or the cluster that it belongs to, whatever its addresses. Anybody can claim it: see prove.
+    # Where the user of the `hello` is served on the shortest path; empty if that is here, or not known.
+    features @7 :List(Text) $sparse;
+    # The names of the features that the node offers.
+    deployment @10 :Data $sparse;
+    # Names the node or its cluster, whatever its addresses. Anybody can claim it: see `prove`.
   }
 
   struct Session {
-    user @0 :Id;
-    device @1 :UInt64;
-    token @2 :Data;
-    # Secret; empty when the login was by token.
+    # A device is logged in.
+    user @0 :Id $json("user_id");
+    device @1 :UInt64 $form("short_id");
+    token @2 :Data $optional;
+    # The secret of the device. There is none if the login was by token.
     time @3 :Int64;
-    ticketKey @4 :Data;
-    # Secret: makes tickets for files.
+    # The node's clock.
+    ticketKey @4 :Data $sparse $optional;
+    # A secret that makes tickets for files.
   }
 
   struct AccountsPage {
+    # Some accounts.
     accounts @0 :List(Account);
-    next @1 :Id;
-    # `after` of the next request. There may be more though this page is empty. 0: that was all.
+    next @1 :Id $optional;
+    # Where the next page begins; none: that was all. There may be more though this page is empty.
 
-    struct Account {
-      user @0 :Id;
+    struct Account $json("Account") $shape("IdOfName") {
+      # An account, as services see it.
+      user @0 :Id $json("");
       name @1 :Text;
       service @2 :Bool;
+      # It belongs to a program, not to a person.
       created @3 :Int64;
       lastSeen @4 :Int64;
-      # When the last device left; 0: it never did.
+      # When the last device left; 0: none ever did.
       locked @5 :Bool;
+      # An operator lets nobody log in.
     }
   }
 
   struct RoomsPage {
+    # Some rooms.
     rooms @0 :List(Room);
-    next @1 :Id;
-    # As in AccountsPage.
+    next @1 :Id $optional;
+    # Where the next page begins; none: that was all. There may be more though this page is empty.
 
-    struct Room {
-      room @0 :Id;
+    struct Room $json("Room") {
+      # A room, as services see it.
+      room @0 :Id $member("id");
       title @1 :Text;
       created @2 :Int64;
       access @3 :Access;
       live @4 :Bool;
+      # Its messages are not stored.
       dissolved @5 :Bool;
     }
   }
 
   struct Found {
+    # Some results of a search.
     conversation @0 :Id;
-    records @1 :List(Data);
+    records @1 :List(Data) $json("messages") $form("message");
     # Messages as history shows them, newest first.
-    next @2 :UInt64;
-    # Where to go on: the `before` of the next request. There may be more though this page is empty. 0: that was all.
+    next @2 :UInt64 $optional;
+    # The `before` of the next request; none: that was all. There may be more though this page is empty.
   }
 
   struct NoticesPage {
+    # Some notices of one feed.
     notices @0 :List(Notice);
+    # Oldest first.
 
-    struct Notice {
-      # A user was away when this was written; what a push service needs to know.
-      time @0 :Int64;
-      # Of the message, in microseconds since 1970.
-      user @1 :Id;
-      name @2 :Text;
-      conversation @3 :Id;
+    struct Notice $json("Notice") {
+      # A user was away when a message was written. It has what a push service needs.
+      time @0 :Int64 $member("at.time");
+      # The time of the message.
+      user @1 :Id $member("at.user") $json("user_id");
+      name @2 :Text $json("user");
+      # The name of the user who was away.
+      conversation @3 :Id $member("at.conversation");
       kind @4 :Conversation.Kind;
       title @5 :Text;
       # As in the user's list.
       sender @6 :Text;
-      # Name of who wrote it.
-      seq @7 :UInt64;
+      # The name of the sender.
+      seq @7 :UInt64 $member("at.seq");
       unread @8 :UInt64;
+      # The unread messages of the conversation at that time, with this one.
       mentions @9 :UInt32;
-      # Then, this one included.
+      # How many of them mention the user.
       mentioned @10 :Bool;
-      # It mentions the user.
+      # This message mentions the user.
     }
   }
 
-  struct UserProfile {
-    user @0 :Id;
+  struct UserProfile $json("Profile") $shape("AvatarAddress") {
+    # How a user is shown.
+    user @0 :Id $json("user_id");
     name @1 :Text;
-    profile @2 :Profile;
+    profile @2 :Profile $member("shown") $flat;
     service @3 :Bool;
-    # A program of the deployment, not a person.
+    # It is a program of the deployment, not a person.
   }
 
   struct OnlineTimes {
+    # When a user was online.
     sessions @0 :List(Session);
-    # Oldest first, whole, of each device apart. The last 1,024 of a user are kept.
+    # Oldest first, whole, and apart for each device. The last 1,024 of a user are kept.
     days @1 :List(Day);
-    # Days of UTC with some time in them, oldest first; within what was asked for.
+    # The days of UTC with some time online, oldest first, within the range that was asked for.
 
-    struct Session {
-      device @0 :UInt64;
+    struct Session $json("OnlineSession") $shape("SessionLength") {
+      # One device was online from `start` to `end`.
+      device @0 :UInt64 $form("short_id");
       start @1 :Int64;
-      # Microseconds since 1970.
       end @2 :Int64;
       online @3 :Bool;
-      # It lasts still: the end is now.
+      # It still lasts: the end is now.
     }
 
-    struct Day {
-      start @0 :Int64;
+    struct Day $json("OnlineDay") {
+      # A day of UTC.
+      start @0 :Int64 $json("day") $form("day");
       seconds @1 :UInt32;
-      # In which at least one device was online.
+      # For how long at least one device was online.
     }
   }
 
   struct Device {
-    id @0 :UInt64;
+    # A device of the user.
+    id @0 :UInt64 $json("device") $form("short_id");
     kind @1 :DeviceKind;
     label @2 :Text;
+    # What the user calls it.
     created @3 :Int64;
-    # Microseconds since 1970, by the server's clock; 0: not known.
+    # 0: not known.
     lastUsed @4 :Int64;
-    # To some minutes.
+    # Exact to some minutes.
     expires @5 :Int64;
     # When its token ends unless it is used before; 0: never.
     online @6 :Bool;
     current @7 :Bool;
-    # The one that asks.
-    address @8 :Text;
-    # Of its last login; empty: not known.
+    # It is the device that asks.
+    address @8 :Text $sparse;
+    # The IP address of its last login; empty: not known.
   }
 
   struct Devices {
-    devices @0 :List(Device);
-    # Used last first.
+    # The user's devices.
+    devices @0 :List(Device) $member("all");
+    # The one that was used last comes first.
   }
 
   struct Sent {
+    # A message or a change is durable.
     conversation @0 :Id;
     seq @1 :UInt64;
+    # Its number in the conversation.
     time @2 :Int64;
-    repeated @3 :Bool;
-    # It had been stored before: this is the answer to the first one.
+    repeated @3 :Bool $optional;
+    # It had been stored before, and this is the first answer. Over HTTP the header Idempotent-Replayed says so.
   }
 
   struct Change {
-    # A room was made or its members changed.
+    # A room was created or changed, or its members have changed.
     room @0 :Id;
     seq @1 :UInt64;
+    # The number of the event in the room.
     pending @2 :Bool;
-    # The change is durable; some members will learn of it a little later, or were invited and have to accept.
+    # The change is durable, but some members learn of it a little later, or were invited and have to accept.
     asked @3 :Bool;
-    # Answers join: an admin is to approve.
-    repeated @4 :Bool;
-    # Answers createRoom: the room was there.
+    # In the answer to `join`: an admin has to approve.
+    repeated @4 :Bool $json("");
+    # In the answer to `createRoom`: the room was there.
   }
 
   struct Conversation {
-    id @0 :Id;
+    # A conversation in the user's list.
+    id @0 :Id $json("conversation");
     kind @1 :Kind;
     title @2 :Text;
-    # A room's title or the other person's name.
+    # The title of a room, or the name of the other user.
     head @3 :UInt64;
+    # The seq of the last message.
     read @4 :UInt64;
+    # The seq up to which the user has read.
     unread @5 :UInt64;
+    # How many messages are unread.
     firstSeq @6 :UInt64;
-    # Members see messages from here ...
+    # The user sees messages from this seq on.
     lastSeq @7 :UInt64;
-    # ... to here, once they left; 0 while they are members.
-    last @8 :Data;
-    # The last message: a framed ServerFrame.
+    # A user who has left sees messages up to this seq; 0: the user is a member.
+    last @8 :Data $optional $form("message");
+    # The last message. In Cap'n Proto it is a framed ServerFrame.
     mentions @9 :UInt32;
-    # How many of the unread mention the user, as far as they were counted.
+    # How many of the unread messages mention the user, as far as they were counted.
     active @10 :Int64;
-    # When something happened in it last, in microseconds since 1970.
+    # When something last happened in it.
     pinned @11 :Bool;
-    mutedUntil @12 :Int64;
+    mutedUntil @12 :Int64 $form("end_of_mute");
+    # 0: it is not muted.
     hidden @13 :Bool;
-    trimmed @14 :Bool;
-    # Push: what lies before firstSeq and did not come was deleted, for it was too old.
-    next @15 :UInt64;
-    # Push: the place that this device goes on with, unless it holds more already; 0: says nothing.
+    trimmed @14 :Bool $optional;
+    # In a push: what lies before `firstSeq` and has not come was deleted because of its age.
+    next @15 :UInt64 $optional;
+    # In a push: the seq with which this device goes on, unless it holds more already.
 
     enum Kind {
+      # What a conversation is.
       direct @0;
       room @1;
       live @2;
-      # A room in which what is written is not stored.
+      # A room whose messages are not stored.
     }
   }
 
-  struct ConversationsPage {
+  struct ConversationsPage $shape("NextPage") {
+    # Some of the user's conversations.
     conversations @0 :List(Conversation);
-    more @1 :Bool;
+    more @1 :Bool $json("");
     total @2 :UInt32;
-    # Of this kind, on all pages.
+    # How many conversations this list has on all pages.
     unread @3 :UInt64;
-    # In all that are shown and not muted ...
+    # The unread messages of all conversations that are shown and not muted.
     mutedUnread @4 :UInt64;
-    # ... and in all that are shown and muted.
+    # The unread messages of all conversations that are shown and muted.
     mentions @5 :UInt32;
-    # In all that are shown; only counted when those are asked for.
+    # The mentions in all conversations that are shown. They are counted only when those are asked for.
   }
 
   struct HistoryPage {
+    # Some messages of a conversation, oldest first.
     conversation @0 :Id;
     head @1 :UInt64;
-    records @2 :List(Data);
-    # Each a framed ServerFrame with a message: as it was pushed, or what has become of it.
+    # The seq of the last message of the conversation.
+    records @2 :List(Data) $json("messages") $form("message");
+    # Each as it was pushed, or with its changes. In Cap'n Proto each is a framed ServerFrame.
     more @3 :Bool;
-    # Behind the last one, or before the first one if the request went back.
+    # There are more behind the last one, or before the first one if the request went back.
     first @4 :UInt64;
-    # What is older was deleted, for it was too old; 0: nothing was.
+    # Messages before this seq were deleted because of their age; 0: none were.
   }
 
-  struct Member {
-    user @0 :Id;
+  struct Member $shape("OwnerOfRole") {
+    # A member of a room, or a user who asks to be let in, is invited or is banned.
+    user @0 :Id $json("user_id");
     name @1 :Text;
-    owner @2 :Bool;
+    owner @2 :Bool $json("");
     delivered @3 :UInt64;
+    # The seq up to which the member has received messages.
     read @4 :UInt64;
+    # The seq up to which the member has read.
     role @5 :Role;
-    mutedUntil @6 :Int64;
-    # For admins, and for the member.
-    since @7 :Int64;
-    # When the user came, asked, or was banned or invited; 0: not known.
-    until @8 :Int64;
-    reason @9 :Text;
-    # Of a ban.
+    mutedUntil @6 :Int64 $form("end_of_mute");
+    # Only admins and the member get it; 0: not muted.
+    since @7 :Int64 $optional;
+    # For admins: when the user came, asked, or was banned or invited.
+    until @8 :Int64 $optional;
+    # The end of a ban or an invitation. A ban for ever has none.
+    reason @9 :Text $sparse $optional;
+    # The reason of a ban.
   }
 
-  struct MembersPage {
+  struct MembersPage $shape("NextPage") {
+    # Some members of a room, and its settings.
     members @0 :List(Member);
     total @1 :UInt32;
-    more @2 :Bool;
+    # How many people this list has on all pages.
+    more @2 :Bool $json("");
     access @3 :Access;
     quiet @4 :Bool;
-    announcement @5 :Text;
-    keep @6 :Retention;
-    # Of the room; the deployment may let messages go sooner.
-    creator @7 :Text;
-    offeredTo @8 :Text;
-    # Who may claim the room.
+    # Only admins may write.
+    announcement @5 :Text $sparse;
+    keep @6 :Retention $sparse;
+    # The setting of the room. The deployment may delete messages sooner.
+    creator @7 :Text $sparse;
+    offeredTo @8 :Text $sparse;
+    # The member who may claim the room; empty: there is no offer.
     inviters @9 :Role;
+    # The lowest role that may invite.
     slow @10 :UInt32;
+    # Seconds between two messages of a member.
     newcomers @11 :UInt32;
+    # Seconds after joining in which a member may not write.
   }
 
   struct Receipt {
-    # A member of the conversation holds (delivered) and has seen (read) everything up to these places.
+    # How far a member has come in a conversation.
     conversation @0 :Id;
-    user @1 :Id;
+    user @1 :Id $json("user_id");
     delivered @2 :UInt64;
+    # The member has received all messages up to this seq.
     read @3 :UInt64;
+    # The member has read all messages up to this seq.
   }
 
-  struct ReadersPage {
-    # How many of the members who can see a message have it, but for its sender, and who has read it.
+  struct ReadersPage $shape("NextPage") {
+    # Who has received and read a message, apart from its sender.
     conversation @0 :Id;
     seq @1 :UInt64;
     members @2 :UInt32;
+    # How many members can see the message.
     delivered @3 :UInt32;
+    # How many of them have received it.
     read @4 :UInt32;
-    readers @5 :List(Person);
-    more @6 :Bool;
+    # How many of them have read it.
+    readers @5 :List(Person) $form("names");
+    # Some of those who have read it.
+    more @6 :Bool $json("");
 
-    struct Person {
+    struct Person $json("") {
       user @0 :Id;
       name @1 :Text;
     }
   }
 
   struct VersionsPage {
-    # The message as it was sent, then its edits, oldest first.
+    # The versions of a message.
     conversation @0 :Id;
     seq @1 :UInt64;
-    records @2 :List(Data);
-    # Each a framed ServerFrame with a message.
+    records @2 :List(Data) $json("messages") $form("message");
+    # The message as it was sent, then its edits, oldest first. In Cap'n Proto each is a framed ServerFrame.
   }
 
   struct Hidden {
+    # Messages that the user has hidden.
     conversation @0 :Id;
     seqs @1 :List(UInt64);
   }
 
   struct Typing {
+    # A member is writing.
     conversation @0 :Id;
-    user @1 :Id;
+    user @1 :Id $json("user_id");
   }
 
   struct Dropped {
+    # Messages of a live room that a device has missed.
     conversation @0 :Id;
     count @1 :UInt64;
-    # Messages between the one shown last and the next.
+    # How many lie between the one shown last and the next.
   }
 
   struct FileState {
+    # How far an upload has come.
     held @0 :UInt64;
-    # Bytes from the first on that need not be sent again: go on from here.
+    # So many bytes from the first on need not be sent again. The upload goes on there.
     stored @1 :Bool;
-    # All of it, for good: messages may name it.
+    # The whole file is durable, and messages may name it.
   }
 
   struct FilePiece {
+    # A piece of a download.
     size @0 :UInt64;
-    # Of the whole file.
+    # The bytes of the whole file.
     offset @1 :UInt64;
     data @2 :Data;
-    # Up to the end of the 64 KiB in which offset lies.
-    file @3 :Content.File;
+    # Up to the end of the 64 KiB in which `offset` lies.
+    file @3 :Content.File $member("about") $with("about.hash") $json("");
     # If the request was about it.
   }
 
   struct Contact {
-    # What is between the user and somebody else.
-    user @0 :Id;
+    # The relation between the user and another user.
+    user @0 :Id $json("user_id");
     name @1 :Text;
     state @2 :State;
     since @3 :Int64;
-    # Microseconds since 1970, by the server's clock.
+    # When the state began.
     greeting @4 :Text;
-    # Of what was asked.
+    # The text of the contact request.
     remark @5 :Text;
+    # The user's own note.
     blocked @6 :Bool;
-    # By the user.
+    # The user has blocked the other user.
 
     enum State {
+      # Whether two users are contacts.
       none @0;
       asking @1;
-      # The user asked ...
+      # The user has asked.
       asked @2;
-      # ... or was asked.
+      # The user was asked.
       contact @3;
     }
   }
 
-  struct ContactsPage {
+  struct ContactsPage $shape("NextPage") {
+    # Some contacts, contact requests or blocked users.
     contacts @0 :List(Contact);
-    more @1 :Bool;
+    more @1 :Bool $json("");
     total @2 :UInt32;
-    # Of this kind, on all pages.
+    # How many people this list has on all pages.
   }
 
   struct Presence {
-    # How a user is, as far as that may be seen.
-    user @0 :Id;
+    # The presence of a user, as far as it may be seen.
+    user @0 :Id $json("user_id");
     name @1 :Text;
     state @2 :State;
     lastSeen @3 :Int64;
-    # Of who is offline: microseconds since 1970, by the server's clock; 0: not known, or not to be seen.
+    # When a user who is offline left; 0: not known, or not to be seen.
 
     enum State {
+      # Whether a user is there.
       offline @0;
       away @1;
       online @2;
@@ -1438,9 +1683,63 @@ struct ServerFrame {
   }
 
   struct Presences {
-    presences @0 :List(Presence);
+    # The presence of some users.
+    presences @0 :List(Presence) $member("found");
     # In the order in which they were asked for.
     visibility @1 :Visibility;
     # Who may see the user who asks.
   }
 }
+
+# -- For schema/generator: how fields pair with the members of plain C++ structs ---------------------------------------
+#
+# A field pairs with the member of its name in snake_case. Pointers are allocated in the order of declaration, so moving
+# a field changes the bytes. A union without $tag or $variant is written as its last member that is not empty.
+
+annotation header(file) :Text;
+# Declares the types that $as and $otherwise name.
+annotation member(field, enumerant) :Text;
+# The member has another name, such as "at.time". An empty name leaves the field out. In a $variant, it names the member
+# of the alternative that holds the value.
+annotation sparse(field) :Void;
+# An empty value gets no pointer.
+annotation with(field) :Text;
+# The field is written only if this member is not empty.
+annotation lenient(field) :Void;
+# Elements of the list that are not valid are left out.
+annotation tag(struct) :Text;
+# This member is an enum that says which field of the union is set.
+annotation variant(struct, union) :Text;
+# This member is a std::variant, whose alternatives are the fields of the union in their order. An empty name stands
+# for the whole value.
+annotation as(field, group) :Text;
+# The type of the alternative, where the order differs.
+annotation otherwise(struct, union) :Text;
+# The alternative for a field of the union that is not known. Without it, the struct is not valid then.
+annotation rule(struct) :Text;
+# This function runs after decoding. It may change the struct, and returns whether the struct is valid.
+annotation byHand(struct, field) :Void;
+# Of a struct: get_fields and put_fields are written by hand. Of a field: get_NAME and put_NAME are.
+
+# -- For schema/generator: how fields look in JSON ---------------------------------------------------------------------
+#
+# A field has its name in snake_case. Ids and Data are hexadecimal, enums are words, and an Int64 is a time. Of a union
+# with a $tag exactly one field is given.
+
+annotation json(struct, enum, field, union) :Text;
+# JSON has another name for it. An empty name leaves it out.
+annotation required(field) :Void;
+# A request must have the field. Ids are required anyway.
+annotation optional(field) :Void;
+# The field is left out when it is empty.
+annotation flat(field) :Void;
+# The fields of this struct stand in the outer object.
+annotation form(field) :Text;
+# write_FORM and read_FORM of schema/json/forms.hpp convert the value.
+annotation shape(struct, field) :Text;
+# Further fields, which this shape of json.capnp describes. write_SHAPE and read_SHAPE are written by hand, and take the
+# place of the union.
+annotation words(struct) :Text;
+# The fields of the union that have no value are words of this one field.
+annotation answer(field) :Text;
+# The members of ServerFrame that answer this request.

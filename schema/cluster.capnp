@@ -4,22 +4,25 @@
 # and a letter between nodes. Fields are only ever added; DO NOT RENUMBER.
 
 using Cxx = import "/capnp/c++.capnp";
+using Client = import "client.capnp";
+using Client.byHand;
+using Client.member;
 $Cxx.namespace("parley::cluster_schema");
 
 struct ClusterMap {
   epoch @0 :UInt64;
   replicas @1 :UInt8;
   nodes @2 :List(Node);
-  removed @3 :List(UInt64);
+  removed @3 :List(UInt64) $byHand;
   # Nodes, whose numbers end at 65,535. Two beyond that are the deployment's identity, if the cluster was founded over
   # what a node on its own held: builds that know nothing of it carry them along in this list, and would drop a field.
-  groups @4 :List(List(UInt64));
+  groups @4 :List(List(UInt64)) $byHand;
   # By shard, and that of the map after them: the nodes that shall hold a replica, who shall lead first.
 
   struct Node {
     id @0 :UInt64;
-    host @1 :Text;
-    port @2 :UInt16;
+    host @1 :Text $member("at.host");
+    port @2 :UInt16 $member("at.port");
     zone @3 :Text;
     disk @4 :UInt64;
     leaving @5 :Bool;

@@ -7,21 +7,29 @@ using Cxx = import "/capnp/c++.capnp";
 using Client = import "client.capnp";
 using Record = import "record.capnp";
 using Id = Client.Id;
+using Client.as;
+using Client.byHand;
+using Client.member;
+using Client.rule;
+using Client.sparse;
+using Client.variant;
+using Client.with;
 $Cxx.namespace("parley::mail_schema");
+$Client.header("actors/core/mail/mail.hpp");
 
-struct Mails {
+struct Mails $byHand {
   # What went to one node in one burst, in its order.
   items @0 :List(Mail);
 }
 
-struct Mail {
+struct Mail $variant("") {
   union {
     toRoom @0 :ToRoom;
     toInbox @1 :ToInbox;
-    toCourier @2 :ToCourier;
+    toCourier @2 :ToCourier $byHand;
     tell @3 :Tell;
     parcel @4 :Parcel;
-    outcome @5 :Data;
+    outcome @5 :Data $byHand;
     # Of a command: an AdminReply whose request id is the ticket.
   }
 }
@@ -32,19 +40,19 @@ struct Origin {
   device @2 :UInt64;
   role @3 :Record.Account.Role;
   name @4 :Text;
-  quiet @5 :Bool;
-  # Sends requests only; the inbox does not know the session.
-  scopes @6 :UInt16 = 65535;
-  # What it may do, if it came with an API key.
-  actor @7 :Text;
-  # Name of the service that acts for the user.
-  file @8 :Client.Cursor;
-  # All that it may read.
-  address @9 :Text;
+  address @9 :Text $sparse;
   # Before the login.
   verdict @10 :Verdict;
   # Of the before-send hook, on the one request that comes with this origin.
-  refusal @11 :Text;
+  refusal @11 :Text $sparse;
+  quiet @5 :Bool;
+  # Sends requests only; the inbox does not know the session.
+  scopes @6 :UInt16 = 65535 $with("quiet");
+  # What it may do, if it came with an API key.
+  actor @7 :Text $with("quiet");
+  # Name of the service that acts for the user.
+  file @8 :Client.Cursor $with("quiet");
+  # All that it may read.
 
   enum Verdict {
     none @0;
@@ -55,34 +63,34 @@ struct Origin {
 
 struct Requests {
   from @0 :Origin;
-  frames @1 :List(Data);
+  frames @1 :List(Data) $byHand;
   # ClientFrames as they came.
-  probing @2 :Bool;
+  probing @2 :Bool $member("");
   # The user has tried too many names that nobody has.
 }
 
-struct ToRoom {
+struct ToRoom $variant("what") {
   to @0 :Id;
   union {
-    requests @1 :Requests;
-    subscribe @2 :Subscribe;
-    unsubscribe @3 :Unsubscribe;
-    receipt @4 :Receipt;
-    userChecked @5 :UserChecked;
-    fileChecked @6 :FileChecked;
-    dispatch @7 :Dispatch;
-    wipe @8 :Data;
+    requests @1 :Requests $as("requests");
+    subscribe @2 :Subscribe $as("subscribe");
+    unsubscribe @3 :Unsubscribe $as("unsubscribe");
+    receipt @4 :Receipt $as("receipt");
+    userChecked @5 :UserChecked $as("user_checked");
+    fileChecked @6 :FileChecked $as("file_checked");
+    dispatch @7 :Dispatch $as("dispatch");
+    wipe @8 :Data $as("wipe_order") $byHand;
     # A Record.Outbox with a wipe.
-    command @9 :Data;
+    command @9 :Data $as("command") $byHand;
     # An AdminRequest whose request id is the ticket.
   }
 }
 
 struct Dispatch {
   # What a service sends to everybody; the outbox row of `version` is told.
-  conversation @0 :Id;
-  version @1 :UInt64;
-  user @2 :Id;
+  conversation @0 :Id $member("confirms.conversation");
+  version @1 :UInt64 $member("confirms.version");
+  user @2 :Id $member("confirms.user");
   what @3 :Requests;
 }
 
@@ -99,14 +107,14 @@ struct Unsubscribe {
   epoch @1 :UInt64;
 }
 
-struct Receipt {
+struct Receipt $rule("truly_covers_shown") {
   user @0 :Id;
-  delivered @1 :UInt64;
-  read @2 :UInt64;
-  trulyDelivered @3 :UInt64;
-  trulyRead @4 :UInt64;
+  delivered @1 :UInt64 $member("shown.delivered");
+  read @2 :UInt64 $member("shown.read");
+  trulyDelivered @3 :UInt64 $member("truly.delivered");
+  trulyRead @4 :UInt64 $member("truly.read");
   discreet @5 :Bool;
-  blocked @6 :List(Id);
+  blocked @6 :List(Id) $sparse;
 }
 
 struct UserChecked {
@@ -116,7 +124,7 @@ struct UserChecked {
   contactsFull @3 :Bool;
   blocksFull @4 :Bool;
   askingFull @5 :Bool;
-  askedFull @6 :Bool;
+  askedFull @6 :Bool $member("");
   # Only nodes of format 9 say so.
   chatsFull @7 :Bool;
   refuses @8 :Bool;
@@ -128,47 +136,47 @@ struct UserChecked {
   unlistedFull @14 :Bool;
 }
 
-struct ToInbox {
+struct ToInbox $variant("what") {
   to @0 :Id;
   union {
-    requests @1 :Requests;
-    head @2 :Head;
-    checkUser @3 :Id;
+    requests @1 :Requests $as("requests");
+    head @2 :Head $as("head");
+    checkUser @3 :Id $as("check_user") $byHand;
     # The room that asks.
-    membership @4 :Data;
+    membership @4 :Data $as("membership_change") $byHand;
     # A Record.Outbox with one member.
-    detach @5 :UInt64;
+    detach @5 :UInt64 $as("detach") $member("session");
     # The session that is gone.
-    pulse @6 :Origin;
+    pulse @6 :Origin $as("pulse") $member("from");
     # A session that thinks it is logged in.
-    fileHeld @7 :FileOf;
+    fileHeld @7 :FileOf $as("file_held");
     # On the disks of enough nodes.
-    takeFile @8 :FileOf;
+    takeFile @8 :FileOf $as("take_file");
     # The user may have it.
-    checkFile @9 :FileOf;
+    checkFile @9 :FileOf $as("check_file");
     # Asked by a room.
-    namings @10 :Data;
+    namings @10 :Data $as("naming_change") $byHand;
     # A Record.Outbox without members.
-    unneededFile @11 :Id;
-    contact @12 :Data;
+    unneededFile @11 :Id $as("unneeded_file") $member("file");
+    contact @12 :Data $as("contact_news") $byHand;
     # A Record.Outbox with one contact.
-    presence @13 :PresenceNote;
-    absence @14 :Data;
+    presence @13 :PresenceNote $as("presence_note");
+    absence @14 :Data $as("absence_note") $byHand;
     # A Record.Outbox with one absent user.
-    invitation @16 :Data;
+    invitation @16 :Data $as("invitation_news") $byHand;
     # A Record.Outbox with an invitation.
-    wipe @17 :Data;
-    command @18 :Data;
+    wipe @17 :Data $as("wipe_order") $byHand;
+    command @18 :Data $as("command") $byHand;
     # Both as in ToRoom.
   }
-  host @15 :Id;
+  host @15 :Id $member("");
   # Of checkUser: who would take the user in.
-  reaches @19 :List(Id);
-  report @20 :Data;
+  reaches @19 :List(Id) $member("");
+  report @20 :Data $member("");
   # Of checkUser, to the host's own inbox. The report is a Record.ReportsMade with one entry.
 }
 
-struct PresenceNote {
+struct PresenceNote $rule("has_known_values") {
   kind @0 :Kind;
   user @1 :Id;
   name @2 :Text;
@@ -197,7 +205,7 @@ struct FileChecked {
   kept @2 :Bool;
 }
 
-struct FileOf {
+struct FileOf $byHand {
   file @0 :File;
   session @1 :UInt64;
   request @2 :UInt64;
@@ -219,14 +227,14 @@ struct Head {
 }
 
 struct ToCourier {
-  shard @0 :UInt8;
+  shard @0 :UInt8 $member("");
   conversation @1 :Id;
   version @2 :UInt64;
   user @3 :Id;
   # Whose shard has the change.
 }
 
-struct Tell {
+struct Tell $byHand {
   conversation @0 :Id;
   users @1 :List(Id);
   union {
@@ -239,10 +247,10 @@ struct Tell {
   live @5 :Bool;
 }
 
-struct Parcel {
-  session @0 :UInt64;
+struct Parcel $rule("map_unknown_reason") {
+  session @0 :UInt64 $member("to");
   frames @1 :List(Frame);
-  login @2 :Origin;
+  login @2 :Origin $sparse;
   # Null unless the session is logged in from now on.
   close @3 :Client.ErrorCode;
   # `none` unless the connection is to be closed.

@@ -5,7 +5,16 @@
 # (Ongaro and Ousterhout 2014, figures 2 and 13). Fields are only ever added; DO NOT RENUMBER.
 
 using Cxx = import "/capnp/c++.capnp";
+using Client = import "client.capnp";
+using Client.as;
+using Client.byHand;
+using Client.lenient;
+using Client.member;
+using Client.rule;
+using Client.sparse;
+using Client.variant;
 $Cxx.namespace("parley::raft::schema");
+$Client.header("schema/peer/raft_message.hpp");
 
 struct PeerFrame {
   # One burst from one node to another.
@@ -21,8 +30,8 @@ struct PeerFrame {
   takenLink @5 :UInt64;
   taken @6 :UInt64;
   # Credit: bytes that arrived on this link of the receiver's.
-  letters @7 :List(Letter);
-  mails @8 :Data;
+  letters @7 :List(Letter) $member("messages");
+  mails @8 :Data $sparse;
   # Mails, or nothing.
   disk @9 :UInt64;
   # Of the sender: see NodeIdentity.
@@ -31,9 +40,9 @@ struct PeerFrame {
   to @11 :UInt16;
   # A node may listen where the one that it replaces did. 0: whoever listens.
 
-  struct Letter {
+  struct Letter $rule("names_a_group") {
     # From a replica of a shard to another.
-    shard @0 :UInt8;
+    shard @0 :UInt8 $member("group");
     bytes @1 :Data;
     kind @2 :Kind;
 
@@ -52,7 +61,7 @@ struct PeerFrame {
       # bytes: a ReadRequest.
       readReply @6;
       # bytes: a ReadReply.
-      door @7;
+      door @7 $member("info");
       # bytes: a Door.
       file @8;
       # bytes: a FileLetter.
@@ -73,7 +82,7 @@ struct Door {
   # Where it listens for clients: HOST:PORT; empty: nobody from elsewhere could get in.
   draining @1 :Bool;
   # It is about to end: lets no client in, and shall lead nothing.
-  unpacks @2 :Bool;
+  unpacks @2 :Bool $byHand;
   # It knows PackedEntry: always true.
   reads @3 :UInt16;
   # The newest format of rows that it can read.
@@ -82,20 +91,20 @@ struct Door {
   format @4 :UInt16;
   # That of its store. A node marks its store when all can read a format, and writes rows of
   # that format when all have marked theirs: till then each of them can go back to an earlier build.
-  files @6 :FileReport;
+  files @6 :FileReport $sparse;
   # Builds before 0.3.0 send none.
 }
 
-struct FileReport {
+struct FileReport $rule("keep_a_gap_per_shard") {
   # Tells which files of its shards a node has.
   complete @0 :UInt64;
   # A bit for each shard whose files were all fetched, or found to be lost, since its rows came.
   epoch @1 :UInt64;
   # The same holds for all shards of the node, by a check that began after the leaving nodes of the map with this epoch
   # had given up their replicas. 0: there was no such check.
-  gaps @2 :List(Gap);
+  gaps @2 :List(Gap) $lenient;
 
-  struct Gap {
+  struct Gap $rule("names_a_shard") {
     # Counts the files that the rows of a shard name and that the node does not have.
     shard @0 :UInt8;
     missing @1 :UInt64;
@@ -112,7 +121,7 @@ struct PeerRefusal {
   # It never will.
 }
 
-struct Leading {
+struct Leading $rule("is_valid") {
   # Who leads a group tells every node now and then, for not every node has a replica of it.
   term @0 :UInt64;
   mapEpoch @1 :UInt64;
@@ -146,8 +155,8 @@ struct ReadRequest {
   queries @1 :List(Query);
 
   struct Query {
-    from @0 :Data;
-    to @1 :Data;
+    from @0 :Data $member("range.from");
+    to @1 :Data $member("range.to");
     # Keys from one on, before the other.
     maxRows @2 :UInt64;
     maxBytes @3 :UInt64;
@@ -158,22 +167,22 @@ struct ReadRequest {
 
 struct ReadReply {
   token @0 :UInt64;
-  code @1 :UInt16;
+  code @1 :UInt16 $byHand;
   # An ErrorCode of client.capnp: nothing could be read.
-  results @2 :List(Data);
+  results @2 :List(Data) $byHand;
   # An Entry for each query.
 }
 
 struct FileLetter {
   # What nodes say to each other about a file of a user of the letter's shard.
   what @0 :What;
-  userHigh @1 :UInt64;
-  userLow @2 :UInt64;
+  userHigh @1 :UInt64 $member("user.high");
+  userLow @2 :UInt64 $member("user.low");
   # Whose upload it is; 0: nobody's, the file is stored.
-  hash @3 :Data;
-  size @4 :UInt64;
+  hash @3 :Data $member("file.hash");
+  size @4 :UInt64 $member("file.size");
   offset @5 :UInt64;
-  data @6 :Data;
+  data @6 :Data $sparse;
 
   enum What {
     want @0;
@@ -189,23 +198,23 @@ struct FileLetter {
   }
 }
 
-struct RaftMessage {
+struct RaftMessage $variant("body") $rule("is_valid") {
   from @0 :UInt64;
   to @1 :UInt64;
   # Nodes of the cluster.
   term @2 :UInt64;
   # The sender's; a candidate that asks for pre-votes names the term that it would begin.
   union {
-    none @3 :Void;
+    none @3 :Void $member("");
     # What an unknown kind looks like is not decoded either.
-    requestVote @4 :RequestVote;
-    requestVoteResult @5 :RequestVoteResult;
-    appendEntries @6 :AppendEntries;
-    appendEntriesResult @7 :AppendEntriesResult;
-    installSnapshot @8 :InstallSnapshot;
-    confirm @9 :Confirm;
-    confirmResult @10 :Confirm;
-    timeoutNow @11 :TimeoutNow;
+    requestVote @4 :RequestVote $as("request_vote");
+    requestVoteResult @5 :RequestVoteResult $as("request_vote_result");
+    appendEntries @6 :AppendEntries $as("append_entries");
+    appendEntriesResult @7 :AppendEntriesResult $as("append_entries_result");
+    installSnapshot @8 :InstallSnapshot $as("install_snapshot");
+    confirm @9 :Confirm $as("confirm");
+    confirmResult @10 :Confirm $as("confirm_result");
+    timeoutNow @11 :TimeoutNow $as("timeout_now");
   }
 }
 
@@ -229,7 +238,7 @@ struct RequestVoteResult {
   preVote @1 :Bool;
 }
 
-struct AppendEntries {
+struct AppendEntries $rule("is_valid") {
   prevLogIndex @0 :UInt64;
   prevLogTerm @1 :UInt64;
   leaderCommit @2 :UInt64;
@@ -253,7 +262,7 @@ struct Confirm {
   round @0 :UInt64;
 }
 
-struct LogEntry {
+struct LogEntry $rule("is_valid") {
   # In a message and in a row of the log.
   term @0 :UInt64;
   kind @1 :Kind;
@@ -267,7 +276,7 @@ struct LogEntry {
   }
 }
 
-struct Server {
+struct Server $rule("is_valid") {
   id @0 :UInt64;
   role @1 :Role;
 
@@ -278,7 +287,7 @@ struct Server {
   }
 }
 
-struct Snapshot {
+struct Snapshot $rule("is_valid") {
   # All that lastIndex and what precedes it did is in the rows of the shard.
   lastIndex @0 :UInt64;
   lastTerm @1 :UInt64;
@@ -293,7 +302,7 @@ struct HardState {
   # 0: nobody.
 }
 
-struct PackedEntry {
+struct PackedEntry $byHand {
   # An Entry in fewer bytes. Where an Entry may stand, this may: that one has no size. Nodes that do not know it find an
   # Entry with a row without a key, and refuse that.
   bytes @0 :Data;
@@ -302,11 +311,11 @@ struct PackedEntry {
   # Bytes of the message; never 0.
 }
 
-struct Entry {
+struct Entry $byHand {
   # The rows that a command sets, in order; results, not commands, so that who applies it need not decide anything.
   rows @0 :List(Row);
 
-  struct Row {
+  struct Row $byHand {
     key @0 :Data;
     value @1 :Data;
     # Whole words; empty: the row is deleted.

@@ -4,13 +4,20 @@
 # schema/keys.hpp has the grammar of the keys. Fields are only ever added; DO NOT RENUMBER.
 
 using Cxx = import "/capnp/c++.capnp";
-using Id = import "client.capnp".Id;
-using Audience = import "client.capnp".Audience;
-using Reason = import "client.capnp".Reason;
-using Access = import "client.capnp".Access;
-using State = import "client.capnp".ServerFrame.Contact.State;
-using Retention = import "client.capnp".Retention;
-using Visibility = import "client.capnp".Visibility;
+using Client = import "client.capnp";
+using Id = Client.Id;
+using Audience = Client.Audience;
+using Reason = Client.Reason;
+using Access = Client.Access;
+using State = Client.ServerFrame.Contact.State;
+using Retention = Client.Retention;
+using Visibility = Client.Visibility;
+using Client.byHand;
+using Client.lenient;
+using Client.member;
+using Client.rule;
+using Client.sparse;
+using Client.with;
 $Cxx.namespace("parley::record::schema");
 
 struct Account {
@@ -50,7 +57,7 @@ struct Account {
     # It had not ended when this was written.
     tenure @10 :UInt8;
     # 0: stays; 1: goes before others when there are too many; 2: is forgotten an hour after it was used.
-    address @11 :Text;
+    address @11 :Text $sparse;
     # Of its last login.
   }
 
@@ -64,26 +71,26 @@ struct Account {
     # To some minutes; 0: never.
   }
 
-  profile @7 :import "client.capnp".Profile;
+  profile @7 :Client.Profile $byHand;
   sessions @8 :UInt64;
   # How many there were.
   lockedUntil @9 :Int64;
   # Nobody logs in before, for an operator says so.
-  keys @11 :List(Key);
+  subject @10 :Text $sparse;
+  # The user as the issuer of JSON Web Tokens spells it: subjects that differ in case are different people.
+  keys @11 :List(Key) $sparse;
   # Of a service.
   closed @12 :Int64;
   # When the user, or an operator, closed the account; 0: it is open.
-  subject @10 :Text;
-  # The user as the issuer of JSON Web Tokens spells it: subjects that differ in case are different people.
-  write @13 :Audience;
-  add @14 :Audience;
-  mention @15 :Audience;
-  noReceipts @16 :Bool;
+  write @13 :Audience $member("privacy.write");
+  add @14 :Audience $member("privacy.add");
+  mention @15 :Audience $member("privacy.mention");
+  noReceipts @16 :Bool $byHand;
   # As in ServerFrame.Privacy.
   registered @17 :Bool;
   # Made by `register` under format 10 or later: reaches only so many new people a day.
   reachedOn @18 :UInt16;
-  reached @19 :List(UInt64);
+  reached @19 :List(UInt64) $sparse;
   # The new people of that day, by the low halves of their ids.
 }
 
@@ -94,7 +101,7 @@ struct OnlineSession {
   end @2 :Int64;
 }
 
-struct Conversation {
+struct Conversation $rule("open_implies_access") {
   # In the conversation's shard, written when it is made.
   kind @0 :Kind;
   title @1 :Text;
@@ -103,10 +110,10 @@ struct Conversation {
   access @4 :Access;
   quiet @5 :Bool;
   dissolved @6 :Bool;
-  announcement @7 :Text;
-  pair @8 :Pair;
+  announcement @7 :Text $sparse;
+  pair @8 :Pair $with("pair.version");
   # Of a direct chat, also of one that nobody has written in yet: then `created` is 0.
-  keep @9 :Retention;
+  keep @9 :Retention $sparse;
   first @10 :UInt64;
   # What is older was let go; 0: nothing was.
   firstTime @11 :Int64;
@@ -115,12 +122,12 @@ struct Conversation {
   # How many countable messages were let go; 0: none, or not counted.
   request @13 :UInt64;
   # Digest of the request that made it, if that may be repeated by its name.
-  creator @14 :Text;
-  offeredTo @15 :Text;
+  creator @14 :Text $sparse;
+  offeredTo @15 :Text $sparse;
   offeredUntil @16 :Int64;
   orphaned @17 :UInt64;
   # Seq at which the owner left; 0: there is one.
-  inviters @18 :import "client.capnp".Role;
+  inviters @18 :Client.Role;
   slow @19 :UInt32;
   newcomers @20 :UInt32;
   logged @21 :UInt64;
@@ -128,10 +135,10 @@ struct Conversation {
   due @22 :Int64;
   # When an entry of the log, a ban, an invitation or a case ends next; 0: never.
   dissolvedAt @23 :Int64;
-  titledBy @24 :Id;
+  titledBy @24 :Id $sparse;
   # Who gave the title; nobody: not known.
   titledAt @25 :Int64;
-  titledBefore @26 :List(Id);
+  titledBefore @26 :List(Id) $sparse;
   # Who gave earlier titles, which may still stand in the lists of past members and of guests.
   noted @27 :Bool;
   # Of a room: all users whose name or words it has can find it, and who gave its titles is known.
@@ -158,7 +165,7 @@ struct Pair {
   struct Side {
     asked @0 :Int64;
     # When this one asked; 0: did not, or that is settled.
-    greeting @1 :Text;
+    greeting @1 :Text $sparse;
     blocked @2 :Bool;
     # By this one.
     unheard @3 :Bool;
@@ -167,7 +174,7 @@ struct Pair {
     # The request stands for a first message: this one is not shown it.
     refused @5 :Int64;
     # When the other one last rejected a request of this one.
-    addressee @6 :Id;
+    addressee @6 :Id $sparse;
     # The other one, once this one has made a request; nobody: not known.
   }
 }
@@ -181,9 +188,9 @@ struct Contact {
   # Of the pair; what is older is ignored.
   state @3 :State;
   since @4 :Int64;
-  greeting @5 :Text;
+  greeting @5 :Text $sparse;
   blocked @6 :Bool;
-  remark @7 :Text;
+  remark @7 :Text $sparse;
   young @8 :Bool;
   # The account that asks is some days old.
   seen @9 :Int64;
@@ -196,7 +203,7 @@ struct Stay {
   last @1 :UInt64;
 }
 
-struct Member {
+struct Member $rule("truly_covers_shown") {
   # In the conversation's shard.
   name @0 :Text;
   owner @1 :Bool;
@@ -204,14 +211,14 @@ struct Member {
   # Seq of the event that let them in.
   left @3 :UInt64;
   # Seq of the event that let them out; 0 while a member.
-  delivered @4 :UInt64;
-  read @5 :UInt64;
-  earlier @6 :List(Stay);
+  delivered @4 :UInt64 $member("shown.delivered");
+  read @5 :UInt64 $member("shown.read");
+  earlier @6 :List(Stay) $sparse;
   # Stays before this one, oldest first: what was theirs stays theirs.
   admin @7 :Bool;
   mutedUntil @8 :Int64;
-  trulyDelivered @9 :UInt64;
-  trulyRead @10 :UInt64;
+  trulyDelivered @9 :UInt64 $member("truly.delivered");
+  trulyRead @10 :UInt64 $member("truly.read");
   # `delivered` and `read` are what others may know; these are for operators and push services.
   since @11 :Int64;
   # When the user came or went; 0: not known.
@@ -228,15 +235,15 @@ struct Member {
   # Countable messages before the stay, or in a direct chat before `waitsFrom`.
   waitsFrom @18 :UInt64;
   # In a direct chat: the user's settings hold back what was written from there on; 0: they do not.
-  blocks @19 :List(Blocked);
+  blocks @19 :List(Blocked) $sparse;
 
   struct Blocked {
     # Another member, and how far each of the two was when the room learned of the block.
     user @0 :Id;
-    delivered @1 :UInt64;
-    read @2 :UInt64;
-    theirDelivered @3 :UInt64;
-    theirRead @4 :UInt64;
+    delivered @1 :UInt64 $member("own.delivered");
+    read @2 :UInt64 $member("own.read");
+    theirDelivered @3 :UInt64 $member("theirs.delivered");
+    theirRead @4 :UInt64 $member("theirs.read");
   }
 }
 
@@ -247,13 +254,13 @@ struct Outsider {
   since @2 :Int64;
   until @3 :Int64;
   # 0: for ever.
-  reason @4 :Text;
-  invitedBy @5 :Id;
+  reason @4 :Text $sparse;
+  invitedBy @5 :Id $sparse;
 }
 
 struct Links {
   # Those of a room, in its shard.
-  links @0 :List(Link);
+  links @0 :List(Link) $member("all");
 
   struct Link {
     hash @0 :Data;
@@ -280,7 +287,7 @@ struct Invitation {
 
 struct Mention {
   # A message mentions a user, in the conversation's shard. Format 9 has a Counter here.
-  value @0 :UInt64;
+  value @0 :UInt64 $byHand;
   by @1 :Id;
 }
 
@@ -303,7 +310,7 @@ struct Case {
   # The first ones.
   decision @10 :Decision;
   decided @11 :Int64;
-  files @12 :List(File);
+  files @12 :List(File) $lenient;
 
   enum About {
     message @0;
@@ -331,14 +338,14 @@ struct Case {
     # Named by the evidence, and kept for it.
     keeper @0 :Id;
     seq @1 :UInt64;
-    hash @2 :Data;
-    size @3 :UInt64;
+    hash @2 :Data $member("what.hash");
+    size @3 :UInt64 $member("what.size");
   }
 }
 
 struct Evidence {
   # Of a case. Never changed.
-  records @0 :List(Data);
+  records @0 :List(Data) $lenient;
   # ServerFrames with one message each, in the order of the conversation.
   cut @1 :Bool;
   # There was more than it has place for.
@@ -346,7 +353,7 @@ struct Evidence {
 
 struct ReportsMade {
   # The last reports of a user, in the user's shard; oldest first.
-  reports @0 :List(Made);
+  reports @0 :List(Made) $member("all");
 
   struct Made {
     time @0 :Int64;
@@ -357,7 +364,7 @@ struct ReportsMade {
   }
 }
 
-struct Wipe {
+struct Wipe $rule("forget_only_one_user") {
   # Which messages of a conversation are to be recalled: those at `seqs`, or else those of `users` in that time.
   by @0 :Text;
   # Name of who orders it.
@@ -371,7 +378,7 @@ struct Wipe {
   # The account of the one user is deleted: the name is taken out of all that is kept.
   allWords @7 :Bool;
   # Also the title and the greetings that `users` wrote since then.
-  addressee @8 :Id;
+  addressee @8 :Id $sparse;
   # Whom the one user has asked to be a contact. Format 9 did not note it in the conversation.
   titles @9 :Bool;
   # To holders of copies: a title of the conversation was erased; with allWords, the whole room.
@@ -386,9 +393,9 @@ struct ClientId {
   ordinal @5 :UInt64;
   time @2 :Int64;
   digest @3 :UInt64;
-  refused @7 :UInt16;
+  refused @7 :UInt16 $byHand;
   # The code of the error if it was refused for good: then it has no seq.
-  more @6 :List(ClientId);
+  more @6 :List(ClientId) $member("");
   # The results that follow it and were stored with it; they have none themselves.
 }
 
@@ -408,7 +415,7 @@ struct Revised {
   }
 }
 
-struct Reacted {
+struct Reacted $rule("give_each_reaction_a_record") {
   # How one member reacted to one message, in the conversation's shard.
   with @0 :List(Text);
   records @1 :List(UInt64);
@@ -425,10 +432,10 @@ struct Mailbox {
   left @4 :UInt64;
   readSeq @5 :UInt64;
   readOrdinal @6 :UInt64;
-  earlier @7 :List(Stay);
+  earlier @7 :List(Stay) $sparse;
   since @8 :Int64;
   # When the user was let in or out.
-  settings @9 :Settings;
+  settings @9 :Settings $sparse;
   guest @10 :Bool;
   # Somebody else put the user there, who never wrote in it.
 
@@ -452,9 +459,9 @@ struct Cursor {
 
 struct KeptFile {
   # A file that a user has put or keeps, in the user's shard.
-  hash @0 :Data;
+  hash @0 :Data $member("file.hash");
   # SHA-256.
-  size @1 :UInt64;
+  size @1 :UInt64 $member("file.size");
   names @2 :UInt64;
   # Messages of the user that name it.
   since @3 :Int64;
@@ -480,25 +487,25 @@ struct Outbox {
   version @1 :UInt64;
   kind @2 :Conversation.Kind;
   members @3 :List(Change);
-  keeper @4 :Id;
+  keeper @4 :Id $with("namings");
   # Whose files these are; no members then.
-  namings @5 :List(Naming);
-  contacts @6 :List(ContactChange);
-  walk @7 :Walk;
+  namings @5 :List(Naming) $sparse $lenient;
+  walk @7 :Walk $with("walk.service");
   # A broadcast: the message of this version goes to everybody.
-  absence @8 :Absence;
+  absence @8 :Absence $with("absence.users");
   # The message of this version found them away.
-  closing @9 :Id;
+  closing @9 :Id $sparse;
   # A user who closed the account, and leaves rooms and contacts.
-  invitation @10 :Invitation;
-  invited @11 :List(Id);
-  wipe @12 :Wipe;
-  wiped @13 :List(Id);
+  invitation @10 :Invitation $with("invitation.room");
+  invited @11 :List(Id) $with("invitation.room");
+  wipe @12 :Wipe $with("wipe.by");
+  wiped @13 :List(Id) $with("wipe.by");
   # The conversations that are to do it; none: all of each user whom the wipe names.
   erases @14 :Bool;
   # It takes erased words out of the lists of users: an operator waits for it.
-  holders @15 :List(Id);
+  holders @15 :List(Id) $with("wipe.by");
   # Inboxes with copies of what the wipe has taken. They get it after the conversation's other rows.
+  contacts @6 :List(ContactChange) $sparse;
 
   struct Change {
     user @0 :Id;
@@ -507,7 +514,7 @@ struct Outbox {
     left @3 :UInt64;
     ordinal @4 :UInt64;
     # Countable messages before the first visible one: where the read cursor starts.
-    earlier @5 :List(Stay);
+    earlier @5 :List(Stay) $sparse;
     guest @6 :Bool;
     # Somebody else let the user in, who had not asked for it.
   }
@@ -515,15 +522,15 @@ struct Outbox {
   struct Naming {
     # A message names a file, or does not any more.
     seq @0 :UInt64;
-    hash @1 :Data;
-    size @2 :UInt64;
+    hash @1 :Data $member("file.hash");
+    size @2 :UInt64 $member("file.size");
     named @3 :Bool;
   }
 
   struct ContactChange {
     user @0 :Id;
     # Whose list it is.
-    contact @1 :Contact;
+    contact @1 :Contact $member("what");
   }
 }
 
@@ -544,7 +551,7 @@ struct Absence {
   users @4 :List(Absent);
 
   struct Absent {
-    user @0 :Id;
+    user @0 :Id $member("id");
     mentioned @1 :Bool;
     onlyMentioned @2 :Bool;
     # Would not be noted without that.

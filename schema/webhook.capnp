@@ -4,7 +4,10 @@
 # RENUMBER.
 
 using Cxx = import "/capnp/c++.capnp";
-using Id = import "client.capnp".Id;
+using Client = import "client.capnp";
+using Id = Client.Id;
+using Client.byHand;
+using Client.rule;
 $Cxx.namespace("parley::webhook_schema");
 
 struct Webhooks {
@@ -16,7 +19,7 @@ struct Webhooks {
   # When the oldest backup was made that this data came back from; 0: none. Later events have their time in their id.
 }
 
-struct Webhook {
+struct Webhook $rule("settle_filters") {
   id @0 :UInt64;
   url @1 :Text;
   byKey @2 :Bool;
@@ -42,7 +45,7 @@ struct Webhook {
   replaySince @17 :Int64;
 }
 
-struct Places {
+struct Places $byHand {
   # Of a conversation: where each webhook goes on that has not been told everything.
   all @0 :List(Place);
 
@@ -57,11 +60,11 @@ struct Places {
   }
 }
 
-struct Event {
+struct Event $rule("has_known_type") {
   # About a person, until a webhook has it; or one that a receiver has refused.
   type @0 :UInt8;
   time @1 :Int64;
-  facts @2 :Data;
+  facts @2 :Data $byHand;
   # An AdminReply with facts; none if the event is in a conversation.
   status @3 :UInt16;
   refused @4 :Int64;

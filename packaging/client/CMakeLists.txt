@@ -6,7 +6,7 @@ install(TARGETS parley-client)
 foreach(FOLDER actors/core/net schema tools/client)
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/${FOLDER}/ DESTINATION ${HEADERS}/${FOLDER}
     FILES_MATCHING PATTERN *.hpp
-    REGEX "/(json|capnp_frame.hpp|record_parts.hpp|[a-z_]+_codec.hpp)$" EXCLUDE)
+    REGEX "/(generator|json|capnp_frame.hpp|mapping.hpp|effect_codec.hpp)$" EXCLUDE)
 endforeach()
 install(FILES ${PROJECT_SOURCE_DIR}/actors/core/tls.hpp DESTINATION ${HEADERS}/actors/core)
 

@@ -1,67 +1,67 @@
-#include "schema/json/fields.hpp"
+#include "schema/client.json.hpp"
 
 #include <memory>
 #include <utility>
 
-// What a message says.
+// What a message says, in requests and in answers.
 
 namespace parley::wire {
 
-/// With or without the @ that stands before names in paths.
-std::string_view user_in(fields& in, std::string_view field) {
-  auto name = in.get<std::string_view>(field);
-  if (name.starts_with('@'))
-    name.remove_prefix(1);
-  return name;
+void write_picture_size(nlohmann::json& out, const file& x) {
+  if (x.width != 0 || x.height != 0)
+    out.update({{"width", x.width}, {"height", x.height}});
 }
 
-namespace {
-
-file read_file(fields in) {
-  file result{in.need<std::string_view>("name"),
-              in.get<std::string_view>("type"),
-              in.need<uint64_t>("size"),
-              in.get_bytes("sha256"),
-              in.get<uint32_t>("width"),
-              in.get<uint32_t>("height"),
-              in.get_bytes("preview")};
-  in.get<std::string_view>("url"); // As messages have it: somebody sends the file on.
-  in.end();
-  return result;
+void read_picture_size(fields& in, file& x) {
+  read_value(in, "width", x.width);
+  read_value(in, "height", x.height);
+  in.get<std::string_view>("url"); // Messages have it, and a client may send their file on.
 }
 
-location read_place(fields in) {
-  location result{in.need<double>("latitude"), in.need<double>("longitude"),
-                  in.get<std::string_view>("label")};
-  in.end();
-  return result;
+void write_content(nlohmann::json& out, const content& x) {
+  if (x.extra) {
+    if (x.extra->reply_to != 0)
+      out["reply_to"] = x.extra->reply_to;
+    if (!x.extra->mentions.empty())
+      out["mentions"] = x.extra->mentions;
+    if (!x.extra->forwarded.empty())
+      out["forwarded"] = x.extra->forwarded;
+    if (x.extra->interrupted)
+      out["interrupted"] = true;
+    if (auto what = std::get_if<file>(&x.extra->thing))
+      return write_object<in_json::File>(out, "file", *what);
+    if (auto where = std::get_if<location>(&x.extra->thing))
+      return write_object<in_json::Location>(out, "location", *where);
+  }
+  if (x.is_text()) {
+    out["text"] = x.body;
+  } else {
+    out["kind"] = x.kind;
+    write_bytes(out, "body", x.body);
+  }
 }
 
-} // namespace
-
-content read_content(fields& in) {
-  content result;
+void read_content(fields& in, content& x) {
   content_extra extra{{},
                       in.get<seq_t>("reply_to"),
                       in.get<std::vector<std::string_view>>("mentions"),
                       user_in(in, "forwarded")};
   auto what = in.only_of({"text", "kind", "file", "location"});
   if (what == "text") {
-    result.body = in.get<std::string_view>("text");
+    read_value(in, "text", x.body);
   } else if (what == "kind") {
-    result.kind = in.get<std::string_view>("kind");
-    result.body = in.get_bytes("body");
+    read_value(in, "kind", x.kind);
+    read_bytes(in, "body", x.body);
   } else if (what == "file") {
-    extra.thing = read_file(in.inner("file"));
+    read_object<in_json::File>(in, "file", extra.thing.emplace<file>());
   } else {
-    extra.thing = read_place(in.inner("location"));
+    read_object<in_json::Location>(in, "location", extra.thing.emplace<location>());
   }
   extra.interrupted = in.get<bool>("interrupted");
   auto plain = extra.thing.index() == 0 && extra.reply_to == 0 && extra.mentions.empty()
                && extra.forwarded.empty() && !extra.interrupted;
   if (!plain)
-    result.extra = std::make_shared<const content_extra>(std::move(extra));
-  return result;
+    x.extra = std::make_shared<const content_extra>(std::move(extra));
 }
 
 } // namespace parley::wire

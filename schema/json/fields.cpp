@@ -107,10 +107,32 @@ const nlohmann::json* fields::find(std::string_view name) {
   return at == from_.end() || at->is_null() ? nullptr : &*at;
 }
 
+void fields::require(std::string_view name) const {
+  if (!has(name))
+    throw bad_json{"'" + std::string{name} + "' is missing"};
+}
+
 void fields::end() const {
   for (auto& [name, value] : from_.items())
-    if (!value.is_null() && !read_.contains(name))
+    if (context_.is_request && !value.is_null() && !read_.contains(name))
       throw bad_json{"'" + name + "' is not known here"};
+}
+
+void fields::skip_rest() {
+  for (auto& [name, value] : from_.items())
+    read_.insert(name);
+}
+
+size_t fields::get_word(std::string_view name, word_list words, size_t otherwise) {
+  if (!has(name))
+    return otherwise;
+  auto at = std::ranges::find(words, get<std::string_view>(name));
+  if (at != words.end())
+    return static_cast<size_t>(at - words.begin());
+  std::string all;
+  for (auto word : words)
+    all.append(all.empty() ? "one of " : ", ").append(word);
+  refuse(name, all);
 }
 
 bool fields::is_blank(std::string_view name) {
@@ -217,7 +239,7 @@ void fields::read(std::string_view name, const nlohmann::json& x, time_us& out) 
   auto number = whole ? static_cast<double>(*whole) : exact_float(x);
   if (!number || whole > uint64_t{for_ever})
     refuse_value(name, "a time: microseconds since 1970, or as in 2026-11-30T14:05:30Z", x);
-  if (auto doubt = context_.doubts_times ? doubt_about_time(*number) : ""; !doubt.empty())
+  if (auto doubt = context_.is_request ? doubt_about_time(*number) : ""; !doubt.empty())
     refuse_ambiguous(name, x, doubt);
   out = whole ? static_cast<time_us>(*whole) : static_cast<time_us>(*number);
 }
@@ -283,6 +305,13 @@ void fields::read(std::string_view name, const nlohmann::json& x, std::vector<de
     refuse_value(name, "a list", x);
   for (auto& item : x)
     read(name, item, out.emplace_back());
+}
+
+std::string_view user_in(fields& in, std::string_view field) {
+  auto name = in.get<std::string_view>(field);
+  if (name.starts_with('@'))
+    name.remove_prefix(1);
+  return name;
 }
 
 } // namespace parley::wire

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "schema/json/request.hpp"
+#include "schema/json/words.hpp"
 #include "schema/wire.hpp"
 
 #include <deque>
@@ -16,7 +17,11 @@ namespace parley::wire {
 struct json_context {
   const json_asker& by;
   std::deque<std::string> kept{}; ///< What was made of texts, for views to point to.
-  bool doubts_times = true;       ///< False for answers, whose times are surely microseconds.
+  std::vector<frame> kept_frames{};
+
+  /// Answers are read leniently: their times are surely microseconds, and they may have fields that
+  /// this build does not know.
+  bool is_request = true;
 };
 
 /// Throws bad_json with the name of a field, what it must be, and what it is.
@@ -44,13 +49,15 @@ public:
   /// The same, where there must be one.
   template <class T>
   T need(std::string_view name) {
-    T result{};
-    if (auto value = find(name))
-      read(name, *value, result);
-    else
-      throw bad_json{"'" + std::string{name} + "' is missing"};
-    return result;
+    require(name);
+    return get<T>(name);
   }
+
+  /// Throws if the field is not given.
+  void require(std::string_view name) const;
+
+  /// Returns the index of the field's text among `words`; `otherwise` if there is none.
+  size_t get_word(std::string_view name, word_list words, size_t otherwise = 0);
 
   /// Returns whether the field is missing or an empty text, as in `?page=`. A blank one counts as
   /// read.
@@ -70,6 +77,10 @@ public:
     return context_.kept.emplace_back(std::move(x));
   }
 
+  std::string_view keep(frame x) {
+    return context_.kept_frames.emplace_back(std::move(x)).bytes();
+  }
+
   /// The fields of an object in this one.
   fields inner(std::string_view name);
 
@@ -82,8 +93,11 @@ public:
   /// The one of these that there is. Throws if there is none, or another one.
   std::string_view only_of(std::initializer_list<std::string_view> names) const;
 
-  /// Throws if a field was not read: nobody knows it here.
+  /// Throws if a field of a request was not read: nobody knows it here.
   void end() const;
+
+  /// Lets all fields count as read.
+  void skip_rest();
 
   const json_asker& by() const noexcept {
     return context_.by;
@@ -105,17 +119,9 @@ private:
   void read(std::string_view name, const nlohmann::json& x, std::vector<uint64_t>& out);
   void read(std::string_view name, const nlohmann::json& x, std::vector<device_id>& out);
 
-  template <class Enum>
-    requires std::is_enum_v<Enum>
-  void read(std::string_view name, const nlohmann::json& x, Enum& out) {
-    std::string_view word;
-    read(name, x, word);
-    if (read_word(word, out))
-      return;
-    std::string all;
-    for (int i = 0; name_of(static_cast<Enum>(i)) != "unknown"; ++i)
-      all.append(i == 0 ? "one of " : ", ").append(name_of(static_cast<Enum>(i)));
-    refuse_value(name, all, x);
+  template <has_words Enum>
+  void read(std::string_view name, const nlohmann::json&, Enum& out) {
+    out = static_cast<Enum>(get_word(name, words_of(out)));
   }
 
   const nlohmann::json& from_;
@@ -125,8 +131,5 @@ private:
 
 /// A user, with or without the @ that stands before names in paths.
 std::string_view user_in(fields& in, std::string_view field);
-
-/// `text`, or `file`, `location`, or `kind` and `body`, and what may stand around it.
-content read_content(fields& in);
 
 } // namespace parley::wire

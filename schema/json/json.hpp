@@ -9,16 +9,11 @@
 
 // THE JSON of Parley: over HTTP, and what `parley --json` prints. Names are those of client.capnp
 // in snake_case. Ids, and numbers that JavaScript would round, are strings. Times are microseconds
-// since 1970; a mute without end is "forever".
+// since 1970; a mute without end is "forever". docs/reference/requests.md has all fields.
 
 namespace parley::wire {
 
-/// {type, conversation, seq, time, sender, ...}. A `message` has `text`, or `kind` and `body` in
-/// hexadecimal, or `file` or `location`; perhaps `reply_to`, `mentions`, `forwarded`, `edited`,
-/// `reactions`, `interrupted`. An `event` has `event_kind` (and `event`, in words) and `members`, a
-/// `revision` `target`, `change` and what is new, a `tombstone` `why`.
 nlohmann::json to_json(const message& x);
-
 nlohmann::json to_json(const conversation& x);
 nlohmann::json to_json(const member& x);
 nlohmann::json to_json(const contact& x);
@@ -45,10 +40,7 @@ struct named_json {
 named_json to_json(const server_body& x);
 
 /// Adds what a message says.
-void add_content(nlohmann::json& out, const content& x);
-
-/// The time, or "forever".
-nlohmann::json end_of_mute(time_us x);
+void write_content(nlohmann::json& out, const content& x);
 
 /// "2026-11-30", of UTC.
 std::string to_day(time_us start);

@@ -1,89 +1,48 @@
-#include "schema/json/json.hpp"
-
+#include "schema/client.json.hpp"
 #include "schema/codec.hpp"
-#include "schema/id_text.hpp"
-#include "schema/identity.hpp"
 #include "schema/json/words.hpp"
 
 #include <string>
 
+// The entries of a timeline: messages, events, revisions and tombstones.
+
 namespace parley::wire {
 
-namespace {
+// -- events -----------------------------------------------------------------------------------
 
-struct thing_json {
-  nlohmann::json& out;
-
-  void operator()(std::monostate) const {
-    // nop
+void write_event_values(nlohmann::json& out, const event& x) {
+  out["event"] = phrase_of(x.kind);
+  if (x.kind == event_kind::appointed || x.kind == event_kind::inviters_changed)
+    out["role"] = name_of(x.role);
+  if (x.kind == event_kind::access_changed) {
+    out["access"] = phrase_of(x.access);
+    out["access_kind"] = name_of(x.access);
   }
-
-  void operator()(const file& x) const {
-    out["file"] = {
-      {"name", x.name}, {"type", x.type}, {"size", x.size}, {"sha256", to_hex(x.hash)}};
-    if (x.width != 0 || x.height != 0)
-      out["file"].update({{"width", x.width}, {"height", x.height}});
-    if (!x.preview.empty())
-      out["file"]["preview"] = to_hex(x.preview);
-  }
-
-  void operator()(const location& x) const {
-    out["location"] = {{"latitude", x.latitude}, {"longitude", x.longitude}, {"label", x.label}};
-  }
-};
-
-} // namespace
-
-void add_content(nlohmann::json& out, const content& x) {
-  if (x.extra) {
-    std::visit(thing_json{out}, x.extra->thing);
-    if (x.extra->reply_to != 0)
-      out["reply_to"] = x.extra->reply_to;
-    if (!x.extra->mentions.empty())
-      out["mentions"] = x.extra->mentions;
-    if (!x.extra->forwarded.empty())
-      out["forwarded"] = x.extra->forwarded;
-    if (x.extra->interrupted)
-      out["interrupted"] = true;
-    if (x.extra->thing.index() != 0)
-      return;
-  }
-  if (x.is_text()) {
-    out["text"] = x.body;
-  } else {
-    out["kind"] = x.kind;
-    out["body"] = to_hex(x.body);
-  }
+  if (x.kind == event_kind::keep_changed)
+    write_object<in_json::Retention>(out, "keep", x.keep);
 }
 
+void read_event_values(fields& in, event& x) {
+  read_enum(in, "role", x.role, words::role);
+  read_enum(in, "access_kind", x.access, words::access);
+  read_object<in_json::Retention>(in, "keep", x.keep);
+}
+
+// -- the body of a message --------------------------------------------------------------------
+
 namespace {
 
-struct json_of {
+struct body_writer {
   nlohmann::json& out;
 
   void operator()(const content& x) const {
-    add_content(out, x);
+    out["type"] = "message";
+    write_content(out, x);
   }
 
   void operator()(const event& x) const {
     out["type"] = "event";
-    out["event"] = phrase_of(x.kind);
-    out["event_kind"] = name_of(x.kind);
-    out["members"] = x.members;
-    if (!x.text.empty())
-      out["text"] = x.text;
-    if (x.until != 0)
-      out["until"] = x.until;
-    if (x.seconds != 0)
-      out["seconds"] = x.seconds;
-    if (x.kind == event_kind::appointed || x.kind == event_kind::inviters_changed)
-      out["role"] = name_of(x.role);
-    if (x.kind == event_kind::access_changed) {
-      out["access"] = phrase_of(x.access);
-      out["access_kind"] = name_of(x.access);
-    }
-    if (x.kind == event_kind::keep_changed)
-      out["keep"] = {{"seconds", x.keep.seconds}, {"messages", x.keep.messages}};
+    in_json::Event::write(out, x);
   }
 
   void operator()(const revision& x) const {
@@ -91,7 +50,7 @@ struct json_of {
     out["target"] = x.target;
     out["change"] = name_of(x.kind);
     if (x.kind == revision_kind::edit)
-      return add_content(out, x.content);
+      return write_content(out, x.content);
     if (x.message != 0)
       out["message"] = x.message;
     if (x.kind == revision_kind::recall)
@@ -101,7 +60,7 @@ struct json_of {
   }
 
   void operator()(const revised& x) const {
-    add_content(out, x.content);
+    (*this)(x.content);
     if (x.edited != 0)
       out["edited"] = x.edited;
     for (auto& y : x.reactions) {
@@ -113,7 +72,7 @@ struct json_of {
 
   void operator()(const tombstone& x) const {
     out["type"] = "tombstone";
-    out["why"] = name_of(x.why);
+    in_json::Tombstone::write(out, x);
   }
 
   void operator()(const unknown&) const {
@@ -121,44 +80,96 @@ struct json_of {
   }
 };
 
-} // namespace
-
-nlohmann::json to_json(const message& x) {
-  nlohmann::json result{{"type", "message"},
-                        {"conversation", in_hex(x.conversation)},
-                        {"seq", x.seq},
-                        {"ordinal", x.ordinal},
-                        {"time", x.time},
-                        {"sender", x.sender_name},
-                        {"sender_id", in_hex(x.sender)}};
-  if (x.device)
-    result["client_id"] = {{"device", in_hex(x.device)}, {"counter", std::to_string(x.counter)}};
-  std::visit(json_of{result}, x.body);
-  return result;
+void read_revision(fields& in, revision& x) {
+  x.target = in.need<seq_t>("target");
+  x.kind = in.need<revision_kind>("change");
+  if (x.kind == revision_kind::edit)
+    read_content(in, x.content);
+  read_value(in, "reaction", x.reaction);
+  read_value(in, "count", x.count);
+  read_value(in, "message", x.message);
 }
 
-nlohmann::json to_json(const conversation& x) {
-  nlohmann::json result{{"conversation", in_hex(x.id)},
-                        {"kind", name_of(x.kind)},
-                        {"title", x.title},
-                        {"head", x.head},
-                        {"read", x.read},
-                        {"unread", x.unread},
-                        {"mentions", x.mentions},
-                        {"first_seq", x.first_seq},
-                        {"last_seq", x.last_seq},
-                        {"active", x.active},
-                        {"pinned", x.pinned},
-                        {"muted_until", end_of_mute(x.muted_until)},
-                        {"hidden", x.hidden}};
-  if (x.trimmed)
-    result["trimmed"] = true;
-  if (x.next != 0)
-    result["next"] = x.next;
-  auto last = x.last.empty() ? std::nullopt : decode_server(x.last);
-  if (auto shown = last ? std::get_if<message>(&last->body) : nullptr)
-    result["last"] = to_json(*shown);
-  return result;
+void read_revised(fields& in, revised& x) {
+  read_content(in, x.content);
+  read_value(in, "edited", x.edited);
+  if (in.has("reactions"))
+    for (auto& [what, count] : in.object("reactions").items())
+      x.reactions.push_back({in.keep(what), count.get<uint32_t>()});
+  if (in.has("reaction_records"))
+    for (auto records = in.inner("reaction_records"); auto& y : x.reactions)
+      y.record = records.get<seq_t>(y.what);
+}
+
+} // namespace
+
+void write_message_body(nlohmann::json& out, const message& x) {
+  if (x.device) {
+    write_short_id(out["client_id"], "device", x.device);
+    write_decimal(out["client_id"], "counter", x.counter);
+  }
+  std::visit(body_writer{out}, x.body);
+}
+
+void read_message_body(fields& in, message& x) {
+  if (in.has("client_id")) {
+    auto id = in.inner("client_id");
+    read_short_id(id, "device", x.device);
+    read_decimal(id, "counter", x.counter);
+  }
+  auto type = in.get<std::string_view>("type");
+  if (type == "event")
+    in_json::Event::read(in, x.body.emplace<event>());
+  else if (type == "revision")
+    read_revision(in, x.body.emplace<revision>());
+  else if (type == "tombstone")
+    in_json::Tombstone::read(in, x.body.emplace<tombstone>());
+  else if (in.has("edited") || in.has("reactions"))
+    read_revised(in, x.body.emplace<revised>());
+  else
+    read_content(in, x.body.emplace<content>());
+}
+
+// -- messages in stored frames ----------------------------------------------------------------
+
+namespace {
+
+/// Returns null if the frame has no message.
+nlohmann::json message_in(std::string_view record) {
+  frame bytes{record};
+  auto stored = decode_server(bytes);
+  auto x = stored ? std::get_if<message>(&stored->body) : nullptr;
+  return x != nullptr ? to_json(*x) : nlohmann::json{};
+}
+
+std::string_view record_of(fields in) {
+  message x;
+  in_json::Message::read(in, x);
+  return in.keep(encode_answer(0, std::move(x)));
+}
+
+} // namespace
+
+void write_message(nlohmann::json& out, const char* name, std::string_view x) {
+  if (auto found = message_in(x); !found.is_null())
+    out[name] = std::move(found);
+}
+
+void write_message(nlohmann::json& out, const char* name, const std::vector<std::string_view>& xs) {
+  auto& list = out[name] = nlohmann::json::array();
+  for (auto x : xs)
+    if (auto found = message_in(x); !found.is_null())
+      list.push_back(std::move(found));
+}
+
+void read_message(fields& in, const char* name, std::string_view& x) {
+  if (in.has(name))
+    x = record_of(in.inner(name));
+}
+
+void read_message(fields& in, const char* name, std::vector<std::string_view>& xs) {
+  for (auto& element : in.list(name))
+    xs.push_back(record_of(element));
 }
 
 } // namespace parley::wire

@@ -8,7 +8,6 @@
 #include <cstdint>
 #include <stdexcept>
 #include <string_view>
-#include <vector>
 
 // Requests of clients in JSON. What a field is called, and what it holds, is the same in requests
 // and in answers (json.hpp).
@@ -35,8 +34,5 @@ struct json_asker {
 /// member that is not known is one, too.
 frame read_request(uint64_t number, std::string_view member, const nlohmann::json& fields,
                    const json_asker& by);
-
-/// All members that read_request() knows.
-std::vector<std::string_view> request_members();
 
 } // namespace parley::wire

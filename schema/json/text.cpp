@@ -8,6 +8,7 @@
 #include <charconv>
 #include <cstdio>
 #include <cstring>
+#include <ctime>
 
 namespace parley::wire {
 
@@ -82,6 +83,15 @@ void append_members(std::string& out, const message& x) {
     return append_string(out += R"("},"text":)", what->body);
   append_string(out += R"("},"kind":)", what->kind);
   out.append(R"(,"body":")").append(to_hex(what->body)) += '"';
+}
+
+std::string to_day(time_us start) {
+  auto then = static_cast<std::time_t>(start / 1'000'000);
+  std::tm parts{};
+  gmtime_r(&then, &parts);
+  std::array<char, 16> text{};
+  (void)std::strftime(text.data(), text.size(), "%Y-%m-%d", &parts);
+  return text.data();
 }
 
 std::string to_timestamp(time_us x) {

@@ -2,47 +2,52 @@
 
 #include "schema/wire.hpp"
 
+#include <algorithm>
+#include <span>
 #include <string_view>
 
-// What the members of enums are called in JSON: as in client.capnp, in snake_case. One that is of a
-// newer node is "unknown".
+// What the values of enums are called in JSON: as in client.capnp, in snake_case.
 
 namespace parley::wire {
 
-std::string_view name_of(conversation_kind x);
-std::string_view name_of(room_role x);
-std::string_view name_of(room_access x);
-std::string_view name_of(event_kind x);
-std::string_view name_of(revision_kind x);
-std::string_view name_of(tombstone_kind x);
-std::string_view name_of(contact_state x);
-std::string_view name_of(presence_state x);
-std::string_view name_of(visibility x);
-std::string_view name_of(device_kind x);
-std::string_view name_of(member_list x);
-std::string_view name_of(audience x);
-std::string_view name_of(report_reason x);
-std::string_view name_of(conversation_list x);
-std::string_view name_of(contact_list x);
-std::string_view name_of(presence_wish x);
+using word_list = std::span<const std::string_view>;
 
-// And back; false if nothing is called so.
-bool read_word(std::string_view word, conversation_list& out);
-bool read_word(std::string_view word, room_access& out);
-bool read_word(std::string_view word, room_role& out);
-bool read_word(std::string_view word, member_list& out);
-bool read_word(std::string_view word, contact_list& out);
-bool read_word(std::string_view word, visibility& out);
-bool read_word(std::string_view word, presence_wish& out);
-bool read_word(std::string_view word, device_kind& out);
-bool read_word(std::string_view word, conversation_kind& out);
-bool read_word(std::string_view word, event_kind& out);
-bool read_word(std::string_view word, revision_kind& out);
-bool read_word(std::string_view word, tombstone_kind& out);
-bool read_word(std::string_view word, contact_state& out);
-bool read_word(std::string_view word, presence_state& out);
-bool read_word(std::string_view word, audience& out);
-bool read_word(std::string_view word, report_reason& out);
+// Each returns the words of all values of its type.
+word_list words_of(audience);
+word_list words_of(contact_list);
+word_list words_of(contact_state);
+word_list words_of(conversation_kind);
+word_list words_of(conversation_list);
+word_list words_of(device_kind);
+word_list words_of(event_kind);
+word_list words_of(member_list);
+word_list words_of(presence_state);
+word_list words_of(report_reason);
+word_list words_of(revision_kind);
+word_list words_of(room_access);
+word_list words_of(room_role);
+word_list words_of(tombstone_kind);
+word_list words_of(visibility);
+
+template <class Enum>
+concept has_words = requires(Enum x) { words_of(x); };
+
+/// A value of a newer node is "unknown".
+template <has_words Enum>
+std::string_view name_of(Enum x) {
+  auto all = words_of(x);
+  return static_cast<size_t>(x) < all.size() ? all[static_cast<size_t>(x)] : "unknown";
+}
+
+/// Returns false if no value has this name.
+template <has_words Enum>
+bool read_word(std::string_view word, Enum& out) {
+  auto all = words_of(out);
+  auto at = std::ranges::find(all, word);
+  if (at != all.end())
+    out = static_cast<Enum>(at - all.begin());
+  return at != all.end();
+}
 
 /// For people: "asks to be let in", "by invitation".
 std::string_view phrase_of(event_kind x);

@@ -1,7 +1,6 @@
 #include "schema/peer/cluster_map.hpp"
 
-#include "schema/capnp_frame.hpp"
-#include "schema/cluster.capnp.h"
+#include "schema/cluster.mapping.hpp"
 #include "schema/identity.hpp"
 
 #include <algorithm>
@@ -10,8 +9,6 @@
 namespace parley {
 
 namespace {
-
-namespace schema = cluster_schema;
 
 template <class Nodes>
 auto find_in(Nodes& nodes, node_id x) {
@@ -100,49 +97,32 @@ std::string take_deployment(std::vector<node_id>& removed) {
 
 } // namespace
 
-frame encode(const cluster_map& x) {
-  return build<schema::ClusterMap>([&x](schema::ClusterMap::Builder out) {
-    out.setEpoch(x.epoch);
-    out.setReplicas(x.replicas);
-    auto nodes = out.initNodes(count_of(x.nodes));
-    for (capnp::uint i = 0; i < nodes.size(); ++i) {
-      auto& node = x.nodes[i];
-      nodes[i].setId(node.id.value);
-      nodes[i].setHost(node.at.host);
-      nodes[i].setPort(node.at.port);
-      nodes[i].setZone(node.zone);
-      nodes[i].setDisk(node.disk);
-      nodes[i].setLeaving(node.leaving);
-    }
-    auto removed = with_deployment(x);
-    write_nodes(out.initRemoved(count_of(removed)), removed);
-    auto groups = out.initGroups(group_count);
-    for (capnp::uint i = 0; i < group_count; ++i)
-      write_nodes(groups.init(i, count_of(x.groups[i])), x.groups[i]);
-  });
+namespace cluster_schema {
+
+bool get_removed(ClusterMap::Reader in, cluster_map& x) {
+  mapping::get(in.getRemoved(), x.removed);
+  x.deployment = take_deployment(x.removed);
+  return true;
 }
 
-std::optional<cluster_map> decode_cluster_map(std::string_view bytes) {
-  return with_root<schema::ClusterMap>(
-    bytes, [](schema::ClusterMap::Reader in) -> std::optional<cluster_map> {
-      auto groups = in.getGroups(); // Every call counts against the limit.
-      if (groups.size() != group_count)
-        return std::nullopt;
-      cluster_map x;
-      x.epoch = in.getEpoch();
-      x.replicas = in.getReplicas();
-      for (auto node : in.getNodes())
-        x.nodes.push_back({{node.getId()},
-                           {node.getHost(), node.getPort()},
-                           node.getZone(),
-                           node.getDisk(),
-                           node.getLeaving()});
-      x.removed = read_nodes(in.getRemoved());
-      x.deployment = take_deployment(x.removed);
-      for (capnp::uint i = 0; i < group_count; ++i)
-        x.groups[i] = read_nodes(groups[i]);
-      return x;
-    });
+void put_removed(ClusterMap::Builder out, const cluster_map& x) {
+  auto removed = with_deployment(x);
+  mapping::put(out.initRemoved(count_of(removed)), removed);
 }
+
+bool get_groups(ClusterMap::Reader in, cluster_map& x) {
+  auto groups = in.getGroups(); // Every call counts against the limit.
+  for (capnp::uint i = 0; i < group_count && groups.size() == group_count; ++i)
+    mapping::get(groups[i], x.groups[i]);
+  return groups.size() == group_count;
+}
+
+void put_groups(ClusterMap::Builder out, const cluster_map& x) {
+  mapping::put(out.initGroups(group_count), x.groups);
+}
+
+} // namespace cluster_schema
+
+PARLEY_CODEC(cluster_map, cluster_schema::ClusterMap, decode_cluster_map)
 
 } // namespace parley

@@ -4,7 +4,7 @@
     schema <- persistence <- actors <- node
     schema <- actors/core <- actors
     schema, actors/core/net <- tools
-    cli <- node, tools
+    tools/cli <- node, tools
 
 In actors/core, every folder may include `base`, `net`, `telemetry` and `timeline`, and the
 subjects `mail` besides, but no subject another one. Each layer names the folders and libraries
@@ -47,13 +47,13 @@ LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
        (CORE | {"actors/core/mail", f"actors/core/{subject}", "persistence"}, set())
        for subject in ("files", "cluster")},
     "actors": (CORE | CARRIED_OUT | {"actors"}, {"caf", "posix"}),
-    "node": (CORE | CARRIED_OUT | {"persistence", "actors", "cli", "node", "web"},
+    "node": (CORE | CARRIED_OUT | {"persistence", "actors", "tools/cli", "node", "web"},
              {"caf", "posix", "CLI", "nlohmann", "prometheus"}),
     "web": ({"web"}, set()),
-    "cli": ({"cli"}, {"CLI"}),
-    "tools": ({"schema", "actors/core/net", "cli", "tools"},
+    "tools/cli": ({"tools/cli"}, {"CLI"}),
+    "tools": ({"schema", "actors/core/net", "tools/cli", "tools"},
               {"posix", "CLI", "nlohmann", "readline", "asio", "spdlog"}),
-    "tools/parleyctl": ({"schema", "actors/core/net", "cli", "persistence", "tools",
+    "tools/parleyctl": ({"schema", "actors/core/net", "tools/cli", "persistence", "tools",
                          "tools/parleyctl"},
                         {"posix", "CLI", "nlohmann", "asio"}),
     "tools/bench": ({"schema", "actors/core/net", "persistence", "tools", "tools/bench"},
@@ -63,12 +63,11 @@ LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
 
 # What single files may include on top.
 EXCEPTIONS: list[tuple[str, set[str]]] = [
-    (r"schema/(\w+_codec|\w+_record|admin_\w+|cluster_map|file_message|message_row|peer_frame"
-     r"|raft_message|record|request_name|shard_copy|shard_read)\.cpp"
-     r"|schema/(capnp_frame|record_parts|\w+_codec)\.hpp",
+    (r"schema/\w+/(codec|cluster_map|effect_codec|message_row|raft_message|record|request_name)\.cpp"
+     r"|schema/(capnp_frame|mapping)\.hpp|actors/core/mail/mail_codec\.cpp",
      {"capnp"}),  # The codecs.
+    (r"schema/generator/\w+\.[ch]pp", {"capnp", "nlohmann"}),
     (r"schema/json/\w+\.[ch]pp", {"nlohmann"}),
-    (r"actors/core/mail/mail_(codec\.cpp|parts\.hpp)", {"capnp"}),
     (r"actors/core/net/(tls|trial_certificate)\.cpp", {"openssl"}),
     (r"actors/core/web/http_(answer|reader)\.cpp", {"boost"}),
     (r"actors/core/web/credentials\.cpp", {"openssl"}),  # Base64.
@@ -79,20 +78,20 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"actors/core/net/websocket(_client)?\.cpp", {"wslay", "openssl"}),
     (r"actors/core/session/jwt\.cpp", {"jwt", "nlohmann", "openssl"}),
     (r"actors/core/session/address_limits\.cpp", {"posix"}),  # What an address is.
-    (r"actors/core/room/search_terms\.cpp", {"icu"}),  # What a word is, in any script.
+    (r"actors/core/room/timeline/search_terms\.cpp", {"icu"}),  # What a word is, in any script.
     (r"actors/core/session/reserved_names\.cpp", {"icu"}),  # And what is invisible.
-    (r"schema/effect_codec\.cpp", {"lz4"}),  # Packed entries.
-    (r"schema/(base64|identity)\.cpp", {"sodium"}),  # All hashing is there.
-    (r"persistence/rocks_\w+\.cpp", {"rocksdb"}),
-    (r"persistence/rocks_checksum\.cpp", {"isal"}),
+    (r"schema/rows/effect_codec\.cpp", {"lz4"}),  # Packed entries.
+    (r"schema/(text/base64|identity)\.cpp", {"sodium"}),  # All hashing is there.
+    (r"persistence/rocks/\w+\.cpp", {"rocksdb"}),
+    (r"persistence/rocks/rocks_checksum\.cpp", {"isal"}),
     (r"persistence/raft/library_types\.hpp", {"raft"}),
     # They carry the store.
     (r"actors/(storage/\w+|cluster/replica|spawn)\.[ch]pp", {"persistence"}),
     # AES and SHA-256 by the processor's own instructions.
-    (r"persistence/(disk_cipher|file_completion)\.cpp", {"openssl"}),
+    (r"persistence/(disk_cipher|files/file_completion)\.cpp", {"openssl"}),
     (r"actors/chat/hasher\.cpp", {"sodium"}),  # Argon2id in a pool of its own.
     # Escaping is there.
-    (r"actors/log\.hpp|node/(audit_log|log|log_file|log_queue)\.[ch]pp", {"spdlog"}),
+    (r"actors/log\.hpp|node/log/\w+\.[ch]pp", {"spdlog"}),
     (r"node/tls_errors\.cpp", {"openssl"}),  # What CAF leaves behind there.
 ]
 
@@ -155,7 +154,7 @@ def complaints(path: str, text: str, files: Container[str]) -> Iterator[str]:
     folders, libraries = allowed
     extra = {name for pattern, names in EXCEPTIONS if re.fullmatch(pattern, path) for name in names}
     for bracket, header in INCLUDE.findall(text):
-        generated = header.endswith(".capnp.h")
+        generated = header.endswith((".capnp.h", ".mapping.hpp"))
         if bracket == "<" or generated:
             library = "capnp" if generated else library_of(header)
             if library and library not in libraries | extra:
@@ -196,7 +195,7 @@ def circles(files: dict[str, str]) -> Iterator[str]:
 
 def check_tree() -> int:
     files = {}
-    for folder in ("schema", "persistence", "actors", "cli", "node", "web", "tools", "tests"):
+    for folder in ("schema", "persistence", "actors", "node", "web", "tools", "tests"):
         for path in (ROOT / folder).rglob("*"):
             if path.suffix in (".hpp", ".cpp", ".h", ".c", ".cc"):
                 files[path.relative_to(ROOT).as_posix()] = path.read_text(encoding="utf-8")
@@ -212,7 +211,7 @@ def self_test() -> int:
     files = {"actors/chat/room.cpp", "actors/chat/inbox.cpp", "actors/threads/run_queue.cpp"}
     right = [
         ("schema/ids.hpp", "#include <vector>"),
-        ("schema/client/client_codec.cpp", '#include "schema/client.capnp.h"\n#include <capnp/message.h>'),
+        ("schema/client/codec.cpp", '#include "schema/client.capnp.h"\n#include <capnp/message.h>'),
         ("persistence/rocks/rocks_store.cpp", "#include <rocksdb/db.h>"),
         ("persistence/raft/library_types.hpp", "#include <raft.h>"),
         ("actors/core/room/room.cpp", '#include "actors/core/room/room.hpp"'),

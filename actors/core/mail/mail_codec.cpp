@@ -1,499 +1,316 @@
 #include "actors/core/mail/mail_codec.hpp"
 
-#include "actors/core/mail/mail_parts.hpp"
+#include "schema/admin.hpp"
+#include "schema/codec.hpp"
+#include "schema/mail.mapping.hpp"
+
+#include <memory>
+
+// What the generator leaves to be written by hand for mail.capnp. Most of it is mail that travels
+// as a frame of another schema: an outbox row, a request of a client or a command.
 
 namespace parley {
 
-namespace mail_parts {
+// -- rules ------------------------------------------------------------------------------------
+
+/// Earlier builds send only what is shown.
+bool truly_covers_shown(receipt& x) {
+  x.truly.merge(x.shown);
+  return true;
+}
+
+bool has_known_values(const presence_note& x) {
+  return x.kind <= note_kind::unwanted && x.state <= wire::presence_state::online;
+}
+
+bool map_unknown_reason(parcel& x) {
+  if (x.close >= ec::ec_count)
+    x.close = ec::internal;
+  return true;
+}
+
+namespace mail_schema {
 
 namespace {
 
-using capnp_id = wire::schema::Id;
-
-// -- to a room ------------------------------------------------------------------------
-
-struct room_writer {
-  schema::ToRoom::Builder out;
-
-  void operator()(const requests& x) {
-    write_requests(out.initRequests(), x);
-  }
-
-  void operator()(const subscribe& x) {
-    auto to = out.initSubscribe();
-    write_id(to.initUser(), x.user);
-    to.setWantOwn(x.want_own);
-    to.setEpoch(x.epoch);
-    to.setJoined(x.joined);
-    to.setOnce(x.once);
-  }
-
-  void operator()(const unsubscribe& x) {
-    auto to = out.initUnsubscribe();
-    write_id(to.initUser(), x.user);
-    to.setEpoch(x.epoch);
-  }
-
-  void operator()(const receipt& x) {
-    write_receipt(out.initReceipt(), x);
-  }
-
-  void operator()(const user_checked& x) {
-    auto to = out.initUserChecked();
-    write_id(to.initUser(), x.user);
-    to.setExists(x.exists);
-    to.setFull(x.full);
-    to.setContactsFull(x.contacts_full);
-    to.setBlocksFull(x.blocks_full);
-    to.setAskingFull(x.asking_full);
-    to.setChatsFull(x.chats_full);
-    to.setRefuses(x.refuses);
-    to.setInvitedOnly(x.invited_only);
-    to.setYoung(x.young);
-    to.setWrite(static_cast<wire::schema::Audience>(x.write));
-    to.setWaitMs(x.wait_ms);
-    to.setCounted(x.counted);
-    to.setUnlistedFull(x.unlisted_full);
-  }
-
-  void operator()(const file_checked& x) {
-    auto to = out.initFileChecked();
-    write_id(to.initUser(), x.user);
-    write_file(to.initFile(), x.file);
-    to.setKept(x.kept);
-  }
-
-  void operator()(const dispatch& x) {
-    auto to = out.initDispatch();
-    write_id(to.initConversation(), x.confirms.conversation);
-    to.setVersion(x.confirms.version);
-    write_id(to.initUser(), x.confirms.user);
-    write_requests(to.initWhat(), x.what);
-  }
-
-  void operator()(const wipe_order& x) {
-    out.setWipe(data(bytes_of(x)));
-  }
-
-  void operator()(const command& x) {
-    out.setCommand(data(bytes_of(x)));
-  }
-
-  void operator()(const place_order&) {
-    // It stays here.
-  }
-
-  void operator()(const tick&) {
-    // It stays here.
-  }
-};
-
-room_event read_room_event(schema::ToRoom::Reader x) {
-  switch (x.which()) {
-    case schema::ToRoom::REQUESTS:
-      return read_requests(x.getRequests());
-    case schema::ToRoom::SUBSCRIBE: {
-      auto wish = x.getSubscribe();
-      return subscribe{read_id<user_id>(wish.getUser()), wish.getEpoch(), wish.getJoined(),
-                       wish.getWantOwn(), wish.getOnce()};
-    }
-    case schema::ToRoom::UNSUBSCRIBE: {
-      auto gone = x.getUnsubscribe();
-      return unsubscribe{read_id<user_id>(gone.getUser()), gone.getEpoch()};
-    }
-    case schema::ToRoom::RECEIPT:
-      return read_receipt(x.getReceipt());
-    case schema::ToRoom::USER_CHECKED: {
-      auto checked = x.getUserChecked();
-      return user_checked{read_id<user_id>(checked.getUser()),
-                          checked.getExists(),
-                          checked.getFull(),
-                          checked.getContactsFull(),
-                          checked.getBlocksFull(),
-                          checked.getAskingFull(),
-                          checked.getChatsFull(),
-                          checked.getRefuses(),
-                          checked.getInvitedOnly(),
-                          checked.getYoung(),
-                          static_cast<wire::audience>(checked.getWrite()),
-                          checked.getWaitMs(),
-                          checked.getCounted(),
-                          checked.getUnlistedFull()};
-    }
-    case schema::ToRoom::FILE_CHECKED: {
-      auto checked = x.getFileChecked();
-      return file_checked{read_id<user_id>(checked.getUser()), read_file(checked.getFile()),
-                          checked.getKept()};
-    }
-    case schema::ToRoom::WIPE:
-      return read_order(x.getWipe(), read_id<user_id>(x.getTo()));
-    case schema::ToRoom::COMMAND:
-      return read_command(x.getCommand());
-    case schema::ToRoom::DISPATCH: {
-      auto in = x.getDispatch();
-      return dispatch{{read_id<conversation_id>(in.getConversation()), in.getVersion(),
-                       read_id<user_id>(in.getUser())},
-                      read_requests(in.getWhat())};
-    }
-  }
-  malformed();
+capnp::Data::Reader data_of(const frame& x) {
+  return as_data(x.bytes());
 }
 
-// -- to an inbox ----------------------------------------------------------------------
-
-struct inbox_writer {
-  schema::ToInbox::Builder out;
-
-  void operator()(const requests& x) {
-    write_requests(out.initRequests(), x);
-  }
-
-  void operator()(const head& x) {
-    auto to = out.initHead();
-    write_id(to.initConversation(), x.conversation);
-    to.setSeq(x.seq);
-    to.setOrdinal(x.ordinal);
-    to.setTime(x.time);
-    write_receipt(to.initTold(), x.told);
-    to.setHasOwn(x.has_own);
-    to.setOwnSeq(x.own_seq);
-    to.setOwnOrdinal(x.own_ordinal);
-  }
-
-  void operator()(const check_user& x) {
-    write_id(out.initCheckUser(), x.asker);
-    write_id(out.initHost(), x.host);
-    if (!x.reaches.empty())
-      record::write_ids(out.initReaches(count_of(x.reaches)), x.reaches);
-    if (x.report.conversation)
-      out.setReport(data(record::encode(record::reports_made{{x.report}})));
-  }
-
-  void operator()(const membership_change& x) {
-    out.setMembership(
-      data(record::encode(record::outbox{x.conversation, x.version, x.kind, {x.what}})));
-  }
-
-  void operator()(const contact_news& x) {
-    record::outbox row{x.conversation, x.version, wire::conversation_kind::direct, {}};
-    row.contacts.push_back({{}, x.what});
-    out.setContact(data(record::encode(row)));
-  }
-
-  void operator()(const detach& x) {
-    out.setDetach(x.session.value);
-  }
-
-  void operator()(const pulse& x) {
-    write_origin(out.initPulse(), *x.from);
-  }
-
-  void operator()(const file_held& x) {
-    auto to = out.initFileHeld();
-    write_file(to.initFile(), x.file);
-    write_asker(to, x.to);
-  }
-
-  void operator()(const take_file& x) {
-    auto to = out.initTakeFile();
-    write_file(to.initFile(), x.file);
-    write_asker(to, x.to);
-    to.setHome(x.home.value);
-  }
-
-  void operator()(const check_file& x) {
-    auto to = out.initCheckFile();
-    write_file(to.initFile(), x.file);
-    write_id(to.initRoom(), x.asker);
-  }
-
-  void operator()(const naming_change& x) {
-    out.setNamings(data(record::encode(record::outbox{
-      x.conversation, x.version, wire::conversation_kind::direct, {}, {}, x.files})));
-  }
-
-  void operator()(const unneeded_file& x) {
-    write_id(out.initUnneededFile(), x.file);
-  }
-
-  void operator()(const presence_note& x) {
-    write_note(out.initPresence(), x);
-  }
-
-  void operator()(const absence_note& x) {
-    record::outbox row{x.conversation, x.version, x.kind, {}};
-    row.absence = x.what;
-    out.setAbsence(data(record::encode(row)));
-  }
-
-  void operator()(const invitation_news& x) {
-    record::outbox row{x.what.room, x.version, wire::conversation_kind::room, {}};
-    row.invitation = x.what;
-    out.setInvitation(data(record::encode(row)));
-  }
-
-  void operator()(const wipe_order& x) {
-    out.setWipe(data(bytes_of(x)));
-  }
-
-  void operator()(const command& x) {
-    out.setCommand(data(bytes_of(x)));
-  }
-
-  template <class T>
-  void operator()(const T&) {
-    // Notices and shows travel in a tell; hashes and ticks stay here.
-  }
-};
-
-check_user read_check(schema::ToInbox::Reader x) {
-  check_user result{read_id<conversation_id>(x.getCheckUser()), read_id<user_id>(x.getHost()),
-                    record::read_ids<user_id>(x.getReaches())};
-  if (!x.hasReport())
-    return result;
-  auto made = record::decode<record::reports_made>(read_frame(x.getReport()).bytes());
-  if (!made || made->all.size() != 1)
-    malformed();
-  result.report = std::move(made->all.front());
-  return result;
-}
-
-inbox_event read_inbox_event(schema::ToInbox::Reader x) {
-  switch (x.which()) {
-    case schema::ToInbox::REQUESTS:
-      return read_requests(x.getRequests());
-    case schema::ToInbox::HEAD: {
-      auto in = x.getHead();
-      return head{read_id<conversation_id>(in.getConversation()),
-                  in.getSeq(),
-                  in.getOrdinal(),
-                  in.getTime(),
-                  read_receipt(in.getTold()),
-                  in.getHasOwn(),
-                  in.getOwnSeq(),
-                  in.getOwnOrdinal()};
-    }
-    case schema::ToInbox::CHECK_USER:
-      return read_check(x);
-    case schema::ToInbox::INVITATION: {
-      auto row = read_outbox(x.getInvitation());
-      if (!row.invitation.room)
-        malformed();
-      return invitation_news{row.version, std::move(row.invitation)};
-    }
-    case schema::ToInbox::WIPE:
-      return read_order(x.getWipe(), read_id<user_id>(x.getTo()));
-    case schema::ToInbox::COMMAND:
-      return read_command(x.getCommand());
-    case schema::ToInbox::MEMBERSHIP: {
-      auto row = read_outbox(x.getMembership());
-      if (row.members.size() != 1)
-        malformed();
-      return membership_change{row.conversation, row.version, row.kind, std::move(row.members[0])};
-    }
-    case schema::ToInbox::CONTACT: {
-      auto row = read_outbox(x.getContact());
-      if (row.contacts.size() != 1)
-        malformed();
-      return contact_news{row.conversation, row.version, std::move(row.contacts[0].what)};
-    }
-    case schema::ToInbox::DETACH:
-      return detach{session_id{x.getDetach()}};
-    case schema::ToInbox::PULSE:
-      return pulse{read_origin(x.getPulse())};
-    case schema::ToInbox::FILE_HELD:
-      return file_held{read_asker(x.getFileHeld()), read_file(x.getFileHeld().getFile())};
-    case schema::ToInbox::TAKE_FILE: {
-      auto in = x.getTakeFile();
-      if (in.getHome() >= shard_count)
-        malformed();
-      return take_file{read_asker(in), read_file(in.getFile()), shard_id{in.getHome()}};
-    }
-    case schema::ToInbox::CHECK_FILE: {
-      auto in = x.getCheckFile();
-      return check_file{read_id<conversation_id>(in.getRoom()), read_file(in.getFile())};
-    }
-    case schema::ToInbox::NAMINGS: {
-      auto row = read_outbox(x.getNamings());
-      return naming_change{row.conversation, row.version, std::move(row.namings)};
-    }
-    case schema::ToInbox::UNNEEDED_FILE:
-      return unneeded_file{read_id<file_id>(x.getUnneededFile())};
-    case schema::ToInbox::PRESENCE:
-      return read_note(x.getPresence());
-    case schema::ToInbox::ABSENCE: {
-      auto row = read_outbox(x.getAbsence());
-      if (row.absence.users.size() != 1)
-        malformed();
-      return absence_note{row.conversation, row.version, row.kind, std::move(row.absence)};
-    }
-  }
-  malformed();
-}
-
-// -- to many inboxes, to a session ------------------------------------------------------
-
-stored_message read_message(capnp::Data::Reader x) {
-  auto bytes = read_frame(x);
-  auto decoded = wire::decode_server(bytes);
-  auto message = decoded ? std::get_if<wire::message>(&decoded->body) : nullptr;
-  if (message == nullptr)
-    malformed();
-  return {message->seq,    message->ordinal, message->time,   message->sender,
-          message->device, message->counter, std::move(bytes)};
-}
-
-void write_tell(schema::Tell::Builder out, const tell& x) {
-  write_id(out.initConversation(), x.conversation);
-  auto users = out.initUsers(count_of(x.to));
-  for (capnp::uint i = 0; i < users.size(); ++i)
-    write_id(users[i], x.to[i]);
-  if (auto shown = std::get_if<show>(&x.what)) {
-    out.setDroppable(shown->droppable);
-    out.setLive(shown->live);
-    return out.setShow(data(shown->bytes));
-  }
-  auto& burst = *std::get<new_messages>(x.what).what;
-  auto messages = out.initMessages(count_of(burst.messages));
-  for (capnp::uint i = 0; i < messages.size(); ++i)
-    messages.set(i, data(burst.messages[i].bytes));
-}
-
-tell read_tell(schema::Tell::Reader x) {
-  tell result{read_id<conversation_id>(x.getConversation()), {}, show{}};
-  for (auto user : x.getUsers())
-    result.to.push_back(read_id<user_id>(user));
-  if (result.to.empty())
-    malformed();
-  if (x.isShow()) {
-    result.what = show{read_frame(x.getShow()), x.getDroppable(), x.getLive()};
-    return result;
-  }
-  burst told{result.conversation, {}};
-  for (auto message : x.getMessages())
-    told.messages.push_back(read_message(message));
-  result.what = new_messages{std::make_shared<const burst>(std::move(told))};
-  return result;
-}
-
-void write_parcel(schema::Parcel::Builder out, const parcel& x) {
-  out.setSession(x.to.value);
-  auto frames = out.initFrames(count_of(x.frames));
-  for (capnp::uint i = 0; i < frames.size(); ++i) {
-    frames[i].setRequest(x.frames[i].request);
-    frames[i].setBytes(data(x.frames[i].bytes));
-  }
-  if (x.login)
-    write_origin(out.initLogin(), *x.login);
-  out.setClose(static_cast<wire::schema::ErrorCode>(x.close));
-  out.setEnded(x.ended);
-  out.setMisses(x.misses);
-  out.setLive(x.live);
-}
-
-parcel read_parcel(schema::Parcel::Reader x) {
-  parcel result{session_id{x.getSession()},
-                {},
-                {},
-                static_cast<ec>(x.getClose()),
-                x.getEnded(),
-                x.getLive(),
-                x.getMisses()};
-  if (result.close >= ec::ec_count)
-    result.close = ec::internal; // A newer node's reason.
-  for (auto item : x.getFrames())
-    result.frames.push_back({item.getRequest(), read_frame(item.getBytes())});
-  if (x.hasLogin())
-    result.login = read_origin(x.getLogin());
-  return result;
-}
-
-// -- mail -------------------------------------------------------------------------------
-
-struct mail_writer {
-  schema::Mail::Builder out;
-
-  void operator()(const room_mail& x) {
-    auto to = out.initToRoom();
-    write_id(to.initTo(), x.to);
-    std::visit(room_writer{to}, x.what);
-  }
-
-  void operator()(const inbox_mail& x) {
-    auto to = out.initToInbox();
-    write_id(to.initTo(), x.to);
-    std::visit(inbox_writer{to}, x.what);
-  }
-
-  void operator()(const relay_mail& x) {
-    auto confirmed = std::get_if<outbox_confirmed>(&x.what);
-    if (confirmed == nullptr)
-      return; // Outbox relays hear of new rows in their own shard only.
-    auto to = out.initToCourier();
-    to.setShard(x.to.value);
-    write_id(to.initConversation(), confirmed->conversation);
-    to.setVersion(confirmed->version);
-    write_id(to.initUser(), confirmed->user);
-  }
-
-  void operator()(const tell& x) {
-    write_tell(out.initTell(), x);
-  }
-
-  void operator()(const parcel& x) {
-    write_parcel(out.initParcel(), x);
-  }
-
-  void operator()(const outcome& x) {
-    out.setOutcome(data(bytes_of(x)));
-  }
-};
-
-node_mail read_mail(schema::Mail::Reader x) {
-  switch (x.which()) {
-    case schema::Mail::TO_ROOM:
-      return room_mail{read_id<conversation_id>(x.getToRoom().getTo()),
-                       read_room_event(x.getToRoom())};
-    case schema::Mail::TO_INBOX:
-      return inbox_mail{read_id<user_id>(x.getToInbox().getTo()), read_inbox_event(x.getToInbox())};
-    case schema::Mail::TO_COURIER: {
-      auto in = x.getToCourier();
-      if (in.getShard() >= shard_count)
-        malformed();
-      return relay_mail{shard_id{in.getShard()},
-                        outbox_confirmed{read_id<conversation_id>(in.getConversation()),
-                                         in.getVersion(), read_id<user_id>(in.getUser())}};
-    }
-    case schema::Mail::TELL:
-      return read_tell(x.getTell());
-    case schema::Mail::PARCEL:
-      return read_parcel(x.getParcel());
-    case schema::Mail::OUTCOME:
-      return read_outcome(x.getOutcome());
-  }
-  malformed();
+template <class Row>
+std::optional<Row> row_in(capnp::Data::Reader in) {
+  frame bytes;
+  return mapping::get(in, bytes) ? record::decode<Row>(bytes.bytes()) : std::nullopt;
 }
 
 } // namespace
 
-} // namespace mail_parts
+// -- requests and commands --------------------------------------------------------------------
+
+bool get_frames(Requests::Reader in, requests& x) {
+  for (auto element : in.getFrames()) {
+    frame bytes;
+    auto asked = mapping::get(element, bytes) ? wire::decode_client(bytes) : std::nullopt;
+    if (!asked)
+      return false;
+    x.items.push_back({asked->request, std::move(asked->body), std::move(bytes), in.getProbing()});
+  }
+  return true;
+}
+
+void put_frames(Requests::Builder out, const requests& x) {
+  auto frames = out.initFrames(count_of(x.items));
+  for (capnp::uint i = 0; i < frames.size(); ++i)
+    frames.set(i, data_of(x.items[i].bytes));
+  out.setProbing(!x.items.empty() && x.items.back().probing);
+}
+
+bool get_command(auto in, command& x) {
+  frame bytes;
+  auto asked = mapping::get(in.getCommand(), bytes) ? admin::decode_request(bytes) : std::nullopt;
+  auto given = asked ? std::get_if<admin::give_command>(&asked->body) : nullptr;
+  if (given == nullptr || !travels(given->what))
+    return false;
+  x = {asked->number, std::move(given->what)};
+  return true;
+}
+
+void put_command(auto out, const command& x) {
+  out.setCommand(
+    data_of(admin::encode(admin::request{x.ticket, admin::give_command{user_id{}, x.what}})));
+}
+
+bool get_outcome(Mail::Reader in, outcome& x) {
+  frame bytes;
+  auto reply = mapping::get(in.getOutcome(), bytes) ? admin::decode_reply(bytes) : std::nullopt;
+  if (!reply)
+    return false;
+  auto refused = std::get_if<admin::error>(&reply->body);
+  if (auto found = std::get_if<facts>(&reply->body))
+    x = {reply->number, ec::none, std::move(*found)};
+  else
+    x = {reply->number, refused != nullptr ? refused->code : ec::internal};
+  return true;
+}
+
+void put_outcome(Mail::Builder out, const outcome& x) {
+  auto body = x.code == ec::none ? admin::reply_body{x.facts} : admin::error{x.code, {}};
+  out.setOutcome(data_of(admin::encode(admin::reply{x.ticket, std::move(body)})));
+}
+
+// -- parts of outbox rows ---------------------------------------------------------------------
+
+bool get_wipe(auto in, wipe_order& x) {
+  auto row = row_in<record::outbox>(in.getWipe());
+  if (!row)
+    return false;
+  x = {{row->conversation, row->version, {}},
+       std::make_shared<const record::wipe>(std::move(row->wipe))};
+  return mapping::get(in.getTo(), x.confirms.user);
+}
+
+void put_wipe(auto out, const wipe_order& x) {
+  record::outbox row{x.confirms.conversation, x.confirms.version, {}, {}};
+  row.wipe = *x.what;
+  out.setWipe(data_of(record::encode(row)));
+}
+
+bool get_membership(ToInbox::Reader in, membership_change& x) {
+  auto row = row_in<record::outbox>(in.getMembership());
+  if (!row || row->members.size() != 1)
+    return false;
+  x = {row->conversation, row->version, row->kind, std::move(row->members[0])};
+  return true;
+}
+
+void put_membership(ToInbox::Builder out, const membership_change& x) {
+  out.setMembership(
+    data_of(record::encode(record::outbox{x.conversation, x.version, x.kind, {x.what}})));
+}
+
+bool get_contact(ToInbox::Reader in, contact_news& x) {
+  auto row = row_in<record::outbox>(in.getContact());
+  if (!row || row->contacts.size() != 1)
+    return false;
+  x = {row->conversation, row->version, std::move(row->contacts[0].what)};
+  return true;
+}
+
+void put_contact(ToInbox::Builder out, const contact_news& x) {
+  record::outbox row{x.conversation, x.version, wire::conversation_kind::direct, {}};
+  row.contacts.push_back({{}, x.what});
+  out.setContact(data_of(record::encode(row)));
+}
+
+bool get_namings(ToInbox::Reader in, naming_change& x) {
+  auto row = row_in<record::outbox>(in.getNamings());
+  if (row)
+    x = {row->conversation, row->version, std::move(row->namings)};
+  return row.has_value();
+}
+
+void put_namings(ToInbox::Builder out, const naming_change& x) {
+  out.setNamings(data_of(record::encode(
+    record::outbox{x.conversation, x.version, wire::conversation_kind::direct, {}, {}, x.files})));
+}
+
+bool get_absence(ToInbox::Reader in, absence_note& x) {
+  auto row = row_in<record::outbox>(in.getAbsence());
+  if (!row || row->absence.users.size() != 1)
+    return false;
+  x = {row->conversation, row->version, row->kind, std::move(row->absence)};
+  return true;
+}
+
+void put_absence(ToInbox::Builder out, const absence_note& x) {
+  record::outbox row{x.conversation, x.version, x.kind, {}};
+  row.absence = x.what;
+  out.setAbsence(data_of(record::encode(row)));
+}
+
+bool get_invitation(ToInbox::Reader in, invitation_news& x) {
+  auto row = row_in<record::outbox>(in.getInvitation());
+  if (!row || !row->invitation.room)
+    return false;
+  x = {row->version, std::move(row->invitation)};
+  return true;
+}
+
+void put_invitation(ToInbox::Builder out, const invitation_news& x) {
+  record::outbox row{x.what.room, x.version, wire::conversation_kind::room, {}};
+  row.invitation = x.what;
+  out.setInvitation(data_of(record::encode(row)));
+}
+
+bool get_to_courier(Mail::Reader in, relay_mail& x) {
+  auto to = in.getToCourier();
+  x.to = {to.getShard()};
+  return x.to.value < shard_count && mapping::get(to, x.what.emplace<outbox_confirmed>());
+}
+
+/// Outbox relays learn of new rows only in their own shard, so only confirmations travel.
+void put_to_courier(Mail::Builder out, const relay_mail& x) {
+  if (auto confirmed = std::get_if<outbox_confirmed>(&x.what)) {
+    auto to = out.initToCourier();
+    to.setShard(x.to.value);
+    mapping::put(to, *confirmed);
+  }
+}
+
+// -- questions about users and files ----------------------------------------------------------
+
+bool get_check_user(ToInbox::Reader in, check_user& x) {
+  mapping::get(in.getCheckUser(), x.asker);
+  mapping::get(in.getHost(), x.host);
+  mapping::get(in.getReaches(), x.reaches);
+  if (!in.hasReport())
+    return true;
+  auto made = row_in<record::reports_made>(in.getReport());
+  if (!made || made->all.size() != 1)
+    return false;
+  x.report = std::move(made->all.front());
+  return true;
+}
+
+void put_check_user(ToInbox::Builder out, const check_user& x) {
+  mapping::put(out.initCheckUser(), x.asker);
+  mapping::put(out.initHost(), x.host);
+  if (!x.reaches.empty())
+    mapping::put(out.initReaches(count_of(x.reaches)), x.reaches);
+  if (x.report.conversation)
+    out.setReport(data_of(record::encode(record::reports_made{{x.report}})));
+}
+
+/// Each of the three kinds of mail has some of the fields.
+template <class T>
+bool get_fields(FileOf::Reader in, T& x) {
+  if constexpr (std::same_as<T, check_file>)
+    mapping::get(in.getRoom(), x.asker);
+  else
+    x.to = {{in.getSession()}, in.getRequest()};
+  if constexpr (std::same_as<T, take_file>) {
+    x.home = {in.getHome()};
+    if (x.home.value >= shard_count)
+      return false;
+  }
+  return mapping::get(in.getFile(), x.file);
+}
+
+template <class T>
+void put_fields(FileOf::Builder out, const T& x) {
+  mapping::put(out.initFile(), x.file);
+  if constexpr (std::same_as<T, check_file>) {
+    mapping::put(out.initRoom(), x.asker);
+  } else {
+    out.setSession(x.to.session.value);
+    out.setRequest(x.to.request);
+  }
+  if constexpr (std::same_as<T, take_file>)
+    out.setHome(x.home.value);
+}
+
+// -- what a room tells its subscribers --------------------------------------------------------
+
+namespace {
+
+bool get_message(capnp::Data::Reader in, std::vector<stored_message>& all) {
+  frame bytes;
+  auto decoded = mapping::get(in, bytes) ? wire::decode_server(bytes) : std::nullopt;
+  auto x = decoded ? std::get_if<wire::message>(&decoded->body) : nullptr;
+  if (x != nullptr)
+    all.push_back(
+      {x->seq, x->ordinal, x->time, x->sender, x->device, x->counter, std::move(bytes)});
+  return x != nullptr;
+}
+
+} // namespace
+
+bool get_fields(Tell::Reader in, tell& x) {
+  mapping::get(in.getConversation(), x.conversation);
+  mapping::get(in.getUsers(), x.to);
+  if (x.to.empty())
+    return false;
+  if (in.isShow())
+    return mapping::get(in.getShow(),
+                        x.what.emplace<show>(show{{}, in.getDroppable(), in.getLive()}).bytes);
+  burst told{x.conversation, {}};
+  for (auto message : in.getMessages())
+    if (!get_message(message, told.messages))
+      return false;
+  x.what = new_messages{std::make_shared<const burst>(std::move(told))};
+  return true;
+}
+
+void put_fields(Tell::Builder out, const tell& x) {
+  mapping::put(out.initConversation(), x.conversation);
+  mapping::put(out.initUsers(count_of(x.to)), x.to);
+  if (auto shown = std::get_if<show>(&x.what)) {
+    out.setDroppable(shown->droppable);
+    out.setLive(shown->live);
+    return out.setShow(data_of(shown->bytes));
+  }
+  auto& all = std::get<new_messages>(x.what).what->messages;
+  auto messages = out.initMessages(count_of(all));
+  for (capnp::uint i = 0; i < messages.size(); ++i)
+    messages.set(i, data_of(all[i].bytes));
+}
+
+bool get_fields(Mails::Reader in, std::vector<node_mail>& xs) {
+  return mapping::get(in.getItems(), xs);
+}
+
+void put_fields(Mails::Builder out, const std::vector<node_mail>& xs) {
+  mapping::put(out.initItems(count_of(xs)), xs);
+}
+
+} // namespace mail_schema
 
 frame encode_mails(const std::vector<node_mail>& items) {
-  return build<mail_schema::Mails>([&items](mail_schema::Mails::Builder out) {
-    auto list = out.initItems(count_of(items));
-    for (capnp::uint i = 0; i < list.size(); ++i)
-      std::visit(mail_parts::mail_writer{list[i]}, items[i]);
-  });
+  return mapping::encode<mail_schema::Mails>(items);
 }
 
 std::optional<std::vector<node_mail>> decode_mails(std::string_view bytes) {
-  return with_root<mail_schema::Mails>(
-    bytes, [](mail_schema::Mails::Reader in) -> std::optional<std::vector<node_mail>> {
-      std::vector<node_mail> result;
-      for (auto item : in.getItems())
-        result.push_back(mail_parts::read_mail(item));
-      return result;
-    });
+  return mapping::decode<mail_schema::Mails, std::vector<node_mail>>(bytes);
 }
 
 } // namespace parley

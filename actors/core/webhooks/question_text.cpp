@@ -12,7 +12,7 @@ std::string text_of(const question& asked, const origin& from, conversation_id i
                     const wire::client_body& x, time_us now) {
   nlohmann::json data{
     {"about", asked.about}, {"sender", from.name}, {"sender_id", in_hex(from.user)}};
-  wire::add_content(data, asked.what);
+  wire::write_content(data, asked.what);
   if (in)
     data["conversation"] = in_hex(in);
   auto add_client_id = [&](uint64_t counter) {

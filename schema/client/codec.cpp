@@ -1,0 +1,166 @@
+#include "schema/codec.hpp"
+
+#include "schema/client.mapping.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstring>
+#include <string>
+
+// What the generator leaves to be written by hand for client.capnp, and the functions of codec.hpp.
+
+namespace parley::wire {
+
+// -- rules ------------------------------------------------------------------------------------
+
+bool map_unknown_code(error& x) {
+  if (x.code >= ec::ec_count)
+    x.code = ec::internal;
+  return true;
+}
+
+bool limit_only_new_links(change_links& x) {
+  if (x.what != link_change::make)
+    x.seconds = x.uses = 0;
+  return true;
+}
+
+bool drop_quiet_resume(login&) {
+  return true;
+}
+
+bool drop_quiet_resume(quiet_login& x) {
+  x.resume.clear();
+  return true;
+}
+
+namespace schema {
+
+static_assert(static_cast<int>(ec::ec_count) == static_cast<int>(ErrorCode::REFUSED) + 1,
+              "error.hpp and client.capnp name the same errors");
+
+// -- closing ----------------------------------------------------------------------------------
+
+bool get_closing(ServerFrame::Reader in, closing& x) {
+  auto why = in.getClosing();
+  return mapping::get(why, x.why) && mapping::get(why.getElsewhere(), x.elsewhere);
+}
+
+void put_closing(ServerFrame::Builder out, const closing& x) {
+  auto why = out.initClosing();
+  mapping::put(why, x.why);
+  mapping::put(why.initElsewhere(count_of(x.elsewhere)), x.elsewhere);
+}
+
+// -- content ----------------------------------------------------------------------------------
+
+namespace {
+
+/// Reads what is no plain text and no custom body.
+bool get_extra(Content::Reader in, content& x, content_extra& extra) {
+  switch (in.which()) {
+    case Content::TEXT:
+      extra.interrupted = in.getInterrupted();
+      return mapping::get(in.getText(), x.body);
+    case Content::CUSTOM:
+      return mapping::get(in.getCustom(), x);
+    case Content::FILE:
+      return mapping::get(in.getFile(), extra.thing.emplace<file>());
+    case Content::LOCATION:
+      return mapping::get(in.getLocation(), extra.thing.emplace<location>());
+    case Content::COMPOSED:
+      auto around = in.getComposed();
+      auto inner = around.getContent();
+      extra.nested = inner.isComposed();
+      return extra.nested || (get_extra(inner, x, extra) && mapping::get(around, extra));
+  }
+  return false;
+}
+
+void put_plain(Content::Builder out, const content& x) {
+  auto thing = x.extra ? &x.extra->thing : nullptr;
+  if (auto what = std::get_if<file>(thing))
+    return mapping::put(out.initFile(), *what);
+  if (auto where = std::get_if<location>(thing))
+    return mapping::put(out.initLocation(), *where);
+  if (!x.is_text())
+    return mapping::put(out.initCustom(), x);
+  mapping::put(out.initText(count_of(x.body)), x.body);
+  out.setInterrupted(x.is_interrupted());
+}
+
+} // namespace
+
+bool get_fields(Content::Reader in, content& x) {
+  if (in.isText() && !in.getInterrupted())
+    return mapping::get(in.getText(), x.body);
+  if (in.isCustom())
+    return mapping::get(in.getCustom(), x);
+  auto extra = std::make_shared<content_extra>();
+  x.extra = extra;
+  return get_extra(in, x, *extra);
+}
+
+void put_fields(Content::Builder out, const content& x) {
+  auto extra = x.extra.get();
+  if (extra == nullptr
+      || (extra->reply_to == 0 && extra->mentions.empty() && extra->forwarded.empty()))
+    return put_plain(out, x);
+  auto around = out.initComposed();
+  put_plain(around.initContent(), x);
+  mapping::put(around, *extra);
+}
+
+} // namespace schema
+
+// -- frames -----------------------------------------------------------------------------------
+
+std::optional<client_frame> decode_client(const frame& bytes) {
+  return mapping::decode<schema::ClientFrame, client_frame>(bytes.bytes());
+}
+
+std::optional<server_frame> decode_server(std::string_view bytes) {
+  return mapping::decode<schema::ServerFrame, server_frame>(bytes);
+}
+
+std::optional<server_frame> decode_server(const frame& bytes) {
+  return decode_server(bytes.bytes());
+}
+
+frame encode(const client_frame& x) {
+  return mapping::encode<schema::ClientFrame>(x);
+}
+
+frame encode(const server_frame& x) {
+  return mapping::encode<schema::ServerFrame>(x);
+}
+
+std::optional<uint64_t> peek_send(const frame& bytes) {
+  return with_root<schema::ClientFrame>(bytes.bytes(), [](auto root) {
+    return root.isSend() ? std::optional<uint64_t>{root.getRequestId()} : std::nullopt;
+  });
+}
+
+std::string_view refusal(uint64_t request, ec code) {
+  struct form {
+    std::string bytes;
+    size_t number_at = 0;
+  };
+  thread_local std::array<form, static_cast<size_t>(ec::ec_count)> forms;
+  auto& x = forms[static_cast<size_t>(code)];
+  if (x.bytes.empty()) {
+    auto some = encode(server_frame{UINT64_MAX, make_error(code)});
+    x.bytes = encode(server_frame{0, make_error(code)}).bytes();
+    auto differ = std::mismatch(x.bytes.begin(), x.bytes.end(), some.bytes().begin());
+    x.number_at = static_cast<size_t>(differ.first - x.bytes.begin());
+  }
+  std::memcpy(x.bytes.data() + x.number_at, &request, sizeof request);
+  return x.bytes;
+}
+
+error make_error(ec code, std::string_view text) {
+  auto after = retry_after(code);
+  return {code, text.empty() ? text_of(code) : text, after.has_value(), after.value_or(0)};
+}
+
+} // namespace parley::wire

@@ -1,0 +1,175 @@
+#include "schema/json/forms.hpp"
+
+#include "schema/identity.hpp"
+#include "schema/json/times.hpp"
+
+#include <string>
+
+namespace parley::wire {
+
+using nlohmann::json;
+
+// -- by the type of the field -----------------------------------------------------------------
+
+void write_value(json& out, const char* name, std::string_view x) {
+  out[name] = x;
+}
+
+void write_value(json& out, const char* name, bool x) {
+  out[name] = x;
+}
+
+void write_value(json& out, const char* name, uint32_t x) {
+  out[name] = x;
+}
+
+void write_value(json& out, const char* name, uint64_t x) {
+  out[name] = x;
+}
+
+void write_value(json& out, const char* name, time_us x) {
+  out[name] = x;
+}
+
+void write_value(json& out, const char* name, double x) {
+  out[name] = x;
+}
+
+void write_value(json& out, const char* name, const std::vector<std::string_view>& xs) {
+  out[name] = xs;
+}
+
+void write_value(json& out, const char* name, const std::vector<uint64_t>& xs) {
+  out[name] = xs;
+}
+
+void write_bytes(json& out, const char* name, std::string_view x) {
+  out[name] = to_hex(x);
+}
+
+void read_bytes(fields& in, const char* name, std::string_view& x) {
+  x = in.get_bytes(name);
+}
+
+void write_asked_time(json& out, const char* name, time_us x) {
+  out[name] = time_in_request(x);
+}
+
+void read_asked_time(fields& in, const char* name, time_us& x) {
+  read_value(in, name, x);
+}
+
+void read_truth(fields& in, const char* name) {
+  if (!in.get<bool>(name))
+    throw bad_json{"'" + std::string{name} + "' must be true, or be left out"};
+}
+
+// -- by $form ---------------------------------------------------------------------------------
+
+void write_name(json& out, const char* name, std::string_view x) {
+  out[name] = x;
+}
+
+void read_name(fields& in, const char* name, std::string_view& x) {
+  x = user_in(in, name);
+}
+
+void write_decimal(json& out, const char* name, uint64_t x) {
+  out[name] = std::to_string(x);
+}
+
+void read_decimal(fields& in, const char* name, uint64_t& x) {
+  read_value(in, name, x);
+}
+
+void write_own_counter(json& out, const char* name, uint64_t x) {
+  write_decimal(out, name, x);
+}
+
+void read_own_counter(fields& in, const char* name, uint64_t& x) {
+  x = in.get(name, in.by().counter);
+}
+
+void write_short_id(json& out, const char* name, device_id x) {
+  out[name] = in_hex(x);
+}
+
+void write_short_id(json& out, const char* name, uint64_t x) {
+  out[name] = in_hex(x);
+}
+
+void read_short_id(fields& in, const char* name, device_id& x) {
+  x = in.need<device_id>(name);
+}
+
+void read_short_id(fields& in, const char* name, uint64_t& x) {
+  x = in.need<device_id>(name).value;
+}
+
+void write_end_time(json& out, const char* name, time_us x) {
+  write_asked_time(out, name, x);
+}
+
+void read_end_time(fields& in, const char* name, time_us& x) {
+  x = in.get_end(name);
+}
+
+void write_exact_time(json& out, const char* name, time_us x) {
+  out[name] = x;
+}
+
+void read_exact_time(fields& in, const char* name, time_us& x) {
+  x = static_cast<time_us>(in.get<uint64_t>(name));
+}
+
+void write_end_of_mute(json& out, const char* name, time_us x) {
+  out[name] = x == for_ever ? json("forever") : json(x);
+}
+
+void read_end_of_mute(fields& in, const char* name, time_us& x) {
+  read_value(in, name, x);
+}
+
+void write_day(json& out, const char* name, time_us x) {
+  out[name] = to_day(x);
+}
+
+void read_day(fields& in, const char* name, time_us& x) {
+  read_value(in, name, x);
+}
+
+void write_feed(json& out, const char* name, uint8_t x) {
+  out[name] = x;
+}
+
+void read_feed(fields& in, const char* name, uint8_t& x) {
+  auto feed = in.get<uint32_t>(name);
+  if (feed >= shard_count)
+    in.refuse(name, "0 to 63");
+  x = static_cast<uint8_t>(feed);
+}
+
+void write_error_code(json& out, const char* name, ec x) {
+  out[name] = parley::name_of(x);
+}
+
+void read_error_code(fields& in, const char* name, ec& x) {
+  auto word = in.need<std::string_view>(name);
+  x = ec::internal;
+  for (int i = 0; i < static_cast<int>(ec::ec_count); ++i)
+    if (parley::name_of(static_cast<ec>(i)) == word)
+      x = static_cast<ec>(i);
+}
+
+void write_names(json& out, const char* name, const std::vector<reader>& xs) {
+  auto& list = out[name] = json::array();
+  for (auto& x : xs)
+    list.push_back(x.name);
+}
+
+void read_names(fields& in, const char* name, std::vector<reader>& xs) {
+  for (auto user : in.get<std::vector<std::string_view>>(name))
+    xs.push_back({user_of(user), user});
+}
+
+} // namespace parley::wire
