@@ -124,7 +124,8 @@ target_precompile_headers(parley_core PRIVATE core/mail/actions.hpp ../schema/co
 
 # What stands between a browser and a session.
 add_library(parley_web STATIC
-  core/web/api/api_docs.cpp
+  core/web/api/api_page.cpp
+  core/web/api/openapi.cpp
   core/web/byte_range.cpp
   core/web/credentials.cpp
   core/web/api/file_calls.cpp
@@ -149,7 +150,7 @@ add_library(parley_web STATIC
   core/web/api/list_calls.cpp)
 target_link_libraries(parley_web
   PUBLIC parley_websocket parley_json
-  PRIVATE parley_core Boost::headers OpenSSL::Crypto)
+  PRIVATE parley_api_schemas parley_core Boost::headers OpenSSL::Crypto)
 
 # What leaves a node for other programs.
 add_library(parley_webhooks STATIC

@@ -26,7 +26,7 @@ file(GLOB_RECURSE web_SOURCES
   ${CORE}/web/*.cpp ${CORE}/net/websocket.cpp ${CORE}/webhooks/question_text.cpp
   ${CORE}/session/request_check.cpp ${CORE}/session/reserved_names.cpp
   ${CMAKE_SOURCE_DIR}/schema/json/*.cpp)
-set(web_LIBS wslay Boost::headers nlohmann_json::nlohmann_json OpenSSL::Crypto PkgConfig::ICU)
+set(web_LIBS parley_api_schemas wslay Boost::headers nlohmann_json::nlohmann_json OpenSSL::Crypto PkgConfig::ICU)
 set(FUZZERS client frame_decoder record peer message_row jwt web)
 
 foreach(NAME ${FUZZERS})

@@ -10,21 +10,12 @@
 #include "schema/limits.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstring>
 #include <utility>
 
 namespace parley::core {
 
 namespace {
-
-/// Those whose repeats get the first answer.
-constexpr std::array<std::string_view, 4> named_requests{"send", "revise", "create_room",
-                                                         "broadcast"};
-
-bool has_name(std::string_view member) {
-  return std::find(named_requests.begin(), named_requests.end(), member) != named_requests.end();
-}
 
 /// The number that stands for an Idempotency-Key. Members of a conversation see it, so it tells
 /// nothing of the key.
@@ -51,10 +42,10 @@ void http_call::begin() {
     return refuse(ec::malformed, wrong.what());
   }
   name_request();
-  if (way().who == caller::anyone)
-    handle();
-  else
+  if (way().who == caller::user)
     log_in([this] { handle(); });
+  else
+    handle();
 }
 
 /// Returns why the body would be misread, or an empty text.
@@ -110,7 +101,7 @@ void http_call::name_request() {
     key = key.substr(1, key.size() - 2);
   auto drawn = key.empty() ? to_hex(make_token()).substr(0, 32) : std::string{key};
   by_.counter = name_of_key(rules_.request_key, drawn);
-  if (has_name(way().member))
+  if (way().takes_idempotency_key())
     add_field("Idempotency-Key", std::move(drawn));
 }
 

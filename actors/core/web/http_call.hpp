@@ -92,6 +92,11 @@ public:
     return rules_;
   }
 
+  /// What the path says, by name.
+  const nlohmann::json& path_parameters() const noexcept {
+    return to_.parameters;
+  }
+
   /// What path, query and body say, by name.
   nlohmann::json& arguments() noexcept {
     return arguments_;

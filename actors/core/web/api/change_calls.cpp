@@ -110,11 +110,9 @@ void change_profile_from(http_call& x, const json& now) {
 
 void change_each(http_call& x) {
   auto changeable = fields_in(x.way().body);
-  auto in_path = json::object();
+  auto& in_path = x.path_parameters();
   for (auto& [name, value] : x.arguments().items())
-    if (x.way().path.find("{" + name + "}") != std::string_view::npos)
-      in_path[name] = value;
-    else if (std::ranges::count(changeable, name, &route_field::name) == 0)
+    if (!in_path.contains(name) && std::ranges::count(changeable, name, &route_field::name) == 0)
       return refuse_unknown(x, name);
   change_plan plan{{}, [&x](const wire::server_body& said) { x.reply(said); }};
   for (auto& field : changeable)

@@ -17,18 +17,18 @@ std::string_view misfit(std::string_view parameter, std::string_view part) {
   auto unless = [](bool fits, std::string_view right) { return fits ? "" : right; };
   auto is_user = part.starts_with('@') && normalize_name(part.substr(1));
   auto is_id = parse_hex<conversation_id>(part).has_value();
-  if (parameter == "name" || parameter == "members")
+  if (parameter == "name" || parameter == "member")
     return unless(is_user, "@ and a name of a-z 0-9 . _ -, as in @bob");
-  if (parameter == "to" || parameter == "conversation")
+  if (parameter == "conversation")
     return unless(is_user || is_id, "@ and a name, as in @bob, or 32 hexadecimal digits");
   if (parameter == "room")
     return unless(is_id, "32 hexadecimal digits");
-  if (parameter == "devices" || parameter == "link")
+  if (parameter == "device" || parameter == "link")
     return unless(parse_hex<device_id>(part).has_value(), "16 hexadecimal digits");
   if (parameter == "sha256")
     return unless(from_hex(part).value_or("").size() == limits::file_hash_bytes,
                   "64 hexadecimal digits");
-  if (parameter == "seq" || parameter == "target")
+  if (parameter == "seq")
     return unless(part.find_first_not_of("0123456789") == std::string_view::npos,
                   "the number of a message");
   return {};
@@ -57,8 +57,9 @@ std::optional<destination> match(const route& way, std::string_view path) {
     std::string parameter{wanted.substr(1, wanted.size() - 2)};
     auto value = decode_percent(part);
     auto right = value ? misfit(parameter, *value) : "percent-encoded";
+    auto is_renamed = !way.last.empty() && pattern.find('{') == std::string_view::npos;
     if (right.empty())
-      result.parameters[parameter] = *std::move(value);
+      result.parameters[is_renamed ? std::string{way.last} : parameter] = *std::move(value);
     else if (result.mistake.empty())
       result.mistake = std::string{wanted} + " in " + std::string{way.path} + " must be "
                        + std::string{right} + ", not "

@@ -14,27 +14,34 @@ class http_call;
 /// Pages of any origin may load it. The number rises when programs must change.
 inline constexpr std::string_view library_path = "/parley-1.js";
 
-/// Who may use a route.
-enum class caller : uint8_t { anyone, user };
+/// Who may use a route. The handler checks a ticket, and logs in if there is none.
+enum class caller : uint8_t { anyone, user, user_or_ticket };
 
 /// What one method does with one path.
 struct route {
   using handler = void (*)(http_call& x);
 
   std::string_view method;
-  std::string_view path;        ///< {x} stands for a parameter.
+  std::string_view path;        ///< {x} stands for a parameter: see PathRequest in json.capnp.
+  std::string_view name;        ///< Generated clients call it so. DO NOT CHANGE.
   std::string_view does;        ///< For people.
   std::string_view member = {}; ///< The request that it makes, as schema/json/ calls it.
+  std::string_view last = {};   ///< The field of the path's last parameter, if its name differs.
+  std::string_view takes = {};  ///< The type with the fields below, if it is not that request.
   std::string_view query = {};  ///< Parameters, with a ? behind those that may be missing.
   std::string_view body = {};   ///< Fields, in the same way; *: bytes, which come in parts.
+  std::string_view gives = {};  ///< A type or a media type, if it is not the request's answer.
   handler handle;
   unsigned status = 200;
   caller who = caller::user;
-  std::string_view also = {}; ///< Further fields of the request, in JSON.
+  std::string_view also = {};    ///< Further fields of the request, in JSON.
+  std::string_view example = {}; ///< A body, which a test sends to a node.
 
-  // An example, which a test sends to a node: {x} as `parameters` of openapi.cpp has it.
-  std::string_view example = {};
-  std::string_view answer = {};
+  /// Returns whether a repeat of the request gets the first answer.
+  bool takes_idempotency_key() const noexcept {
+    return member == "send" || member == "revise" || member == "create_room"
+           || member == "broadcast";
+  }
 };
 
 /// THE table: http_call uses it, and GET /v1/openapi.json and /docs/api show it. In the order in
@@ -53,7 +60,7 @@ std::vector<route_field> fields_in(std::string_view list);
 struct destination {
   const route* way = nullptr; ///< Null if there is none ...
   std::string methods;        ///< ... and then what can be done with the path, if anything.
-  nlohmann::json parameters = nlohmann::json::object();
+  nlohmann::json parameters = nlohmann::json::object(); ///< By the fields that they stand for.
   std::string mistake{}; ///< Which parameter keeps the path from being that of a route, if any.
 };
 

@@ -1,10 +1,9 @@
 #include "actors/core/web/api/routes.hpp"
 
-#include "schema/json/request.hpp"
+#include "actors/core/web/api/api_docs.hpp"
 
 #include <boost/test/unit_test.hpp>
 
-#include <algorithm>
 #include <set>
 
 using namespace parley;
@@ -54,15 +53,14 @@ BOOST_AUTO_TEST_CASE(who_tries_something_else_is_told_what_there_is) {
   BOOST_TEST(to.methods == "GET");
 }
 
-BOOST_AUTO_TEST_CASE(every_route_makes_a_request_that_there_is) {
-  auto known = wire::request_members();
+BOOST_AUTO_TEST_CASE(every_route_has_its_own_name_and_makes_a_request_that_there_is) {
   std::set<std::string> seen;
   for (auto& x : core::all_routes()) {
     BOOST_TEST_CONTEXT(x.method << " " << x.path) {
       BOOST_TEST(seen.insert(std::string{x.method} + std::string{x.path}).second);
-      BOOST_TEST(
-        (x.member.empty() || std::find(known.begin(), known.end(), x.member) != known.end()));
-      for (auto example : {x.also, x.example, x.answer})
+      BOOST_TEST(seen.emplace(x.name).second);
+      BOOST_TEST((x.member.empty() || core::request_named(x.member) != nullptr));
+      for (auto example : {x.also, x.example})
         BOOST_TEST((example.empty() || nlohmann::json::accept(example)));
     }
   }

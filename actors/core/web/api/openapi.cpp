@@ -1,0 +1,312 @@
+#include "actors/core/web/api/api_docs.hpp"
+
+#include "actors/core/session/requests.hpp"
+#include "actors/core/web/http_call.hpp"
+#include "schema/json/api_schemas.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <map>
+#include <string>
+
+// Joins the table of routes with the generated schemas of the types.
+
+namespace parley::core {
+
+namespace {
+
+using ordered = nlohmann::ordered_json;
+
+/// All that depends on no route.
+constexpr auto frame_of_document = R"json({
+  "openapi": "3.1.0",
+  "info": {
+    "title": "Parley",
+    "version": "1",
+    "description": "The API on a node's port for clients. Times are microseconds since 1970. Later versions add routes, fields and values of enums, and remove none.",
+    "license": {"name": "Apache License 2.0", "identifier": "Apache-2.0"}
+  },
+  "servers": [{"url": "/", "description": "The node that serves this document"}],
+  "security": [{"token": []}, {"nameAndToken": []}],
+  "paths": {},
+  "x-websocket": {
+    "path": "/v1/stream",
+    "description": "Each text message is one frame or an array of frames.",
+    "client": {"$ref": "#/components/schemas/ClientFrame"},
+    "server": {"$ref": "#/components/schemas/ServerFrame"}
+  },
+  "webhooks": {
+    "events": {"post": {
+      "operationId": "receiveEvents",
+      "summary": "Tells a webhook what has happened",
+      "requestBody": {"required": true,
+        "content": {"application/json": {"schema": {"$ref": "#/components/schemas/Batch"}}}},
+      "responses": {
+        "2XX": {"description": "The events are taken, and are not sent again."},
+        "4XX": {"description": "The events are not taken."}}}},
+    "beforeSend": {"post": {
+      "operationId": "answerQuestion",
+      "summary": "Asks the before-send hook whether something may be written",
+      "requestBody": {"required": true,
+        "content": {"application/json": {"schema": {"$ref": "#/components/schemas/Question"}}}},
+      "responses": {
+        "200": {"description": "The verdict.",
+          "content": {"application/json": {"schema": {"$ref": "#/components/schemas/Verdict"}}}},
+        "4XX": {"description": "The hook has failed, as with any other answer."}}}}
+  },
+  "components": {
+    "securitySchemes": {
+      "token": {"type": "http", "scheme": "bearer", "description": "NAME~TOKEN, or an API key."},
+      "nameAndToken": {"type": "http", "scheme": "basic",
+        "description": "The name of the user, and the token as the password."}
+    },
+    "parameters": {
+      "IdempotencyKey": {"name": "Idempotency-Key", "in": "header", "schema": {"type": "string"},
+        "description": "Names the request. A repeat changes nothing, and gets the first answer."},
+      "ParleyAs": {"name": "Parley-As", "in": "header", "schema": {"type": "string"},
+        "description": "With an API key that has the scope act: the name of the user for whom it asks."},
+      "Range": {"name": "Range", "in": "header", "schema": {"type": "string"},
+        "description": "One range of bytes, as in bytes=0-1023."},
+      "WebhookId": {"name": "webhook-id", "in": "header", "required": true,
+        "schema": {"type": "string"}, "description": "Names the request."},
+      "WebhookTimestamp": {"name": "webhook-timestamp", "in": "header", "required": true,
+        "schema": {"type": "integer"}, "description": "Seconds since 1970."},
+      "WebhookSignature": {"name": "webhook-signature", "in": "header", "required": true,
+        "schema": {"type": "string"}, "description": "As in Standard Webhooks 1.0."}
+    },
+    "headers": {
+      "IdempotencyKey": {"schema": {"type": "string"},
+        "description": "The key of the request. If it had none, the node has drawn one."},
+      "IdempotentReplayed": {"schema": {"type": "boolean"},
+        "description": "The request was a repeat, and this is the first answer."},
+      "ParleyRequest": {"schema": {"type": "string"},
+        "description": "Names the request in the node's log."},
+      "RetryAfter": {"schema": {"type": "integer"},
+        "description": "After so many seconds the same request may succeed."}
+    },
+    "responses": {
+      "problem": {
+        "description": "The request was refused.",
+        "headers": {"Parley-Request": {"$ref": "#/components/headers/ParleyRequest"},
+          "Retry-After": {"$ref": "#/components/headers/RetryAfter"}},
+        "content": {"application/problem+json": {"schema": {"$ref": "#/components/schemas/Problem"}}}}
+    }
+  }
+})json";
+
+/// The values of parameters with which the examples of the routes work.
+constexpr auto parameter_examples = R"({
+  "name": "@bob", "member": "@bob", "conversation": "@bob", "seq": 1, "change": "request",
+  "link": "3f9a1c07d2b4e865", "names": ["bob"], "reaction": "+1", "others": true})";
+
+/// By `right`.
+constexpr std::array senders{"anyone", "before the login", "logged in", "in the conversation",
+                             "services"};
+
+ordered component(const std::string& kind, std::string_view name) {
+  return {{"$ref", "#/components/" + kind + "/" + std::string{name}}};
+}
+
+ordered content_of(std::string_view media_type, ordered schema) {
+  return {{media_type, {{"schema", std::move(schema)}}}};
+}
+
+ordered bytes_content(std::string_view media_type) {
+  return content_of(media_type, {{"type", "string"}, {"format", "binary"}});
+}
+
+/// Returns the part of the path behind /v1/, by which generators group the operations.
+std::string_view tag_of(const route& x) {
+  if (x.member.empty() && x.who == caller::anyone)
+    return "node";
+  auto rest = x.path.substr(std::string_view{"/v1/"}.size());
+  return rest.substr(0, rest.find('/'));
+}
+
+class document {
+public:
+  document() {
+    for (auto [name, text] : wire::api_schemas())
+      schemas_[std::string{name}] = ordered::parse(text);
+    add_rights();
+    for (auto& x : all_routes()) {
+      std::string method{x.method};
+      std::ranges::transform(method, method.begin(), [](char c) { return std::tolower(c); });
+      all_["paths"][std::string{x.path}][method] = operation(x);
+    }
+    for (auto& hook : all_["webhooks"])
+      hook["post"].update(
+        {{"security", ordered::array()},
+         {"parameters",
+          {component("parameters", "WebhookId"), component("parameters", "WebhookTimestamp"),
+           component("parameters", "WebhookSignature")}}});
+    for (auto& x : all_routes())
+      schemas_.erase(std::string{x.takes}); // Their fields stand in the operations now.
+    schemas_.erase("PathRequest");
+    all_["components"]["schemas"] = schemas_;
+  }
+
+  std::string text() const {
+    return all_.dump(2) + "\n";
+  }
+
+private:
+  /// Returns the member of ClientFrame or ServerFrame.
+  ordered& member_of(const char* frame, std::string_view member) {
+    return schemas_.at(frame).at("properties").at(std::string{member});
+  }
+
+  /// Returns the schema that `reference` refers to.
+  const ordered& schema_of(const ordered& reference) const {
+    auto path = reference.at("$ref").get<std::string>();
+    return schemas_.at(path.substr(path.rfind('/') + 1));
+  }
+
+  void add_rights() {
+    for (auto& [member, schema] : schemas_.at("ClientFrame").at("properties").items())
+      if (auto row = request_named(member)) {
+        schema["x-parley-sender"] = senders.at(static_cast<size_t>(row->whose));
+        if (row->scopes != scope::none)
+          schema["x-parley-scopes"] = scopes_of(member);
+        if (!row->feature.empty())
+          schema["x-parley-feature"] = row->feature;
+      }
+  }
+
+  /// Returns the schema of a field of the route's query or body.
+  ordered field_of(const route& x, const std::string& name) {
+    auto& request = x.takes.empty() ? schema_of(member_of("ClientFrame", x.member))
+                                    : schemas_.at(std::string{x.takes});
+    return request.at("properties").at(name);
+  }
+
+  static ordered parameter(const route_field& x, std::string_view place, ordered schema) {
+    static const auto examples = ordered::parse(parameter_examples);
+    ordered result{{"name", x.name}, {"in", place}, {"required", !x.optional}};
+    if (schema.contains("description"))
+      result["description"] = schema["description"];
+    schema.erase("description");
+    if (schema.value("type", "") == "array")
+      result["explode"] = false;
+    result["schema"] = std::move(schema);
+    if (examples.contains(x.name))
+      result["example"] = examples[x.name];
+    return result;
+  }
+
+  ordered parameters(const route& x) {
+    auto result = ordered::array();
+    auto& in_paths = schemas_.at("PathRequest").at("properties");
+    for (auto at = x.path.find('{'); at != std::string_view::npos; at = x.path.find('{', at + 1)) {
+      std::string name{x.path.substr(at + 1, x.path.find('}', at) - at - 1)};
+      result.push_back(parameter({name}, "path", in_paths.at(name)));
+    }
+    for (auto& field : fields_in(x.query))
+      result.push_back(parameter(field, "query", field_of(x, field.name)));
+    if (x.takes_idempotency_key())
+      result.push_back(component("parameters", "IdempotencyKey"));
+    if (x.who != caller::anyone)
+      result.push_back(component("parameters", "ParleyAs"));
+    if (x.who == caller::user_or_ticket)
+      result.push_back(component("parameters", "Range"));
+    return result;
+  }
+
+  /// Each body in JSON is a type of its own, which has the name of its operation.
+  ordered request_body(const route& x) {
+    if (x.body == "*")
+      return {{"required", true}, {"content", bytes_content("application/octet-stream")}};
+    ordered schema{{"type", "object"}, {"description", std::string{x.does} + "."}};
+    for (auto& [name, optional] : fields_in(x.body)) {
+      schema["properties"][name] = field_of(x, name);
+      if (!optional)
+        schema["required"].push_back(name);
+    }
+    auto name = static_cast<char>(std::toupper(x.name[0])) + std::string{x.name.substr(1)} + "Body";
+    schemas_[name] = std::move(schema);
+    auto content = content_of("application/json", component("schemas", name));
+    if (!x.example.empty())
+      content["application/json"]["example"] = ordered::parse(x.example);
+    return {{"required", true}, {"content", std::move(content)}};
+  }
+
+  /// Returns references to the types that may answer the route.
+  ordered answers(const route& x) {
+    auto result = ordered::array();
+    if (!x.gives.empty())
+      result.push_back(component("schemas", x.gives));
+    else if (!x.member.empty())
+      for (auto member : member_of("ClientFrame", x.member).at("x-parley-answers"))
+        result.push_back({{"$ref", member_of("ServerFrame", member.get<std::string>())["$ref"]}});
+    return result;
+  }
+
+  ordered responses(const route& x) {
+    ordered result;
+    auto add = [&](unsigned status, std::string_view text, const ordered& content = {}) {
+      auto& made = result[std::to_string(status)] = {{"description", text}};
+      made["headers"]["Parley-Request"] = component("headers", "ParleyRequest");
+      if (x.takes_idempotency_key())
+        made["headers"].update(
+          {{"Idempotency-Key", component("headers", "IdempotencyKey")},
+           {"Idempotent-Replayed", component("headers", "IdempotentReplayed")}});
+      if (!content.is_null())
+        made["content"] = content;
+    };
+    auto types = answers(x);
+    if (x.who == caller::user_or_ticket) {
+      auto file = bytes_content("application/octet-stream");
+      file.update(bytes_content("*/*"));
+      add(200, "The file. Only pictures, films and sounds keep their type.", file);
+      add(206, "The range of the file.", file);
+      add(304, "The client has this version.");
+      add(416, "The range lies outside the file.");
+    } else if (x.gives.find('/') != std::string_view::npos) {
+      auto is_json = x.gives == "application/json";
+      add(200, "The document.", content_of(x.gives, {{"type", is_json ? "object" : "string"}}));
+      add(304, "The client has this version.");
+    } else if (types.empty()) {
+      add(200, "It is so.");
+      add(503, "It is not so.");
+    } else if (x.status == 204) {
+      add(204, "It is done.");
+    } else {
+      auto schema = types.size() == 1 ? types[0] : ordered{{"oneOf", types}};
+      add(x.status, "It is done.", content_of("application/json", std::move(schema)));
+    }
+    if (auto change = component("schemas", "Change"); std::ranges::count(types, change) != 0)
+      add(202, "The change is durable, but is pending or needs an admin's approval.",
+          content_of("application/json", change));
+    for (auto range : {"4XX", "5XX"})
+      result[range] = component("responses", "problem");
+    return result;
+  }
+
+  ordered operation(const route& x) {
+    ordered result{{"operationId", x.name}, {"summary", x.does}, {"tags", {tag_of(x)}}};
+    if (x.who == caller::anyone)
+      result["security"] = ordered::array();
+    else if (x.who == caller::user_or_ticket)
+      (result["security"] = all_["security"]).push_back(ordered::object());
+    if (auto scopes = scopes_of(x.member); !scopes.empty())
+      result["x-parley-scopes"] = scopes;
+    if (auto all = parameters(x); !all.empty())
+      result["parameters"] = std::move(all);
+    if (!x.body.empty())
+      result["requestBody"] = request_body(x);
+    result["responses"] = responses(x);
+    return result;
+  }
+
+  ordered all_ = ordered::parse(frame_of_document);
+  std::map<std::string, ordered> schemas_;
+};
+
+} // namespace
+
+void show_openapi(http_call& x) {
+  static const auto text = document{}.text();
+  x.reply({200, {{"Content-Type", "application/json"}, {"Cache-Control", "no-cache"}}, text});
+}
+
+} // namespace parley::core
