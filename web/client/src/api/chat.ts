@@ -1,7 +1,8 @@
 // The object that programs use: one user's conversations, contacts and account.
 
-import type { Options, State } from "../device/contract.js";
+import type { Options } from "../device/contract.js";
 import { httpUrl } from "../device/session.js";
+import type { State } from "../device/state.js";
 import { upload, type NamedBlob, type UploadOptions } from "../files/upload.js";
 import { listPatience, logoutTimeout } from "../limits.js";
 import { FallbackStore } from "../store/fallback.js";

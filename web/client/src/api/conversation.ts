@@ -11,7 +11,7 @@ import type {
   Access, Ban, Content, ConversationInfo, Happened, HistoryPage, Invitation, Member, Message, Readers, Reason, Receipt,
   Retention, Role, RoomLink, Said, Stored, Unknown,
 } from "../wire/types.js";
-import type { Chat } from "./chat.js";
+import type { ChatServices } from "./contract.js";
 import { View } from "./view.js";
 
 interface ConversationEvents {
@@ -19,6 +19,11 @@ interface ConversationEvents {
   typing: string;
   receipt: Receipt;
   change: Conversation;
+}
+
+/** The chat that owns a conversation, and reports its changes. */
+interface Owner extends ChatServices {
+  emit(event: "change", conversation: Conversation): void;
 }
 
 const toContent = (what: string | Content): Content => typeof what === "string" ? { text: what } : what;
@@ -37,11 +42,11 @@ export class Conversation extends Emitter<ConversationEvents> {
   /** @internal Keeps views with subscribers alive. Others last as long as the program refers to them. */
   readonly subscriptions = new Map<unknown, View>();
   declare readonly id: string;
-  #chat: Chat;
+  #chat: Owner;
   #views: WeakRef<View>[] = [];
 
   /** @internal */
-  constructor(chat: Chat, id: string) {
+  constructor(chat: Owner, id: string) {
     super();
     this.#chat = chat;
     this.id = id;

@@ -6,13 +6,24 @@ import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { rethrowRetryable, toError, type Problem } from "../wire/errors.js";
 import { clientId, tombstone } from "../wire/messages.js";
-import type { Gone, HistoryPage, Message } from "../wire/types.js";
-import type { Chat } from "./chat.js";
-import type { Conversation } from "./conversation.js";
+import type { ConversationInfo, Gone, HistoryPage, Message, Receipt } from "../wire/types.js";
+import type { ChatServices } from "./contract.js";
 import { currentMessages, type Shown } from "./timeline.js";
 
 /** As many records as a node gives at once. */
 const maxPage = 256;
+
+/** The parts of a `Conversation` that its views use. */
+interface ViewedConversation {
+  readonly id: string;
+  readonly info: ConversationInfo | undefined;
+  readonly receipts: ReadonlyMap<string, Receipt>;
+  readonly names: Map<string, string>;
+  readonly live: ReadonlyMap<string, Message>;
+  readonly subscriptions: Map<unknown, View>;
+  load(seq: number): Promise<Message | undefined>;
+  loadMembers(): Promise<void>;
+}
 
 /** All records from seq `first` to `last`. */
 interface Page {
@@ -28,8 +39,8 @@ interface Page {
 export class View extends Emitter<{ change: readonly Shown[] }> {
   /** Resolves when the first page is in, or without a connection what was cached. */
   declare readonly loaded: Promise<void>;
-  #chat: Chat;
-  #conversation: Conversation;
+  #chat: ChatServices;
+  #conversation: ViewedConversation;
   #pageSize: number;
   #records = new Map<number, Message>();
   /** For the records of history: the seq up to which they include their revisions. */
@@ -50,7 +61,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   #notifying = false;
 
   /** @internal */
-  constructor(chat: Chat, conversation: Conversation, pageSize: number) {
+  constructor(chat: ChatServices, conversation: ViewedConversation, pageSize: number) {
     super();
     this.#chat = chat;
     this.#conversation = conversation;

@@ -2,8 +2,8 @@
 
 import type { Entry, Store } from "../store/store.js";
 import type { OpenSocket } from "../wire/connection.js";
-import type { ErrorCode } from "../wire/errors.js";
 import type { ConversationInfo, Frame, Message } from "../wire/types.js";
+import type { State } from "./state.js";
 
 export type Credentials = { password: string } | { jwt: string };
 
@@ -24,19 +24,6 @@ export interface Options {
   anew?: boolean;
   socket?: OpenSocket;
 }
-
-export interface State {
-  name: "connecting" | "online" | "offline" | "refused";
-  text: string;
-  /** Online: the address of the node. */
-  url?: string;
-  /** Offline: seconds until the next attempt. */
-  retryIn?: number;
-  /** Offline or refused: the reason. */
-  code?: ErrorCode;
-}
-
-export const connecting: State = { name: "connecting", text: "connecting" };
 
 /** Plain data, because other tabs get it too. */
 export interface DeviceEvents {

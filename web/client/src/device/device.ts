@@ -11,11 +11,12 @@ import type { Writer } from "../store/writer.js";
 import { ignore, randomId } from "../util/basics.js";
 import { userId } from "../wire/ids.js";
 import type { Fields, Frame, Gone, HistoryPage, Message } from "../wire/types.js";
-import type { Emit, Options, State } from "./contract.js";
+import type { Emit, Options } from "./contract.js";
 import { ConversationList } from "./conversation_list.js";
 import { Receiver } from "./receiver.js";
 import { Sender } from "./sender.js";
 import { Session } from "./session.js";
+import type { State } from "./state.js";
 
 /** What a device starts from. */
 type Saved = [Rows["identity"][], Rows["cursors"][], Rows["list"][], Rows["size"][]];

@@ -8,7 +8,8 @@ import { Connection, type OnFrame, type Socket } from "../wire/connection.js";
 import { interrupted, ParleyError, toProblem, type Problem } from "../wire/errors.js";
 import { Reachability } from "../wire/reachability.js";
 import type { Frame } from "../wire/types.js";
-import { connecting, type Credentials, type Options, type State } from "./contract.js";
+import type { Credentials, Options } from "./contract.js";
+import { connecting, type State } from "./state.js";
 
 interface Owner {
   state(state: State): void;

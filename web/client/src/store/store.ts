@@ -1,6 +1,6 @@
 // What outlives a reload, and the interface of the stores that keep it.
 
-import type { State } from "../device/contract.js";
+import type { State } from "../device/state.js";
 import type { ErrorCode, Problem } from "../wire/errors.js";
 import type { Content, ConversationInfo, Message, Revision, Stored } from "../wire/types.js";
 

@@ -1,8 +1,9 @@
 // Gives a tab the device, wherever that runs. All tabs of a browser are one device, because two connections with
 // one token would replace each other for ever. A program that shares nothing always leads.
 
-import { connecting, type DeviceEvents, type Emit, type Options, type State } from "../device/contract.js";
+import type { DeviceEvents, Emit, Options } from "../device/contract.js";
 import { Device } from "../device/device.js";
+import { connecting, type State } from "../device/state.js";
 import type { FallbackStore } from "../store/fallback.js";
 import type { Change } from "../store/store.js";
 import { Writer } from "../store/writer.js";

@@ -1,0 +1,20 @@
+// The parts of a chat that its conversations and their views use.
+
+import type { State } from "../device/state.js";
+import type { NamedBlob, UploadOptions } from "../files/upload.js";
+import type { FallbackStore } from "../store/fallback.js";
+import type { Fields, FileRef } from "../wire/types.js";
+import type { Outbox } from "./outbox.js";
+
+/** `Chat` implements it, and documents the members. */
+export interface ChatServices {
+  readonly user: string;
+  readonly userId: string;
+  readonly state: State;
+  readonly store: FallbackStore;
+  readonly outbox: Outbox;
+  settled(): Promise<boolean>;
+  request<T = Fields>(member: string, fields: object): Promise<T>;
+  pages<T>(member: string, field: string, fields: object, page?: string): Promise<T[]>;
+  upload(file: NamedBlob, options?: UploadOptions): Promise<FileRef>;
+}
