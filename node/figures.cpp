@@ -79,7 +79,7 @@ void gather_meters(const meters& from, gathering& out) {
     out.counter("parley_" + std::string{counted_names[i].name} + "_total", counted_names[i].help,
                 static_cast<double>(from.total(static_cast<counted>(i))));
   auto refused = family("parley_requests_refused_total",
-                        "Requests that were refused, by the reason.", MetricType::Counter);
+                        "Requests that were refused, by error code.", MetricType::Counter);
   for (auto code = ec::malformed; code != ec::ec_count;
        code = static_cast<ec>(static_cast<int>(code) + 1))
     add(refused, static_cast<double>(from.total(code)), {{"reason", std::string{name_of(code)}}});
@@ -103,14 +103,15 @@ void gather_state(const directory& dir, gathering& out) {
     inboxes += x.inboxes.load();
   }
   out.gauge("parley_connections", "Connections of clients.", number(dir.connections.load()));
-  out.gauge("parley_connections_max", "How many there may be.", number(dir.connections_max));
+  out.gauge("parley_connections_max", "The limit for connections of clients.",
+            number(dir.connections_max));
   out.gauge("parley_rooms_awake", "Conversations in memory.", rooms);
   out.gauge("parley_inboxes_awake", "Users in memory.", inboxes);
   out.gauge("parley_requests_unanswered", "Requests that were accepted and have no answer yet.",
             number(dir.requests_unanswered.load()));
-  out.gauge("parley_credit_used_bytes", "Bytes of these requests.",
+  out.gauge("parley_credit_used_bytes", "Bytes of the requests that have no answer yet.",
             number(std::max<int64_t>(dir.credit_used.load(), 0)));
-  out.gauge("parley_passwords_waiting", "Passwords that wait for a hasher.",
+  out.gauge("parley_passwords_waiting", "Passwords that wait to be hashed.",
             number(dir.hashes_waiting.load()));
   if (auto seen = activity_of(dir.journal))
     out.gauge("parley_journal_waiting", "Messages that wait for the journal.",
@@ -121,9 +122,11 @@ void gather_state(const directory& dir, gathering& out) {
     return number(std::count_if(dir.groups.begin(), dir.groups.end(),
                                 [by](const auto& x) { return x.leader.load() == by; }));
   };
-  out.gauge("parley_groups_led", "Shards, and the cluster map, that this node leads.",
+  out.gauge("parley_groups_led",
+            "Groups (shards and the cluster map) that this node leads. Only in a cluster.",
             led(dir.self.value));
-  out.gauge("parley_groups_without_leader", "Those of which this node knows no leader.", led(0));
+  out.gauge("parley_groups_without_leader",
+            "Groups for which this node has no leader on record. Only in a cluster.", led(0));
 }
 
 void gather_files(const file_report& x, gathering& out) {
@@ -153,43 +156,53 @@ void gather_webhooks(const webhook_figures& x, gathering& out) {
     out.put(std::move(made));
   };
   by_outcome(
-    "parley_webhook_events_total", "Events for webhooks, by what came of them.",
+    "parley_webhook_events_total",
+    "Events of all webhooks, by outcome: delivered; retried, for each request that failed; "
+    "refused, and now dead letters; lost, deleted before their turn or as dead letters.",
     {{"delivered", x.delivered}, {"retried", x.retried}, {"refused", x.refused}, {"lost", x.lost}});
-  out.gauge("parley_webhook_waiting", "Conversations and events about people that wait.",
-            static_cast<double>(x.waiting));
+  out.gauge(
+    "parley_webhook_waiting",
+    "Conversations and events about people that wait for webhooks, counted every few seconds.",
+    static_cast<double>(x.waiting));
   std::chrono::duration<double> age =
     std::chrono::system_clock::now().time_since_epoch() - std::chrono::microseconds{x.oldest};
-  out.gauge("parley_webhook_oldest_seconds", "How long the oldest of them has waited.",
+  out.gauge("parley_webhook_oldest_seconds", "How long the oldest event has waited for a webhook.",
             x.oldest == 0 ? 0 : std::max(age.count(), 0.0));
-  timed("parley_webhook_request_duration_seconds", "How long receivers take.", x.requests);
-  by_outcome("parley_before_send_total", "Questions to the before-send hook, by what came of them.",
+  timed("parley_webhook_request_duration_seconds", "How long receivers of webhooks take.",
+        x.requests);
+  by_outcome("parley_before_send_total",
+             "Questions to the before-send hook, by outcome: allowed, refused, "
+             "failed_open or failed_closed.",
              {{"allowed", x.allowed},
               {"refused", x.not_allowed},
               {"failed_open", x.failed_open},
               {"failed_closed", x.failed_closed}});
-  timed("parley_before_send_duration_seconds", "How long senders wait for its verdict.",
+  timed("parley_before_send_duration_seconds", "How long senders wait for the before-send hook.",
         x.questions);
 }
 
 void gather_store(const store& disk, gathering& out) {
   auto x = metrics_of(disk);
   auto number = [](uint64_t y) { return static_cast<double>(y); };
-  out.counter("parley_store_flushes_total", "Files that were written from memory.",
+  out.counter("parley_store_flushes_total", "Files that RocksDB wrote from memory.",
               number(x.flushes));
-  out.counter("parley_store_flushed_bytes_total", "Bytes of these.", number(x.flushed_bytes));
-  out.counter("parley_store_compactions_total", "Merges of files.", number(x.compactions));
+  out.counter("parley_store_flushed_bytes_total",
+              "Bytes of the files that RocksDB wrote from memory.", number(x.flushed_bytes));
+  out.counter("parley_store_compactions_total", "Merges of files by RocksDB.",
+              number(x.compactions));
   out.counter("parley_store_compacted_bytes_total", "Bytes that merges wrote.",
               number(x.compacted_bytes));
   out.counter("parley_store_stalls_total", "Times that writes were slowed down or stopped.",
               number(x.stalls));
-  out.counter("parley_store_errors_total", "Errors in the background.", number(x.errors));
+  out.counter("parley_store_errors_total", "Errors of RocksDB in the background.",
+              number(x.errors));
   out.gauge("parley_store_memtable_bytes", "Rows in memory that wait for a file.",
             number(x.memtable_bytes));
   out.gauge("parley_store_cache_bytes", "Blocks, indexes and filters in memory.",
             number(x.cache_bytes));
   out.gauge("parley_store_file_bytes", "Sorted files and large rows on disk.",
             number(x.file_bytes));
-  out.gauge("parley_store_free_bytes", "Room on the disk.", number(x.free_bytes));
+  out.gauge("parley_store_free_bytes", "Free bytes on the disk.", number(x.free_bytes));
   out.gauge("parley_store_free_inodes", "New files that the disk has room for.",
             x.free_files == UINT64_MAX ? std::numeric_limits<double>::infinity()
                                        : number(x.free_files));
@@ -200,10 +213,12 @@ void gather_store(const store& disk, gathering& out) {
 void gather_dates(const dates& when, gathering& out) {
   auto seconds = [](time_us x) { return std::floor(static_cast<double>(x) / 1e6); };
   if (when.last_backup != 0)
-    out.gauge("parley_backup_last_timestamp_seconds", "When the last backup was made.",
+    out.gauge("parley_backup_last_timestamp_seconds",
+              "When the last backup was made. Absent if there was none.",
               seconds(when.last_backup));
   auto ends = family("parley_certificate_expires_timestamp_seconds",
-                     "Until when certificates are valid, for clients and for other nodes.",
+                     "When a certificate expires: the one for clients or the one for other nodes. "
+                     "Absent without a certificate.",
                      MetricType::Gauge);
   for (auto [of, end] :
        {std::pair{"clients", when.client_certificate_ends}, {"nodes", when.node_certificate_ends}})
@@ -240,7 +255,7 @@ void gather_process(gathering& out) {
             static_cast<double>(open_files()));
   rlimit most{};
   getrlimit(RLIMIT_NOFILE, &most);
-  out.gauge("process_max_fds", "How many there may be.", static_cast<double>(most.rlim_cur));
+  out.gauge("process_max_fds", "The limit for open files.", static_cast<double>(most.rlim_cur));
 }
 
 } // namespace
@@ -251,7 +266,8 @@ std::vector<MetricFamily> gather_figures(const directory& dir, const store& disk
   auto build = family("parley_build_info", "The version of the program.", MetricType::Gauge);
   add(build, 1, {{"version", version}});
   result.put(std::move(build));
-  result.gauge("parley_ready", "Whether the node may get clients.", ready ? 1 : 0);
+  result.gauge("parley_ready", "Whether the node may get clients: 1 if /readyz answers 200.",
+               ready ? 1 : 0);
   gather_meters(dir.meters, result);
   gather_state(dir, result);
   gather_files(dir.file_board.found().report, result);
