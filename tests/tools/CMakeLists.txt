@@ -20,3 +20,9 @@ parley_test(NAME peer_protocols_test SOURCES peer_protocols_test.cpp LIBS parley
 add_test(NAME bench_sheets_test
   COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/bench_sheets_test.py)
 set_tests_properties(bench_sheets_test PROPERTIES LABELS pure TIMEOUT 60)
+
+# Fails if a generated page of the manual differs from its sources.
+add_test(NAME reference_test
+  COMMAND /usr/bin/python3 ${CMAKE_SOURCE_DIR}/tools/reference/update.py --check
+    --bin ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set_tests_properties(reference_test PROPERTIES LABELS process TIMEOUT 60)
