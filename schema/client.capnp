@@ -1210,7 +1210,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     more @1 :Bool $json("");
   }
 
-  struct Links {
+  struct Links $json("LinkList") {
     # The links into a room.
     room @0 :Id;
     links @1 :List(Link) $member("all");
@@ -1239,7 +1239,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The `before` of the next request; none: that was all.
   }
 
-  struct Reports {
+  struct Reports $json("ReportList") {
     # The reports that the user made.
     reports @0 :List(Made) $member("all");
     # Oldest first.
@@ -1418,7 +1418,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The IP address of its last login; empty: not known.
   }
 
-  struct Devices {
+  struct Devices $json("DeviceList") {
     # The user's devices.
     devices @0 :List(Device) $member("all");
     # The one that was used last comes first.
@@ -1682,7 +1682,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     }
   }
 
-  struct Presences {
+  struct Presences $json("PresenceList") {
     # The presence of some users.
     presences @0 :List(Presence) $member("found");
     # In the order in which they were asked for.

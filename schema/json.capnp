@@ -430,7 +430,7 @@ struct ClosedAccount {
 
 # -- webhooks ----------------------------------------------------------------------------------------------------------
 
-struct Batch {
+struct WebhookBatch {
   # What a webhook receives.
   type @0 :Type;
   timestamp @1 :Text;
@@ -444,7 +444,7 @@ struct Batch {
   }
 }
 
-struct Event $tag("type") {
+struct Event $json("WebhookEvent") $tag("type") {
   # Something that happened. A webhook without content gets no text, body, file, location, reaction, title or label.
   id @0 :Text;
   # A repeat of the event has the same id.
@@ -634,7 +634,7 @@ struct TestData {
   # The id of the webhook.
 }
 
-struct Question {
+struct HookQuestion {
   # What the before-send hook receives.
   type @0 :Text;
   # Always before.send.
@@ -668,7 +668,7 @@ struct Question {
   }
 }
 
-struct Verdict {
+struct HookVerdict {
   # The answer of the before-send hook.
   allow @0 :Bool;
   text @1 :Text $optional;

@@ -40,7 +40,7 @@ constexpr auto frame_of_document = R"json({
       "operationId": "receiveEvents",
       "summary": "Tells a webhook what has happened",
       "requestBody": {"required": true,
-        "content": {"application/json": {"schema": {"$ref": "#/components/schemas/Batch"}}}},
+        "content": {"application/json": {"schema": {"$ref": "#/components/schemas/WebhookBatch"}}}},
       "responses": {
         "2XX": {"description": "The events are taken, and are not sent again."},
         "4XX": {"description": "The events are not taken."}}}},
@@ -48,10 +48,10 @@ constexpr auto frame_of_document = R"json({
       "operationId": "answerQuestion",
       "summary": "Asks the before-send hook whether something may be written",
       "requestBody": {"required": true,
-        "content": {"application/json": {"schema": {"$ref": "#/components/schemas/Question"}}}},
+        "content": {"application/json": {"schema": {"$ref": "#/components/schemas/HookQuestion"}}}},
       "responses": {
         "200": {"description": "The verdict.",
-          "content": {"application/json": {"schema": {"$ref": "#/components/schemas/Verdict"}}}},
+          "content": {"application/json": {"schema": {"$ref": "#/components/schemas/HookVerdict"}}}},
         "4XX": {"description": "The hook has failed, as with any other answer."}}}}
   },
   "components": {
