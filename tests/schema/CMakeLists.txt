@@ -9,3 +9,6 @@ parley_test(NAME schema_test
 set_target_properties(schema_test PROPERTIES DISABLE_PRECOMPILE_HEADERS ON) # Which are not.
 
 parley_test(NAME json_test SOURCES json_test.cpp json_request_test.cpp samples.cpp LIBS parley_json)
+
+parley_test(NAME recorded_test SOURCES recorded_test.cpp LIBS parley_core parley_json CapnProto::capnp)
+target_compile_definitions(recorded_test PRIVATE RECORDED="${CMAKE_CURRENT_SOURCE_DIR}/recorded")
