@@ -1,11 +1,17 @@
 #!/bin/sh
-# Runs clang-tidy on the sources that changed since the commit in tools/checks/linted, tests
-# included. When nothing is found, put a newer commit there. The rules are in .clang-tidy.
+# Runs clang-tidy on the sources that changed since the last commit with the trailer "Linted: yes",
+# tests included. When nothing is found, give your next commit that trailer. A source in which only
+# paths have changed is left out. The rules are in .clang-tidy.
+#
+#   tools/checks/lint.sh [COMMIT]   since that commit instead
 set -eu
 cd "$(dirname "$0")/../.."
-since=$(cat tools/checks/linted)
-git cat-file -e "$since^{commit}" 2>/dev/null || { echo "lint: no history here"; exit 0; }
-changed=$(git diff --diff-filter=d --name-only "$since" -- '*.cpp')
+since=${1:-$(git log -1 --format=%H --grep='^Linted: yes$' 2>/dev/null || true)}
+[ -n "$since" ] || { echo "lint: no history here"; exit 0; }
+# Of a file that has moved, the new name is the last of the three records.
+changed=$(git diff -z --numstat --diff-filter=d -I'^#include' -I'docs/' -I'^$' "$since" -- '*.cpp' |
+  tr '\0' '\n' | awk -F '\t' 'NF == 3 { lines = $1 + $2; file = $3 }
+    NF == 3 && file == "" { getline; getline file } lines > 0 { print file }')
 [ -n "$changed" ] || { echo "lint: no source has changed"; exit 0; }
 # The build compiles several sources at once, and with GCC's precompiled headers: Clang wants a
 # command for each, without them.
