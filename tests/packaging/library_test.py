@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Other projects build the bots of client.hpp and docs/build/bots.md, in the ways that the page shows."""
+"""Other projects build the bots of client.hpp and docs/build/bots.md, as that page shows."""
 import os
 import pathlib
 import re
