@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 since=${1:-$(git log -1 --format=%H --grep='^Linted: yes$' 2>/dev/null || true)}
 [ -n "$since" ] || { echo "lint: no history here"; exit 0; }
 # Of a file that has moved, the new name is the last of the three records.
-changed=$(git diff -z --numstat --diff-filter=d -I'^#include' -I'docs/' -I'^$' "$since" -- '*.cpp' |
+changed=$(git diff -z --numstat --diff-filter=d -I'^#include' -I'docs/' --ignore-blank-lines "$since" -- '*.cpp' |
   tr '\0' '\n' | awk -F '\t' 'NF == 3 { lines = $1 + $2; file = $3 }
     NF == 3 && file == "" { getline; getline file } lines > 0 { print file }')
 [ -n "$changed" ] || { echo "lint: no source has changed"; exit 0; }
