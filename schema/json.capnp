@@ -345,6 +345,8 @@ struct UploadPartRequest {
 struct DownloadRequest {
   ticket @0 :Text;
   # From the `url` of a file or an `avatarUrl`. It takes the place of a token.
+  v @1 :Text;
+  # From an `avatarUrl`. The node ignores it; it gives each picture an address of its own.
 }
 
 struct Problem {
@@ -498,7 +500,7 @@ struct Event $json("WebhookEvent") $tag("type") {
     userUnlocked @24 :UserData $json("user.unlocked");
     # An account was unlocked. A lock that runs out is no event.
     userAway @25 :AbsenceData $json("user.away");
-    # A user was away when a message was written. It is meant for push services.
+    # A user was away when a message was written. It is meant for push services, and needs no --notices.
     deviceAdded @26 :DeviceData $json("device.added");
     # A device logged in for the first time. Temporary devices cause no event.
     deviceRevoked @27 :DeviceData $json("device.revoked");
@@ -591,7 +593,9 @@ struct AbsenceData {
   title @3 :Text $optional;
   # As in the user's list.
   sender @4 :Text;
+  # The name of the sender.
   seq @5 :UInt64;
+  # The seq of the message.
   time @6 :Int64;
   unread @7 :UInt64;
   # The unread messages of the conversation at that time, with this one.

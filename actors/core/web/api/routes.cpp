@@ -121,7 +121,7 @@ constexpr route table[]{
    .name = "downloadAvatar",
    .does = "Downloads a user's picture",
    .takes = "DownloadRequest",
-   .query = "ticket?",
+   .query = "ticket? v?",
    .handle = download_avatar,
    .who = caller::user_or_ticket},
   {.method = "GET",
@@ -328,7 +328,7 @@ constexpr route table[]{
    .name = "searchMessages",
    .does = "Finds messages that have all of the words",
    .member = "search",
-   .query = "page?",
+   .query = "page? limit?",
    .body = "text before? limit?",
    .handle = ask_request},
 
