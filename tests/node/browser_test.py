@@ -16,6 +16,8 @@ import urllib.request
 import websockets
 from websockets.legacy.client import connect  # The same in Debian 12 and 13.
 
+import api_document
+
 BIN = os.environ["PARLEY_BIN"]
 ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..")
 SCHEMA = os.path.join(ROOT, "schema", "client.capnp")
@@ -111,7 +113,9 @@ class Json:
                 if wanted(x):
                     return self.said.pop(i)
             heard = json.loads(await asyncio.wait_for(self.socket.recv(), PATIENCE))
-            self.said += heard if isinstance(heard, list) else [heard]
+            for frame in heard if isinstance(heard, list) else [heard]:
+                api_document.check_frame("ServerFrame", frame)
+                self.said.append(frame)
 
     async def ask(self, member, **fields):
         """What the answer says, whatever it is called."""
@@ -265,7 +269,9 @@ class WebTest(unittest.IsolatedAsyncioTestCase):
                                         f"http://127.0.0.1:{node.port}/nowhere")
             with refused.exception as answer:
                 self.assertEqual(answer.code, 404)
-                self.assertEqual(json.load(answer)["code"], "unsupported")
+                problem = json.load(answer)
+                api_document.check("Problem", problem)
+                self.assertEqual(problem["code"], "unsupported")
 
 
 if __name__ == "__main__":

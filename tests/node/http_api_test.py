@@ -1,12 +1,15 @@
 #!/usr/bin/env python3
 """The HTTP API as programs use it."""
 import http.client
+import json
 import re
 import threading
 import time
 import unittest
+import urllib.parse
 from typing import Any
 
+from api_document import resolved
 from http_node import Cluster, Node, ask
 
 # What only services may ask for, or would end the tour.
@@ -14,26 +17,11 @@ LEFT_OUT = {"GET /v1/users/{name}/online-times", "POST /v1/users/{name}/sessions
             "POST /v1/broadcasts", "GET /v1/notices", "POST /v1/notices/confirm", "GET /v1/users",
             "GET /v1/rooms", "DELETE /v1/users/{name}", "DELETE /v1/rooms/{room}/members/me"}
 
-VOLATILE = {"time", "created", "since", "last_used", "active", "last_seen", "expires"}
 
-
-def differs(wanted: Any, found: Any, at: str = "") -> str:
-    """Where an answer is not what its example says; empty if it is."""
-    if isinstance(wanted, dict):
-        if not isinstance(found, dict):
-            return f"{at} is no object"
-        return next((why for name, value in wanted.items()
-                     if (why := differs(value, found[name], f"{at}.{name}")
-                         if name in found else f"{at}.{name} is missing")), "")
-    if isinstance(wanted, list):
-        if not isinstance(found, list) or len(found) < len(wanted):
-            return f"{at} is too short"
-        return next((why for i, value in enumerate(wanted)
-                     if (why := differs(value, found[i], f"{at}[{i}]"))), "")
-    if not isinstance(found, type(wanted)):
-        return f"{at} is {found!r}"
-    volatile = at.rsplit(".", 1)[-1] in VOLATILE or wanted == ""
-    return "" if volatile or wanted == found else f"{at} is {found!r}, not {wanted!r}"
+def in_query(value: Any) -> str:
+    if isinstance(value, list):
+        return ",".join(map(in_query, value))
+    return urllib.parse.quote(value) if isinstance(value, str) else json.dumps(value)
 
 
 class HttpApiTest(unittest.TestCase):
@@ -64,27 +52,23 @@ class HttpApiTest(unittest.TestCase):
             tried = 0
             for method, path in order:
                 what = paths[path][method.lower()]
-                values = {x["name"]: x.get("example", "") for x in what.get("parameters", [])}
+                parameters = [resolved(x) for x in what.get("parameters", [])]
+                values = {x["name"]: x.get("example", "") for x in parameters}
                 values["room"] = room
-                needed = [x["name"] for x in what.get("parameters", []) if x["required"]]
+                needed = [x["name"] for x in parameters if x.get("required")]
                 body = what.get("requestBody", {}).get("content", {}) \
                     .get("application/json", {}).get("example")
                 if f"{method} {path}" in LEFT_OUT or re.search("/file|/avatar", path) \
                         or not all(values[x] for x in needed) \
                         or ("requestBody" in what and body is None):
                     continue
-                query = "&".join(f"{x['name']}={values[x['name']].replace('+', '%2B')}"
-                                 for x in what.get("parameters", [])
+                query = "&".join(f"{x['name']}={in_query(x['example'])}" for x in parameters
                                  if x["in"] == "query" and x["required"])
                 said = node.ask(method, path.format(**values) + (query and "?" + query), body,
                                 token)
                 status = next(iter(what["responses"]))
                 with self.subTest(f"{method} {path}"):
                     self.assertEqual(str(said.status), status, said.bytes)
-                    example = what["responses"][status].get("content", {}) \
-                        .get("application/json", {}).get("example")
-                    if example is not None:
-                        self.assertEqual(differs(example, said.json), "")
                 tried += 1
                 if path == "/v1/rooms" and method == "POST":
                     room = said.json["room"]

@@ -9,6 +9,7 @@ import time
 import unittest
 from typing import Any
 
+from api_document import check_answer
 from http_node import PATIENCE, Answer, Node
 
 PICTURE = b"\x89PNG\r\n\x1a\n" + bytes(range(256)) * 600  # Several pieces.
@@ -161,7 +162,10 @@ class UploadsTest(TwoPeople):
             self.assertLess(time.monotonic(), until)
             self.node.ask("PUT", f"/v1/files/{secrets.token_hex(32)}?size=2", b"x", self.ada)
         line.send(b".")
-        self.assertIn(b"send the file again", line.getresponse().read())
+        said = line.getresponse()
+        body = said.read()
+        check_answer("PUT", "/v1/files", said.status, said.headers["Content-Type"], body)
+        self.assertIn(b"send the file again", body)
 
 
 class DownloadsTest(TwoPeople):

@@ -11,6 +11,8 @@ import tempfile
 import time
 from typing import Any, NamedTuple
 
+import api_document
+
 BIN = os.environ["PARLEY_BIN"]
 PATIENCE = 60  # Seconds.
 
@@ -25,6 +27,10 @@ class Answer(NamedTuple):
     @property
     def json(self) -> Any:
         return json.loads(self.bytes)
+
+
+class Lenient(str):
+    """The path of a request whose spelling the node accepts and the document does not promise."""
 
 
 class Node:
@@ -83,8 +89,8 @@ class Node:
         """At the operator's port, behind /v1/; by default with the admin key."""
         connection = http.client.HTTPConnection("127.0.0.1", self.monitoring, timeout=30)
         try:
-            return ask(connection, method, f"/v1/{path}", body,
-                       self.secret("admin.key") if key is None else key)
+            return exchange(connection, method, f"/v1/{path}", body,
+                            self.secret("admin.key") if key is None else key)
         finally:
             connection.close()
 
@@ -95,7 +101,7 @@ class Node:
     def metrics(self) -> str:
         connection = http.client.HTTPConnection("127.0.0.1", self.monitoring, timeout=30)
         try:
-            return ask(connection, "GET", "/metrics").bytes.decode()
+            return exchange(connection, "GET", "/metrics").bytes.decode()
         finally:
             connection.close()
 
@@ -165,7 +171,21 @@ class Cluster:
 
 def ask(connection: http.client.HTTPConnection, method: str, path: str, body: Any = None,
         token: str = "", **fields: str) -> Answer:
-    """A request over this connection."""
+    """A request to the clients' port. The answer must fit the OpenAPI document.
+
+    So must a request that succeeds, unless its path is `Lenient`.
+    """
+    said = exchange(connection, method, path, body, token, **fields)
+    api_document.check_answer(method, path, said.status, said.fields.get("Content-Type", ""),
+                              said.bytes)
+    if said.status < 300 and not isinstance(path, Lenient):
+        api_document.check_request(method, path, body)
+    return said
+
+
+def exchange(connection: http.client.HTTPConnection, method: str, path: str, body: Any = None,
+             token: str = "", **fields: str) -> Answer:
+    """A request over this connection, without any check."""
     headers = {name.replace("_", "-"): value for name, value in fields.items()}
     if token:
         headers["Authorization"] = f"Bearer {token}"

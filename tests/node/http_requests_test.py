@@ -9,7 +9,7 @@ import time
 import unittest
 from typing import Any
 
-from http_node import BIN, Answer, Node
+from http_node import BIN, Answer, Lenient, Node, ask
 
 TO_BOB = "/v1/conversations/@bob/messages"
 
@@ -98,10 +98,12 @@ class TimesTest(Town):
 
 class BodiesTest(Town):
     def test_null_is_a_field_that_is_not_given(self) -> None:
-        self.done("POST", TO_BOB, {"text": "hi", "file": None, "body": None, "reply_to": None})
-        self.done("PATCH", f"/v1/rooms/{self.room()}", {"title": "coffee", "slow": None})
-        self.done("PATCH", "/v1/me", {"display_name": "Ada", "visibility": None})
-        shown = self.done("PATCH", "/v1/me", {"display_name": None, "avatar": "https://a.example"})
+        me = Lenient("/v1/me")
+        self.done("POST", Lenient(TO_BOB),
+                  {"text": "hi", "file": None, "body": None, "reply_to": None})
+        self.done("PATCH", Lenient(f"/v1/rooms/{self.room()}"), {"title": "coffee", "slow": None})
+        self.done("PATCH", me, {"display_name": "Ada", "visibility": None})
+        shown = self.done("PATCH", me, {"display_name": None, "avatar": "https://a.example"})
         self.assertEqual(shown["display_name"], "Ada")
 
     def test_a_patch_with_one_wrong_field_changes_nothing(self) -> None:
@@ -117,7 +119,7 @@ class BodiesTest(Town):
         self.assertEqual(self.done("GET", "/v1/presence?names=bob")["visibility"], "contacts")
 
     def test_a_profile_may_be_sent_back_but_has_no_other_fields(self) -> None:
-        self.done("PATCH", "/v1/me", {**self.done("GET", "/v1/me"), "display_name": "A."})
+        self.done("PATCH", Lenient("/v1/me"), {**self.done("GET", "/v1/me"), "display_name": "A."})
         for field in ("displayName", "name"):
             self.assert_refused(self.ask("PATCH", "/v1/me", {"avatar": "", field: "Ada L."}),
                                 f"'{field}'", "display_name")
@@ -224,7 +226,7 @@ class RoomKeysTest(Town):
         """Release 0.2.0 took as the nonce what a message with the same key has as its counter."""
         self.done("POST", TO_BOB, {"text": "hi"}, Idempotency_Key="old")
         nonce = self.done("GET", TO_BOB)["messages"][-1]["client_id"]["counter"]
-        room = self.done("POST", "/v1/rooms", {"title": "old", "nonce": nonce})["room"]
+        room = self.done("POST", Lenient("/v1/rooms"), {"title": "old", "nonce": nonce})["room"]
 
         def repeat(title: str) -> Answer:
             return self.ask("POST", "/v1/rooms", {"title": title}, Idempotency_Key="old")
@@ -290,8 +292,7 @@ class AddressLimitsTest(unittest.TestCase):
         for client in clients:
             line = http.client.HTTPConnection("127.0.0.1", node.port, timeout=30)
             self.addCleanup(line.close)
-            line.request("GET", "/v1/limits", headers={"X-Forwarded-For": client})
-            result.append(line.getresponse().status)
+            result.append(ask(line, "GET", "/v1/limits", X_Forwarded_For=client).status)
         return result
 
     def test_a_port_behind_an_address_makes_no_other_client(self) -> None:

@@ -5,7 +5,8 @@ import time
 import unittest
 from typing import Any
 
-from http_node import PATIENCE, Node
+from api_document import DOCUMENT, operation_of
+from http_node import PATIENCE, Lenient, Node
 
 PASSWORD = "correct horse"
 PICTURE = b"\x89PNG\r\n\x1a\n and so on"
@@ -24,7 +25,9 @@ class Walk(unittest.TestCase):
         """Asks for a route as the document names it. Values that its path lacks are the query."""
         method, path = route.split()
         query = "&".join(f"{x}={y}" for x, y in values.items() if f"{{{x}}}" not in path)
-        said = self.node.ask(method, path.format(**values) + (query and "?" + query), body, token)
+        target = path.format(**values) + (query and "?" + query)
+        self.assertIs(operation_of(method, target), DOCUMENT["paths"][path][method.lower()])
+        said = self.node.ask(method, target, body, token)
         self.assertLess(said.status, 300, (route, said.bytes))
         self.walked.add(route)
         return said.json if said.fields.get("Content-Type") == "application/json" else said.bytes
@@ -62,15 +65,14 @@ class Walk(unittest.TestCase):
 
     def messages(self) -> None:
         self.go(self.ada, "POST /v1/messages", {"to": ["@bob", "@eve"], "text": "hi"})
-        sent = self.go(self.ada, "POST /v1/conversations/{to}/messages", {"text": "hi"}, to="@bob")
+        sent = self.go(self.ada, f"POST {MESSAGES}", {"text": "hi"}, conversation="@bob")
         chat = {"conversation": sent["conversation"]}
         message = {**chat, "seq": sent["seq"]}
-        target = {**chat, "target": sent["seq"]}
-        self.go(self.ada, f"PATCH {MESSAGES}/{{target}}", {"text": "hello"}, **target)
+        self.go(self.ada, f"PATCH {MESSAGES}/{{seq}}", {"text": "hello"}, **message)
         self.go(self.bob, f"GET {MESSAGES}", **chat)
         self.go(self.bob, f"GET {MESSAGES}/{{seq}}/versions", **message)
         for method in ("PUT", "DELETE"):
-            self.go(self.bob, f"{method} {MESSAGES}/{{target}}/reactions", reaction="+1", **target)
+            self.go(self.bob, f"{method} {MESSAGES}/{{seq}}/reactions", reaction="+1", **message)
         self.go(self.ada, "GET /v1/conversations")
         self.go(self.ada, "PATCH /v1/conversations/{conversation}", {"pinned": True}, **chat)
         self.go(self.ada, "PUT /v1/conversations/{conversation}/read", {"seq": sent["seq"]}, **chat)
@@ -80,15 +82,15 @@ class Walk(unittest.TestCase):
                         **chat)["messages"]
         self.go(self.bob, "POST /v1/reports", {**chat, "seqs": [found[0]["seq"]], "reason": "spam"})
         self.go(self.bob, "GET /v1/me/reports")
-        self.go(self.ada, f"DELETE {MESSAGES}/{{target}}", **target)
+        self.go(self.ada, f"DELETE {MESSAGES}/{{seq}}", **message)
 
     def files(self) -> None:
         self.go(self.ada, "POST /v1/files", b"one")
         self.go(self.ada, "PUT /v1/files/{sha256}", b"two",
                 sha256=hashlib.sha256(b"two").hexdigest(), size=3)
         file = self.go(self.ada, "PUT /v1/files", PICTURE)
-        sent = self.go(self.ada, "POST /v1/conversations/{to}/messages",
-                       {"file": {"name": "a.png", **file}}, to="@bob")
+        sent = self.go(self.ada, f"POST {MESSAGES}",
+                       {"file": {"name": "a.png", **file}}, conversation="@bob")
         message = {x: sent[x] for x in ("conversation", "seq")}
         self.assertEqual(self.go(self.bob, f"GET {MESSAGES}/{{seq}}/file", **message), PICTURE)
         self.go(self.bob, f"POST {MESSAGES}/{{seq}}/file/keep", **message)
@@ -100,15 +102,15 @@ class Walk(unittest.TestCase):
         self.go(self.ada, f"PATCH {ROOM}", {"access": "by_request"}, room=room)
         self.go(self.ada, f"POST {ROOM}/members", {"members": ["bob"]}, room=room)
         self.go(self.bob, "GET /v1/invitations")
-        self.go(self.ada, f"PATCH {ROOM}/members/{{members}}", {"role": "admin"}, room=room,
-                members="@bob")
+        self.go(self.ada, f"PATCH {ROOM}/members/{{member}}", {"role": "admin"}, room=room,
+                member="@bob")
         for who, method in ((self.eve, "PUT"), (self.node.account("kit"), "DELETE")):
             self.go(who, f"PUT {ROOM}/members/me", room=room)
             asking = self.go(self.ada, f"GET {ROOM}/members", room=room, which="asking")["members"]
-            self.go(self.ada, f"{method} {ROOM}/requests/{{members}}", room=room,
-                    members="@" + asking[0]["name"])
+            self.go(self.ada, f"{method} {ROOM}/requests/{{member}}", room=room,
+                    member="@" + asking[0]["name"])
         for route in ("DELETE {}/members/", "PUT {}/bans/", "DELETE {}/bans/"):
-            self.go(self.ada, route.format(ROOM) + "{members}", room=room, members="@eve")
+            self.go(self.ada, route.format(ROOM) + "{member}", room=room, member="@eve")
         self.go(self.ada, f"GET {ROOM}/log", room=room)
         self.go(self.bob, f"DELETE {ROOM}/members/me", room=room)
         self.go(self.ada, f"DELETE {ROOM}", room=room)
@@ -131,14 +133,18 @@ class Walk(unittest.TestCase):
             self.assertLess(time.monotonic(), until)
             feeds = (self.go(self.service, "GET /v1/notices", feed=x)["notices"] for x in range(64))
             notices = next(filter(None, feeds), [])
-        self.go(self.service, "POST /v1/notices/confirm", {"notices": notices})
+        place = {x: notices[0][x] for x in ("time", "user_id", "conversation", "seq")}
+        self.go(self.service, "POST /v1/notices/confirm", {"notices": [place]})
+        whole = self.node.ask("POST", Lenient("/v1/notices/confirm"), {"notices": notices},
+                              self.service)
+        self.assertEqual(whole.status, 204)
         names = [x["name"] for x in self.go(self.service, "GET /v1/users")["accounts"]]
         self.assertIn("kit", names)
         self.go(self.service, "DELETE /v1/users/{name}", name="@kit")
 
     def ends(self) -> None:
         other = self.log_in()["device"]
-        self.go(self.ada, "DELETE /v1/devices/{devices}", devices=other)
+        self.go(self.ada, "DELETE /v1/devices/{device}", device=other)
         self.assertEqual(len(self.go(self.ada, "GET /v1/devices")["devices"]), 1)
         self.go(self.ada, "DELETE /v1/devices", others="true")
         self.go(self.ada, "PUT /v1/me/password", {"old": PASSWORD, "new": "battery staple"})

@@ -9,6 +9,7 @@ import time
 from collections.abc import Callable
 from typing import Any, TypeVar
 
+import api_document
 from http_node import PATIENCE
 
 T = TypeVar("T")
@@ -25,7 +26,7 @@ def wait_for(fact: Callable[[], T]) -> T:
 
 
 class Receiver:
-    """One that is there while it is used."""
+    """One that is there while it is used. It fails at its end if a request broke the document."""
 
     def __init__(self, tls: ssl.SSLContext | None = None) -> None:
         self.secret = ""
@@ -33,6 +34,7 @@ class Receiver:
         self.bodies: list[Any] = []
         self.events: list[Any] = []  # Of the requests that it has taken.
         self.signatures: list[list[bool]] = []  # For each request: which ones verify.
+        self.mistakes: list[Exception] = []
         self.server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), self.handler())
         if tls:
             self.server.socket = tls.wrap_socket(self.server.socket, server_side=True)
@@ -64,6 +66,7 @@ class Receiver:
         return Handler
 
     def take(self, fields: Any, body: bytes) -> tuple[int, bytes]:
+        self.check(body)
         signed = f"{fields['webhook-id']}.{fields['webhook-timestamp']}.".encode() + body
         key = base64.b64decode(self.secret.removeprefix("whsec_"))
         right = "v1," + base64.b64encode(hmac.digest(key, signed, "sha256")).decode()
@@ -78,12 +81,22 @@ class Receiver:
             self.events += asked["data"]
         return status, b"" if said is None else json.dumps(said).encode()
 
+    def check(self, body: bytes) -> None:
+        try:
+            asked = json.loads(body)
+            is_question = asked["type"] == "before.send"
+            api_document.check("HookQuestion" if is_question else "WebhookBatch", asked)
+        except Exception as mistake:  # In the server's thread it would fail no test.
+            self.mistakes.append(mistake)
+
     def __enter__(self) -> "Receiver":
         return self
 
     def __exit__(self, *_: object) -> None:
         self.server.shutdown()
         self.server.server_close()
+        if self.mistakes:
+            raise self.mistakes[0]
 
     def of_type(self, kind: str) -> list[Any]:
         """The data of these events."""
