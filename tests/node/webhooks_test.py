@@ -11,6 +11,7 @@ import tempfile
 import unittest
 from typing import Any
 
+from api_document import EVENT_TYPES
 from http_node import BIN, Cluster, Node
 from webhook_receiver import Receiver, wait_for
 
@@ -172,6 +173,79 @@ class Events(Town):
         self.send("not for the shop")
         self.send("thank you", "@shop")
         self.assertEqual(got.texts_up_to("thank you"), ["thank you"])
+
+
+class EveryType(Town):
+    """The receivers check each request against the OpenAPI document."""
+
+    def test_every_type_of_event_comes_with_and_without_content(self) -> None:
+        receivers = [self.hook(), self.hook("--no-content")]
+        self.hook("--before-send", "--fail", "closed", "--within", "5000").answer = forbid_links
+        for number in ("1", "2"):
+            self.node.ctl("webhook", "test", number)
+        self.change_a_room()
+        self.change_an_account()
+        for got in receivers:
+            got.next_of_type("room.dissolved")
+        self.lose_a_message()
+        for got in receivers:
+            for kind in sorted(EVENT_TYPES):
+                with self.subTest(kind):
+                    got.next_of_type(kind)
+
+    def change_a_room(self) -> None:
+        eve, kit, zoe = map(self.node.account, ("eve", "kit", "zoe"))
+        room = self.does(self.ada, "POST", "rooms", {"title": "club", "access": "open"})["room"]
+        here = f"rooms/{room}"
+        self.does(self.bob, "PUT", f"{here}/members/me")
+        at = f"conversations/{room}/messages/{self.send('first', room)['seq']}"
+        self.does(self.ada, "PATCH", at, {"text": "second"})
+        for method in ("PUT", "DELETE"):
+            self.does(self.bob, method, f"{at}/reactions?reaction=yes")
+        self.does(self.bob, "PUT", f"{at}/reactions?reaction=no")
+        reaction = self.does(self.ada, "GET", f"conversations/{room}/messages")["head"]
+        self.does(self.ada, "DELETE", f"conversations/{room}/messages/{reaction}")
+        self.does(self.ada, "POST", f"conversations/{room}/messages",
+                  {"location": {"latitude": 51.5, "longitude": 0}, "mentions": ["bob"]})
+        self.does(self.ada, "PATCH", here, {
+            "title": "hall", "announcement": "new", "access": "by_request", "quiet": True,
+            "keep": {"messages": 100}, "inviters": "admin", "slow": 1, "owner": "bob"})
+        for token, method, name in ((eve, "PUT", "eve"), (kit, "DELETE", "kit")):
+            self.does(token, "PUT", f"{here}/members/me")
+            self.does(self.ada, method, f"{here}/requests/@{name}")
+        self.does(zoe, "PATCH", "me/privacy", {"add": "nobody"})
+        self.does(self.ada, "POST", f"{here}/members", {"members": ["zoe"]})
+        self.does(self.ada, "PATCH", f"{here}/members/@bob", {"role": "admin"})
+        self.does(self.ada, "PATCH", f"{here}/members/@eve", {"muted_until": "forever"})
+        for method in ("PUT", "DELETE"):
+            self.does(self.ada, method, f"{here}/bans/@eve")
+        self.does(self.bob, "DELETE", f"{here}/members/me")
+        self.does(self.ada, "DELETE", f"conversations/{room}/messages/"
+                  f"{self.send('a mistake', room)['seq']}")
+        self.does(self.ada, "DELETE", here)
+
+    def change_an_account(self) -> None:
+        account = {"name": "max", "password": "correct horse"}
+        self.does("", "POST", "users", account)
+        token = "max~" + self.does("", "POST", "sessions", account)["token"]
+        self.does(self.ada, "POST", "contacts/@max/request")
+        self.does(token, "POST", "contacts/@ada/accept")
+        self.send("there?", "@max")
+        self.node.ctl("lock", "max")
+        self.node.ctl("unlock", "max")
+        self.does(token, "DELETE", "me")
+
+    def lose_a_message(self) -> None:
+        room = self.does(self.ada, "POST", "rooms", {"title": "brief"})["room"]
+        for number in ("1", "2"):
+            self.node.ctl("webhook", "off", number)
+        self.does(self.ada, "PATCH", f"rooms/{room}", {"keep": {"messages": 1}})
+        self.send("lost", room)
+        kept = self.send("kept", room)["seq"]
+        history = f"conversations/{room}/messages"
+        wait_for(lambda: self.does(self.ada, "GET", history)["first"] == kept)
+        for number in ("1", "2"):
+            self.node.ctl("webhook", "on", number)
 
 
 class Failures(Town):
