@@ -95,6 +95,10 @@ add_test(NAME side_by_side_test
 set_tests_properties(side_by_side_test PROPERTIES LABELS process TIMEOUT 240 ${BESIDE}
   ENVIRONMENT PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
+add_test(NAME api_document_test
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/api_document_test.py)
+set_tests_properties(api_document_test PROPERTIES LABELS pure TIMEOUT 60)
+
 # By a real Prometheus, on a real terminal, and by other implementations of WebSocket. Their
 # modules are Debian's, and so is their Python.
 foreach(NAME monitoring_test top_test browser_test http_api_test http_files_test proxies_test
