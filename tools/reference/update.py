@@ -6,25 +6,38 @@ Such a function ends the program with a message if it cannot read its source.
 """
 
 import argparse
+import json
 import sys
 from collections.abc import Callable
 from pathlib import Path
 
+import api_events
+import api_requests
+import api_routes
+import api_types
 import errors
 import limits
 import log_events
 import metrics
+import openapi
 import options
 from sources import ROOT, read
 
 
 def pages(programs: Path) -> dict[str, Callable[[], str]]:
+    document = openapi.served(programs)
+    types = api_types.Types(json.loads(document))
     return {
         "docs/reference/errors.md": errors.page,
+        "docs/reference/events.md": lambda: api_events.page(types),
         "docs/reference/limits.md": limits.page,
         "docs/reference/log-events.md": log_events.page,
         "docs/reference/metrics.md": metrics.page,
+        "docs/reference/openapi.json": lambda: document,
         "docs/reference/options.md": lambda: options.page(programs),
+        "docs/reference/requests.md": lambda: api_requests.page(types),
+        "docs/reference/routes.md": lambda: api_routes.page(types),
+        "docs/reference/types.md": lambda: api_types.page(types),
     }
 
 
