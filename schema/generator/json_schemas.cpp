@@ -230,8 +230,9 @@ private:
       case kind::structure:
         break;
     }
+    auto may_be_a_user = in_request && (name == "conversation" || name == "to");
     if (x.is_id())
-      return reference(in_request && !name.ends_with("_id") ? "ConversationInput" : "Id");
+      return reference(may_be_a_user ? "ConversationInput" : "Id");
     return reference(add(*x.of, in_request));
   }
 
