@@ -53,7 +53,7 @@ struct content_extra {
   std::variant<std::monostate, wire::file, wire::location> thing{};
   seq_t reply_to = 0;
   std::vector<std::string_view> mentions{}; ///< Names.
-  std::string_view forwarded{};             ///< Name of who wrote it first.
+  std::string_view forwarded{};             ///< The sender's own name marks a forward.
   bool nested = false;                      ///< In another one, which nothing may be.
   bool interrupted = false; ///< A text that grew and was not finished. Only the node sets it.
 };

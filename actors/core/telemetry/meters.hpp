@@ -50,14 +50,14 @@ inline constexpr std::array<counted_name, static_cast<size_t>(counted::kinds)> c
   {"connections_accepted", "Connections of clients that were accepted."},
   {"logins", "Logins that succeeded."},
   {"requests", "Requests of clients, acknowledgements of pushes among them."},
-  {"client_read_bytes", "Bytes that clients sent."},
+  {"client_read_bytes", "Bytes that clients sent, without the overhead of TLS."},
   {"client_written_bytes", "Bytes that were written to clients, before TLS."},
   {"messages_stored", "Messages and events that became durable."},
   {"messages_repeated", "Sends that were stored already and got their first answer again."},
   {"messages_pushed", "Messages that were pushed to devices."},
   {"messages_pushed_again", "Times that a device did not acknowledge in time."},
   {"journal_batches", "Batches that the journal wrote, each with one sync."},
-  {"journal_appends", "Appends of rooms, inboxes and couriers in them."},
+  {"journal_appends", "Appends of rooms, inboxes and outbox relays that the journal wrote."},
 }};
 
 inline constexpr std::array<std::string_view, static_cast<size_t>(stage::stages)> stage_names{
