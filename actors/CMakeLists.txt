@@ -176,11 +176,12 @@ target_link_libraries(parley_webhooks
   PUBLIC parley_core parley_web
   PRIVATE parley_signature CURL::libcurl Threads::Threads)
 
-# Whose word counts for who somebody is.
-add_library(parley_jwt STATIC core/session/jwt.cpp)
+# Checks JSON Web Tokens.
+add_library(parley_jwt STATIC
+  core/session/jwt.cpp core/session/jwt_keys.cpp core/session/key_ring.cpp)
 target_link_libraries(parley_jwt
   PUBLIC parley_schema
-  PRIVATE PkgConfig::JWT nlohmann_json::nlohmann_json OpenSSL::Crypto)
+  PRIVATE nlohmann_json::nlohmann_json OpenSSL::Crypto)
 
 # Files beside the store.
 add_library(parley_files STATIC

@@ -9,7 +9,7 @@
 #include "actors/core/room/members/writing.hpp"
 #include "actors/core/room/room_rules.hpp"
 #include "actors/core/session/address_limits.hpp"
-#include "actors/core/session/jwt.hpp"
+#include "actors/core/session/key_ring.hpp"
 #include "actors/core/session/session_commons.hpp"
 #include "actors/core/telemetry/tracer.hpp"
 #include "actors/core/telemetry/webhook_meters.hpp"
@@ -146,8 +146,8 @@ struct directory : core::session_commons {
   /// How many devices of a kind, and for how long.
   login_rules logins;
 
-  /// Whose word counts for who somebody is.
-  jwt_rules jwt;
+  /// Checks JSON Web Tokens. Null: the node takes none.
+  std::shared_ptr<key_ring> issuer_keys;
 
   /// How long messages are kept, unless their room lets them go sooner.
   core::retention_rules keep;

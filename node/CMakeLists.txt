@@ -6,6 +6,7 @@ add_library(parley_node STATIC
   figures.cpp
   first_start.cpp
   http/http_endpoint.cpp
+  issuer.cpp
   listening_socket.cpp
   log/log.cpp
   log/log_file.cpp
@@ -21,6 +22,7 @@ add_library(parley_node STATIC
   options/options.cpp
   options/options_environment.cpp
   options/options_file.cpp
+  options/options_issuer.cpp
   options/options_manual.cpp options/options_safety.cpp
   runtime.cpp
   service_manager.cpp
@@ -29,7 +31,7 @@ add_library(parley_node STATIC
   http/http_server.cpp)
 target_link_libraries(parley_node
   PUBLIC parley_actors prometheus-cpp::core
-  PRIVATE parley_pages parley_persistence parley_cli)
+  PRIVATE parley_jwt parley_pages parley_persistence parley_cli)
 
 # Rows and frames are made by one thread and freed by another: an allocator that
 # is made for that. Sanitizers bring their own.

@@ -65,6 +65,7 @@ void reopen_files(parley::node& node, const parley::node_options& options) {
     parley::log::error("event=log-not-reopened text={}", done.text);
   else if (!options.log_file.empty())
     parley::log::info("event=log-reopened");
+  node.reload_issuer_keys();
   if (!options.tls.enabled())
     return;
   if (auto done = node.renew_certificate(); done.ok())

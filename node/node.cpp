@@ -18,7 +18,6 @@
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-#include "schema/text/text_file.hpp"
 #include "web/pages.hpp"
 
 #include <caf/scoped_actor.hpp>
@@ -45,11 +44,6 @@ constexpr size_t cores_per_io_thread = 4;
 size_t io_threads_of(const node_options& options, const machine& on) {
   auto wanted = options.io_threads != 0 ? options.io_threads : on.cores / cores_per_io_thread;
   return std::clamp<size_t>(wanted, 1, limits::io_threads);
-}
-
-/// As random bytes have, which may be a secret.
-bool has_controls(std::string_view x) {
-  return std::any_of(x.begin(), x.end(), [](unsigned char c) { return c < ' ' && c != '\n'; });
 }
 
 /// As clients on other machines may know this one; localhost if it has no name.
@@ -139,7 +133,7 @@ status node::open(node_options options) {
   if (options.user_rate != 0)
     dir_->user_rates.rule({std::chrono::microseconds{1s} / options.user_rate,
                            options.user_rate * limits::user_burst_seconds});
-  if (auto read = read_jwt_rules(options); !read.ok())
+  if (auto read = trust_issuer(options.issuer); !read.ok())
     return read;
   tls_ = options.tls;
   if (tls_.self_signed)
@@ -192,20 +186,17 @@ status node::rule_web(const node_options& options) {
   return {};
 }
 
-status node::read_jwt_rules(const node_options& options) {
-  if (options.jwt_key.empty())
+status node::trust_issuer(const issuer_options& options) {
+  if (!options.is_given())
     return {};
-  text_file read;
-  auto is_text = read_text_file(options.jwt_key, read);
-  if (!is_text.ok() && read.bytes.empty())
-    return is_text;
-  dir_->jwt = options.jwt;
+  dir_->issuer_keys = issuer_.emplace(options).keys();
   dir_->registrations = false; // Names are given by the issuer.
-  dir_->jwt.key = is_text.ok() && !has_controls(read.text) ? read.text : read.bytes;
-  if (dir_->jwt.key.ends_with('\n'))
-    dir_->jwt.key.pop_back(); // As editors leave it behind a secret.
-  auto wrong = what_is_wrong_with(dir_->jwt);
-  return wrong.empty() ? status{} : status{ec::internal, options.jwt_key.string() + ": " + wrong};
+  return issuer_->open();
+}
+
+void node::reload_issuer_keys() {
+  if (issuer_)
+    issuer_->keys()->order_load();
 }
 
 status node::make_trial_certificate(const node_options& options) {
@@ -285,6 +276,8 @@ void node::look_after() {
   if (journal_watch_.look(dir_->journal)
       >= std::chrono::seconds{limits::journal_hangs_after}.count())
     end_process("event=journal-hangs text=\"nothing was written for a minute\"");
+  if (issuer_)
+    issuer_->look_after();
   (void)why_not_ready(); // Its start may end while nobody asks.
   using namespace std::chrono;
   auto steady = duration_cast<microseconds>(steady_clock::now().time_since_epoch());

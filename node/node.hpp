@@ -6,6 +6,7 @@
 #include "node/cluster.hpp"
 #include "node/figures.hpp"
 #include "node/http/http_endpoint.hpp"
+#include "node/issuer.hpp"
 #include "node/machine.hpp"
 #include "node/readiness.hpp"
 #include "node/runtime.hpp"
@@ -70,8 +71,11 @@ public:
   /// an error the one that is in use stays.
   status renew_certificate();
 
+  /// Has the next look_after() load the keys for JSON Web Tokens again.
+  void reload_issuer_keys();
+
   /// Once a second: ends the process if nothing is written any more and nobody knows why. Now
-  /// and then it removes old lines of the audit log.
+  /// and then it removes old lines of the audit log, and loads the keys for JSON Web Tokens.
   void look_after();
 
   /// Stops accepting and sends every client away: to other nodes of the cluster,
@@ -112,7 +116,7 @@ private:
   std::string why_not_ready(bool all = false) const;
 
   status make_trial_certificate(const node_options& options);
-  status read_jwt_rules(const node_options& options);
+  status trust_issuer(const issuer_options& options);
 
   machine machine_ = look_at_machine();
   std::shared_ptr<store> disk_;
@@ -126,6 +130,7 @@ private:
   std::unique_ptr<cluster> cluster_;
   client_io clients_;
   client_tls tls_;
+  std::optional<issuer> issuer_;
   std::atomic<time_us> certificate_ends_{0}; ///< That for clients.
   std::filesystem::path data_dir_;
   admin_listener_actor admin_listener_;

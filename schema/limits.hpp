@@ -459,6 +459,7 @@ inline constexpr auto raft_prefer_spread = 10s;
 
 // -- sizes of things --------------------------------------------------------------
 
+/// Devices with a token. They are all in one row.
 inline constexpr size_t devices_per_user = 16;
 
 /// After which a device that nobody used must give the password again, by default: a
@@ -472,6 +473,27 @@ inline constexpr size_t device_label_bytes = 64;
 inline constexpr size_t jwt_bytes = 8 << 10;
 inline constexpr size_t jwt_secret_bytes_min = 32; ///< RFC 7518, 3.2.
 inline constexpr auto jwt_leeway = 60s;
+
+/// The keys of an issuer, and the bytes of its key set. Providers publish two or three keys.
+inline constexpr size_t jwt_keys = 32;
+inline constexpr size_t jwks_bytes = 64 << 10;
+
+/// Shorter RSA keys of a key set are left out (RFC 7518, 3.3).
+inline constexpr int jwks_rsa_bits_min = 2048;
+
+/// A key set is loaded this often, so a key that its issuer has withdrawn works no longer than
+/// this.
+inline constexpr auto jwks_every = 10min;
+
+/// After a failure, or a load for an unknown key, the next such load waits this long. So strangers
+/// cannot make a node flood its issuer.
+inline constexpr auto jwks_pause = 30s;
+
+/// One load of a key set may take this long.
+inline constexpr auto jwks_within = 10s;
+
+/// While the issuer cannot be reached, its last keys hold this long.
+inline constexpr auto jwks_hold_for = 24h;
 
 /// Of how a user wants to be called, and of where their picture is.
 inline constexpr size_t display_name_bytes = 128;
@@ -493,6 +515,7 @@ inline constexpr auto online_gap = 60s;
 /// not lost with a node: a write for each connection.
 inline constexpr auto online_noted_every = 30min;
 
+/// A room that is awake has all of its members in memory.
 inline constexpr size_t members_per_room = 100'000;
 /// Members of a room that can be renamed: each has its title in their list, and one
 /// outbox row names them all.

@@ -2,6 +2,7 @@
 # mirror the tree, so that x/y.cpp is tested by tests/x/y_test.cpp.
 
 find_package(Boost CONFIG REQUIRED COMPONENTS unit_test_framework)
+pkg_check_modules(JWT REQUIRED IMPORTED_TARGET libjwt) # Signs tokens, as a stranger to our code.
 
 # Tests name their lines themselves.
 add_compile_options($<$<CONFIG:RelWithDebInfo>:-g0>)

@@ -1,6 +1,5 @@
 #include "actors/chat/hasher.hpp"
 
-#include "actors/core/session/jwt.hpp"
 #include "actors/log.hpp"
 #include "schema/limits.hpp"
 
@@ -75,11 +74,17 @@ std::optional<bool> check_password(std::string_view password, const std::string&
 /// A right password is not wrong because there is no memory to compare it.
 void hasher_state::check(const hash_job& x, hashed& answer) const {
   if (!x.bearer.empty()) {
-    auto verdict = check_jwt(x.password, dir->jwt, x.bearer, now_of(self).wall);
+    auto verdict = dir->issuer_keys
+                     ? dir->issuer_keys->check(x.password, x.bearer, now_of(self).wall)
+                     : jwt_verdict{ec::wrong_credentials, {}, "this node takes no JSON Web Tokens"};
     if (!verdict.advice.empty())
       log::warn("event=jwt-refused text={}", verdict.advice);
-    answer.matches = verdict.passes;
-    answer.subject = std::move(verdict.subject);
+    answer = {x.token,
+              verdict.code,
+              verdict.code == ec::none,
+              {},
+              std::move(verdict.subject),
+              std::move(verdict.reason)};
   } else if (x.hash.empty()) {
     auto hash = hash_password(x.password);
     answer.code = hash ? ec::none : ec::overloaded;

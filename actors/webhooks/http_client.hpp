@@ -10,8 +10,8 @@
 
 namespace parley {
 
-/// Sends the requests of webhooks with libcurl, each in a thread: as many as are under way, which
-/// whoever posts must bound. Safe to share.
+/// Sends the requests of webhooks, and those for an issuer's keys, with libcurl. Each runs in a
+/// thread, so the caller must bound how many are under way. Safe to share.
 ///
 /// A name is resolved here, and every address of it is checked. libcurl connects to one of those
 /// and resolves nothing. It follows no redirect, and takes no proxy from the environment.

@@ -48,6 +48,15 @@ lines lines_of(std::initializer_list<std::string> all) {
   return {list, curl_slist_free_all};
 }
 
+lines headers_of(const http_post& x) {
+  if (x.is_get)
+    return lines_of({"Accept: application/jwk-set+json, application/json"});
+  auto now = duration_cast<seconds>(system_clock::now().time_since_epoch()).count();
+  return lines_of({"Content-Type: application/json", "Expect:", "webhook-id: " + x.id,
+                   "webhook-timestamp: " + std::to_string(now),
+                   "webhook-signature: " + core::signature_of(x, now)});
+}
+
 /// Headers and body together have a limit.
 struct answer {
   std::string body;
@@ -160,10 +169,7 @@ http_result http_transfer::post_to_any(const http_post& x, const place& at,
 
 std::optional<http_result> http_transfer::post_to(const std::string& address, const http_post& x,
                                                   clock::duration within, size_t addresses_left) {
-  auto now = duration_cast<seconds>(system_clock::now().time_since_epoch()).count();
-  auto headers = lines_of({"Content-Type: application/json", "Expect:", "webhook-id: " + x.id,
-                           "webhook-timestamp: " + std::to_string(now),
-                           "webhook-signature: " + core::signature_of(x, now)});
+  auto headers = headers_of(x);
   auto is_ipv6 = address.find(':') != std::string::npos;
   auto instead = lines_of({"::" + (is_ipv6 ? "[" + address + "]" : address) + ":"});
   answer said;
@@ -172,6 +178,8 @@ std::optional<http_result> http_transfer::post_to(const std::string& address, co
   curl_easy_setopt(curl_, CURLOPT_HTTPHEADER, headers.get());
   curl_easy_setopt(curl_, CURLOPT_POSTFIELDSIZE, static_cast<long>(x.body.size()));
   curl_easy_setopt(curl_, CURLOPT_POSTFIELDS, x.body.data());
+  if (x.is_get)
+    curl_easy_setopt(curl_, CURLOPT_HTTPGET, 1L);
   curl_easy_setopt(curl_, CURLOPT_HEADERDATA, &said);
   curl_easy_setopt(curl_, CURLOPT_WRITEDATA, &said);
   curl_easy_setopt(curl_, CURLOPT_TIMEOUT_MS, in_ms(within));

@@ -282,19 +282,7 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   app.add_flag("--notices", out.notices,
                "Keeps a feed of who was away when something was written, for push services; the "
                "same on all nodes of a cluster");
-  std::string jwt_key;
-  app
-    .add_option("--jwt-key", jwt_key,
-                "Key of whom this node believes who somebody is (JSON Web Tokens): a public key in "
-                "PEM, or the secret of HS256 to HS512")
-    ->type_name("FILE");
-  app.add_option("--jwt-algorithm", out.jwt.algorithm, "How those tokens must be signed")
-    ->check(CLI::IsMember(
-      {"HS256", "HS384", "HS512", "RS256", "RS384", "RS512", "ES256", "ES384", "ES512"}));
-  app.add_option("--jwt-issuer", out.jwt.issuer, "Who must have issued them; by default anybody");
-  app.add_option(
-    "--jwt-audience", out.jwt.audience,
-    "The audience (aud) that they must name; without it, tokens that name one are refused");
+  add_issuer_options(app, out.issuer);
   app
     .add_option("--sign-in-url", out.sign_in_url,
                 "The page of your app that signs people in to the web chat")
@@ -401,8 +389,8 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
       config->default_str(standard)->required();
     app.parse(argc, argv);
     read_environment(app);
-    if (!out.sign_in_url.empty() && jwt_key.empty())
-      throw CLI::RequiresError{"--sign-in-url", "--jwt-key"};
+    if (!out.sign_in_url.empty() && !out.issuer.is_given())
+      throw CLI::RequiresError{"--sign-in-url", "--jwt-key or --jwt-jwks"};
   } catch (const CLI::Success& done) {
     return app.exit(done);
   } catch (const CLI::ParseError& error) {
@@ -422,11 +410,10 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   }
   if (writing == "contacts")
     out.writing = parley::writing::contacts;
-  if (jwt_key.empty() != out.jwt.algorithm.empty()) {
-    std::cerr << "parleyd: --jwt-key and --jwt-algorithm need each other\n";
+  if (auto wrong = check_issuer_options(out.issuer); !wrong.empty()) {
+    std::cerr << "parleyd: " << wrong << "\n";
     return 2;
   }
-  out.jwt_key = jwt_key;
   out.logins.token_life = std::chrono::hours{24} * token_days;
   for (auto& x : second)
     if (!add_second_login(x, out.logins)) {

@@ -4,7 +4,7 @@
 #include "actors/core/inbox/logins/login_rules.hpp"
 #include "actors/core/inbox/people/stranger_rules.hpp"
 #include "actors/core/room/members/writing.hpp"
-#include "actors/core/session/jwt.hpp"
+#include "node/options/options_issuer.hpp"
 #include "schema/ids.hpp"
 #include "schema/limits.hpp"
 #include "tools/cli/version.hpp"
@@ -93,8 +93,7 @@ struct node_options {
   wire::retention keep;                              ///< How long messages are kept.
   bool notices = false;                              ///< Whether there is a feed of who was away.
   login_rules logins{};                              ///< How many devices, and for how long.
-  jwt_rules jwt{};                                   ///< Its key is read from ...
-  std::filesystem::path jwt_key;                     ///< ... this file, if there is one.
+  issuer_options issuer{};                           ///< Of JSON Web Tokens.
   std::string sign_in_url; ///< Where people get such a token for the web chat.
 
   stranger_rules strangers{};              ///< New people a day.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -10,5 +11,9 @@ std::string to_base64(std::string_view bytes);
 
 /// Empty if it is not that.
 std::string from_base64(std::string_view text);
+
+/// Reads the letters for URLs (RFC 4648, 5), with = at the end or without. Returns nothing for
+/// other texts.
+std::optional<std::string> from_base64_url(std::string_view text);
 
 } // namespace parley

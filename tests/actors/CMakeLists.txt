@@ -69,7 +69,7 @@ parley_test(NAME dispatcher_test
           core/webhooks/event_batch_test.cpp core/webhooks/screening_test.cpp http_client_test.cpp
   LIBS parley_webhooks parley_signature parley_persistence)
 
-parley_test(NAME jwt_test SOURCES core/session/jwt_test.cpp
+parley_test(NAME jwt_test SOURCES core/session/jwt_test.cpp core/session/key_ring_test.cpp
   LIBS parley_jwt PkgConfig::JWT OpenSSL::Crypto nlohmann_json::nlohmann_json)
 
 parley_test(NAME file_replicator_test SOURCES core/files/file_replicator_test.cpp LIBS parley_files)

@@ -20,8 +20,8 @@ set(frame_decoder_SOURCES ${CORE}/net/frame_decoder.cpp)
 set(record_SOURCES)
 set(peer_SOURCES ${CORE}/mail/mail.cpp ${CORE}/mail/mail_codec.cpp)
 set(message_row_SOURCES)
-set(jwt_SOURCES ${CORE}/session/jwt.cpp)
-set(jwt_LIBS PkgConfig::JWT nlohmann_json::nlohmann_json OpenSSL::Crypto)
+set(jwt_SOURCES ${CORE}/session/jwt.cpp ${CORE}/session/jwt_keys.cpp)
+set(jwt_LIBS nlohmann_json::nlohmann_json OpenSSL::Crypto)
 file(GLOB_RECURSE web_SOURCES
   ${CORE}/web/*.cpp ${CORE}/net/websocket.cpp ${CORE}/webhooks/question_text.cpp
   ${CORE}/session/request_check.cpp ${CORE}/session/reserved_names.cpp

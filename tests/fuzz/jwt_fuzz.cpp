@@ -8,7 +8,7 @@
 #include <string>
 
 // Logins by JSON Web Token. The first byte says what the others are: a token, or claims
-// that whom the node believes has signed.
+// that the issuer has signed. They are also read as a key set.
 
 using namespace parley;
 using namespace parley::fuzz;
@@ -16,9 +16,11 @@ using namespace parley::fuzz;
 namespace {
 
 constexpr time_us now = 1'700'000'000'000'000;
-const jwt_rules rules{"HS256", std::string(limits::jwt_secret_bytes_min, 's'), {}, {}};
-const jwt_rules for_us{"HS256", rules.key, {}, "audience"};
-const jwt_rules strict{"HS256", rules.key, "issuer", "audience"};
+const std::string secret(limits::jwt_secret_bytes_min, 's');
+const jwt_keys keys{{{}, {"HS256"}, secret}};
+const jwt_rules rules;
+const jwt_rules for_us{{}, "audience"};
+const jwt_rules strict{"issuer", "audience"};
 
 /// As RFC 4648, 5, without padding.
 std::string base64_url(std::string_view bytes) {
@@ -37,7 +39,7 @@ std::string sign(std::string_view claims) {
   auto what = base64_url(R"({"alg":"HS256","typ":"JWT"})") + "." + base64_url(claims);
   unsigned char seal[EVP_MAX_MD_SIZE];
   unsigned size = 0;
-  HMAC(EVP_sha256(), rules.key.data(), static_cast<int>(rules.key.size()),
+  HMAC(EVP_sha256(), secret.data(), static_cast<int>(secret.size()),
        reinterpret_cast<const unsigned char*>(what.data()), what.size(), seal, &size);
   return what + "." + base64_url({reinterpret_cast<const char*>(seal), size});
 }
@@ -50,7 +52,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   auto rest = view(data + 1, size - 1);
   auto token = data[0] % 2 == 0 ? std::string{rest} : sign(rest);
   auto passes = [&token](const jwt_rules& by, std::string_view who) {
-    return check_jwt(token, by, who, now).passes;
+    return check_jwt(token, by, keys, who, now).code == ec::none;
   };
   auto ada = passes(rules, "ada");
   if (passes(strict, "ada") && !passes(for_us, "ada"))
@@ -59,7 +61,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     std::abort(); // It is for somebody, or it is not.
   if (passes(rules, "eve") && ada)
     std::abort(); // It has one subject.
-  if (passes({}, "ada"))
+  if (check_jwt(token, rules, {}, "ada", now).code == ec::none)
     std::abort(); // Nobody is believed.
+  if (jwt_keys read; read_key_set(rest, read).ok() && read.empty())
+    std::abort(); // A key set has keys.
   return 0;
 }

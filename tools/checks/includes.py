@@ -76,7 +76,7 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"schema/webhook_signature\.cpp", {"openssl"}),
     (r"actors/core/web/network\.cpp", {"posix"}),  # What an address is.
     (r"actors/core/net/websocket(_client)?\.cpp", {"wslay", "openssl"}),
-    (r"actors/core/session/jwt\.cpp", {"jwt", "nlohmann", "openssl"}),
+    (r"actors/core/session/jwt(_keys)?\.cpp", {"nlohmann", "openssl"}),
     (r"actors/core/session/address_limits\.cpp", {"posix"}),  # What an address is.
     (r"actors/core/room/timeline/search_terms\.cpp", {"icu"}),  # What a word is, in any script.
     (r"actors/core/session/reserved_names\.cpp", {"icu"}),  # And what is invisible.
@@ -103,7 +103,6 @@ LIBRARIES = {
     "isal": r"isa-l/",
     "lz4": r"lz4\.h",
     "icu": r"unicode/",
-    "jwt": r"jwt\.h",
     "spdlog": r"spdlog/|fmt/",
     "CLI": r"CLI/",
     "nlohmann": r"nlohmann/",

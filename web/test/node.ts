@@ -43,6 +43,11 @@ export class Node {
     throw new Error(`parleyd ${this.options.join(" ")} did not start`);
   }
 
+  /** Makes the node load its keys and certificates again. */
+  reload(): void {
+    this.process?.kill("SIGHUP");
+  }
+
   async kill(signal: NodeJS.Signals = "SIGKILL"): Promise<void> {
     if (this.process?.kill(signal))
       await once(this.process, "exit");

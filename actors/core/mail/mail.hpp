@@ -396,6 +396,7 @@ struct hashed {
   bool matches = false;
   std::string hash;
   std::string subject{}; ///< Of a JSON Web Token that passes, as its issuer spells it.
+  std::string reason{};  ///< Why one does not pass, for the client.
 };
 
 using inbox_event =

@@ -2,17 +2,12 @@
 
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-
-#include <jwt.h>
+#include "schema/text/base64.hpp"
 
 #include <nlohmann/json.hpp>
-#include <openssl/err.h>
-#include <openssl/evp.h>
-#include <openssl/pem.h>
 
 #include <algorithm>
-#include <cstdlib>
-#include <memory>
+#include <cctype>
 #include <optional>
 
 namespace parley {
@@ -21,166 +16,161 @@ namespace {
 
 using json = nlohmann::json;
 
-struct freed {
-  void operator()(jwt_t* x) const {
-    jwt_free(x);
-  }
+/// Each check returns nothing if the token passes it.
+using fault = std::optional<jwt_verdict>;
 
-  void operator()(BIO* x) const {
-    BIO_free(x);
-  }
+jwt_verdict refusal(const std::string& reason, const std::string& details = {}) {
+  return {ec::wrong_credentials, {}, reason, details.empty() ? reason : reason + ": " + details};
+}
 
-  void operator()(EVP_PKEY* x) const {
-    EVP_PKEY_free(x);
-  }
-
-  void operator()(char* x) const {
-    std::free(x);
-  }
+/// The three parts of a token (RFC 7515, 7.1).
+struct token_parts {
+  json header;
+  json claims;
+  std::string_view signed_text;
+  std::string signature;
 };
 
-jwt_alg_t algorithm_of(const jwt_rules& rules) {
-  return jwt_str_alg(rules.algorithm.c_str());
+json json_in(std::string_view text) {
+  return json::parse(from_base64_url(text).value_or(""), nullptr, false);
 }
 
-const unsigned char* key_of(const jwt_rules& rules) {
-  return reinterpret_cast<const unsigned char*>(rules.key.data());
+std::optional<token_parts> parts_of(std::string_view token) {
+  if (std::ranges::count(token, '.') != 2)
+    return std::nullopt;
+  auto first = token.find('.');
+  auto last = token.rfind('.');
+  auto signature = from_base64_url(token.substr(last + 1));
+  token_parts result{json_in(token.substr(0, first)),
+                     json_in(token.substr(first + 1, last - first - 1)), token.substr(0, last),
+                     signature.value_or("")};
+  if (!signature || !result.header.is_object() || !result.claims.is_object())
+    return std::nullopt;
+  return result;
 }
 
-/// Whether its issuer wants it refused by whoever does not know an extension (RFC 7515,
-/// 4.1.11). This program knows none.
-bool needs_extension(jwt_t* x) {
-  std::unique_ptr<char, freed> text{jwt_get_headers_json(x, "crit")};
-  return text != nullptr;
+/// Returns an empty text if the member is missing or is no text.
+std::string text_of_member(const json& x, const std::string& name) {
+  auto at = x.find(name);
+  return at != x.end() && at->is_string() ? at->get<std::string>() : "";
 }
 
-/// Returns the token if the key of the rules has signed it, and null otherwise.
-std::unique_ptr<jwt_t, freed> decode_signed(const std::string& token, const jwt_rules& rules) {
-  jwt_t* decoded = nullptr;
-  if (jwt_decode(&decoded, token.c_str(), key_of(rules), static_cast<int>(rules.key.size())) != 0)
-    return nullptr;
-  return std::unique_ptr<jwt_t, freed>{decoded};
+/// Returns the start of a member, for the log.
+std::string quoted_member(const json& x, const std::string& name) {
+  return x.contains(name) ? x[name].dump(-1, ' ', true).substr(0, limits::quoted_value_bytes)
+                          : "missing";
 }
 
-json claims_of(jwt_t* x) {
-  std::unique_ptr<char, freed> text{jwt_get_grants_json(x, nullptr)};
-  auto claims = text ? json::parse(text.get(), nullptr, false) : json{};
-  return claims.is_object() ? claims : json::object();
+fault fault_of_signature(const token_parts& x, const jwt_keys& keys) {
+  auto id = text_of_member(x.header, "kid");
+  auto algorithm = text_of_member(x.header, "alg");
+  std::vector<const jwt_key*> named;
+  for (auto& key : keys)
+    if (id.empty() || key.id.empty() || key.id == id)
+      named.push_back(&key);
+  if (named.empty()) {
+    auto result = refusal("the issuer has no key with the token's id (kid)",
+                          "it is " + quoted_member(x.header, "kid"));
+    result.missing_key = id;
+    return result;
+  }
+  if (std::ranges::none_of(named, [&algorithm](auto key) { return key->takes(algorithm); }))
+    return refusal("the token's algorithm (alg) is not that of the key",
+                   "it is " + quoted_member(x.header, "alg") + ", and the key is for "
+                     + named.front()->algorithms.front());
+  for (auto key : named)
+    if (key->has_signed(x.signed_text, x.signature, algorithm))
+      return std::nullopt;
+  return refusal("the token's signature is wrong");
 }
 
-/// Returns the start of a claim, for the log.
-std::string quoted_claim(const json& claims, const char* name) {
-  if (!claims.contains(name))
-    return "missing";
-  return claims[name].dump(-1, ' ', true).substr(0, limits::quoted_value_bytes);
+fault fault_of_header(const json& header) {
+  if (header.contains("crit")) // RFC 7515, 4.1.11.
+    return refusal("the token needs an extension (crit), and this node knows none");
+  auto type = text_of_member(header, "typ");
+  std::ranges::transform(type, type.begin(), [](unsigned char c) { return std::tolower(c); });
+  if (type.starts_with("application/"))
+    type.erase(0, type.find('/') + 1);
+  if (header.contains("typ") && type != "jwt" && type != "at+jwt")
+    return refusal("the token's type (typ) is neither JWT nor at+jwt",
+                   "it is " + quoted_member(header, "typ"));
+  return std::nullopt;
 }
 
-/// Of a public key in PEM: EVP_PKEY_RSA or another one; EVP_PKEY_NONE if it is none.
-int type_of(const std::string& pem) {
-  std::unique_ptr<BIO, freed> in{BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size()))};
-  std::unique_ptr<EVP_PKEY, freed> key{PEM_read_bio_PUBKEY(in.get(), nullptr, nullptr, nullptr)};
-  ERR_clear_error();
-  return key ? EVP_PKEY_get_base_id(key.get()) : EVP_PKEY_NONE;
-}
-
-bool is(const json& claims, const char* name, std::string_view expected) {
-  auto at = claims.find(name);
-  return at != claims.end() && at->is_string() && at->get<std::string>() == expected;
-}
-
-/// A token that names nobody is for who expects nobody; one that names some is for these alone
-/// (RFC 7519, 4.1.3).
-bool is_for(const json& claims, const std::string& audience) {
-  auto at = claims.find("aud");
-  if (at == claims.end() || audience.empty())
-    return at == claims.end() && audience.empty();
-  return at->is_array() ? std::find(at->begin(), at->end(), json(audience)) != at->end()
-                        : *at == json(audience);
-}
-
-/// Why a token that is for somebody else is refused, and what to do if it should not be.
-std::string advice_for(const json& claims, const std::string& audience) {
-  auto at = claims.find("aud");
-  if (at == claims.end())
-    return "the token says nobody whom it is for (aud), and --jwt-audience wants " + audience;
-  auto& one = at->is_array() && at->size() == 1 ? at->front() : *at;
-  return "the token is for somebody else (aud); if this node is meant, start it with --jwt-audience "
-         + (one.is_string() ? one.get<std::string>() : "and one of " + one.dump());
-}
-
-// These three return why a token is refused, or an empty text.
-
-std::string fault_of_header(jwt_t* x, const jwt_rules& rules) {
-  // Or a public key would serve as the secret of another algorithm (RFC 8725, 2.1).
-  if (jwt_get_alg(x) != algorithm_of(rules))
-    return "the token's algorithm (alg) is not " + rules.algorithm
-           + ", which --jwt-algorithm names";
-  return needs_extension(x) ? "the token needs an extension (crit), and this node knows none" : "";
-}
-
-std::string fault_of_times(const json& claims, time_us now) {
+fault fault_of_times(const json& claims, time_us now) {
   auto leeway = static_cast<double>(limits::jwt_leeway.count());
   auto today = static_cast<double>(now) / 1e6;
   auto end = claims.value("exp", json{});
   auto begin = claims.value("nbf", json(today));
   auto clock = ", and this node's clock says " + std::to_string(now / 1'000'000);
   if (!end.is_number())
-    return "the token's end (exp) must be a number, and is " + quoted_claim(claims, "exp");
+    return refusal("the token's end (exp) must be a number",
+                   "it is " + quoted_member(claims, "exp"));
   if (!begin.is_number())
-    return "the token's start (nbf) must be a number, and is " + quoted_claim(claims, "nbf");
+    return refusal("the token's start (nbf) must be a number",
+                   "it is " + quoted_member(claims, "nbf"));
   if (today > end.get<double>() + leeway)
-    return "the token has expired: its end (exp) is " + quoted_claim(claims, "exp") + clock;
+    return refusal("the token has expired",
+                   "its end (exp) is " + quoted_member(claims, "exp") + clock);
   if (today < begin.get<double>() - leeway)
-    return "the token is not valid yet: its start (nbf) is " + quoted_claim(claims, "nbf") + clock;
-  return {};
+    return refusal("the token is not valid yet",
+                   "its start (nbf) is " + quoted_member(claims, "nbf") + clock);
+  return std::nullopt;
 }
 
-std::string fault_of_names(const json& claims, const jwt_rules& rules, std::string_view bearer) {
-  if (!rules.issuer.empty() && !is(claims, "iss", rules.issuer))
-    return "the token's issuer (iss) is " + quoted_claim(claims, "iss")
-           + ", and --jwt-issuer wants " + rules.issuer;
-  auto subject = claims.value("sub", json{});
-  auto name = subject.is_string() ? normalize_name(subject.get<std::string>()) : std::nullopt;
+fault fault_of_issuer(const json& claims, const std::string& issuer) {
+  if (issuer.empty() || text_of_member(claims, "iss") == issuer)
+    return std::nullopt;
+  return refusal("the token is of another issuer (iss)",
+                 "it is " + quoted_member(claims, "iss") + ", and --jwt-issuer wants " + issuer);
+}
+
+fault fault_of_subject(const json& claims, const std::string& claim, std::string_view bearer) {
+  auto name = normalize_name(text_of_member(claims, claim));
+  auto subject = "the token's subject (" + claim + ")";
   if (!name)
-    return "the token's subject (sub) must be 1 to 64 of a-z 0-9 . _ -, and is "
-           + quoted_claim(claims, "sub");
+    return refusal(subject + " must be 1 to 64 of a-z 0-9 . _ -",
+                   "it is " + quoted_member(claims, claim)
+                     + "; --jwt-claim can name another claim");
   if (*name != bearer)
-    return "the token's subject (sub) is " + *name + ", and the login is for "
-           + std::string{bearer};
-  return is_for(claims, rules.audience) ? "" : advice_for(claims, rules.audience);
+    return refusal(subject + " is another user",
+                   "it is " + *name + ", and the login is for " + std::string{bearer});
+  return std::nullopt;
+}
+
+/// A token without an audience is for nodes that expect none, and one with some for these alone
+/// (RFC 7519, 4.1.3).
+fault fault_of_audience(const json& claims, const std::string& audience) {
+  auto at = claims.find("aud");
+  if (at == claims.end() && audience.empty())
+    return std::nullopt;
+  if (at == claims.end())
+    return refusal("the token names no audience (aud)", "--jwt-audience wants " + audience);
+  auto all = at->is_array() ? *at : json::array({*at});
+  if (!audience.empty() && std::find(all.begin(), all.end(), json(audience)) != all.end())
+    return std::nullopt;
+  auto is_one = all.size() == 1 && all[0].is_string();
+  return refusal("the token is for another audience (aud)",
+                 "if this node is meant, start it with --jwt-audience "
+                   + (is_one ? all[0].get<std::string>() : "and one of " + all.dump()));
 }
 
 } // namespace
 
-std::string what_is_wrong_with(const jwt_rules& rules) {
-  auto algorithm = algorithm_of(rules);
-  if (algorithm == JWT_ALG_NONE || algorithm == JWT_ALG_INVAL)
-    return "'" + rules.algorithm + "' is no algorithm that signs";
-  auto by_secret = rules.algorithm.starts_with("HS");
-  auto is_pem = rules.key.starts_with("-----BEGIN ");
-  if (by_secret && is_pem)
-    return "a public key is no secret for " + rules.algorithm;
-  if (by_secret && rules.key.size() < limits::jwt_secret_bytes_min)
-    return "a secret has at least " + std::to_string(limits::jwt_secret_bytes_min) + " bytes";
-  auto wanted = rules.algorithm.starts_with("RS") ? EVP_PKEY_RSA : EVP_PKEY_EC;
-  if (!by_secret && type_of(rules.key) != wanted)
-    return rules.algorithm + " needs a public key of its kind in PEM";
-  return {};
-}
-
-jwt_verdict check_jwt(const std::string& token, const jwt_rules& rules, std::string_view bearer,
-                      time_us now) {
-  if (rules.algorithm.empty())
-    return {};
-  auto decoded = decode_signed(token, rules);
-  if (!decoded)
-    return {};
-  auto claims = claims_of(decoded.get());
-  for (auto& fault : {fault_of_header(decoded.get(), rules), fault_of_times(claims, now),
-                      fault_of_names(claims, rules, bearer)})
-    if (!fault.empty())
-      return {false, {}, fault};
-  return {true, claims["sub"].get<std::string>(), {}};
+jwt_verdict check_jwt(std::string_view token, const jwt_rules& rules, const jwt_keys& keys,
+                      std::string_view bearer, time_us now) {
+  auto x = parts_of(token);
+  if (!x)
+    return refusal("this is no JSON Web Token: it must be three parts in Base64, with dots");
+  if (auto forged = fault_of_signature(*x, keys))
+    return *forged;
+  for (auto& found :
+       {fault_of_header(x->header), fault_of_times(x->claims, now),
+        fault_of_issuer(x->claims, rules.issuer), fault_of_subject(x->claims, rules.claim, bearer),
+        fault_of_audience(x->claims, rules.audience)})
+    if (found)
+      return *found;
+  return {ec::none, text_of_member(x->claims, rules.claim)};
 }
 
 } // namespace parley

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "actors/core/session/jwt_keys.hpp"
+#include "schema/error.hpp"
 #include "schema/ids.hpp"
 
 #include <string>
@@ -7,27 +9,24 @@
 
 namespace parley {
 
-/// Whose JSON Web Tokens (RFC 7519) this node believes. All of an algorithm: one key.
+/// What the claims of a JSON Web Token (RFC 7519) must say.
 struct jwt_rules {
-  std::string algorithm; ///< HS256 to ES512 (RFC 7518); empty: nobody's.
-  std::string key;       ///< The secret of HS*, else a public key in PEM.
-  std::string issuer;    ///< Empty: any.
-  std::string audience;  ///< For whom tokens must be; empty: for nobody in particular.
+  std::string issuer{};      ///< Empty: any.
+  std::string audience{};    ///< Empty: the token must name none.
+  std::string claim = "sub"; ///< Has the name of the user.
 };
 
-/// What is wrong with rules, in words for an operator; nothing if they will do.
-std::string what_is_wrong_with(const jwt_rules& rules);
-
-/// Whether a token passes.
 struct jwt_verdict {
-  bool passes = false;
-  std::string subject; ///< As its issuer spells the name, if it passes.
-  std::string advice;  ///< For an operator: why a token with a good signature is refused.
+  ec code = ec::none;
+  std::string subject{};     ///< Of a token that passes: the name, as its issuer spells it.
+  std::string reason{};      ///< For the client: the fault, without the node's settings.
+  std::string advice{};      ///< For the operator: the fault, with values and options.
+  std::string missing_key{}; ///< The token's `kid`, if no key has it.
 };
 
-/// Whether `bearer` is the subject of this token, it is signed as the rules say, and it
-/// is valid now and for this node.
-jwt_verdict check_jwt(const std::string& token, const jwt_rules& rules, std::string_view bearer,
-                      time_us now);
+/// Checks that one of the keys has signed the token, that it is valid now and for this node, and
+/// that it names `bearer`.
+jwt_verdict check_jwt(std::string_view token, const jwt_rules& rules, const jwt_keys& keys,
+                      std::string_view bearer, time_us now);
 
 } // namespace parley

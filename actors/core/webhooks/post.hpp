@@ -20,6 +20,7 @@ struct http_post {
   std::string body;
   std::vector<std::string> secrets; ///< Each signs it.
   std::chrono::microseconds within{};
+  bool is_get = false; ///< It only fetches the URL: it has no body, and is not signed.
 };
 
 struct http_result {

@@ -143,7 +143,7 @@ void logins::login_with_jwt(const waiting_request& x, const wire::login& body) {
   auto name = *normalize_name(body.name);
   io_.check_jwt(std::string{body.jwt}, name, [this, x, name](const hashed& done) {
     if (done.code != ec::none)
-      return io_.refuse(x, done.code);
+      return io_.refuse(x, {done.code, done.reason});
     if (!done.matches
         || (state_.account
             && (!state_.is_open() || state_.account->name != name

@@ -18,18 +18,39 @@ namespace {
 
 constexpr time_us now = 1'700'000'000'000'000;
 const std::string secret(limits::jwt_secret_bytes_min, 's');
-const jwt_rules by_secret{"HS256", secret, {}, {}};
+
+/// The options of a node.
+struct trust {
+  std::string algorithm;
+  std::string key;
+  std::string issuer{};
+  std::string audience{};
+  std::string claim = "sub";
+};
+
+const trust by_secret{"HS256", secret};
+
+std::string what_is_wrong_with(const trust& x) {
+  jwt_keys keys;
+  return read_key_file(x.key, x.algorithm, keys).text;
+}
+
+jwt_verdict verdict_on(const std::string& token, const trust& x) {
+  jwt_keys keys;
+  BOOST_REQUIRE(read_key_file(x.key, x.algorithm, keys).ok());
+  return check_jwt(token, {x.issuer, x.audience, x.claim}, keys, "ada", now);
+}
 
 /// Claims that hold now.
 std::string of(const std::string& subject, const std::string& more = {}) {
   return R"({"exp": 1700000100, "sub": ")" + subject + '"' + more + '}';
 }
 
-bool lets_in_ada(const std::string& token, const jwt_rules& rules) {
-  return check_jwt(token, rules, "ada", now).passes;
+bool lets_in_ada(const std::string& token, const trust& rules) {
+  return verdict_on(token, rules).code == ec::none;
 }
 
-bool passes(const std::string& claims, const jwt_rules& rules = by_secret) {
+bool passes(const std::string& claims, const trust& rules = by_secret) {
   return lets_in_ada(sign_jwt(claims, secret), rules);
 }
 
@@ -79,12 +100,11 @@ BOOST_AUTO_TEST_CASE(a_token_that_another_signed_or_somebody_changed_does_not_pa
 BOOST_AUTO_TEST_CASE(a_token_must_be_signed_as_the_rules_say) {
   BOOST_TEST(!lets_in_ada(sign_jwt(of("ada"), {}, JWT_ALG_NONE), by_secret));
   BOOST_TEST(!lets_in_ada(sign_jwt(of("ada"), secret, JWT_ALG_HS512), by_secret));
-  BOOST_TEST(!lets_in_ada(sign_jwt(of("ada"), secret), {}));
 }
 
 BOOST_AUTO_TEST_CASE(a_public_key_checks_and_is_no_secret) {
   auto [mine, shown] = make_rsa_keys();
-  jwt_rules rules{"RS256", shown, {}, {}};
+  trust rules{"RS256", shown, {}, {}};
   BOOST_TEST(what_is_wrong_with(rules) == "");
   BOOST_TEST(lets_in_ada(sign_jwt(of("ada"), mine, JWT_ALG_RS256), rules));
   BOOST_TEST(!lets_in_ada(sign_jwt(of("ada"), shown, JWT_ALG_HS256), rules));
@@ -107,7 +127,7 @@ BOOST_AUTO_TEST_CASE(a_token_has_an_end_and_may_have_a_beginning) {
 }
 
 BOOST_AUTO_TEST_CASE(issuer_and_audience_must_be_those_of_the_rules) {
-  jwt_rules rules{"HS256", secret, "https://id.example.org", "parley"};
+  trust rules{"HS256", secret, "https://id.example.org", "parley"};
   auto with = [](const std::string& issuer, const std::string& audience) {
     return of("ada", R"(, "iss": ")" + issuer + R"(", "aud": )" + audience);
   };
@@ -121,29 +141,28 @@ BOOST_AUTO_TEST_CASE(issuer_and_audience_must_be_those_of_the_rules) {
 
 BOOST_AUTO_TEST_CASE(a_token_for_somebody_else_is_refused_with_advice) {
   auto token = sign_jwt(of("ada", R"(, "aud": "mail")"), secret);
-  auto verdict = check_jwt(token, by_secret, "ada", now);
-  BOOST_TEST(!verdict.passes);
+  auto verdict = verdict_on(token, by_secret);
+  BOOST_TEST((verdict.code == ec::wrong_credentials));
   BOOST_TEST(verdict.advice.ends_with("--jwt-audience mail"));
   BOOST_TEST(lets_in_ada(token, {"HS256", secret, {}, "mail"}));
   BOOST_TEST(!passes(of("ada", R"(, "aud": [])")));
   BOOST_TEST(!passes(of("ada", R"(, "aud": null)")));
 }
 
-BOOST_AUTO_TEST_CASE(a_refusal_has_a_reason_if_the_signature_is_good) {
-  jwt_rules rules{"HS256", secret, "me", {}};
-  auto advice = [&rules](const std::string& token) {
-    return check_jwt(token, rules, "ada", now).advice;
-  };
+BOOST_AUTO_TEST_CASE(a_refusal_names_its_fault_and_of_a_forged_token_only_that) {
+  trust rules{"HS256", secret, "me", {}};
+  auto advice = [&rules](const std::string& token) { return verdict_on(token, rules).advice; };
   auto mine = R"(, "iss": "me")";
   for (auto& [claims, reason] : std::initializer_list<std::pair<std::string, std::string>>{
-         {of("ada", R"(, "iss": "me/")"), R"((iss) is "me/")"},
+         {of("ada", R"(, "iss": "me/")"), R"((iss): it is "me/")"},
          {of("auth0|7", mine), R"("auth0|7")"},
          {of("eve", mine), "the login is for ada"},
          {of("ada", R"(, "nbf": 1800000000)"), "not valid yet"},
          {R"({"sub": "ada", "exp": 1})", "expired"},
          {R"({"sub": "ada"})", "(exp)"}}) {
     BOOST_TEST(advice(sign_jwt(claims, secret)).find(reason) != std::string::npos, claims);
-    BOOST_TEST(advice(sign_jwt(claims, std::string(secret.size(), 't'))) == "");
+    BOOST_TEST(advice(sign_jwt(claims, std::string(secret.size(), 't')))
+               == "the token's signature is wrong");
   }
   BOOST_TEST(advice(sign_jwt(of("ada", mine), secret, JWT_ALG_HS512)).find("(alg)")
              != std::string::npos);
@@ -157,20 +176,65 @@ BOOST_AUTO_TEST_CASE(a_token_with_an_extension_that_must_be_known_is_refused) {
 }
 
 BOOST_AUTO_TEST_CASE(the_subject_is_told_as_its_issuer_spells_it) {
-  BOOST_TEST(check_jwt(sign_jwt(of("Ada"), secret), by_secret, "ada", now).subject == "Ada");
+  BOOST_TEST(verdict_on(sign_jwt(of("Ada"), secret), by_secret).subject == "Ada");
 }
 
 BOOST_AUTO_TEST_CASE(rules_that_would_believe_anybody_are_refused) {
   BOOST_TEST(what_is_wrong_with(by_secret) == "");
   BOOST_TEST(what_is_wrong_with({"HS256", "short", {}, {}}) != "");
-  BOOST_TEST(what_is_wrong_with({"none", secret, {}, {}}) != "");
-  BOOST_TEST(what_is_wrong_with({"HS257", secret, {}, {}}) != "");
   BOOST_TEST(what_is_wrong_with({"RS256", secret, {}, {}}) != "");
   auto [mine, shown] = make_rsa_keys();
   BOOST_TEST(what_is_wrong_with({"HS256", shown, {}, {}}) != "");
   BOOST_TEST(what_is_wrong_with({"RS256", mine, {}, {}}) != ""); // Not for a node's disk.
   BOOST_TEST(what_is_wrong_with({"ES256", shown, {}, {}}) != "");
   BOOST_TEST(what_is_wrong_with({"RS256", shown.substr(0, 100), {}, {}}) != "");
+}
+
+BOOST_AUTO_TEST_CASE(a_client_is_told_the_fault_but_not_the_settings) {
+  auto verdict = verdict_on(sign_jwt(of("ada", R"(, "iss": "me")"), secret),
+                            {"HS256", secret, "https://inner.example.org"});
+  BOOST_TEST(verdict.reason == "the token is of another issuer (iss)");
+  BOOST_TEST(verdict.advice.ends_with("https://inner.example.org"));
+}
+
+BOOST_AUTO_TEST_CASE(another_claim_may_name_the_user) {
+  trust by_login{"HS256", secret, {}, {}, "login"};
+  BOOST_TEST(passes(of("auth0|7", R"(, "login": "ada")"), by_login));
+  BOOST_TEST(!passes(of("ada", R"(, "login": "eve")"), by_login));
+  BOOST_TEST(!passes(of("ada"), by_login));
+}
+
+BOOST_AUTO_TEST_CASE(every_key_of_a_file_lets_in) {
+  auto [old_key, old_shown] = make_rsa_keys();
+  auto [new_key, new_shown] = make_rsa_keys();
+  trust both{"RS256", "# Until May\n" + old_shown + "\n" + new_shown};
+  BOOST_TEST(lets_in_ada(sign_jwt(of("ada"), old_key, JWT_ALG_RS256, R"({"kid": "1"})"), both));
+  BOOST_TEST(lets_in_ada(sign_jwt(of("ada"), new_key, JWT_ALG_RS256), both));
+  BOOST_TEST(what_is_wrong_with({"RS256", old_shown + new_shown.substr(0, 100)})
+             == "key 2 is no public key for RS256");
+}
+
+BOOST_AUTO_TEST_CASE(a_key_set_that_is_of_no_use_is_refused_with_the_cause) {
+  auto cause = [](const std::string& text) {
+    jwt_keys keys;
+    return read_key_set(text, keys).text;
+  };
+  // The public key of RFC 8037, A.2.
+  std::string key =
+    R"({"kty": "OKP", "crv": "Ed25519", "x": "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo")";
+  BOOST_TEST(cause(R"({"keys": [7, {"kty": "new"}, )" + key + "}]}") == "");
+  for (auto& useless :
+       {key + R"(, "use": "enc"})", key + R"(, "alg": "HS256"})",
+        std::string{R"({"kty": "oct", "k": "c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0c2VjcmV0"})"},
+        std::string{R"({"kty": "RSA", "n": "xyzw", "e": "AQAB"})"},
+        std::string{R"({"kty": "EC", "crv": "P-256", "x": "AQAB", "y": "AQAB"})"}})
+    BOOST_TEST(cause(R"({"keys": [)" + useless + "]}").starts_with("it has no key"), useless);
+  BOOST_TEST(cause("<html>").starts_with("it is no key set"));
+  BOOST_TEST(cause(R"({"jwks_uri": "https://id.example.org/keys"})").ends_with("org/keys"));
+  std::string many = key + "}";
+  for (size_t i = 0; i < limits::jwt_keys; ++i)
+    many += "," + key + "}";
+  BOOST_TEST(cause(R"({"keys": [)" + many + "]}") == "it has more than 32 keys");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

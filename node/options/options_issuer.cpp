@@ -1,0 +1,56 @@
+#include "node/options/options_issuer.hpp"
+
+#include "actors/core/web/network.hpp"
+#include "actors/webhooks/http_client_transfer.hpp"
+
+#include <CLI/CLI.hpp>
+
+namespace parley {
+
+void add_issuer_options(CLI::App& app, issuer_options& out) {
+  app
+    .add_option("--jwt-jwks", out.key_set,
+                "The key set (JWKS) of the identity provider whose JSON Web Tokens log users in. "
+                "The node follows its changes")
+    ->type_name("URL|FILE");
+  app
+    .add_option("--jwt-ca", out.authorities,
+                "Certificates that vouch for the URL of --jwt-jwks, instead of the system's")
+    ->type_name("FILE")
+    ->check(CLI::ExistingFile);
+  app
+    .add_option("--jwt-key", out.key_file,
+                "Instead of --jwt-jwks: public keys in PEM, or the secret of HS256 to HS512. "
+                "SIGHUP reads the file again")
+    ->type_name("FILE");
+  app.add_option("--jwt-algorithm", out.algorithm, "The algorithm of --jwt-key")
+    ->check(CLI::IsMember(
+      {"HS256", "HS384", "HS512", "RS256", "RS384", "RS512", "ES256", "ES384", "ES512", "EdDSA"}));
+  app.add_option("--jwt-issuer", out.rules.issuer,
+                 "The issuer (iss) that tokens must name; by default any");
+  app.add_option(
+    "--jwt-audience", out.rules.audience,
+    "The audience (aud) that tokens must name; without it, tokens that name one are refused");
+  app.add_option("--jwt-claim", out.rules.claim, "The claim that has the name of the user")
+    ->capture_default_str();
+}
+
+std::string check_issuer_options(const issuer_options& x) {
+  if (!x.key_set.empty() && (!x.key_file.empty() || !x.algorithm.empty()))
+    return "--jwt-jwks takes the place of --jwt-key and --jwt-algorithm: each key of a set has its "
+           "own algorithm";
+  if (x.key_file.empty() != x.algorithm.empty())
+    return "--jwt-key and --jwt-algorithm need each other";
+  if (!x.key_set.empty() && (x.rules.issuer.empty() || x.rules.audience.empty()))
+    return "--jwt-jwks needs --jwt-issuer and --jwt-audience, because providers sign for all their "
+           "customers with the same keys";
+  if (!x.authorities.empty() && !x.is_url())
+    return "--jwt-ca needs a URL in --jwt-jwks";
+  auto at = http_transfer::parse(x.key_set);
+  if (x.is_url() && !(at && (at->https || core::is_loopback_host(at->host))))
+    return "--jwt-jwks must be a file or a URL with https://, and without a user or a password; "
+           "http:// is only for loopback";
+  return {};
+}
+
+} // namespace parley

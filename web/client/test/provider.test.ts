@@ -1,0 +1,97 @@
+// Logins with the tokens of a real OpenID provider, which rotates its keys and goes down.
+
+import assert from "node:assert/strict";
+import { it } from "node:test";
+
+import { Node } from "../../test/node.js";
+import { Provider } from "../../test/provider.js";
+import { defer, suite } from "../../test/suite.js";
+import { becomes, until } from "../../test/wait.js";
+import { connect } from "../src/index.js";
+import { transport } from "./support/transports.js";
+
+async function startProvider(): Promise<Provider> {
+  const provider = await new Provider().start();
+  defer(() => provider.close());
+  return provider;
+}
+
+async function startNode(provider: Provider): Promise<Node> {
+  const node = await new Node(provider.options).start();
+  defer(() => node.remove());
+  return node;
+}
+
+/** Returns "ok", or the code and the title of the refusal. */
+async function logIn(node: Node, name: string, jwt: string): Promise<string> {
+  const response = await fetch(`${node.url}/v1/sessions`,
+    { method: "POST", body: JSON.stringify({ name, jwt }), headers: { "Content-Type": "application/json" } });
+  const { code, title } = await response.json() as { code: string; title: string };
+  return response.ok ? "ok" : `${code}: ${title}`;
+}
+
+suite("an identity provider", () => undefined, () => {
+  it("logs users in with both kinds of token, and each kind of key", async () => {
+    const provider = await startProvider();
+    const node = await startNode(provider);
+    for (const algorithm of ["RS256", "ES256", "EdDSA"] as const) {
+      provider.rotate(algorithm);
+      node.reload();
+      const { id_token, access_token } = await provider.logIn("ada");
+      await becomes(() => logIn(node, "ada", id_token), "ok");
+      assert.equal(await logIn(node, "ada", access_token), "ok");
+      assert.match(await logIn(node, "bob", access_token), /^wrong_credentials/);
+    }
+  });
+
+  it("changes its key, and the library logs in without being refused", async () => {
+    const provider = await startProvider();
+    const node = await startNode(provider);
+    const before = (await provider.logIn("ada")).access_token;
+    await becomes(() => logIn(node, "ada", before), "ok");
+    provider.rotate("ES256");
+    const login = async () => ({ jwt: (await provider.logIn("bob")).access_token });
+    const chat = connect(node.url, { user: "bob", socket: transport, login });
+    defer(() => chat.close());
+    assert.deepEqual(await chat.list(), []);
+    assert.equal(await logIn(node, "ada", before), "ok");
+  });
+
+  it("withdraws a key, whose tokens are then refused for their kid", async () => {
+    const provider = await startProvider();
+    const node = await startNode(provider);
+    const { access_token } = await provider.logIn("ada");
+    await becomes(() => logIn(node, "ada", access_token), "ok");
+    provider.rotate("ES256", { withdraw: true });
+    node.reload();
+    await until(async () => /^wrong_credentials.*kid/.test(await logIn(node, "ada", access_token)));
+  });
+
+  it("goes down: its known keys hold, and a new one gets retry until it is back", async () => {
+    const provider = await startProvider();
+    const node = await startNode(provider);
+    const before = (await provider.logIn("ada")).access_token;
+    await becomes(() => logIn(node, "ada", before), "ok");
+    provider.rotate("ES256");
+    const after = (await provider.logIn("ada")).access_token;
+    provider.isDown = true;
+    node.reload();
+    await until(() => provider.refusals);
+    assert.equal(await logIn(node, "ada", before), "ok");
+    assert.match(await logIn(node, "ada", after), /^retry/);
+    provider.isDown = false;
+    node.reload();
+    await becomes(() => logIn(node, "ada", after), "ok");
+  });
+
+  it("is down while the node starts", async () => {
+    const provider = await startProvider();
+    const { access_token } = await provider.logIn("ada");
+    provider.isDown = true;
+    const node = await startNode(provider);
+    assert.match(await logIn(node, "ada", access_token), /^retry/);
+    provider.isDown = false;
+    node.reload();
+    await becomes(() => logIn(node, "ada", access_token), "ok");
+  });
+});
