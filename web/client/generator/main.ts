@@ -1,4 +1,4 @@
-// `npm run generate` in web/ runs this, after a change of the schema.
+// `npm run generate` in web/ runs this, after a change of the schema or of the OpenAPI document.
 
 import { writeFileSync } from "node:fs";
 

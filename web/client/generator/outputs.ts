@@ -1,8 +1,10 @@
 import { generate } from "./generate.js";
+import { jsonTypes } from "./json_types.js";
 
 /** The generated files, by their path in web/. They are committed, so packing the library needs no `capnp`. */
 export const outputs = (): [path: string, text: string][] => [
   ["client/src/capnp/schema.ts", generate("../schema/client.capnp", "../codec/layout.js")],
+  ["client/src/wire/json.ts", jsonTypes("../docs/reference/openapi.json")],
   ...["im", "v1", "v2"].map(name => `client/test/schemas/${name}`)
     .map((stem): [string, string] => [`${stem}.ts`, generate(`${stem}.capnp`, "../../src/codec/layout.js")]),
 ];

@@ -18,9 +18,10 @@ import { Emitter } from "../util/emitter.js";
 import { inPage } from "../util/page.js";
 import { toError, type ParleyError, type Problem } from "../wire/errors.js";
 import { directId, normalize, userId } from "../wire/ids.js";
+import type { ContactChange, ContactList } from "../wire/json.js";
 import type {
-  Access, Contact, ConversationInfo, Device, Fields, FileRef, Frame, Happened, Invitation, ListPage, Message, Presence,
-  Privacy, Profile, Reason, Receipt, Report, Said, Unknown,
+  Access, Contact, ConversationInfo, Device, Fields, FileRef, Frame, Happened, Invitation, ListPage, Message, OneOf,
+  Presence, Privacy, Profile, Reason, Receipt, Report, Requests, Said, Unknown,
 } from "../wire/types.js";
 import { Conversation } from "./conversation.js";
 import { Outbox } from "./outbox.js";
@@ -188,14 +189,12 @@ export class Chat extends Emitter<Events> {
 
   // -- people ------------------------------------------------------------------------------------
 
-  contacts(which: "contacts" | "asking" | "asked" | "blocked" = "contacts"): Promise<Contact[]> {
+  contacts(which: ContactList = "contacts"): Promise<Contact[]> {
     return this.pages("contacts", "contacts", { which });
   }
 
   /** `text` is the greeting of a request, or the remark. */
-  async changeContact(name: string,
-    change: "request" | "withdraw" | "accept" | "reject" | "remove" | "block" | "unblock" | "remark",
-    text?: string): Promise<void> {
+  async changeContact(name: string, change: ContactChange, text?: string): Promise<void> {
     await this.request("change_contact", { name, change, text });
   }
 
@@ -214,7 +213,7 @@ export class Chat extends Emitter<Events> {
   }
 
   /** Changes one setting, and returns all. */
-  setPrivacy(what: { [K in keyof Privacy]: Pick<Privacy, K> }[keyof Privacy]): Promise<Privacy> {
+  setPrivacy(what: OneOf<Requests["set_privacy"]>): Promise<Privacy> {
     return this.request("set_privacy", what);
   }
 

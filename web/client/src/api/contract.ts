@@ -3,7 +3,8 @@
 import type { State } from "../device/state.js";
 import type { NamedBlob, UploadOptions } from "../files/upload.js";
 import type { FallbackStore } from "../store/fallback.js";
-import type { Fields, FileRef } from "../wire/types.js";
+import type { Answers } from "../wire/json.js";
+import type { FileRef, Requests } from "../wire/types.js";
 import type { Outbox } from "./outbox.js";
 
 /** `Chat` implements it, and documents the members. */
@@ -14,7 +15,7 @@ export interface ChatServices {
   readonly store: FallbackStore;
   readonly outbox: Outbox;
   settled(): Promise<boolean>;
-  request<T = Fields>(member: string, fields: object): Promise<T>;
+  request<M extends keyof Answers>(member: M, fields: Requests[M]): Promise<Answers[M]>;
   pages<T>(member: string, field: string, fields: object, page?: string): Promise<T[]>;
   upload(file: NamedBlob, options?: UploadOptions): Promise<FileRef>;
 }

@@ -6,10 +6,11 @@ import type { Entry } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { normalize, userId } from "../wire/ids.js";
+import type { Answers, MemberList } from "../wire/json.js";
 import { bodyOf, clientId, referencesOf } from "../wire/messages.js";
 import type {
-  Access, Ban, Content, ConversationInfo, Happened, HistoryPage, Invitation, Member, Message, Readers, Reason, Receipt,
-  Retention, Role, RoomLink, Said, Stored, Unknown,
+  Ban, Content, ConversationInfo, Happened, Invitation, Member, Message, OneOf, Readers, Reason, Receipt, Requests,
+  Role, RoomLink, Said, Stored, Unknown,
 } from "../wire/types.js";
 import type { ChatServices } from "./contract.js";
 import { View } from "./view.js";
@@ -156,11 +157,11 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   /** The message as it was sent, then its edits. */
   async versions(seq: number): Promise<Message[]> {
-    return (await this.#request<HistoryPage>("versions", { seq })).messages;
+    return (await this.#request("versions", { seq })).messages;
   }
 
   async readers(seq: number): Promise<Readers> {
-    const { next, ...all } = await this.#request<Readers & { next?: string }>("readers", { seq });
+    const { next, ...all } = await this.#request("readers", { seq });
     if (next)
       all.readers.push(...await this.#chat.pages<string>("readers", "readers", { conversation: this.id, seq }, next));
     return all;
@@ -173,14 +174,12 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   // -- rooms -------------------------------------------------------------------------------------
 
-  members(which: "members" | "newest" | "asking" | "invited" | "banned" = "members"): Promise<Member[]> {
+  members(which: MemberList = "members"): Promise<Member[]> {
     return this.#chat.pages("members", "members", { room: this.id, which });
   }
 
   /** `owner` offers the room to a member, who takes it with `claim`. `slow` and `newcomers` are seconds. */
-  changeRoom(what: { title: string } | { announcement: string } | { access: Access } | { quiet: boolean }
-    | { owner: string } | { claim: true } | { keep: Retention } | { inviters: Role } | { slow: number }
-    | { newcomers: number } | { dissolve: true }): Promise<void> {
+  changeRoom(what: OneOf<Omit<Requests["change_room"], "room">>): Promise<void> {
     return this.#manage("change_room", undefined, what);
   }
 
@@ -204,7 +203,7 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   /** For admins: what was done to people here, newest first. `next` is the `before` of the next page. */
   log(before = 0): Promise<{ messages: (Happened | Unknown)[]; next?: number }> {
-    return this.#chat.request("room_log", { room: this.id, before });
+    return this.#chat.request("room_log", { room: this.id, before }) as ReturnType<Conversation["log"]>;
   }
 
   /** Admins get all links of the room, other members their own. */
@@ -223,7 +222,7 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   /** What the code of a link leads to. It uses nothing up. */
   look(code: string): Promise<Invitation> {
-    return this.#chat.request("enter", { room: this.id, code, look: true });
+    return this.#chat.request("enter", { room: this.id, code, look: true }) as Promise<Invitation>;
   }
 
   /** Joins by the code of a link. */
@@ -304,7 +303,7 @@ export class Conversation extends Emitter<ConversationEvents> {
   /** @internal Loads their names and receipts. */
   async loadMembers(): Promise<void> {
     const page = await this.#chat
-      .request<{ members: Member[] }>("members", { room: this.id, limit: maxMembersWithReceipts }).catch(ignore);
+      .request("members", { room: this.id, limit: maxMembersWithReceipts }).catch(ignore);
     page?.members.forEach(member => {
       this.names.set(member.user_id, member.name);
       this.receipt(member);
@@ -313,7 +312,7 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   /** @internal One message as it is now. */
   async load(seq: number): Promise<Message | undefined> {
-    return (await this.#request<HistoryPage>("history", { from: seq, to: seq })).messages[0];
+    return (await this.#request("history", { from: seq, to: seq })).messages[0];
   }
 
   #links(fields: object): Promise<RoomLink[]> {
@@ -326,11 +325,12 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.#chat.outbox.add({ conversation: this.id, peer: this.peer, member, fields });
   }
 
-  #request<T>(member: string, fields: object): Promise<T> {
-    return this.#chat.request(member, { conversation: this.id, ...fields });
+  #request<M extends keyof Answers>(member: M, fields: Omit<Requests[M], "conversation">): Promise<Answers[M]> {
+    return this.#chat.request(member, { conversation: this.id, ...fields } as Requests[M]);
   }
 
-  async #manage(member: string, members?: string[], fields?: object): Promise<void> {
-    await this.#chat.request(member, { room: this.id, members: members?.map(normalize), ...fields });
+  async #manage<M extends keyof Answers>(member: M, members?: string[],
+    fields?: Omit<Requests[M], "room" | "members">): Promise<void> {
+    await this.#chat.request(member, { room: this.id, members: members?.map(normalize), ...fields } as Requests[M]);
   }
 }

@@ -307,7 +307,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     const { from = 0, to, back, limit } = fields;
     const known = [...this.#records.keys()];
     const head = this.#conversation.info?.head ?? 0;
-    const { messages = [], more }: Partial<HistoryPage> = await this.#chat.request<HistoryPage>("history",
+    const { messages = [], more }: Partial<HistoryPage> = await this.#chat.request("history",
       { conversation: this.#conversation.id, ...fields, limit: Math.min(limit, maxPage) })
       .catch(rethrowRetryable) ?? {};
     if (this.#chat.state.name === "refused")

@@ -10,6 +10,7 @@ import { clearing, type Rows, type Store } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { ignore, randomId } from "../util/basics.js";
 import { userId } from "../wire/ids.js";
+import type { Answers } from "../wire/json.js";
 import type { Fields, Frame, Gone, HistoryPage, Message } from "../wire/types.js";
 import type { Emit, Options } from "./contract.js";
 import { ConversationList } from "./conversation_list.js";
@@ -65,7 +66,7 @@ export class Device {
     }
     if (member === "set_presence" && fields.state)
       this.#away = fields.state === "away";
-    const answer = await this.session.request(member, fields);
+    const answer = await this.session.request(member as keyof Answers, fields);
     if (member === "history" && fields.back && !fields.to && !fields.until)
       (answer as HistoryPage).messages.forEach(message => this.#cache.add(message));
     if (member === "hide")

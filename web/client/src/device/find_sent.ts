@@ -2,7 +2,7 @@ import { clockSkew, lateArrival } from "../limits.js";
 import type { Entry } from "../store/store.js";
 import { ParleyError, rethrowRetryable } from "../wire/errors.js";
 import { clientId } from "../wire/messages.js";
-import type { HistoryPage, Message } from "../wire/types.js";
+import type { Message } from "../wire/types.js";
 import type { Session } from "./session.js";
 
 /** Looks in history for an entry that left under another device id. Fails as retryable while it is too early. */
@@ -11,7 +11,7 @@ export async function findSent(session: Session, entry: Entry): Promise<Message 
   if (wait > 0)
     throw new ParleyError("retry", "", true, wait);
   for (let from = 1; ;) {
-    const page = await session.request<HistoryPage>("history",
+    const page = await session.request("history",
       { conversation: entry.conversation, from, since: entry.since! - clockSkew, limit: 256 }).catch(rethrowRetryable);
     const found = page?.messages.find(x => clientId(x.client_id) === clientId(entry));
     if (found || !page?.more)

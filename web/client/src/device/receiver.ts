@@ -8,7 +8,7 @@ import type { Rows } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { getOrAdd, ignore, steadyTime } from "../util/basics.js";
 import { rethrowRetryable } from "../wire/errors.js";
-import type { HistoryPage, ListPage, Message } from "../wire/types.js";
+import type { HistoryPage, Message } from "../wire/types.js";
 import { Incoming } from "./incoming.js";
 import type { Session } from "./session.js";
 
@@ -50,7 +50,7 @@ export class Receiver {
 
   /** One page of the device's messages behind `held`, and the seq up to which it is complete. */
   async read(conversation: string, held: number, to: number): Promise<[Message[], number]> {
-    const { messages = [], more, head = to }: Partial<HistoryPage> = await this.#session.request<HistoryPage>("history",
+    const { messages = [], more, head = to }: Partial<HistoryPage> = await this.#session.request("history",
       { conversation, from: held + 1, to, since: held ? 0 : this.#session.identity.since, limit: 256 })
       .catch(rethrowRetryable) ?? {};
     return [messages, more ? messages.at(-1)!.seq : Math.min(to, head)];
@@ -124,7 +124,7 @@ export class Receiver {
   async #catchUp(): Promise<void> {
     let page: string | undefined;
     do {
-      const answer = await this.#session.request<ListPage>("conversations", { which: "all", limit: 256, page });
+      const answer = await this.#session.request("conversations", { which: "all", limit: 256, page });
       for (const row of answer.conversations)
         if (row.active >= this.#session.identity.since!)
           this.reach(row.conversation, row.head);

@@ -6,8 +6,9 @@ import type { Writer } from "../store/writer.js";
 import { backoff, ignore, steadyTime, type Timer } from "../util/basics.js";
 import { Connection, type OnFrame, type Socket } from "../wire/connection.js";
 import { interrupted, ParleyError, toProblem, type Problem } from "../wire/errors.js";
+import type { Answers } from "../wire/json.js";
 import { Reachability } from "../wire/reachability.js";
-import type { Frame } from "../wire/types.js";
+import type { Frame, Requests } from "../wire/types.js";
 import type { Credentials, Options } from "./contract.js";
 import { connecting, type State } from "./state.js";
 
@@ -57,7 +58,7 @@ export class Session {
     void this.#writer.write(["identity", "me", this.identity = { ...this.identity, ...changes }]);
   }
 
-  request<T>(member: string, fields?: object): Promise<T> {
+  request<M extends keyof Answers>(member: M, fields: Requests[M]): Promise<Answers[M]> {
     return this.online?.request(member, fields) ?? Promise.reject(interrupted());
   }
 
@@ -119,7 +120,7 @@ export class Session {
       });
     const proof = this.#credentials ? { ...this.#credentials, ...temporary ? { temporary } : { device: word } }
       : { token, resume: this.#owner.resume() };
-    connection.request("hello", { agent: "parley-chat", user }).catch(ignore);
+    connection.request("hello", { agent: "parley-chat", user } satisfies Requests["hello"]).catch(ignore);
     connection.request("login", { name: user, label, kind, ...proof }).catch(ignore);
   }
 

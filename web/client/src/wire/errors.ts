@@ -1,23 +1,12 @@
-/** The codes of docs/reference/errors.md. Later nodes may add others. */
-type NodeCode =
-  | "malformed" | "unsupported" | "too_large" | "hello_first" | "login_first" | "version" | "wrong_credentials"
-  | "name_taken" | "bad_name" | "bad_password" | "bad_text" | "unknown_user" | "unknown_conversation" | "not_member"
-  | "forbidden" | "conflict" | "client_id_too_old" | "out_of_order" | "no_credit" | "overloaded" | "retry"
-  | "storage_full" | "storage_failed" | "bad_ack" | "too_many_devices" | "too_many_members"
-  | "too_many_conversations" | "replaced" | "idle" | "unresponsive" | "stopping" | "internal" | "unknown_message"
-  | "too_late" | "unchanged" | "too_many" | "muted" | "banned" | "dissolved" | "bad_file" | "unknown_file"
-  | "quota_exceeded" | "file_damaged" | "blocked" | "not_contact" | "no_request" | "too_many_contacts"
-  | "too_many_requests" | "too_many_pins" | "token_expired" | "revoked" | "kind_online" | "displaced"
-  | "too_many_attempts" | "too_fast" | "too_many_connections" | "locked" | "kicked" | "refused";
+import type * as json from "./json.js";
 
-export type ErrorCode = NodeCode | "offline" | "closed" | "logged_out";
+/** The codes of docs/reference/errors.md, and three of the library. Later nodes may add others. */
+export type ErrorCode = Exclude<json.ErrorCode, "none"> | "offline" | "closed" | "logged_out";
 
 /** An error as plain data, as on the wire. */
-export interface Problem {
+export interface Problem extends Partial<Omit<json.Error, "code">> {
   code: ErrorCode;
   text: string;
-  retryable?: boolean;
-  retry_after_ms?: number;
 }
 
 export class ParleyError extends Error {

@@ -1,6 +1,7 @@
 // Pure functions on messages.
 
-import { eventKinds, type Content, type Gone, type Message, type Revision, type Stored } from "./types.js";
+import { eventKinds } from "./json.js";
+import type { Content, Gone, Message, Revision, Stored } from "./types.js";
 
 /** Gives the type "unknown" to a message of a later release. */
 export function markUnknown(x: Message | undefined): void {
