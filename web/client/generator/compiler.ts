@@ -18,8 +18,15 @@ export interface Type {
   element?: Type;
 }
 
+export interface Annotation {
+  /** Of the node that declares it. */
+  id: bigint;
+  value: { text?: string };
+}
+
 export interface Field {
   name: string;
+  annotations: Annotation[];
   tag: number;
   slot?: { offset: number; type: Type; hasDefault: boolean; default: { integer?: boolean | number | bigint } };
   group?: bigint;
@@ -29,6 +36,7 @@ export interface Node {
   id: bigint;
   /** As in "client.capnp:Content.File". */
   name: string;
+  annotations: Annotation[];
   struct?: { dataWords: number; pointers: number; tagOffset: number; fields: Field[] };
   enumerants?: { name: string }[];
 }
@@ -46,16 +54,19 @@ const type: Struct = layout(0, () => [
 const value = layout(0, () => [
   ["integer", "Bool", 16, kinds.indexOf("Bool")],
   ["integer", "Uint16", 1, kinds.indexOf("Enum")],
+  ["text", "Text", 0, kinds.indexOf("Text")],
   ...(Object.keys(widths) as (keyof typeof widths)[]).filter(kind => !kind.startsWith("Float"))
     .map((kind): Layout => ["integer", kind, widths[kind] === 1 ? 2 : 1, kinds.indexOf(kind)]),
 ]);
+
+const annotation = layout(0, () => [["id", "BigUint64", 0], ["value", value, 0]]);
 
 const slot = layout(0, () => [
   ["offset", "Uint32", 1], ["type", type, 2], ["default", value, 3], ["hasDefault", "Bool", 128],
 ]);
 
 const field = layout(4, () => [
-  ["name", "Text", 0], ["tag", "Uint16", 1, undefined, BigInt(noTag)],
+  ["name", "Text", 0], ["annotations", { list: annotation }, 1], ["tag", "Uint16", 1, undefined, BigInt(noTag)],
   ["slot", { group: slot }, 0, 0], ["group", "BigUint64", 2, 1],
 ]);
 
@@ -66,7 +77,7 @@ const structNode = layout(0, () => [
 const enumerant = layout(0, () => [["name", "Text", 0]]);
 
 const node = layout(6, () => [
-  ["id", "BigUint64", 0], ["name", "Text", 0],
+  ["id", "BigUint64", 0], ["name", "Text", 0], ["annotations", { list: annotation }, 2],
   ["struct", { group: structNode }, 0, 1], ["enumerants", { list: enumerant }, 3, 2],
 ]);
 

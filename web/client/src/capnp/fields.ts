@@ -47,6 +47,11 @@ export class FieldReader {
     return this;
   }
 
+  /** Allows fields that are not read. */
+  skipRest(): void {
+    this.#unread.clear();
+  }
+
   /** Calls the function of the one field that is there. */
   oneOf<T>(choices: Record<string, (name: string) => NoInfer<T>>): T {
     const [name, second] = Object.keys(choices).filter(name => this.has(name));
@@ -110,12 +115,12 @@ export class FieldReader {
   }
 
   /** An id, or "@bob" for the chat with bob. */
-  conversation(name = "conversation"): Id {
+  conversation(name: string): Id {
     const text = this.text(name);
     return /^@[\w.-]{1,64}$/.test(text) ? idFromHex(this.context.directId(text)) : this.id(name);
   }
 
-  user(name = "name"): string {
+  user(name: string): string {
     return this.text(name).replace(/^@/, "");
   }
 

@@ -64,7 +64,12 @@ export const ClientFrame: Struct<ClientFrame> =
     ["room_log", ClientFrame_RoomLogRequest, 0, 57], ["invitations", ClientFrame_Page, 0, 58],
     ["report", ClientFrame_Report, 0, 59], ["reports", "Void", 0, 60], ["grow", ClientFrame_Grow, 0, 61],
     ["growing", ClientFrame_GrowingRequest, 0, 62],
-  ]);
+  ], {
+    request_id: { member: "request", json: "id" }, none: { json: "" }, login: { shape: "Resume" },
+    read: { member: "to" }, join: { member: "room" }, leave: { member: "room" }, typing: { member: "conversation" },
+    set_profile: { member: "shown" }, profile: { member: "name", form: "name" }, ticket_login: { json: "" },
+    act_for: { member: "name", form: "name" }, close_account: { member: "name", form: "name" },
+  });
 
 export interface ClientFrame_Ack {
   cursors: Cursor[];
@@ -80,7 +85,9 @@ export interface ClientFrame_Broadcast {
 export const ClientFrame_Broadcast: Struct<ClientFrame_Broadcast> =
   struct(2, 1, 0, () => [
     ["counter", "BigUint64", 0], ["previous", "BigUint64", 1], ["content", Content, 0],
-  ]);
+  ], {
+    counter: { form: "own_counter" }, previous: { form: "decimal" }, content: { flat: true },
+  });
 
 export interface ClientFrame_ChangeContact {
   name: string; request?: string; withdraw?: null; accept?: null; reject?: null; remove?: null; block?: null;
@@ -91,7 +98,9 @@ export const ClientFrame_ChangeContact: Struct<ClientFrame_ChangeContact> =
     ["name", "Text", 0], ["request", "Text", 1, 0], ["withdraw", "Void", 0, 1], ["accept", "Void", 0, 2],
     ["reject", "Void", 0, 3], ["remove", "Void", 0, 4], ["block", "Void", 0, 5], ["unblock", "Void", 0, 6],
     ["remark", "Text", 1, 7],
-  ]);
+  ], {
+    $: { shape: "ContactChange" }, name: { form: "name" },
+  });
 
 export interface ClientFrame_ChangeConversation {
   id: Id; pin?: boolean; mute?: bigint; hide?: boolean;
@@ -99,7 +108,9 @@ export interface ClientFrame_ChangeConversation {
 export const ClientFrame_ChangeConversation: Struct<ClientFrame_ChangeConversation> =
   struct(2, 1, 1, () => [
     ["id", Id, 0], ["pin", "Bool", 0, 0], ["mute", "BigInt64", 1, 1], ["hide", "Bool", 0, 2],
-  ]);
+  ], {
+    id: { json: "conversation" }, pin: { json: "pinned" }, mute: { json: "muted_until" }, hide: { json: "hidden" },
+  });
 
 export interface ClientFrame_ChangeMembers {
   room: Id; members: string[]; ban?: null; unban?: null; role?: Role; mute?: bigint; approve?: null; refuse?: null;
@@ -108,7 +119,9 @@ export const ClientFrame_ChangeMembers: Struct<ClientFrame_ChangeMembers> =
   struct(2, 2, 0, () => [
     ["room", Id, 0], ["members", { list: "Text" }, 1], ["ban", "Void", 0, 0], ["unban", "Void", 0, 1],
     ["role", Role, 1, 2], ["mute", "BigInt64", 1, 3], ["approve", "Void", 0, 4], ["refuse", "Void", 0, 5],
-  ]);
+  ], {
+    $: { words: "change" }, members: { required: true }, mute: { json: "muted_until" },
+  });
 
 export interface ClientFrame_ChangePassword {
   old: string; new: string;
@@ -116,7 +129,9 @@ export interface ClientFrame_ChangePassword {
 export const ClientFrame_ChangePassword: Struct<ClientFrame_ChangePassword> =
   struct(0, 2, 0, () => [
     ["old", "Text", 0], ["new", "Text", 1],
-  ]);
+  ], {
+    old: { required: true }, new: { required: true },
+  });
 
 export interface ClientFrame_ChangeRoom {
   room: Id; title?: string; announcement?: string; access?: Access; quiet?: boolean; transfer?: string; dissolve?: null;
@@ -127,7 +142,9 @@ export const ClientFrame_ChangeRoom: Struct<ClientFrame_ChangeRoom> =
     ["room", Id, 0], ["title", "Text", 1, 0], ["announcement", "Text", 1, 1], ["access", Access, 1, 2],
     ["quiet", "Bool", 16, 3], ["transfer", "Text", 1, 4], ["dissolve", "Void", 0, 5], ["keep", Retention, 1, 6],
     ["claim", "Void", 0, 7], ["inviters", Role, 1, 8], ["slow", "Uint32", 1, 9], ["newcomers", "Uint32", 1, 10],
-  ]);
+  ], {
+    transfer: { json: "owner", form: "name" },
+  });
 
 export interface ClientFrame_ConfirmNotices {
   notices: ClientFrame_ConfirmNotices_Place[];
@@ -143,7 +160,10 @@ export interface ClientFrame_ConfirmNotices_Place {
 export const ClientFrame_ConfirmNotices_Place: Struct<ClientFrame_ConfirmNotices_Place> =
   struct(2, 2, 0, () => [
     ["time", "BigInt64", 0], ["user", Id, 0], ["conversation", Id, 1], ["seq", "BigUint64", 1],
-  ]);
+  ], {
+    $: { shape: "RestOfNotice" }, time: { required: true, form: "exact_time" }, user: { json: "user_id" },
+    seq: { required: true },
+  });
 
 export interface ClientFrame_ContactsRequest {
   after: Id; limit: number; which: ClientFrame_ContactsRequest_Which;
@@ -151,7 +171,9 @@ export interface ClientFrame_ContactsRequest {
 export const ClientFrame_ContactsRequest: Struct<ClientFrame_ContactsRequest> =
   struct(1, 1, 0, () => [
     ["after", Id, 0], ["limit", "Uint32", 0], ["which", ClientFrame_ContactsRequest_Which, 2],
-  ]);
+  ], {
+    after: { json: "page", optional: true, form: "page" },
+  });
 
 export type ClientFrame_ContactsRequest_Which =
   typeof ClientFrame_ContactsRequest_Which.names[number] | "unknown";
@@ -166,7 +188,9 @@ export const ClientFrame_ConversationsRequest: Struct<ClientFrame_ConversationsR
   struct(2, 1, 0, () => [
     ["after", Id, 0], ["limit", "Uint32", 0], ["which", ClientFrame_ConversationsRequest_Which, 2],
     ["active", "BigInt64", 1], ["pinned", "Bool", 48],
-  ]);
+  ], {
+    $: { shape: "ListPlace" }, after: { json: "" }, which: { json: "" }, active: { json: "" }, pinned: { json: "" },
+  });
 
 export type ClientFrame_ConversationsRequest_Which =
   typeof ClientFrame_ConversationsRequest_Which.names[number] | "unknown";
@@ -181,7 +205,10 @@ export const ClientFrame_CreateRoom: Struct<ClientFrame_CreateRoom> =
   struct(2, 2, 0, () => [
     ["nonce", "BigUint64", 0], ["title", "Text", 0], ["members", { list: "Text" }, 1], ["open", "Bool", 64],
     ["access", Access, 5], ["live", "Bool", 65],
-  ]);
+  ], {
+    $: { shape: "Entrance" }, nonce: { form: "own_counter" }, title: { required: true }, open: { json: "" },
+    access: { json: "" },
+  });
 
 export interface ClientFrame_Enter {
   room: Id; code: Uint8Array; look: boolean;
@@ -198,7 +225,9 @@ export const ClientFrame_Expel: Struct<ClientFrame_Expel> =
   struct(2, 3, 0, () => [
     ["room", Id, 0], ["members", { list: "Text" }, 1], ["until", "BigInt64", 0], ["reason", "Text", 2],
     ["wipe", "Uint32", 2],
-  ]);
+  ], {
+    members: { required: true },
+  });
 
 export interface ClientFrame_GetAvatar {
   name: string; hash: Uint8Array; offset: bigint;
@@ -206,7 +235,9 @@ export interface ClientFrame_GetAvatar {
 export const ClientFrame_GetAvatar: Struct<ClientFrame_GetAvatar> =
   struct(1, 2, 0, () => [
     ["name", "Text", 0], ["hash", "Data", 1], ["offset", "BigUint64", 0],
-  ]);
+  ], {
+    name: { form: "name" }, hash: { json: "sha256" },
+  });
 
 export interface ClientFrame_GetFile {
   conversation: Id; seq: bigint; offset: bigint; about: boolean;
@@ -214,7 +245,9 @@ export interface ClientFrame_GetFile {
 export const ClientFrame_GetFile: Struct<ClientFrame_GetFile> =
   struct(3, 1, 0, () => [
     ["conversation", Id, 0], ["seq", "BigUint64", 0], ["offset", "BigUint64", 1], ["about", "Bool", 128],
-  ]);
+  ], {
+    seq: { required: true }, about: { json: "" },
+  });
 
 export interface ClientFrame_Grow {
   to: ClientFrame_Grow_to; counter: bigint; step: ClientFrame_Grow_Step; offset: number; content: Content;
@@ -223,7 +256,9 @@ export const ClientFrame_Grow: Struct<ClientFrame_Grow> =
   struct(2, 2, 0, () => [
     ["to", { group: ClientFrame_Grow_to }, 0], ["counter", "BigUint64", 1], ["step", ClientFrame_Grow_Step, 1],
     ["offset", "Uint32", 1], ["content", Content, 1],
-  ]);
+  ], {
+    $: { shape: "GrowingText" }, to: { json: "" }, counter: { required: true, form: "decimal" }, content: { json: "" },
+  });
 
 export type ClientFrame_Grow_Step =
   typeof ClientFrame_Grow_Step.names[number] | "unknown";
@@ -245,7 +280,9 @@ export interface ClientFrame_GrowingRequest {
 export const ClientFrame_GrowingRequest: Struct<ClientFrame_GrowingRequest> =
   struct(1, 2, 0, () => [
     ["conversation", Id, 0], ["sender", Id, 1], ["counter", "BigUint64", 0],
-  ]);
+  ], {
+    sender: { json: "sender_id" }, counter: { required: true, form: "decimal" },
+  });
 
 export interface ClientFrame_Hello {
   version: number; agent: string; features: string[]; user: string;
@@ -253,7 +290,9 @@ export interface ClientFrame_Hello {
 export const ClientFrame_Hello: Struct<ClientFrame_Hello> =
   struct(1, 3, 0, () => [
     ["version", "Uint32", 0], ["agent", "Text", 0], ["features", { list: "Text" }, 1], ["user", "Text", 2],
-  ]);
+  ], {
+    features: { json: "" },
+  });
 
 export interface ClientFrame_Hide {
   conversation: Id; seqs: bigint[];
@@ -261,7 +300,9 @@ export interface ClientFrame_Hide {
 export const ClientFrame_Hide: Struct<ClientFrame_Hide> =
   struct(0, 2, 0, () => [
     ["conversation", Id, 0], ["seqs", { list: "BigUint64" }, 1],
-  ]);
+  ], {
+    seqs: { required: true },
+  });
 
 export interface ClientFrame_HistoryRequest {
   conversation: Id; from: bigint; to: bigint; limit: number; back: boolean; since: bigint; until: bigint;
@@ -270,7 +311,9 @@ export const ClientFrame_HistoryRequest: Struct<ClientFrame_HistoryRequest> =
   struct(5, 1, 0, () => [
     ["conversation", Id, 0], ["from", "BigUint64", 0], ["to", "BigUint64", 1], ["limit", "Uint32", 4],
     ["back", "Bool", 160], ["since", "BigInt64", 3], ["until", "BigInt64", 4],
-  ]);
+  ], {
+    until: { form: "end_time" },
+  });
 
 export interface ClientFrame_ImportAccount {
   name: string;
@@ -278,7 +321,9 @@ export interface ClientFrame_ImportAccount {
 export const ClientFrame_ImportAccount: Struct<ClientFrame_ImportAccount> =
   struct(0, 1, 0, () => [
     ["name", "Text", 0],
-  ]);
+  ], {
+    name: { form: "name" },
+  });
 
 export interface ClientFrame_LinksRequest {
   room: Id; list?: null; make?: Uint8Array; revoke?: bigint; seconds: number; uses: number;
@@ -287,7 +332,9 @@ export const ClientFrame_LinksRequest: Struct<ClientFrame_LinksRequest> =
   struct(3, 2, 0, () => [
     ["room", Id, 0], ["list", "Void", 0, 0], ["make", "Data", 1, 1], ["revoke", "BigUint64", 1, 2],
     ["seconds", "Uint32", 1], ["uses", "Uint32", 4],
-  ]);
+  ], {
+    $: { shape: "LinkChange" }, seconds: { json: "" }, uses: { json: "" },
+  });
 
 export interface ClientFrame_Login {
   name: string; password?: string; token?: Uint8Array; resume: Cursor[]; kind: DeviceKind; label: string; jwt?: string;
@@ -298,7 +345,10 @@ export const ClientFrame_Login: Struct<ClientFrame_Login> =
     ["name", "Text", 0], ["password", "Text", 1, 0], ["token", "Data", 1, 1], ["resume", { list: Cursor }, 2],
     ["kind", DeviceKind, 1], ["label", "Text", 3], ["jwt", "Text", 1, 2], ["device", "Text", 4],
     ["temporary", "Bool", 32],
-  ]);
+  ], {
+    $: { shape: "Credentials" }, name: { required: true }, resume: { json: "" }, device: { optional: true },
+    temporary: { optional: true },
+  });
 
 export interface ClientFrame_MemberChange {
   room: Id; members: string[];
@@ -306,7 +356,9 @@ export interface ClientFrame_MemberChange {
 export const ClientFrame_MemberChange: Struct<ClientFrame_MemberChange> =
   struct(0, 2, 0, () => [
     ["room", Id, 0], ["members", { list: "Text" }, 1],
-  ]);
+  ], {
+    members: { required: true },
+  });
 
 export interface ClientFrame_MembersRequest {
   room: Id; after: Id; limit: number; which: ClientFrame_MembersRequest_Which;
@@ -314,7 +366,9 @@ export interface ClientFrame_MembersRequest {
 export const ClientFrame_MembersRequest: Struct<ClientFrame_MembersRequest> =
   struct(1, 2, 0, () => [
     ["room", Id, 0], ["after", Id, 1], ["limit", "Uint32", 0], ["which", ClientFrame_MembersRequest_Which, 2],
-  ]);
+  ], {
+    after: { json: "page", optional: true, form: "page" },
+  });
 
 export type ClientFrame_MembersRequest_Which =
   typeof ClientFrame_MembersRequest_Which.names[number] | "unknown";
@@ -328,7 +382,9 @@ export interface ClientFrame_NoticesRequest {
 export const ClientFrame_NoticesRequest: Struct<ClientFrame_NoticesRequest> =
   struct(1, 0, 0, () => [
     ["shard", "Uint8", 0], ["limit", "Uint32", 1],
-  ]);
+  ], {
+    shard: { json: "feed", form: "feed" },
+  });
 
 export interface ClientFrame_OnlineTimesRequest {
   name: string; since: bigint; until: bigint;
@@ -336,7 +392,9 @@ export interface ClientFrame_OnlineTimesRequest {
 export const ClientFrame_OnlineTimesRequest: Struct<ClientFrame_OnlineTimesRequest> =
   struct(2, 1, 0, () => [
     ["name", "Text", 0], ["since", "BigInt64", 0], ["until", "BigInt64", 1],
-  ]);
+  ], {
+    name: { form: "name" }, until: { form: "end_time" },
+  });
 
 export interface ClientFrame_Page {
   after: Id; limit: number;
@@ -344,7 +402,9 @@ export interface ClientFrame_Page {
 export const ClientFrame_Page: Struct<ClientFrame_Page> =
   struct(1, 1, 0, () => [
     ["after", Id, 0], ["limit", "Uint32", 0],
-  ]);
+  ], {
+    after: { json: "page", optional: true, form: "page" },
+  });
 
 export interface ClientFrame_PresenceRequest {
   names: string[]; wish: ClientFrame_PresenceRequest_Wish;
@@ -352,7 +412,9 @@ export interface ClientFrame_PresenceRequest {
 export const ClientFrame_PresenceRequest: Struct<ClientFrame_PresenceRequest> =
   struct(1, 1, 0, () => [
     ["names", { list: "Text" }, 0], ["wish", ClientFrame_PresenceRequest_Wish, 0],
-  ]);
+  ], {
+    names: { required: true },
+  });
 
 export type ClientFrame_PresenceRequest_Wish =
   typeof ClientFrame_PresenceRequest_Wish.names[number] | "unknown";
@@ -366,7 +428,9 @@ export interface ClientFrame_Prove {
 export const ClientFrame_Prove: Struct<ClientFrame_Prove> =
   struct(1, 2, 0, () => [
     ["name", "Text", 0], ["token", "BigUint64", 0], ["challenge", "Data", 1],
-  ]);
+  ], {
+    name: { required: true }, token: { json: "token_name", required: true, form: "decimal" },
+  });
 
 export interface ClientFrame_PutFile {
   hash: Uint8Array; size: bigint; offset: bigint; data: Uint8Array; unnamed: boolean; found: Uint8Array;
@@ -375,7 +439,9 @@ export const ClientFrame_PutFile: Struct<ClientFrame_PutFile> =
   struct(3, 3, 0, () => [
     ["hash", "Data", 0], ["size", "BigUint64", 0], ["offset", "BigUint64", 1], ["data", "Data", 1],
     ["unnamed", "Bool", 128], ["found", "Data", 2],
-  ]);
+  ], {
+    hash: { json: "sha256" }, size: { required: true }, unnamed: { json: "" }, found: { json: "" },
+  });
 
 export interface ClientFrame_ReadersRequest {
   conversation: Id; seq: bigint; after: Id; limit: number;
@@ -383,7 +449,9 @@ export interface ClientFrame_ReadersRequest {
 export const ClientFrame_ReadersRequest: Struct<ClientFrame_ReadersRequest> =
   struct(2, 2, 0, () => [
     ["conversation", Id, 0], ["seq", "BigUint64", 0], ["after", Id, 1], ["limit", "Uint32", 2],
-  ]);
+  ], {
+    seq: { required: true }, after: { json: "page", optional: true, form: "page" },
+  });
 
 export interface ClientFrame_Register {
   name: string; password: string;
@@ -391,7 +459,9 @@ export interface ClientFrame_Register {
 export const ClientFrame_Register: Struct<ClientFrame_Register> =
   struct(0, 2, 0, () => [
     ["name", "Text", 0], ["password", "Text", 1],
-  ]);
+  ], {
+    name: { required: true }, password: { required: true },
+  });
 
 export interface ClientFrame_Report {
   conversation: Id; seqs: bigint[]; user: string; reason: Reason; text: string;
@@ -400,7 +470,9 @@ export const ClientFrame_Report: Struct<ClientFrame_Report> =
   struct(1, 4, 0, () => [
     ["conversation", Id, 0], ["seqs", { list: "BigUint64" }, 1], ["user", "Text", 2], ["reason", Reason, 0],
     ["text", "Text", 3],
-  ]);
+  ], {
+    conversation: { optional: true }, user: { form: "name" }, reason: { required: true },
+  });
 
 export interface ClientFrame_Revise {
   conversation: Id; counter: bigint; previous: bigint; what: Revision;
@@ -408,7 +480,9 @@ export interface ClientFrame_Revise {
 export const ClientFrame_Revise: Struct<ClientFrame_Revise> =
   struct(2, 2, 0, () => [
     ["conversation", Id, 0], ["counter", "BigUint64", 0], ["previous", "BigUint64", 1], ["what", Revision, 1],
-  ]);
+  ], {
+    $: { shape: "Change" }, counter: { form: "own_counter" }, previous: { form: "decimal" }, what: { json: "" },
+  });
 
 export interface ClientFrame_Revoke {
   devices: bigint[]; others: boolean;
@@ -416,7 +490,9 @@ export interface ClientFrame_Revoke {
 export const ClientFrame_Revoke: Struct<ClientFrame_Revoke> =
   struct(1, 1, 0, () => [
     ["devices", { list: "BigUint64" }, 0], ["others", "Bool", 0],
-  ]);
+  ], {
+    $: { shape: "WhichDevices" }, devices: { json: "" }, others: { json: "" },
+  });
 
 export interface ClientFrame_RoomLogRequest {
   room: Id; before: bigint; limit: number;
@@ -424,7 +500,9 @@ export interface ClientFrame_RoomLogRequest {
 export const ClientFrame_RoomLogRequest: Struct<ClientFrame_RoomLogRequest> =
   struct(2, 1, 0, () => [
     ["room", Id, 0], ["before", "BigUint64", 0], ["limit", "Uint32", 2],
-  ]);
+  ], {
+    $: { shape: "PageBefore" },
+  });
 
 export interface ClientFrame_SearchRequest {
   conversation: Id; text: string; before: bigint; limit: number;
@@ -432,7 +510,9 @@ export interface ClientFrame_SearchRequest {
 export const ClientFrame_SearchRequest: Struct<ClientFrame_SearchRequest> =
   struct(2, 2, 0, () => [
     ["conversation", Id, 0], ["text", "Text", 1], ["before", "BigUint64", 0], ["limit", "Uint32", 2],
-  ]);
+  ], {
+    $: { shape: "PageBefore" }, text: { required: true },
+  });
 
 export interface ClientFrame_Send {
   to: ClientFrame_Send_to; counter: bigint; previous: bigint; content: Content;
@@ -441,7 +521,10 @@ export const ClientFrame_Send: Struct<ClientFrame_Send> =
   struct(3, 2, 0, () => [
     ["to", { group: ClientFrame_Send_to }, 0], ["counter", "BigUint64", 1], ["previous", "BigUint64", 2],
     ["content", Content, 1],
-  ]);
+  ], {
+    $: { shape: "Addressee" }, to: { json: "" }, counter: { form: "own_counter" }, previous: { form: "decimal" },
+    content: { flat: true },
+  });
 
 export interface ClientFrame_Send_to {
   conversation?: Id; user?: string;
@@ -457,7 +540,9 @@ export interface ClientFrame_SetPresence {
 export const ClientFrame_SetPresence: Struct<ClientFrame_SetPresence> =
   struct(1, 0, 0, () => [
     ["active", "Void", 0, 0], ["away", "Void", 0, 1], ["visibility", Visibility, 1, 2],
-  ]);
+  ], {
+    $: { words: "state" },
+  });
 
 export interface ClientFrame_SetPrivacy {
   write?: Audience; add?: Audience; mention?: Audience; receipts?: boolean;
@@ -484,7 +569,9 @@ export const Content: Struct<Content> =
   struct(1, 1, 0, () => [
     ["text", "Text", 0, 0], ["custom", Content_Custom, 0, 1], ["file", Content_File, 0, 2],
     ["location", Content_Location, 0, 3], ["composed", Content_Composed, 0, 4], ["interrupted", "Bool", 16],
-  ]);
+  ], {
+    $: { shape: "Content" }, interrupted: { json: "" },
+  });
 
 export interface Content_Composed {
   content: Content; reply_to: bigint; mentions: string[]; forwarded: string;
@@ -509,7 +596,10 @@ export const Content_File: Struct<Content_File> =
   struct(2, 4, 0, () => [
     ["name", "Text", 0], ["type", "Text", 1], ["size", "BigUint64", 0], ["hash", "Data", 2], ["width", "Uint32", 2],
     ["height", "Uint32", 3], ["preview", "Data", 3],
-  ]);
+  ], {
+    $: { shape: "PictureSize" }, name: { required: true }, size: { required: true }, hash: { json: "sha256" },
+    width: { json: "" }, height: { json: "" }, preview: { optional: true },
+  });
 
 export interface Content_Location {
   latitude: number; longitude: number; label: string;
@@ -517,7 +607,9 @@ export interface Content_Location {
 export const Content_Location: Struct<Content_Location> =
   struct(2, 1, 0, () => [
     ["latitude", "Float64", 0], ["longitude", "Float64", 1], ["label", "Text", 0],
-  ]);
+  ], {
+    latitude: { required: true }, longitude: { required: true },
+  });
 
 export interface Cursor {
   conversation: Id; seq: bigint;
@@ -525,7 +617,9 @@ export interface Cursor {
 export const Cursor: Struct<Cursor> =
   struct(1, 1, 0, () => [
     ["conversation", Id, 0], ["seq", "BigUint64", 0],
-  ]);
+  ], {
+    seq: { required: true },
+  });
 
 export type DeviceKind =
   typeof DeviceKind.names[number] | "unknown";
@@ -540,7 +634,9 @@ export const Error: Struct<Error> =
   struct(1, 2, 0, () => [
     ["code", ErrorCode, 0], ["text", "Text", 0], ["retryable", "Bool", 16], ["retry_after_ms", "Uint32", 1],
     ["elsewhere", { list: "Text" }, 1],
-  ]);
+  ], {
+    $: { shape: "RetryAdvice" }, code: { form: "error_code" }, retry_after_ms: { json: "" }, elsewhere: { json: "" },
+  });
 
 export type ErrorCode =
   typeof ErrorCode.names[number] | "unknown";
@@ -563,7 +659,10 @@ export const Event: Struct<Event> =
   struct(3, 3, 0, () => [
     ["kind", Event_Kind, 0], ["members", { list: "Text" }, 0], ["text", "Text", 1], ["until", "BigInt64", 1],
     ["role", Role, 1], ["access", Access, 2], ["keep", Retention, 2], ["seconds", "Uint32", 4],
-  ]);
+  ], {
+    $: { shape: "EventValues" }, kind: { json: "event_kind" }, text: { optional: true }, until: { optional: true },
+    role: { json: "" }, access: { json: "" }, keep: { json: "" }, seconds: { optional: true },
+  });
 
 export type Event_Kind =
   typeof Event_Kind.names[number] | "unknown";
@@ -591,7 +690,10 @@ export const Message: Struct<Message> =
     ["sender", Id, 1], ["sender_name", "Text", 2], ["device", "BigUint64", 3], ["counter", "BigUint64", 4],
     ["content", Content, 3, 0], ["event", Event, 3, 1], ["revision", Revision, 3, 2], ["revised", Revised, 3, 3],
     ["tombstone", Tombstone, 3, 4],
-  ]);
+  ], {
+    $: { shape: "MessageBody" }, sender: { json: "sender_id" }, sender_name: { json: "sender" }, device: { json: "" },
+    counter: { json: "" },
+  });
 
 export interface Profile {
   display_name: string; avatar: string;
@@ -686,7 +788,11 @@ export const ServerFrame: Struct<ServerFrame> =
     ["room_log", ServerFrame_RoomLogPage, 0, 41], ["logged", Message, 0, 42],
     ["device_added", ServerFrame_Device, 0, 43], ["reports", ServerFrame_Reports, 0, 44], ["grown", "Uint32", 3, 45],
     ["piece", ServerFrame_Piece, 0, 46],
-  ]);
+  ], {
+    request_id: { member: "request", json: "id", optional: true }, none: { json: "" },
+    closing: { member: "why", shape: "Elsewhere" }, live: { member: "what" }, proof: { member: "bytes" },
+    logged: { member: "what" }, device_added: { member: "what" }, grown: { member: "held" },
+  });
 
 export interface ServerFrame_AccountsPage {
   accounts: ServerFrame_AccountsPage_Account[]; next: Id;
@@ -694,7 +800,9 @@ export interface ServerFrame_AccountsPage {
 export const ServerFrame_AccountsPage: Struct<ServerFrame_AccountsPage> =
   struct(0, 2, 0, () => [
     ["accounts", { list: ServerFrame_AccountsPage_Account }, 0], ["next", Id, 1],
-  ]);
+  ], {
+    next: { optional: true },
+  });
 
 export interface ServerFrame_AccountsPage_Account {
   user: Id; name: string; service: boolean; created: bigint; last_seen: bigint; locked: boolean;
@@ -703,7 +811,9 @@ export const ServerFrame_AccountsPage_Account: Struct<ServerFrame_AccountsPage_A
   struct(3, 2, 0, () => [
     ["user", Id, 0], ["name", "Text", 1], ["service", "Bool", 0], ["created", "BigInt64", 1],
     ["last_seen", "BigInt64", 2], ["locked", "Bool", 1],
-  ]);
+  ], {
+    $: { shape: "IdOfName" }, user: { json: "" },
+  });
 
 export interface ServerFrame_Change {
   room: Id; seq: bigint; pending: boolean; asked: boolean; repeated: boolean;
@@ -711,7 +821,9 @@ export interface ServerFrame_Change {
 export const ServerFrame_Change: Struct<ServerFrame_Change> =
   struct(2, 1, 0, () => [
     ["room", Id, 0], ["seq", "BigUint64", 0], ["pending", "Bool", 64], ["asked", "Bool", 65], ["repeated", "Bool", 66],
-  ]);
+  ], {
+    repeated: { json: "" },
+  });
 
 export interface ServerFrame_Contact {
   user: Id; name: string; state: ServerFrame_Contact_State; since: bigint; greeting: string; remark: string;
@@ -721,7 +833,9 @@ export const ServerFrame_Contact: Struct<ServerFrame_Contact> =
   struct(2, 4, 0, () => [
     ["user", Id, 0], ["name", "Text", 1], ["state", ServerFrame_Contact_State, 0], ["since", "BigInt64", 1],
     ["greeting", "Text", 2], ["remark", "Text", 3], ["blocked", "Bool", 16],
-  ]);
+  ], {
+    user: { json: "user_id" },
+  });
 
 export type ServerFrame_Contact_State =
   typeof ServerFrame_Contact_State.names[number] | "unknown";
@@ -735,7 +849,9 @@ export interface ServerFrame_ContactsPage {
 export const ServerFrame_ContactsPage: Struct<ServerFrame_ContactsPage> =
   struct(1, 1, 0, () => [
     ["contacts", { list: ServerFrame_Contact }, 0], ["more", "Bool", 0], ["total", "Uint32", 1],
-  ]);
+  ], {
+    $: { shape: "NextPage" }, more: { json: "" },
+  });
 
 export interface ServerFrame_Conversation {
   id: Id; kind: ServerFrame_Conversation_Kind; title: string; head: bigint; read: bigint; unread: bigint;
@@ -748,7 +864,10 @@ export const ServerFrame_Conversation: Struct<ServerFrame_Conversation> =
     ["read", "BigUint64", 2], ["unread", "BigUint64", 3], ["first_seq", "BigUint64", 4], ["last_seq", "BigUint64", 5],
     ["last", "Data", 2], ["mentions", "Uint32", 1], ["active", "BigInt64", 6], ["pinned", "Bool", 16],
     ["muted_until", "BigInt64", 7], ["hidden", "Bool", 17], ["trimmed", "Bool", 18], ["next", "BigUint64", 8],
-  ]);
+  ], {
+    id: { json: "conversation" }, last: { optional: true, form: "message" }, muted_until: { form: "end_of_mute" },
+    trimmed: { optional: true }, next: { optional: true },
+  });
 
 export type ServerFrame_Conversation_Kind =
   typeof ServerFrame_Conversation_Kind.names[number] | "unknown";
@@ -764,7 +883,9 @@ export const ServerFrame_ConversationsPage: Struct<ServerFrame_ConversationsPage
   struct(4, 1, 0, () => [
     ["conversations", { list: ServerFrame_Conversation }, 0], ["more", "Bool", 0], ["total", "Uint32", 1],
     ["unread", "BigUint64", 1], ["muted_unread", "BigUint64", 2], ["mentions", "Uint32", 6],
-  ]);
+  ], {
+    $: { shape: "NextPage" }, more: { json: "" },
+  });
 
 export interface ServerFrame_Device {
   id: bigint; kind: DeviceKind; label: string; created: bigint; last_used: bigint; expires: bigint; online: boolean;
@@ -775,7 +896,9 @@ export const ServerFrame_Device: Struct<ServerFrame_Device> =
     ["id", "BigUint64", 0], ["kind", DeviceKind, 4], ["label", "Text", 0], ["created", "BigInt64", 2],
     ["last_used", "BigInt64", 3], ["expires", "BigInt64", 4], ["online", "Bool", 80], ["current", "Bool", 81],
     ["address", "Text", 1],
-  ]);
+  ], {
+    id: { json: "device", form: "short_id" },
+  });
 
 export interface ServerFrame_Devices {
   devices: ServerFrame_Device[];
@@ -799,7 +922,9 @@ export interface ServerFrame_FilePiece {
 export const ServerFrame_FilePiece: Struct<ServerFrame_FilePiece> =
   struct(2, 2, 0, () => [
     ["size", "BigUint64", 0], ["offset", "BigUint64", 1], ["data", "Data", 0], ["file", Content_File, 1],
-  ]);
+  ], {
+    file: { json: "" },
+  });
 
 export interface ServerFrame_FileState {
   held: bigint; stored: boolean;
@@ -815,7 +940,9 @@ export interface ServerFrame_Found {
 export const ServerFrame_Found: Struct<ServerFrame_Found> =
   struct(1, 2, 0, () => [
     ["conversation", Id, 0], ["records", { list: "Data" }, 1], ["next", "BigUint64", 0],
-  ]);
+  ], {
+    records: { json: "messages", form: "message" }, next: { optional: true },
+  });
 
 export interface ServerFrame_Hidden {
   conversation: Id; seqs: bigint[];
@@ -832,7 +959,9 @@ export const ServerFrame_HistoryPage: Struct<ServerFrame_HistoryPage> =
   struct(3, 2, 0, () => [
     ["conversation", Id, 0], ["head", "BigUint64", 0], ["records", { list: "Data" }, 1], ["more", "Bool", 64],
     ["first", "BigUint64", 2],
-  ]);
+  ], {
+    records: { json: "messages", form: "message" },
+  });
 
 export interface ServerFrame_Invitation {
   room: Id; title: string; by: string; until: bigint; members: number;
@@ -848,7 +977,9 @@ export interface ServerFrame_InvitationsPage {
 export const ServerFrame_InvitationsPage: Struct<ServerFrame_InvitationsPage> =
   struct(1, 1, 0, () => [
     ["invitations", { list: ServerFrame_Invitation }, 0], ["more", "Bool", 0],
-  ]);
+  ], {
+    $: { shape: "NextPage" }, more: { json: "" },
+  });
 
 export interface ServerFrame_Links {
   room: Id; links: ServerFrame_Links_Link[];
@@ -865,7 +996,9 @@ export const ServerFrame_Links_Link: Struct<ServerFrame_Links_Link> =
   struct(4, 2, 0, () => [
     ["id", "BigUint64", 0], ["by", "Text", 0], ["created", "BigInt64", 1], ["until", "BigInt64", 2],
     ["uses", "Uint32", 6], ["code", "Data", 1],
-  ]);
+  ], {
+    id: { json: "link", form: "short_id" }, code: { optional: true },
+  });
 
 export interface ServerFrame_Member {
   user: Id; name: string; owner: boolean; delivered: bigint; read: bigint; role: Role; muted_until: bigint;
@@ -876,7 +1009,10 @@ export const ServerFrame_Member: Struct<ServerFrame_Member> =
     ["user", Id, 0], ["name", "Text", 1], ["owner", "Bool", 0], ["delivered", "BigUint64", 1], ["read", "BigUint64", 2],
     ["role", Role, 1], ["muted_until", "BigInt64", 3], ["since", "BigInt64", 4], ["until", "BigInt64", 5],
     ["reason", "Text", 2],
-  ]);
+  ], {
+    $: { shape: "OwnerOfRole" }, user: { json: "user_id" }, owner: { json: "" }, muted_until: { form: "end_of_mute" },
+    since: { optional: true }, until: { optional: true }, reason: { optional: true },
+  });
 
 export interface ServerFrame_MembersPage {
   members: ServerFrame_Member[]; total: number; more: boolean; access: Access; quiet: boolean; announcement: string;
@@ -887,7 +1023,9 @@ export const ServerFrame_MembersPage: Struct<ServerFrame_MembersPage> =
     ["members", { list: ServerFrame_Member }, 0], ["total", "Uint32", 0], ["more", "Bool", 32], ["access", Access, 3],
     ["quiet", "Bool", 33], ["announcement", "Text", 1], ["keep", Retention, 2], ["creator", "Text", 3],
     ["offered_to", "Text", 4], ["inviters", Role, 4], ["slow", "Uint32", 3], ["newcomers", "Uint32", 4],
-  ]);
+  ], {
+    $: { shape: "NextPage" }, more: { json: "" },
+  });
 
 export interface ServerFrame_NoticesPage {
   notices: ServerFrame_NoticesPage_Notice[];
@@ -906,7 +1044,9 @@ export const ServerFrame_NoticesPage_Notice: Struct<ServerFrame_NoticesPage_Noti
     ["time", "BigInt64", 0], ["user", Id, 0], ["name", "Text", 1], ["conversation", Id, 2],
     ["kind", ServerFrame_Conversation_Kind, 4], ["title", "Text", 3], ["sender", "Text", 4], ["seq", "BigUint64", 2],
     ["unread", "BigUint64", 3], ["mentions", "Uint32", 3], ["mentioned", "Bool", 80],
-  ]);
+  ], {
+    user: { json: "user_id" }, name: { json: "user" },
+  });
 
 export interface ServerFrame_OnlineTimes {
   sessions: ServerFrame_OnlineTimes_Session[]; days: ServerFrame_OnlineTimes_Day[];
@@ -922,7 +1062,9 @@ export interface ServerFrame_OnlineTimes_Day {
 export const ServerFrame_OnlineTimes_Day: Struct<ServerFrame_OnlineTimes_Day> =
   struct(2, 0, 0, () => [
     ["start", "BigInt64", 0], ["seconds", "Uint32", 2],
-  ]);
+  ], {
+    start: { json: "day", form: "day" },
+  });
 
 export interface ServerFrame_OnlineTimes_Session {
   device: bigint; start: bigint; end: bigint; online: boolean;
@@ -930,7 +1072,9 @@ export interface ServerFrame_OnlineTimes_Session {
 export const ServerFrame_OnlineTimes_Session: Struct<ServerFrame_OnlineTimes_Session> =
   struct(4, 0, 0, () => [
     ["device", "BigUint64", 0], ["start", "BigInt64", 1], ["end", "BigInt64", 2], ["online", "Bool", 192],
-  ]);
+  ], {
+    $: { shape: "SessionLength" }, device: { form: "short_id" },
+  });
 
 export interface ServerFrame_Piece {
   conversation: Id; sender: Id; sender_name: string; counter: bigint; offset: number; text: string; reply_to: bigint;
@@ -940,7 +1084,10 @@ export const ServerFrame_Piece: Struct<ServerFrame_Piece> =
   struct(3, 4, 0, () => [
     ["conversation", Id, 0], ["sender", Id, 1], ["sender_name", "Text", 2], ["counter", "BigUint64", 0],
     ["offset", "Uint32", 2], ["text", "Text", 3], ["reply_to", "BigUint64", 2], ["over", "Bool", 96],
-  ]);
+  ], {
+    sender: { json: "sender_id" }, sender_name: { json: "sender" }, counter: { form: "decimal" },
+    reply_to: { optional: true }, over: { optional: true },
+  });
 
 export interface ServerFrame_Presence {
   user: Id; name: string; state: ServerFrame_Presence_State; last_seen: bigint;
@@ -948,7 +1095,9 @@ export interface ServerFrame_Presence {
 export const ServerFrame_Presence: Struct<ServerFrame_Presence> =
   struct(2, 2, 0, () => [
     ["user", Id, 0], ["name", "Text", 1], ["state", ServerFrame_Presence_State, 0], ["last_seen", "BigInt64", 1],
-  ]);
+  ], {
+    user: { json: "user_id" },
+  });
 
 export type ServerFrame_Presence_State =
   typeof ServerFrame_Presence_State.names[number] | "unknown";
@@ -980,7 +1129,9 @@ export const ServerFrame_ReadersPage: Struct<ServerFrame_ReadersPage> =
   struct(3, 2, 0, () => [
     ["conversation", Id, 0], ["seq", "BigUint64", 0], ["members", "Uint32", 2], ["delivered", "Uint32", 3],
     ["read", "Uint32", 4], ["readers", { list: ServerFrame_ReadersPage_Person }, 1], ["more", "Bool", 160],
-  ]);
+  ], {
+    $: { shape: "NextPage" }, readers: { form: "names" }, more: { json: "" },
+  });
 
 export interface ServerFrame_ReadersPage_Person {
   user: Id; name: string;
@@ -996,7 +1147,9 @@ export interface ServerFrame_Receipt {
 export const ServerFrame_Receipt: Struct<ServerFrame_Receipt> =
   struct(2, 2, 0, () => [
     ["conversation", Id, 0], ["user", Id, 1], ["delivered", "BigUint64", 0], ["read", "BigUint64", 1],
-  ]);
+  ], {
+    user: { json: "user_id" },
+  });
 
 export interface ServerFrame_Reports {
   reports: ServerFrame_Reports_Made[];
@@ -1013,7 +1166,9 @@ export const ServerFrame_Reports_Made: Struct<ServerFrame_Reports_Made> =
   struct(3, 2, 0, () => [
     ["time", "BigInt64", 0], ["conversation", Id, 0], ["seq", "BigUint64", 1], ["user", "Text", 1],
     ["reason", Reason, 8],
-  ]);
+  ], {
+    conversation: { optional: true },
+  });
 
 export interface ServerFrame_RoomLogPage {
   room: Id; records: Uint8Array[]; next: bigint;
@@ -1021,7 +1176,9 @@ export interface ServerFrame_RoomLogPage {
 export const ServerFrame_RoomLogPage: Struct<ServerFrame_RoomLogPage> =
   struct(1, 2, 0, () => [
     ["room", Id, 0], ["records", { list: "Data" }, 1], ["next", "BigUint64", 0],
-  ]);
+  ], {
+    records: { json: "messages", form: "message" }, next: { optional: true },
+  });
 
 export interface ServerFrame_RoomsPage {
   rooms: ServerFrame_RoomsPage_Room[]; next: Id;
@@ -1029,7 +1186,9 @@ export interface ServerFrame_RoomsPage {
 export const ServerFrame_RoomsPage: Struct<ServerFrame_RoomsPage> =
   struct(0, 2, 0, () => [
     ["rooms", { list: ServerFrame_RoomsPage_Room }, 0], ["next", Id, 1],
-  ]);
+  ], {
+    next: { optional: true },
+  });
 
 export interface ServerFrame_RoomsPage_Room {
   room: Id; title: string; created: bigint; access: Access; live: boolean; dissolved: boolean;
@@ -1046,7 +1205,9 @@ export interface ServerFrame_Sent {
 export const ServerFrame_Sent: Struct<ServerFrame_Sent> =
   struct(3, 1, 0, () => [
     ["conversation", Id, 0], ["seq", "BigUint64", 0], ["time", "BigInt64", 1], ["repeated", "Bool", 128],
-  ]);
+  ], {
+    repeated: { optional: true },
+  });
 
 export interface ServerFrame_Session {
   user: Id; device: bigint; token: Uint8Array; time: bigint; ticket_key: Uint8Array;
@@ -1055,7 +1216,9 @@ export const ServerFrame_Session: Struct<ServerFrame_Session> =
   struct(2, 3, 0, () => [
     ["user", Id, 0], ["device", "BigUint64", 0], ["token", "Data", 1], ["time", "BigInt64", 1],
     ["ticket_key", "Data", 2],
-  ]);
+  ], {
+    user: { json: "user_id" }, device: { form: "short_id" }, token: { optional: true }, ticket_key: { optional: true },
+  });
 
 export interface ServerFrame_Typing {
   conversation: Id; user: Id;
@@ -1063,7 +1226,9 @@ export interface ServerFrame_Typing {
 export const ServerFrame_Typing: Struct<ServerFrame_Typing> =
   struct(0, 2, 0, () => [
     ["conversation", Id, 0], ["user", Id, 1],
-  ]);
+  ], {
+    user: { json: "user_id" },
+  });
 
 export interface ServerFrame_UserProfile {
   user: Id; name: string; profile: Profile; service: boolean;
@@ -1071,7 +1236,9 @@ export interface ServerFrame_UserProfile {
 export const ServerFrame_UserProfile: Struct<ServerFrame_UserProfile> =
   struct(1, 3, 0, () => [
     ["user", Id, 0], ["name", "Text", 1], ["profile", Profile, 2], ["service", "Bool", 0],
-  ]);
+  ], {
+    $: { shape: "AvatarAddress" }, user: { json: "user_id" }, profile: { flat: true },
+  });
 
 export interface ServerFrame_VersionsPage {
   conversation: Id; seq: bigint; records: Uint8Array[];
@@ -1079,7 +1246,9 @@ export interface ServerFrame_VersionsPage {
 export const ServerFrame_VersionsPage: Struct<ServerFrame_VersionsPage> =
   struct(1, 2, 0, () => [
     ["conversation", Id, 0], ["seq", "BigUint64", 0], ["records", { list: "Data" }, 1],
-  ]);
+  ], {
+    records: { json: "messages", form: "message" },
+  });
 
 export interface ServerFrame_Welcome {
   version: number; agent: string; max_frame_bytes: number; max_text_bytes: number; credit_sends: number;
@@ -1098,7 +1267,9 @@ export interface Tombstone {
 export const Tombstone: Struct<Tombstone> =
   struct(2, 0, 0, () => [
     ["why", Tombstone_Why, 0], ["by", "BigUint64", 1],
-  ]);
+  ], {
+    by: { json: "" },
+  });
 
 export type Tombstone_Why =
   typeof Tombstone_Why.names[number] | "unknown";

@@ -29,6 +29,18 @@ export type Field = [
   defaultValue?: bigint,
 ];
 
+/** The annotations that say how a struct or a field looks in JSON. The end of schema/client.capnp explains them. */
+export interface Notes {
+  json?: string;
+  member?: string;
+  required?: true;
+  optional?: true;
+  flat?: true;
+  form?: string;
+  shape?: string;
+  words?: string;
+}
+
 export interface Struct<T = unknown> {
   dataWords: number;
   pointers: number;
@@ -36,6 +48,8 @@ export interface Struct<T = unknown> {
   tagOffset: number;
   /** A function, because structs may contain each other. */
   fields(): Field[];
+  /** By the name of the field. Those of the struct itself are under `$`. */
+  notes: Partial<Record<string, Notes>>;
   /** For the type checker only. */
   value?: T;
 }
@@ -44,13 +58,15 @@ export interface Struct<T = unknown> {
 export type Init<T> = T extends Uint8Array ? T : T extends (infer Item)[] ? Init<Item>[]
   : T extends object ? { [K in keyof T]?: Init<T[K]> } : T;
 
-export function struct<T>(dataWords: number, pointers: number, tagOffset: number, list: () => Field[]): Struct<T> {
+export function struct<T>(dataWords: number, pointers: number, tagOffset: number, list: () => Field[],
+  notes: Struct["notes"] = {}): Struct<T> {
   let fields: Field[] | undefined;
-  return { dataWords, pointers, tagOffset, fields: () => fields ??= list() };
+  return { dataWords, pointers, tagOffset, fields: () => fields ??= list(), notes };
 }
 
 export const isScalar = (type: Type): type is Scalar => typeof type === "string" ? type in widths : "names" in type;
 export const isStruct = (type: Type): type is Struct => typeof type === "object" && "fields" in type;
+export const isList = (type: Type): type is { list: Scalar | Pointer } => typeof type === "object" && "list" in type;
 export const isGroup = (type: Type): type is { group: Struct } => typeof type === "object" && "group" in type;
 
 export const numberType = (type: Scalar): keyof typeof widths => typeof type === "string" ? type : "Uint16";

@@ -1,0 +1,100 @@
+// The forms and shapes of requests, which the schema leaves to be written by hand. The node's twins are
+// schema/json/forms.cpp, request.cpp and content.cpp.
+
+import type { Init, Struct } from "../codec/layout.js";
+import type { FieldReader } from "./fields.js";
+import { idFromHex } from "./hex.js";
+import * as schema from "./schema.js";
+
+/** Reads a struct as its annotations say. */
+type Read = (x: FieldReader, type: Struct) => object;
+
+const linkCodeBytes = 16;
+
+export const forms: Record<string, (x: FieldReader, name: string) => unknown> = {
+  name: (x, name) => x.user(name),
+  decimal: (x, name) => x.uint64(name),
+  own_counter: (x, name) => x.uint64(name, x.context.counter),
+  short_id: (x, name) => x.shortId(name),
+  end_time: (x, name) => x.time(name),
+  exact_time: (x, name) => x.time(name),
+  feed: (x, name) => x.uint32(name),
+  page: (x, name) => x.id(name),
+};
+
+/** The fields of requests whose default is not zero. The schema does not have these defaults. */
+export const defaults: Record<string, (x: FieldReader) => object> = {
+  hello: x => ({ version: x.uint32("version", 1n) }),
+};
+
+const membersOf = (type: Struct) =>
+  ({ names: type.fields().flatMap(([name, , , tag]) => tag === undefined ? [] : name) });
+
+const addressee = (x: FieldReader) =>
+  x.text("to").startsWith("@") ? { user: x.user("to") } : { conversation: x.id("to") };
+
+function content(x: FieldReader, read: Read): Init<schema.Content> {
+  const content = x.oneOf<Init<schema.Content>>({
+    text: name => ({ text: x.text(name) }),
+    kind: name => ({ custom: { kind: x.text(name), body: x.bytes("body") } }),
+    file: name => ({ file: x.object(name, y => read(y, schema.Content_File)) }),
+    location: name => ({ location: x.object(name, y => read(y, schema.Content_Location)) }),
+  });
+  const composed =
+    { content, reply_to: x.uint64("reply_to"), mentions: x.users("mentions"), forwarded: x.user("forwarded") };
+  return composed.reply_to || composed.mentions.length || composed.forwarded ? { composed } : content;
+}
+
+/** Each returns further fields of its struct. */
+export const shapes: Record<string, (x: FieldReader, read: Read) => object> = {
+  Credentials: x => x.oneOf<Init<schema.ClientFrame_Login>>({
+    password: name => ({ password: x.text(name) }),
+    token: name => ({ token: x.bytes(name) }),
+    jwt: name => ({ jwt: x.text(name) }),
+  }),
+  Resume: (x, read): Init<schema.ClientFrame_Login> => ({ resume: x.objects("resume", y => read(y, schema.Cursor)) }),
+  WhichDevices: x => x.oneOf<Init<schema.ClientFrame_Revoke>>({
+    devices: name => ({ devices: x.list(name, item => item.shortId(name)) }),
+    others: name => ({ others: x.flag(name) }),
+  }),
+
+  Content: content,
+  PictureSize(x): Init<schema.Content_File> {
+    x.text("url"); // A forwarded file has one.
+    return { width: x.uint32("width"), height: x.uint32("height") };
+  },
+  Addressee: (x): Init<schema.ClientFrame_Send> => ({ to: addressee(x) }),
+  GrowingText: (x, read): Init<schema.ClientFrame_Grow> =>
+    ({ to: addressee(x), content: x.text("step") === "interrupt" ? undefined : content(x, read) }),
+  Change(x, read): Init<schema.ClientFrame_Revise> {
+    const change = x.word("change", membersOf(schema.Revision));
+    const value = change === "edit" ? content(x, read)
+      : change === "recall" ? null : x.need("reaction").text("reaction");
+    return { what: { target: x.need("target").uint64("target"), [change]: value } };
+  },
+
+  Entrance: (x): Init<schema.ClientFrame_CreateRoom> => ({ access: x.word("access", schema.Access, "closed") }),
+  // A Void member ignores its value.
+  ContactChange: x => ({ [x.word("change", membersOf(schema.ClientFrame_ChangeContact))]: x.text("text") }),
+  LinkChange(x): Init<schema.ClientFrame_LinksRequest> {
+    const change = x.word("change", { names: ["list", "make", "revoke"] }, "list");
+    if (change !== "make")
+      return change === "list" ? { list: null } : { revoke: x.shortId("link") };
+    const make = x.has("code") ? x.bytes("code") : x.context.randomBytes(linkCodeBytes);
+    return { make, seconds: x.uint32("seconds"), uses: x.uint32("uses") };
+  },
+
+  ListPlace(x): Init<schema.ClientFrame_ConversationsRequest> {
+    const page = x.matching("page", /^([\da-f]{32}\.\d+\.[01])?$/, "the 'next' of an answer");
+    const [id, active, pinned] = page.split(".");
+    return {
+      which: x.word("which", schema.ClientFrame_ConversationsRequest_Which, "shown"),
+      ...id && { after: idFromHex(id), active: BigInt(active!), pinned: pinned === "1" },
+    };
+  },
+  PageBefore: x => x.has("page") ? { before: x.uint64("page") } : {},
+  RestOfNotice(x) {
+    x.skipRest();
+    return {};
+  },
+};
