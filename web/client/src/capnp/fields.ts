@@ -98,7 +98,16 @@ export class FieldReader {
     const value = this.#take(name);
     const isDate = typeof value === "string" && /^\d{4}-\d\d-\d\d(T.*(Z|[+-]\d\d:\d\d))?$/i.test(value);
     const seconds = isDate ? Math.floor(Date.parse(value) / 1000) : NaN;
-    return value === "forever" ? forever : isNaN(seconds) ? this.uint64(name) : BigInt(seconds) * 1_000_000n;
+    if (isNaN(seconds))
+      return value === "forever" ? forever : this.uint64(name);
+    const fraction = /\.(\d{1,6})/.exec(value as string)?.[1] ?? "";
+    return BigInt(seconds) * 1_000_000n + BigInt(fraction.padEnd(6, "0"));
+  }
+
+  /** The end of a range. A day alone stands for its last microsecond. */
+  endTime(name: string): bigint {
+    const isDay = /^\d{4}-\d\d-\d\d$/.test(this.#fields[name] as string);
+    return this.time(name) + (isDay ? 86_400_000_000n - 1n : 0n);
   }
 
   bytes(name: string): Uint8Array {

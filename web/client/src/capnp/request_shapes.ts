@@ -16,7 +16,7 @@ export const forms: Record<string, (x: FieldReader, name: string) => unknown> = 
   decimal: (x, name) => x.uint64(name),
   own_counter: (x, name) => x.uint64(name, x.context.counter),
   short_id: (x, name) => x.shortId(name),
-  end_time: (x, name) => x.time(name),
+  end_time: (x, name) => x.endTime(name),
   exact_time: (x, name) => x.time(name),
   feed: (x, name) => x.uint32(name),
   page: (x, name) => x.id(name),
