@@ -1,6 +1,6 @@
 // A tour of the HTTP API with a generated client. It needs a new node on which ada has an account.
 //
-//   npm install openapi-fetch openapi-typescript typescript @types/node
+//   npm install openapi-typescript openapi-fetch @types/node
 //   npx openapi-typescript http://127.0.0.1:7710/v1/openapi.json -o parley.ts
 //   key=$(parleyctl key add shop orders --scope send | awk '{print $2}')
 //   esbuild tour.ts --bundle --platform=node --format=esm --outfile=tour.mjs
