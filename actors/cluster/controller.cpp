@@ -253,9 +253,9 @@ void controller_state::agree_on_formats() {
   dir_->possible_format = found.possible;
   if (found.agreed > dir_->agreed_format)
     agree_on(found.agreed);
-  if (found.mark) {
+  if (found.mark != 0) {
     core::controller_actions out;
-    core_->mark_format(out);
+    core_->mark_format(found.mark, out);
     carry_out(std::move(out));
   }
 }
@@ -290,9 +290,9 @@ void controller_state::carry_out(core::controller_actions&& out) {
     send_map(node);
   for (auto& [ticket, done] : out.reports)
     answer(ticket, std::move(done));
-  if (out.marked) {
-    log::info("event=format-marked format={}", record::format_version);
-    dir_->format = record::format_version;
+  if (out.marked != 0) {
+    log::info("event=format-marked format={}", out.marked);
+    dir_->format = out.marked;
     agree_on_formats();
     tell_own_info();
   }

@@ -61,13 +61,14 @@ void controller::keep(effect&& what, controller_actions& out) {
   out.kept.push_back({map_group, as_.life, keeper_, ++kept_, std::move(what)});
 }
 
-void controller::mark_format(controller_actions& out) {
+void controller::mark_format(uint16_t format, controller_actions& out) {
   if (marking_ != 0)
     return;
   effect what;
-  what.put(keys::format(), record::encode(record::counter{record::format_version}));
+  what.put(keys::format(), record::encode(record::counter{format}));
   keep(std::move(what), out);
   marking_ = kept_;
+  marked_format_ = format;
 }
 
 void controller::keep_agreement(uint16_t format, controller_actions& out) {
@@ -81,7 +82,7 @@ void controller::kept(const committed& x, controller_actions& out) {
     return; // The journal is at its end, and the node with it.
   if (marking_ != 0 && x.upto >= marking_) {
     marking_ = 0;
-    out.marked = true;
+    out.marked = marked_format_;
   }
   if (last_kept_ != 0 && x.upto >= last_kept_)
     out.end = why_removed(as_.node);

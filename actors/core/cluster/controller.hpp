@@ -26,7 +26,7 @@ struct controller_actions {
   std::vector<node_id> parted;                ///< Removed, and their farewell is over.
   std::vector<node_id> behind;                ///< Who is to be sent the map.
   std::vector<std::pair<change_ticket, status>> reports;
-  bool marked = false;  ///< The store has the newest format.
+  uint16_t marked = 0;  ///< The store has this format now; 0: it has not changed.
   bool damaged = false; ///< The map in the store cannot be read: it is not changed any more.
   std::string end;      ///< If not empty, this node is not part of the cluster and must end.
 };
@@ -63,8 +63,8 @@ public:
   void step(const rows& x, time now, controller_actions& out);
   void step(const committed& x, writer_id fresh, time now, controller_actions& out);
 
-  /// All nodes can read the newest format of rows: marks this node's store.
-  void mark_format(controller_actions& out);
+  /// All nodes can read this format of rows: marks this node's store.
+  void mark_format(uint16_t format, controller_actions& out);
 
   /// All nodes have marked theirs with `format`, from which none goes back: the next start
   /// need not hear it from each.
@@ -122,6 +122,7 @@ private:
   uint64_t kept_ = 0;
   uint64_t last_kept_ = 0; ///< What says that this node was removed; 0: nothing does.
   uint64_t marking_ = 0;   ///< What marks the store; 0: nothing does.
+  uint16_t marked_format_ = 0;
 
   // As the leader of the map's group.
   node_id leader_;

@@ -6,8 +6,8 @@ namespace parley::core {
 
 formats compare_formats(uint16_t own, const std::vector<peer_format>& others) {
   formats result{own, record::format_version};
-  auto all_can = true;
-  auto any_has = false;
+  auto all_can = record::format_version;
+  auto any_has = own;
   for (auto& x : others) {
     if (!x.counts())
       continue;
@@ -16,10 +16,11 @@ formats compare_formats(uint16_t own, const std::vector<peer_format>& others) {
     result.agreed = std::min(result.agreed, has);
     auto may = x.said ? std::max(x.said->reads, has) : record::format_version;
     result.possible = std::min(result.possible, x.linked ? may : has);
-    all_can = all_can && x.linked && x.said && x.said->reads >= record::format_version;
-    any_has = any_has || has >= record::format_version;
+    all_can = std::min(all_can, x.linked && x.said ? x.said->reads : own);
+    any_has = std::max(any_has, std::min(has, record::format_version));
   }
-  result.mark = own < record::format_version && (all_can || any_has);
+  if (auto due = std::max(all_can, any_has); due > own)
+    result.mark = due;
   return result;
 }
 

@@ -117,8 +117,8 @@ BOOST_AUTO_TEST_CASE(who_is_removed_is_spoken_to_until_its_farewell_is_over) {
 
 BOOST_AUTO_TEST_CASE(a_store_is_marked_once_and_when_that_is_on_disk) {
   controller_actions out;
-  here.mark_format(out);
-  here.mark_format(out);
+  here.mark_format(record::format_version, out);
+  here.mark_format(record::format_version, out);
   BOOST_REQUIRE(out.kept.size() == 1u);
   auto& written = out.kept[0].what.rows;
   BOOST_REQUIRE(written.size() == 1u);
@@ -128,7 +128,7 @@ BOOST_AUTO_TEST_CASE(a_store_is_marked_once_and_when_that_is_on_disk) {
   here.kept({out.kept[0].number, ec::storage_failed}, out);
   BOOST_TEST(!out.marked);
   here.kept({out.kept[0].number, ec::none}, out);
-  BOOST_TEST(out.marked);
+  BOOST_TEST(out.marked == record::format_version);
 }
 
 BOOST_AUTO_TEST_CASE(what_all_agreed_on_is_kept_for_the_next_start) {

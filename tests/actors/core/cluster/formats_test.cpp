@@ -54,6 +54,13 @@ BOOST_AUTO_TEST_CASE(who_meets_one_that_is_marked_marks) {
   BOOST_TEST(compare_formats(older, {that(newest, newest), peer_format{}}).mark);
 }
 
+BOOST_AUTO_TEST_CASE(a_node_between_earlier_builds_marks_the_format_that_they_can_read) {
+  constexpr uint16_t between = newest - 1;
+  BOOST_TEST(compare_formats(older, {that(older, between), that(older, newest)}).mark == between);
+  BOOST_TEST(compare_formats(older, {that(between, between), peer_format{}}).mark == between);
+  BOOST_TEST(compare_formats(between, {that(between, between)}).mark == 0);
+}
+
 BOOST_AUTO_TEST_CASE(agrees_on_what_all_have_marked) {
   BOOST_TEST(compare_formats(newest, {that(newest, newest), that(older, newest)}).agreed == older);
   BOOST_TEST(compare_formats(newest, {that(newest, newest), that(newest, newest)}).agreed
