@@ -12,6 +12,7 @@ add_library(parley_core STATIC
   core/cluster/newcomer.cpp
   core/cluster/placement.cpp
   core/inbox/erasing/account_closing.cpp
+  core/inbox/people/app_users.cpp
   core/inbox/people/contact_book.cpp
   core/inbox/delivery/conversation_heads.cpp
   core/inbox/delivery/conversation_requests.cpp
@@ -22,6 +23,7 @@ add_library(parley_core STATIC
   core/inbox/erasing/erased_words.cpp
   core/inbox/erasing/erasing.cpp
   core/inbox/erasing/held_copies.cpp
+  core/inbox/id_secret.cpp
   core/inbox/inbox.cpp
   core/inbox/inbox_commands.cpp
   core/inbox/inbox_devices.cpp
@@ -97,12 +99,14 @@ add_library(parley_core STATIC
   core/room/webhook_places.cpp
   core/room/moderation/wipes.cpp
   core/session/address_limits.cpp
+  core/session/logged_reads.cpp
   core/session/login_attempts.cpp
   core/session/request_check.cpp
   core/session/request_credit.cpp
   core/session/request_route.cpp
   core/session/reserved_names.cpp
   core/session/session.cpp
+  core/session/session_app_ids.cpp
   core/session/session_end.cpp
   core/session/unfinished_messages.cpp
   core/shard/contact_sweep.cpp
@@ -125,6 +129,8 @@ target_precompile_headers(parley_core PRIVATE core/mail/actions.hpp ../schema/co
 # What stands between a browser and a session.
 add_library(parley_web STATIC
   core/web/api/api_page.cpp
+  core/web/api/app_calls.cpp
+  core/web/app_names.cpp
   core/web/api/openapi.cpp
   core/web/byte_range.cpp
   core/web/credentials.cpp

@@ -244,6 +244,7 @@ inline room_rules rules_of_rooms(const directory& x) {
           .forget_digests = x.agreed_format >= record::format_without_digests,
           .notices = x.notices,
           .upgrading = x.agreed_format < record::format_with_safety,
+          .backends = x.agreed_format >= record::format_with_apps,
           .writing = x.writing,
           .keep = x.keep,
           .keep_reports = x.keep_reports};

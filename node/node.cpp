@@ -133,6 +133,7 @@ status node::open(node_options options) {
   if (options.user_rate != 0)
     dir_->user_rates.rule({std::chrono::microseconds{1s} / options.user_rate,
                            options.user_rate * limits::user_burst_seconds});
+  dir_->logged_reads.write = log_read;
   if (auto read = trust_issuer(options.issuer); !read.ok())
     return read;
   tls_ = options.tls;
@@ -190,6 +191,10 @@ status node::trust_issuer(const issuer_options& options) {
   if (!options.is_given())
     return {};
   dir_->issuer_keys = issuer_.emplace(options).keys();
+  dir_->subject_of_jwt = [claim = options.rules.claim](std::string_view token) {
+    return unverified_claim(token, claim);
+  };
+  dir_->jwt_ids = options.rules.ids;
   dir_->registrations = false; // Names are given by the issuer.
   return issuer_->open();
 }
@@ -286,7 +291,7 @@ void node::look_after() {
   expire_audit_at_ = steady + limits::audit_expire_every;
   auto wall = duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
   auto trusted = system_clock::time_point{microseconds{wall - dir_->clock.leap(wall, steady)}};
-  expire_audit_log(trusted - audit_for_);
+  expire_audit_logs(trusted - audit_for_);
 }
 
 void node::drain() {

@@ -68,8 +68,8 @@ status node::open_disk(const node_options& options) {
       !opened.ok())
     return opened;
   files_ = std::move(files);
-  // It names users: where rows are encrypted it goes to the node's own log.
-  return cipher_ ? status{} : open_audit_log(options.data_dir / "audit.log");
+  // They name users: where rows are encrypted they go to the node's own log.
+  return cipher_ ? status{} : open_audit_logs(options.data_dir);
 }
 
 status node::count_start(const node_options& options) {

@@ -34,6 +34,7 @@ constexpr std::pair<char, decoder> decoders[] = {
   {'H', [](std::string_view x) { return decode_webhooks(x) != nullptr; }},
   {'L', is_a<record::links>},
   {'R', is_a<record::counter>},
+  {'S', is_a<record::id_secret>},
   {'U', is_a<record::counter>},
   {'V', [](std::string_view x) { return decode_stored_event(x).has_value(); }},
   {'W', [](std::string_view x) { return decode_places(x).has_value(); }},

@@ -166,6 +166,16 @@ enum Access {
   # They ask, and an admin approves.
 }
 
+enum HistoryAccess {
+  # What the members of a room may read of the time in which they were not in it.
+  joined @0;
+  # Nothing.
+  shared @1;
+  # Everything that is written from now on.
+  all @2;
+  # Also what was written before. It needs an API key with the scope `read`. Answers call it `shared`.
+}
+
 struct Event $shape("EventValues") {
   # A change of a room, numbered like a message so that all members see it in the same place.
   kind @0 :Kind $json("event_kind");
@@ -227,6 +237,14 @@ struct Event $shape("EventValues") {
     # Only in the log of a room.
     linkRevoked @25;
     # Only in the log of a room.
+    historyShared @26;
+    # Members who join later may read what is written from here on.
+    pastShared @27;
+    # Members may read all that was ever written.
+    historyClosed @28;
+    # Members may read only what was written while they were members.
+    managed @29;
+    # Backends manage the room from now on, and it has no owner.
   }
 }
 
@@ -568,6 +586,30 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Writes a text in pieces while members read along. Only the finished message is stored.
     growing @63 :GrowingRequest $answer("piece");
     # Asks for the text so far of a growing message, for a reader that lacks a part.
+    resolve @64 :Text $member("text") $answer("resolved");
+    # Gives the name for `id:` and an app's id of a user, or the room for `key:` and an app's key. Neither need exist.
+    # Any API key may ask.
+    getRoom @65 :Id $member("room") $answer("room");
+    # Shows a room to its members and to backends.
+    putUser @66 :PutUser $answer("user");
+    # Creates an account without a password or a device, if there is none, and changes it.
+  }
+
+  struct PutUser {
+    name @0 :Text $form("name") $optional;
+    id @1 :Text $sparse $optional;
+    # The app's id of the user, up to 256 bytes. It takes the place of `name`.
+    profile @2 :Profile $member("shown") $flat;
+    locked @3 :Bool;
+    # The user cannot log in. A lock of an operator is not changed by this.
+    changes @4 :Changes;
+
+    struct Changes $json("UserChanges") {
+      # Which of the fields count. The others stay as they are.
+      displayName @0 :Bool;
+      avatar @1 :Bool;
+      locked @2 :Bool;
+    }
   }
 
   struct Grow $shape("GrowingText") {
@@ -708,13 +750,13 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
   struct Login $rule("drop_quiet_resume") $shape("Credentials") {
     # A password or a JSON Web Token creates a device, and the answer has its token. With that token the device comes
     # back.
-    name @0 :Text $required;
-    # The name of the user.
+    name @0 :Text;
+    # The name of the user. It may be left out with a JSON Web Token.
     union {
       password @1 :Text;
       token @2 :Data;
       jwt @6 :Text;
-      # A JSON Web Token (RFC 7519) of an issuer that the node trusts, with the name as its subject. It works like a
+      # A JSON Web Token (RFC 7519) of an issuer that the node trusts, with the user as its subject. It works like a
       # password, and creates the account if there is none.
     }
     kind @4 :DeviceKind;
@@ -765,6 +807,10 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
   struct ImportAccount {
     # It may be repeated: an account that was imported before gets a new token.
     name @0 :Text $form("name");
+    temporary @1 :Bool $optional;
+    # The token is for one visit: its device is forgotten an hour after it was used last, and before lasting ones.
+    id @2 :Text $sparse $optional;
+    # The app's id of the user, up to 256 bytes. It takes the place of `name`.
   }
 
   struct Send $shape("Addressee") {
@@ -912,6 +958,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Only messages from this time on.
     until @6 :Int64 $form("end_time");
     # Only messages up to this time; 0: no limit.
+    shared @7 :Bool $optional;
+    # Also the messages that the room shares with members who joined later.
   }
 
   struct SearchRequest $shape("PageBefore") {
@@ -929,12 +977,18 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # The same nonce of the same device makes the same room, so the request may be repeated.
     title @1 :Text $required;
     members @2 :List(Text);
-    # The names of the users to add. The creator is always a member.
+    # The names of the users to add. The creator is a member too, unless the room is managed.
     open @3 :Bool $json("");
     # The same as `access` = open.
     access @4 :Access $json("");
     live @5 :Bool;
     # Messages are not stored: members who are online get them, or are told how many they missed.
+    managed @6 :Bool $optional;
+    # For API keys: the room has no owner, and only backends invite. A room is also managed if the list of the key's
+    # account is full.
+    history @7 :HistoryAccess $optional;
+    key @8 :Text $sparse $optional;
+    # For API keys: the app's key of a managed room, up to 256 bytes. If a room has that key, nothing changes.
   }
 
   struct ChangeRoom $tag("what") {
@@ -960,6 +1014,9 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       # Seconds between two messages of a member.
       newcomers @11 :UInt32 $member("seconds");
       # Seconds after joining in which a member may not write.
+      history @12 :HistoryAccess;
+      managed @13 :Void;
+      # For API keys: the room has no owner any more. The key's own account leaves; another owner becomes an admin.
     }
   }
 
@@ -1161,6 +1218,27 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # How many bytes of the text the room has. The next piece begins there.
     piece @47 :Piece;
     # Also a push: a message grows. It is not acknowledged.
+    resolved @48 :Resolved;
+    room @49 :RoomsPage.Room;
+    user @50 :User;
+  }
+
+  struct Resolved {
+    # What an app's id or key stands for.
+    name @0 :Text $optional;
+    room @1 :Id $optional;
+  }
+
+  struct User {
+    # An account, as the backend that manages it sees it.
+    name @0 :Text;
+    id @1 :Text $sparse $optional;
+    # The app's id of the user.
+    profile @2 :Profile $member("shown") $flat;
+    locked @3 :Bool;
+    # A backend keeps the user out.
+    repeated @4 :Bool $optional;
+    # The account existed before.
   }
 
   struct Piece {
@@ -1289,6 +1367,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The node's clock.
     ticketKey @4 :Data $sparse $optional;
     # A secret that makes tickets for files.
+    name @5 :Text $sparse $optional;
+    # The name of the user. It comes with `token`.
   }
 
   struct AccountsPage {
@@ -1307,7 +1387,9 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       lastSeen @4 :Int64;
       # When the last device left; 0: none ever did.
       locked @5 :Bool;
-      # An operator lets nobody log in.
+      # An operator or a backend lets nobody log in.
+      id @6 :Text $sparse $optional;
+      # The app's id of the user.
     }
   }
 
@@ -1318,7 +1400,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # Where the next page begins; none: that was all. There may be more though this page is empty.
 
     struct Room $json("Room") {
-      # A room, as services see it.
+      # A room, without its members.
       room @0 :Id $member("id");
       title @1 :Text;
       created @2 :Int64;
@@ -1326,6 +1408,12 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       live @4 :Bool;
       # Its messages are not stored.
       dissolved @5 :Bool;
+      managed @6 :Bool $optional;
+      # It has no owner: backends manage it.
+      history @7 :HistoryAccess $optional;
+      # Left out if it is `joined`.
+      key @8 :Text $sparse $optional;
+      # The app's key of the room. Only services get it.
     }
   }
 
@@ -1373,6 +1461,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     profile @2 :Profile $member("shown") $flat;
     service @3 :Bool;
     # It is a program of the deployment, not a person.
+    id @4 :Text $sparse $optional;
+    # The app's id of the user. Only services get it.
   }
 
   struct OnlineTimes {
@@ -1555,6 +1645,10 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # Seconds between two messages of a member.
     newcomers @11 :UInt32;
     # Seconds after joining in which a member may not write.
+    history @12 :HistoryAccess $optional;
+    # Left out if it is `joined`.
+    managed @13 :Bool $optional;
+    # The room has no owner: backends manage it.
   }
 
   struct Receipt {

@@ -37,7 +37,7 @@ struct Shape {
     token @1 :Data;
     # The token of the device.
     jwt @2 :Text;
-    # A JSON Web Token of an issuer that the node trusts, with the name as its subject. It creates the account if there
+    # A JSON Web Token of an issuer that the node trusts, with the user as its subject. It creates the account if there
     # is none.
   }
 
@@ -271,13 +271,14 @@ struct Message $tag("type") {
 
 struct PathRequest {
   # What may stand in a path.
-  conversation @0 :Id;
-  room @1 :Id;
-  # The id of a room.
+  conversation @0 :Text;
+  # The id of a conversation, or @bob for the direct chat with bob. API keys may also write key:KEY or id:ID.
+  room @1 :Text;
+  # The id of a room. API keys may also write key: and the app's key.
   name @2 :Text;
-  # A user: @ and the name.
+  # A user: @ and the name. API keys may also write id: and the app's id.
   member @3 :Text;
-  # A user: @ and the name.
+  # A user: @ and the name. API keys may also write id: and the app's id.
   seq @4 :UInt64;
   # The number of a message in its conversation.
   change @5 :Shape.ContactChange.Verb;
@@ -321,6 +322,8 @@ struct MessagesRequest {
   # At most so many, up to 256; by default 50.
   page @5 :Text;
   # The `next` of the answer before.
+  shared @6 :Bool;
+  # With false, the messages that the room shares with members who joined later are left out.
 }
 
 struct RemovalRequest {
@@ -493,7 +496,7 @@ struct Event $json("WebhookEvent") $tag("type") {
     # Members were muted, or their mute was lifted.
     userRegistered @21 :RegistrationData $json("user.registered");
     # An account was created.
-    userDeleted @22 :UserData $json("user.deleted");
+    userDeleted @22 :DeletionData $json("user.deleted");
     # An account was closed.
     userLocked @23 :LockData $json("user.locked");
     # An account was locked.
@@ -564,6 +567,13 @@ struct UserData {
   # A user.
   user @0 :Text;
   # The name of the user.
+}
+
+struct DeletionData {
+  # A closed account.
+  user @0 :UserData $flat;
+  id @1 :Text $optional;
+  # The app's id of the user.
 }
 
 struct RegistrationData {

@@ -200,6 +200,10 @@ key notification(time_us time, user_id user, conversation_id conversation, seq_t
     .number(seq);
 }
 
+key id_secret() {
+  return start(nobody_in({0}), 'S');
+}
+
 key webhooks(shard_id shard) {
   return start(nobody_in(shard), 'H');
 }

@@ -48,6 +48,7 @@
 //                | 'n' time user conversation2 seq       Notice (in the user's shard)
 //                | 'H' user                              Webhooks (of nobody, in every shard)
 //                | 'R' user webhook                      Counter (of nobody: replays that are finished)
+//                | 'S' user                              IdSecret (of nobody, in shard 0)
 //                | 'W' conversation                      Places (of webhooks)
 //                | 'V' user webhook time                 Event (that the webhook has not had)
 //                | 'F' source webhook number             Event (a dead letter)
@@ -178,6 +179,7 @@ key reclaimed(conversation_id conversation);
 key notification(time_us time, user_id user, conversation_id conversation, seq_t seq);
 key webhooks(shard_id shard);
 key replays(shard_id shard, webhook_id webhook);
+key id_secret();
 key webhook_places(conversation_id conversation);
 key person_event(user_id user, webhook_id webhook, time_us time);
 key dead_letter(event_source source, webhook_id webhook, uint64_t number);

@@ -495,6 +495,12 @@ inline constexpr auto jwks_within = 10s;
 /// While the issuer cannot be reached, its last keys hold this long.
 inline constexpr auto jwks_hold_for = 24h;
 
+/// An app's id of a user, or its key of a room.
+inline constexpr size_t app_id_bytes = 256;
+
+/// The different ids and keys in one HTTP request.
+inline constexpr size_t app_names_per_request = 300;
+
 /// Of how a user wants to be called, and of where their picture is.
 inline constexpr size_t display_name_bytes = 128;
 inline constexpr size_t avatar_bytes = 512;
@@ -1005,6 +1011,9 @@ inline constexpr unsigned address_told = 20;
 inline constexpr size_t audit_lines = 8192;
 inline constexpr size_t audit_file_bytes = 10 << 20;
 inline constexpr size_t audit_files = 10;
+
+/// The log of reads has one line for each API key and conversation or user in this time.
+inline constexpr auto read_logged_every = 10min;
 
 /// Days for which lines stay in the audit log by default, and how often older ones are removed.
 inline constexpr unsigned audit_days = 365;

@@ -53,6 +53,8 @@ struct Origin {
   # Name of the service that acts for the user.
   file @8 :Client.Cursor $with("quiet");
   # All that it may read.
+  key @12 :Text $sparse;
+  # The name of the API key.
 
   enum Verdict {
     none @0;
@@ -258,6 +260,7 @@ struct Parcel $rule("map_unknown_reason") {
   # The inbox ended: its next life must be told of the session.
   live @5 :Bool;
   misses @6 :UInt16;
+  idSecret @7 :Data $sparse;
 
   struct Frame {
     request @0 :UInt64;

@@ -77,7 +77,8 @@ struct Account {
   lockedUntil @9 :Int64;
   # Nobody logs in before, for an operator says so.
   subject @10 :Text $sparse;
-  # The user as the issuer of JSON Web Tokens spells it: subjects that differ in case are different people.
+  # The user as the issuer of JSON Web Tokens spells it: subjects that differ in case are different people. With a
+  # derived name it is the app's id.
   keys @11 :List(Key) $sparse;
   # Of a service.
   closed @12 :Int64;
@@ -92,6 +93,8 @@ struct Account {
   reachedOn @18 :UInt16;
   reached @19 :List(UInt64) $sparse;
   # The new people of that day, by the low halves of their ids.
+  lockedByApp @20 :Bool;
+  # Nobody logs in, for a backend says so.
 }
 
 struct OnlineSession {
@@ -142,6 +145,12 @@ struct Conversation $rule("open_implies_access") {
   # Who gave earlier titles, which may still stand in the lists of past members and of guests.
   noted @27 :Bool;
   # Of a room: all users whose name or words it has can find it, and who gave its titles is known.
+  managed @28 :Bool;
+  # It has no owner, and nobody may claim it.
+  sharedFrom @29 :UInt64;
+  # Current members may read everything from this seq on; 0: they may not.
+  key @30 :Text $sparse;
+  # The app's key of the room.
 
   enum Kind {
     direct @0;
@@ -270,6 +279,8 @@ struct Links {
     until @3 :Int64;
     uses @4 :UInt32;
     # That are left.
+    backend @5 :Text $sparse;
+    # The name of `by`, if that is a backend. It need not be a member.
   }
 }
 
@@ -473,6 +484,11 @@ struct Naming {
   version @0 :UInt64;
   # Of the Outbox row that said so; what is older is ignored.
   named @1 :Bool;
+}
+
+struct IdSecret {
+  # The key of the hashes of an app's ids and keys, in shard 0. It never changes.
+  bytes @0 :Data;
 }
 
 struct FileUsage {

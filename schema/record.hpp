@@ -20,7 +20,7 @@
 namespace parley::record {
 
 /// Version of keys and records together. A store with a later one is refused.
-inline constexpr uint16_t format_version = 10;
+inline constexpr uint16_t format_version = 11;
 
 /// The first format of a release: every node that can be in a cluster with this one reads it.
 /// Stores of such clusters may be marked with an earlier one, and hold rows of an older form.
@@ -44,6 +44,9 @@ inline constexpr uint16_t format_without_digests = 10;
 /// Nodes that cannot read this one know neither silent blocks nor what belongs to privacy, reports
 /// and the logs of rooms.
 inline constexpr uint16_t format_with_safety = 10;
+
+/// Nodes that cannot read this one know no app's ids, managed rooms or shared history.
+inline constexpr uint16_t format_with_apps = 11;
 
 enum class role : uint16_t { person, service };
 
@@ -95,13 +98,14 @@ struct account {
   record::profile profile{};
   uint64_t sessions = 0;    ///< How many there were, of all devices.
   time_us locked_until = 0; ///< By an operator; before it nobody logs in.
-  std::string subject{};    ///< As JSON Web Tokens spell the user.
+  std::string subject{};    ///< As JSON Web Tokens spell the user; of a derived name: the app's id.
   std::vector<api_key> keys{};
   time_us closed = 0; ///< Since then nobody logs in any more; 0: it is open.
   wire::privacy privacy{};
   bool registered = false; ///< By itself: reaches only so many new people a day.
   day_t reached_on = 0;
   std::vector<uint64_t> reached{}; ///< The new people of that day, by the low halves of their ids.
+  bool locked_by_app = false;      ///< Nobody logs in, whatever `locked_until` says.
 };
 
 /// When a device was online.
@@ -164,6 +168,13 @@ struct conversation {
   time_us titled_at = 0;
   std::vector<user_id> titled_before{}; ///< Past members and guests may still have their titles.
   bool noted = false;                   ///< Of a room: it needs no backfill.
+  bool managed = false;                 ///< It has no owner, and nobody may claim it.
+  seq_t shared_from = 0; ///< Current members may read everything from here on; 0: they may not.
+  std::string key{};     ///< The app's.
+
+  wire::history_access history() const noexcept {
+    return shared_from == 0 ? wire::history_access::joined : wire::history_access::shared;
+  }
 };
 
 /// A membership: from the event that let the user in to the one that let them
@@ -256,7 +267,8 @@ struct link {
   user_id by;
   time_us created = 0;
   time_us until = 0;
-  uint32_t uses = 0; ///< That are left.
+  uint32_t uses = 0;     ///< That are left.
+  std::string backend{}; ///< The name of `by`, if that is a backend. It need not be a member.
 };
 
 struct links {
@@ -438,6 +450,11 @@ struct naming {
   bool named = false;
 };
 
+/// The key of the hashes of an app's ids and keys (app_ids.hpp). It never changes.
+struct id_secret {
+  std::string bytes;
+};
+
 /// What all files of a user take.
 struct file_usage {
   uint64_t bytes = 0;
@@ -564,6 +581,7 @@ frame encode(const online_session& x);
 frame encode(const kept_file& x);
 frame encode(const naming& x);
 frame encode(const file_usage& x);
+frame encode(const id_secret& x);
 frame encode(const outbox& x);
 frame encode(const notification& x);
 frame encode(const counter& x);

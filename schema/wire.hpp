@@ -78,6 +78,9 @@ enum class room_role : uint16_t { member, admin, owner };
 
 enum class room_access : uint16_t { closed, open, by_request };
 
+/// What the members of a room may read of the time in which they were not in it.
+enum class history_access : uint16_t { joined, shared, all };
+
 /// How long messages are kept; 0: for ever.
 struct retention {
   uint64_t seconds = 0;
@@ -112,7 +115,11 @@ enum class event_kind : uint16_t {
   invited,
   recalled,
   link_made,
-  link_revoked
+  link_revoked,
+  history_shared,
+  past_shared,
+  history_closed,
+  managed
 };
 
 struct event {
@@ -281,6 +288,8 @@ struct change_password {
 
 struct import_account {
   std::string_view name;
+  bool temporary = false;
+  std::string_view id{}; ///< The app's. If there is one, the node derives `name` from it.
 };
 
 /// To a conversation, or to a user if `user` is not empty.
@@ -357,7 +366,8 @@ struct read_history {
   uint32_t limit = 0;
   bool back = false; ///< The last ones of these, not the first ones.
   time_us since = 0;
-  time_us until = 0; ///< 0: whenever.
+  time_us until = 0;   ///< 0: whenever.
+  bool shared = false; ///< Also what the room shares with members who joined later.
 };
 
 struct create_room {
@@ -367,6 +377,9 @@ struct create_room {
   bool open = false;
   room_access access = room_access::closed;
   bool live = false;
+  bool managed = false; ///< It has no owner. Only API keys may ask for that.
+  history_access history = history_access::joined;
+  std::string_view key{}; ///< The app's. It names a managed room in the place of `nonce`.
 
   room_access entrance() const noexcept {
     return open ? room_access::open : access;
@@ -419,7 +432,9 @@ enum class room_change : uint16_t {
   claim,
   inviters,
   slow,
-  newcomers
+  newcomers,
+  history,
+  managed
 };
 
 struct change_room {
@@ -431,6 +446,7 @@ struct change_room {
   retention keep{};
   room_role inviters = room_role::member;
   uint32_t seconds = 0; ///< Of slow and newcomers.
+  history_access history = history_access::joined;
 };
 
 enum class member_change : uint16_t { ban, unban, role, mute, approve, refuse };
@@ -685,6 +701,30 @@ struct read_growing {
   uint64_t counter = 0;
 };
 
+/// Asks what id:ID or key:KEY stands for.
+struct resolve {
+  std::string_view text;
+};
+
+struct get_room {
+  conversation_id room;
+};
+
+/// Which fields of a put_user count.
+struct user_changes {
+  bool display_name = false;
+  bool avatar = false;
+  bool locked = false;
+};
+
+struct put_user {
+  std::string_view name;
+  std::string_view id{}; ///< The app's. If there is one, the node derives `name` from it.
+  profile shown{};
+  bool locked = false;
+  user_changes changes{};
+};
+
 using client_body = one_of<std::variant<
   unknown, hello, register_account, login, logout, change_password, import_account, send, ack, read,
   list_conversations, read_history, create_room, invite, kick, join, leave, list_members, ping,
@@ -693,7 +733,8 @@ using client_body = one_of<std::variant<
   list_readers, list_devices, revoke, set_profile, ask_profile, read_online_times, search,
   broadcast, read_notices, confirm_notices, prove, quiet_login, ticket_login, act_for,
   list_accounts, list_rooms, close_account, get_avatar, set_privacy, ask_privacy, expel, enter,
-  change_links, read_room_log, list_invitations, report, list_reports, grow, read_growing>>;
+  change_links, read_room_log, list_invitations, report, list_reports, grow, read_growing, resolve,
+  get_room, put_user>>;
 
 struct client_frame {
   uint64_t request = 0;
@@ -771,12 +812,16 @@ inline constexpr std::string_view feature_safety = "safety";
 /// A node that names this one takes messages that grow.
 inline constexpr std::string_view feature_growing = "growing";
 
+/// A node that names this one has an app's ids and keys, managed rooms and shared history.
+inline constexpr std::string_view feature_apps = "apps";
+
 struct session {
   user_id user;
   device_id device;
   std::string_view token;
   time_us time = 0;
   std::string_view ticket_key{};
+  std::string_view name{}; ///< Comes with `token`.
 };
 
 struct account {
@@ -786,6 +831,22 @@ struct account {
   time_us created = 0;
   time_us last_seen = 0;
   bool locked = false;
+  std::string_view id{}; ///< The app's.
+};
+
+/// An account, as the backend that manages it sees it.
+struct app_user {
+  std::string_view name;
+  std::string_view id{}; ///< The app's.
+  profile shown{};
+  bool locked = false;   ///< By a backend.
+  bool repeated = false; ///< The account existed before.
+};
+
+/// One of the two is set.
+struct resolved {
+  std::string_view name{};
+  conversation_id room{};
 };
 
 /// There may be more though it is empty: behind `next`, unless that is nobody.
@@ -801,6 +862,9 @@ struct room {
   room_access access = room_access::closed;
   bool live = false;
   bool dissolved = false;
+  bool managed = false;
+  history_access history = history_access::joined;
+  std::string_view key{}; ///< The app's. Only services get it.
 };
 
 struct rooms_page {
@@ -856,6 +920,7 @@ struct user_profile {
   std::string_view name;
   profile shown{};
   bool service = false;
+  std::string_view id{}; ///< The app's. Only services get it.
 };
 
 /// One device was online from `start` to `end`.
@@ -929,6 +994,8 @@ struct members_page {
   room_role inviters = room_role::member;
   uint32_t slow = 0; ///< Both in seconds.
   uint32_t newcomers = 0;
+  history_access history = history_access::joined;
+  bool managed = false;
 };
 
 struct receipt {
@@ -1111,7 +1178,7 @@ using server_body = one_of<std::variant<
   file_state, file_piece, contact, contacts_page, presence, presences, presence_forgotten,
   readers_page, live_message, dropped, devices, user_profile, online_times, found, notices_page,
   proof, accounts_page, rooms_page, privacy, invitation, invitations_page, links, room_log_page,
-  logged, device_added, reports, grown, piece>>;
+  logged, device_added, reports, grown, piece, resolved, room, app_user>>;
 
 struct server_frame {
   uint64_t request = 0;

@@ -3,6 +3,7 @@
 #include "actors/audit.hpp"
 #include "node/log/log_file.hpp"
 #include "node/log/log_queue.hpp"
+#include "schema/id_text.hpp"
 #include "schema/limits.hpp"
 
 #include <array>
@@ -14,41 +15,72 @@ namespace parley {
 
 namespace {
 
-/// Of this process. Who opens one again has another data directory.
-std::unique_ptr<log_queue> opened;
-std::shared_ptr<log_file> lines_on_disk;
+struct opened_log {
+  std::unique_ptr<log_queue> queue;
+  std::shared_ptr<log_file> file;
+
+  void open(const std::string& name, const std::filesystem::path& dir) {
+    file = std::make_shared<log_file>((dir / (name + ".log")).string(), limits::audit_file_bytes,
+                                      limits::audit_files);
+    spdlog::drop(name);
+    queue =
+      std::make_unique<log_queue>(name, std::vector<spdlog::sink_ptr>{file}, limits::audit_lines);
+    queue->logger()->set_pattern("time=%Y-%m-%dT%H:%M:%S.%e%z %v");
+    queue->logger()->flush_on(spdlog::level::info);
+    spdlog::register_logger(queue->logger());
+  }
+};
+
+/// Of this process. Who opens them again has another data directory.
+opened_log audit_lines;
+opened_log read_lines;
+
+void finish_audit_logs() {
+  for (auto log : {&audit_lines, &read_lines})
+    if (log->queue)
+      log->queue->finish();
+}
+
+template <class... Values>
+void write_read(log::line<std::type_identity_t<Values>...> what, const Values&... values) {
+  (read_lines.queue ? read_lines.queue->logger().get() : spdlog::default_logger_raw())
+    ->info(fmt::format(what.words, log::shown(values)...));
+}
 
 } // namespace
 
-status open_audit_log(const std::filesystem::path& file) {
+status open_audit_logs(const std::filesystem::path& dir) {
   try {
-    auto sink =
-      std::make_shared<log_file>(file.string(), limits::audit_file_bytes, limits::audit_files);
-    spdlog::drop(audit_log);
-    lines_on_disk = sink;
-    if (!opened)
-      std::at_quick_exit([] { opened->finish(); });
-    opened = std::make_unique<log_queue>(audit_log, std::vector<spdlog::sink_ptr>{std::move(sink)},
-                                         limits::audit_lines);
-    opened->logger()->set_pattern("time=%Y-%m-%dT%H:%M:%S.%e%z %v");
-    opened->logger()->flush_on(spdlog::level::info);
-    spdlog::register_logger(opened->logger());
+    if (!audit_lines.queue)
+      std::at_quick_exit(finish_audit_logs);
+    audit_lines.open(audit_log, dir);
+    read_lines.open("reads", dir);
     return {};
   } catch (const spdlog::spdlog_ex& failed) {
     return {ec::storage_failed, failed.what()};
   }
 }
 
-void expire_audit_log(std::chrono::system_clock::time_point oldest) {
-  if (!lines_on_disk)
-    return;
+bool log_read(const core::read_line& x) {
+  if (read_lines.queue && read_lines.queue->size() >= limits::audit_lines)
+    return false;
+  auto key = x.key.empty() ? std::string{"-"} : x.key;
+  if (x.conversation)
+    write_read("event=read conversation={} by={} key={}", in_hex(x.conversation), x.service, key);
+  else
+    write_read("event=act-for user={} by={} key={}", x.user, x.service, key);
+  return true;
+}
+
+void expire_audit_logs(std::chrono::system_clock::time_point oldest) {
   auto seconds = std::chrono::system_clock::to_time_t(oldest);
   std::tm parts{};
   ::localtime_r(&seconds, &parts);
   std::array<char, 32> day{};
   std::strftime(day.data(), day.size(), "time=%Y-%m-%d", &parts);
-  if (auto dropped = lines_on_disk->drop_before(day.data()); !dropped.ok())
-    log::warn("event=audit-not-expired text={}", dropped.text);
+  for (auto& file : {audit_lines.file, read_lines.file})
+    if (auto dropped = file ? file->drop_before(day.data()) : status{}; !dropped.ok())
+      log::warn("event=audit-not-expired text={}", dropped.text);
 }
 
 } // namespace parley

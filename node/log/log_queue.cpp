@@ -46,6 +46,10 @@ log_queue::log_queue(std::string name, std::vector<spdlog::sink_ptr> sinks, size
   // nop
 }
 
+size_t log_queue::size() const {
+  return thread_->queue_size();
+}
+
 size_t log_queue::let_go() {
   auto all = thread_->overrun_counter();
   return all - std::exchange(told_, all);

@@ -20,6 +20,9 @@ public:
     return logger_;
   }
 
+  /// The lines that wait to be written.
+  size_t size() const;
+
   /// Lines that were let go since this was asked last. One thread asks.
   size_t let_go();
 

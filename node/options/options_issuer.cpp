@@ -31,8 +31,11 @@ void add_issuer_options(CLI::App& app, issuer_options& out) {
   app.add_option(
     "--jwt-audience", out.rules.audience,
     "The audience (aud) that tokens must name; without it, tokens that name one are refused");
-  app.add_option("--jwt-claim", out.rules.claim, "The claim that has the name of the user")
+  app.add_option("--jwt-claim", out.rules.claim, "The claim that names the user")
     ->capture_default_str();
+  app.add_flag(
+    "--jwt-ids", out.rules.ids,
+    "That claim is the app's id of the user, such as auth0|64f1, and the node derives the name");
 }
 
 std::string check_issuer_options(const issuer_options& x) {
@@ -44,6 +47,8 @@ std::string check_issuer_options(const issuer_options& x) {
   if (!x.key_set.empty() && (x.rules.issuer.empty() || x.rules.audience.empty()))
     return "--jwt-jwks needs --jwt-issuer and --jwt-audience, because providers sign for all their "
            "customers with the same keys";
+  if (x.rules.ids && !x.is_given())
+    return "--jwt-ids needs --jwt-jwks or --jwt-key";
   if (!x.authorities.empty() && !x.is_url())
     return "--jwt-ca needs a URL in --jwt-jwks";
   auto at = http_transfer::parse(x.key_set);

@@ -84,6 +84,9 @@ uint64_t digest_of(const wire::create_room& x) {
   for (auto name : x.members)
     all.add(name);
   all.add(static_cast<uint64_t>(x.entrance())).add(uint64_t{x.live});
+  if (x.managed
+      || x.history != wire::history_access::joined) // Repeats of old requests still match.
+    all.add(uint64_t{x.managed}).add(static_cast<uint64_t>(x.history));
   return all.digest(room_kind);
 }
 

@@ -17,7 +17,7 @@ bool is_empty(const T& x) {
   if constexpr (requires { x.empty(); })
     return x.empty();
   else
-    return !x;
+    return x == T{};
 }
 
 // -- by the type of the field -----------------------------------------------------------------

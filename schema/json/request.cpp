@@ -30,6 +30,8 @@ void write_credentials(json& out, const login& x) {
 
 void read_credentials(fields& in, login& x) {
   auto what = in.only_of({"password", "token", "jwt"});
+  if (what != "jwt")
+    in.require("name");
   read_value(in, "password", x.password);
   read_bytes(in, "token", x.token);
   read_value(in, "jwt", x.jwt);

@@ -32,6 +32,10 @@ word_list words_of(event_kind) {
   return words::event_kind;
 }
 
+word_list words_of(history_access) {
+  return words::history_access;
+}
+
 word_list words_of(member_list) {
   return words::member_list;
 }
@@ -90,7 +94,11 @@ std::string_view phrase_of(event_kind x) {
                                               "invited",
                                               "recalled a message of",
                                               "made a link",
-                                              "revoked a link of"};
+                                              "revoked a link of",
+                                              "newcomers may read from here on",
+                                              "newcomers may read everything",
+                                              "newcomers may read nothing from before",
+                                              "the app manages the room"};
   static_assert(std::size(phrases) == std::size(words::event_kind));
   return static_cast<size_t>(x) < std::size(phrases) ? phrases[static_cast<size_t>(x)] : "changed";
 }

@@ -28,7 +28,9 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
                [this](auto& which, ec why) { disconnect(which, why); }),
       listing_(state_, io_), privacy_(state_, io_, presence_, receipts_),
       limits_(state_, io_, presence_), unlisted_(state_, io_), copies_(state_, io_),
-      erasing_(state_, io_, contacts_, copies_), webhooks_(state_, io_, copies_) {
+      erasing_(state_, io_, contacts_, copies_), webhooks_(state_, io_, copies_),
+      app_users_(state_, io_, [this](auto& which, ec why) { disconnect(which, why); }),
+      id_secret_(state_, io_) {
   // nop
 }
 

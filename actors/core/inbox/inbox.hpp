@@ -8,6 +8,7 @@
 #include "actors/core/inbox/erasing/account_closing.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "actors/core/inbox/erasing/unlisted_limit.hpp"
+#include "actors/core/inbox/id_secret.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/inbox_state.hpp"
 #include "actors/core/inbox/listing.hpp"
@@ -16,6 +17,7 @@
 #include "actors/core/inbox/logins/online_sessions.hpp"
 #include "actors/core/inbox/notification_feed.hpp"
 #include "actors/core/inbox/owned_files.hpp"
+#include "actors/core/inbox/people/app_users.hpp"
 #include "actors/core/inbox/people/daily_limits.hpp"
 #include "actors/core/inbox/people/presence.hpp"
 #include "actors/core/inbox/people/privacy.hpp"
@@ -108,7 +110,8 @@ private:
   template <class F>
   auto ask_all(F f) {
     return f(delivery_, conversations_, contacts_, presence_, files_, logins_, devices_, sessions_,
-             profile_, feed_, quiet_, closing_, listing_, privacy_, limits_, erasing_, webhooks_);
+             profile_, feed_, quiet_, closing_, listing_, privacy_, limits_, erasing_, webhooks_,
+             app_users_, id_secret_);
   }
 
   // What concerns several parts.
@@ -180,6 +183,8 @@ private:
   held_copies copies_;
   erasing erasing_;
   webhook_book webhooks_;
+  app_users app_users_;
+  id_secret id_secret_;
 
   bool reads_webhooks_ = false;
   bool loaded_ = false;

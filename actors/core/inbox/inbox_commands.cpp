@@ -60,7 +60,7 @@ void inbox::execute(uint64_t ticket, const lock_account& x) {
   state_.account->locked_until = x.until;
   if (!state_.is_locked())
     io_.tell_webhooks(event_type::user_unlocked, {});
-  else if (x.until == lock_account::for_good)
+  else if (x.until == lock_account::for_good || state_.account->locked_by_app)
     io_.tell_webhooks(event_type::user_locked, {{"until", "forever"}});
   else
     io_.tell_webhooks(event_type::user_locked, {{"until", fact::moment{x.until}}});
@@ -117,7 +117,9 @@ facts inbox::describe() const {
                {"created", fact::moment{state_.account->created}},
                {"last-seen", fact::moment{state_.account->last_seen}},
                {"locked", state_.is_locked()}};
-  if (state_.is_locked() && state_.account->locked_until != lock_account::for_good)
+  if (state_.account->locked_by_app)
+    result.push_back({"locked-by-app", true});
+  else if (state_.is_locked() && state_.account->locked_until != lock_account::for_good)
     result.push_back({"locked-until", fact::moment{state_.account->locked_until}});
   result.insert(result.end(),
                 {{"conversations", state_.list.size()},

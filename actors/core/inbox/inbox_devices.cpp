@@ -102,11 +102,12 @@ void inbox::attached(online_device& x) {
   if (!x.taken_back) {
     auto& parcel = state_.out->parcel_for(x.who->session);
     parcel.login = x.who;
+    auto name = x.token.empty() ? std::string_view{} : x.who->name;
     parcel.frames.push_back(
       {x.login_request,
        wire::encode_answer(
          x.login_request,
-         wire::session{state_.id, x.id, std::exchange(x.token, {}), state_.now.wall})});
+         wire::session{state_.id, x.id, std::exchange(x.token, {}), state_.now.wall, {}, name})});
     devices_.announce_since(x, x.away_since);
   }
   auto others = std::any_of(state_.devices.begin(), state_.devices.end(),

@@ -32,7 +32,7 @@ record::device* inbox_state::known_device(device_id id) {
 }
 
 bool inbox_state::is_locked() const {
-  return account && account->locked_until > now.trusted();
+  return account && (account->locked_by_app || account->locked_until > now.trusted());
 }
 
 effect inbox_state::account_row() const {

@@ -52,7 +52,7 @@ struct inbox_state {
     return account && account->closed == 0;
   }
 
-  /// Whether an operator keeps the user out.
+  /// Whether an operator or a backend keeps the user out.
   bool is_locked() const;
 
   /// The account as it is to be written.

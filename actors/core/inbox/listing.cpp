@@ -1,6 +1,7 @@
 #include "actors/core/inbox/listing.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/inbox/people/app_users.hpp"
 #include "actors/core/timeline/case_facts.hpp"
 #include "schema/limits.hpp"
 
@@ -39,9 +40,10 @@ void listing::decide(const waiting_request& x, const wire::list_accounts& body) 
                if (!account || account->closed != 0)
                  continue;
                auto& known = read.emplace_back(*std::move(account));
-               page.accounts.push_back({last, known.name, known.role == record::role::service,
-                                        known.created, known.last_seen,
-                                        known.locked_until > state_.now.trusted()});
+               page.accounts.push_back(
+                 {last, known.name, known.role == record::role::service, known.created,
+                  known.last_seen, known.locked_by_app || known.locked_until > state_.now.trusted(),
+                  app_id_of(known)});
              }
              page.next = next_after(found.results[0], most, last);
              io_.answer_from_memory(x, std::move(page));
@@ -65,7 +67,8 @@ void listing::decide(const waiting_request& x, const wire::list_rooms& body) {
                  continue;
                auto& known = read.emplace_back(*std::move(room));
                page.rooms.push_back({last, known.title, known.created, known.access,
-                                     known.kind == wire::conversation_kind::live, known.dissolved});
+                                     known.kind == wire::conversation_kind::live, known.dissolved,
+                                     known.managed, known.history(), known.key});
              }
              page.next = next_after(found.results[0], most, last);
              io_.answer_from_memory(x, std::move(page));

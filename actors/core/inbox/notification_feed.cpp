@@ -32,7 +32,8 @@ void notification_feed::on(const absence_note& x) {
     return; // Is told of it soon, and of this again.
   auto& box = at->second.box;
   auto is_heard = keeps_ || (state_.hooks && state_.hooks->wants(event_type::user_away));
-  auto wanted = is_heard && state_.account && state_.devices.empty() && box.left == 0
+  auto is_person = state_.account && state_.account->role == record::role::person;
+  auto wanted = is_heard && is_person && state_.devices.empty() && box.left == 0
                 && box.read_seq < x.what.seq && !box.is_muted(state_.now.trusted());
   auto sender = user_of(x.what.sender);
   auto may_mention = people_.is_among(sender, state_.privacy().mention);

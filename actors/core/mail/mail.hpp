@@ -504,11 +504,12 @@ struct outgoing {
 struct parcel {
   session_id to;
   std::vector<outgoing> frames;
-  origin_ptr login;    ///< Set when the session is logged in from now on.
-  ec close = ec::none; ///< Set when the connection is to be closed.
-  bool ended = false;  ///< The inbox ended: its next life must be told of the session.
-  bool live = false;   ///< Dropped, and counted, while the client does not read.
-  uint16_t misses = 0; ///< Answers that say that nobody has a name.
+  origin_ptr login;        ///< Set when the session is logged in from now on.
+  ec close = ec::none;     ///< Set when the connection is to be closed.
+  bool ended = false;      ///< The inbox ended: its next life must be told of the session.
+  bool live = false;       ///< Dropped, and counted, while the client does not read.
+  uint16_t misses = 0;     ///< Answers that say that nobody has a name.
+  std::string id_secret{}; ///< For the session, which has asked for it. No client gets it.
 };
 
 } // namespace parley

@@ -51,9 +51,15 @@ struct origin {
   parley::verdict verdict = verdict::none; ///< On the one request that comes with this origin ...
   std::string refusal{};                   ///< ... and its words for the sender.
   disconnected end{};
+  std::string key{}; ///< The name of the API key, if the service or the actor came with one.
 
   bool is_service() const noexcept {
     return role == record::role::service;
+  }
+
+  /// Whether this is a service that came with an API key, which has that scope.
+  bool is_backend_with(parley::scopes needed) const noexcept {
+    return is_service() && scopes != scope::all && (scopes & needed) != 0;
   }
 
   /// Under which it sends. Who is quiet names what they send, others count it: of one device the

@@ -94,11 +94,11 @@ void housekeeping::delete_some(const rows& found) {
   if (log_.is_building())
     return;
   auto& x = *room_.conversation;
-  x.title = x.announcement = x.creator = x.offered_to = {};
+  x.title = x.announcement = x.creator = x.offered_to = x.key = {};
   x.titled_by = {};
   x.titled_before.clear();
   x.access = wire::room_access::closed;
-  x.open = false;
+  x.open = x.managed = false;
   log_.put_conversation();
 }
 

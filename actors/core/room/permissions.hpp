@@ -25,6 +25,7 @@ enum class permission : uint8_t {
   pace,  ///< Slow mode, newcomers, and who may invite.
   access,
   keep,    ///< How long messages are kept.
+  share,   ///< The history, with members who join later.
   appoint, ///< Admins.
   transfer,
   dissolve,
@@ -57,6 +58,7 @@ inline constexpr std::array<permission_row, static_cast<size_t>(permission::coun
    wire::room_role::admin},
   {permission::access, "say how one enters", wire::room_role::owner},
   {permission::keep, "say how long messages are kept", wire::room_role::owner},
+  {permission::share, "share the history", wire::room_role::owner},
   {permission::appoint, "appoint and dismiss admins", wire::room_role::owner},
   {permission::transfer, "transfer the room", wire::room_role::owner},
   {permission::dissolve, "dissolve the room", wire::room_role::owner},

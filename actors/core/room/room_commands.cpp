@@ -176,7 +176,7 @@ void room::show_message(uint64_t ticket, const inspect_message& which) {
       name_list lacks;
       name_list read;
       for (auto& [user, member] : state_.members.members()) {
-        if (!state_.sees(user, seq))
+        if (!state_.is_for(user, seq))
           continue;
         (member.truly.delivered >= seq ? has : lacks).add(member.name);
         if (member.truly.read >= seq)

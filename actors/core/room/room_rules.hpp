@@ -14,6 +14,7 @@ struct room_rules {
   bool forget_digests = false; ///< Of what is recalled.
   bool notices = false;        ///< Who is away when something is written is noted.
   bool upgrading = false;      ///< Some node does not know record::format_with_safety.
+  bool backends = false;       ///< All nodes know record::format_with_apps.
   parley::writing writing = parley::writing::anyone;
   core::retention_rules keep{}; ///< How long messages are, unless the room lets them go sooner.
   std::chrono::seconds keep_reports = limits::decided_case_for; ///< After their decision.

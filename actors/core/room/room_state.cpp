@@ -11,17 +11,37 @@ seq_t room_state::first() const noexcept {
   return conversation ? std::max<seq_t>(conversation->first, 1) : 1;
 }
 
-bool room_state::sees(user_id user, seq_t seq) const {
+bool room_state::is_for(user_id user, seq_t seq) const {
   auto member = members.find(user);
-  return member != nullptr && seq >= first() && seq <= head && is_in_stay(*member, seq);
+  return member != nullptr && keeps(seq) && is_in_stay(*member, seq);
 }
 
-std::optional<record::revised> room_state::revised_for(user_id user, const row& x) const {
+bool room_state::is_read_by(const origin& who) const noexcept {
+  return rules.backends && who.is_backend_with(scope::read) && !is_vacant();
+}
+
+history_view room_state::view_of(const origin& who, bool shared) const {
+  if (is_read_by(who))
+    return history_view::of_all();
+  auto member = members.find(who.user);
+  if (member == nullptr)
+    return {};
+  return history_view::of_member(*member, shared && conversation ? conversation->shared_from : 0);
+}
+
+bool room_state::sees(const origin& who, seq_t seq) const {
+  return keeps(seq) && is_in_stay(view_of(who), seq);
+}
+
+bool room_state::may_refer_to(const origin& who, seq_t seq) const {
+  return who.is_service() ? keeps(seq) : sees(who, seq);
+}
+
+std::optional<record::revised> room_state::revised_for(const origin& who, const row& x) const {
   auto now = record::decode<record::revised>(x.value.bytes());
-  auto member = members.find(user);
-  if (!now || member == nullptr)
+  if (!now)
     return now;
-  auto unseen = [member](seq_t seq) { return !is_in_stay(*member, seq); };
+  auto unseen = [seen = view_of(who)](seq_t seq) { return !is_in_stay(seen, seq); };
   std::erase_if(now->edits, unseen);
   std::erase_if(now->reactions, [&unseen](record::revised::reaction& kind) {
     auto all_known = kind.records.size() == kind.count;
@@ -32,9 +52,24 @@ std::optional<record::revised> room_state::revised_for(user_id user, const row& 
   return now;
 }
 
+bool room_state::is_managed_by(const origin& who) const noexcept {
+  return rules.backends && who.is_backend_with(scope::rooms) && !is_vacant() && !is_direct();
+}
+
+bool room_state::has_rank_for(const origin& who, permission what) const {
+  auto member = members.current(who.user);
+  return is_managed_by(who) || (member != nullptr && may(member->role(), what));
+}
+
+bool room_state::outranks(const origin& who, user_id whom) const {
+  return is_managed_by(who) || members.outranks(who.user, whom);
+}
+
 ec room_state::allows(const origin& who, permission what) const {
   if (!conversation)
     return ec::unknown_conversation;
+  if (what != permission::write && is_managed_by(who))
+    return conversation->dissolved ? ec::dissolved : ec::none;
   auto member = participant(who.user);
   auto served = what == permission::write && who.is_service();
   if (member == nullptr && !served)
@@ -92,10 +127,10 @@ bool room_state::are_apart(user_id one, user_id other) const {
 
 record::reach room_state::reach_of(user_id member, user_id asker) const {
   auto& theirs = *members.find(member);
-  auto& own = *members.find(asker);
   auto result = theirs.shown;
-  if (member == asker)
+  if (member == asker || members.find(asker) == nullptr) // A backend.
     return result;
+  auto& own = *members.find(asker);
   if (auto their_block = theirs.block_of(asker))
     result = their_block->own;
   else if (auto own_block = own.block_of(member))
@@ -104,6 +139,16 @@ record::reach room_state::reach_of(user_id member, user_id asker) const {
     result = {is_direct() ? result.delivered : 0, 0};
   auto end = visible_end(own, head);
   return {std::min(result.delivered, end), std::min(result.read, end)};
+}
+
+/// The session has checked the scopes of an API key, so the rest of its requests manage the room.
+bool room_state::is_open_to_service(const waiting_request& x) const {
+  auto& body = x.what.body;
+  if (std::holds_alternative<wire::revise>(body))
+    return !is_vacant();
+  if (wire::is_any<wire::read_history, wire::read_versions, wire::search, wire::get_file>(body))
+    return is_read_by(*x.from);
+  return is_managed_by(*x.from);
 }
 
 bool room_state::is_hidden_from(const waiting_request& x) const {
@@ -115,6 +160,8 @@ bool room_state::is_hidden_from(const waiting_request& x) const {
     return message->user.empty() && !x.from->is_service();
   if (auto step = std::get_if<wire::grow>(&body))
     return step->user.empty() && !x.from->is_service();
+  if (x.from->is_service() && is_open_to_service(x))
+    return false;
   if (auto report = std::get_if<wire::report>(&body); report != nullptr && !report->conversation)
     return false;
   if (wire::is_any<wire::create_room, wire::change_contact, wire::broadcast, wire::enter>(body))

@@ -3,6 +3,7 @@
 #include "actors/core/mail/actions.hpp"
 #include "actors/core/mail/before_send.hpp"
 #include "actors/core/room/members/contact_relation.hpp"
+#include "actors/core/room/members/history_view.hpp"
 #include "actors/core/room/members/roster.hpp"
 #include "actors/core/room/permissions.hpp"
 #include "actors/core/room/room_rules.hpp"
@@ -61,12 +62,40 @@ struct room_state {
   /// The oldest message that is kept.
   seq_t first() const noexcept;
 
-  /// Whether it lies in a stay of the user, and is kept.
-  bool sees(user_id user, seq_t seq) const;
+  /// Whether the conversation is for nobody: it holds broadcasts, or was deleted.
+  bool is_vacant() const noexcept {
+    return !conversation || (members.empty() && !conversation->managed);
+  }
+
+  /// Whether the conversation has this message, and keeps it.
+  bool keeps(seq_t seq) const noexcept {
+    return seq >= first() && seq <= head;
+  }
+
+  /// Whether the message is kept, and lies in a stay of the user. Only these are delivered.
+  bool is_for(user_id user, seq_t seq) const;
+
+  /// Returns what somebody may read. Without `shared`, a member gets only their own stays.
+  history_view view_of(const origin& who, bool shared = true) const;
+
+  /// Whether the message is kept, and lies in the view.
+  bool sees(const origin& who, seq_t seq) const;
+
+  /// Whether a reply or a revision may name the message. Services need not see it.
+  bool may_refer_to(const origin& who, seq_t seq) const;
 
   /// What has become of a message, from its row. Nobody learns what was written outside their
-  /// stays, but what was recalled is recalled for all.
-  std::optional<record::revised> revised_for(user_id user, const row& x) const;
+  /// view, but what was recalled is recalled for all.
+  std::optional<record::revised> revised_for(const origin& who, const row& x) const;
+
+  /// Whether this is a backend that ranks above the owner, as a member or not.
+  bool is_managed_by(const origin& who) const noexcept;
+
+  /// Whether the rank of a member or a backend has the permission, whatever the room's state.
+  bool has_rank_for(const origin& who, permission what) const;
+
+  /// Whether somebody ranks above that user, who may be no member.
+  bool outranks(const origin& who, user_id whom) const;
 
   /// Whether the user may do that here; the code says why not.
   ec allows(const origin& who, permission what) const;
@@ -101,6 +130,10 @@ struct room_state {
 
   /// For operators who follow a message.
   void trace(passed what, const origin& from, seq_t seq, time_us at) const;
+
+private:
+  bool is_read_by(const origin& who) const noexcept;
+  bool is_open_to_service(const waiting_request& x) const;
 };
 
 } // namespace parley::core

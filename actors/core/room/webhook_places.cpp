@@ -41,14 +41,14 @@ webhook_places::place* webhook_places::find(webhook_id id) {
   return at == places_.end() ? nullptr : &*at;
 }
 
-/// Where nobody ever was, broadcasts are on their way. A service is no member of its direct chats.
+/// A service is no member of its direct chats.
 bool webhook_places::concerns(const webhook& hook) const {
-  if (room_.members.empty() || !hook.covers(room_.id))
+  if (room_.is_vacant() || !hook.covers(room_.id))
     return false;
-  auto is_here = [this, member = room_.members.members().begin()->first](user_id x) {
-    return room_.members.find(x) != nullptr
-           || (room_.is_direct() && room_.members.members().size() == 1
-               && direct_conversation(x, member) == room_.id);
+  auto is_here = [this, &all = room_.members.members()](user_id x) {
+    return all.contains(x)
+           || (room_.is_direct() && all.size() == 1
+               && direct_conversation(x, all.begin()->first) == room_.id);
   };
   return hook.user_ids.empty() || std::ranges::any_of(hook.user_ids, is_here);
 }

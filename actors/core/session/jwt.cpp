@@ -1,5 +1,6 @@
 #include "actors/core/session/jwt.hpp"
 
+#include "schema/app_ids.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "schema/text/base64.hpp"
@@ -125,13 +126,25 @@ fault fault_of_issuer(const json& claims, const std::string& issuer) {
                  "it is " + quoted_member(claims, "iss") + ", and --jwt-issuer wants " + issuer);
 }
 
-fault fault_of_subject(const json& claims, const std::string& claim, std::string_view bearer) {
+/// Anybody can enter an address at a provider, but only its owner can verify it.
+fault fault_of_app_id(const json& claims, const std::string& claim, std::string_view bearer) {
+  if (!is_app_id(text_of_member(claims, claim)))
+    return refusal("the token's subject (" + claim + ") must be a text of 1 to "
+                     + std::to_string(limits::app_id_bytes) + " bytes",
+                   "it is " + quoted_member(claims, claim));
+  if (claim == "email" && claims.value("email_verified", json{}) != true)
+    return refusal("the token's e-mail address is not verified (email_verified)");
+  if (!is_derived_name(bearer))
+    return refusal("the login's name is not derived from the token", "all nodes need --jwt-ids");
+  return std::nullopt;
+}
+
+fault fault_of_name(const json& claims, const std::string& claim, std::string_view bearer) {
   auto name = normalize_name(text_of_member(claims, claim));
   auto subject = "the token's subject (" + claim + ")";
   if (!name)
     return refusal(subject + " must be 1 to 64 of a-z 0-9 . _ -",
-                   "it is " + quoted_member(claims, claim)
-                     + "; --jwt-claim can name another claim");
+                   "it is " + quoted_member(claims, claim) + "; see --jwt-ids and --jwt-claim");
   if (*name != bearer)
     return refusal(subject + " is another user",
                    "it is " + *name + ", and the login is for " + std::string{bearer});
@@ -164,13 +177,18 @@ jwt_verdict check_jwt(std::string_view token, const jwt_rules& rules, const jwt_
     return refusal("this is no JSON Web Token: it must be three parts in Base64, with dots");
   if (auto forged = fault_of_signature(*x, keys))
     return *forged;
-  for (auto& found :
-       {fault_of_header(x->header), fault_of_times(x->claims, now),
-        fault_of_issuer(x->claims, rules.issuer), fault_of_subject(x->claims, rules.claim, bearer),
-        fault_of_audience(x->claims, rules.audience)})
+  for (auto& found : {fault_of_header(x->header), fault_of_times(x->claims, now),
+                      fault_of_issuer(x->claims, rules.issuer),
+                      (rules.ids ? fault_of_app_id : fault_of_name)(x->claims, rules.claim, bearer),
+                      fault_of_audience(x->claims, rules.audience)})
     if (found)
       return *found;
   return {ec::none, text_of_member(x->claims, rules.claim)};
+}
+
+std::string unverified_claim(std::string_view token, const std::string& claim) {
+  auto x = parts_of(token);
+  return x ? text_of_member(x->claims, claim) : "";
 }
 
 } // namespace parley

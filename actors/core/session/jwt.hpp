@@ -13,7 +13,8 @@ namespace parley {
 struct jwt_rules {
   std::string issuer{};      ///< Empty: any.
   std::string audience{};    ///< Empty: the token must name none.
-  std::string claim = "sub"; ///< Has the name of the user.
+  std::string claim = "sub"; ///< Has the name of the user ...
+  bool ids = false;          ///< ... or the app's id, from which the session has derived the name.
 };
 
 struct jwt_verdict {
@@ -28,5 +29,8 @@ struct jwt_verdict {
 /// that it names `bearer`.
 jwt_verdict check_jwt(std::string_view token, const jwt_rules& rules, const jwt_keys& keys,
                       std::string_view bearer, time_us now);
+
+/// Returns the text of a claim without checking the token, or an empty text.
+std::string unverified_claim(std::string_view token, const std::string& claim);
 
 } // namespace parley

@@ -2,6 +2,7 @@
 
 #include "actors/core/base/new_password.hpp"
 #include "actors/core/session/reserved_names.hpp"
+#include "schema/app_ids.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "schema/record.hpp"
@@ -133,6 +134,19 @@ complaint check_revision(const wire::revision& x) {
   return check_filled("reaction", x.reaction);
 }
 
+complaint check_app_id(std::string_view x) {
+  if (is_app_id(x))
+    return ec::none;
+  return {ec::bad_name, "an app's id or key has 1 to " + std::to_string(limits::app_id_bytes)
+                          + " bytes of UTF-8"};
+}
+
+complaint check_name_or_id(std::string_view name, std::string_view id) {
+  if (!id.empty())
+    return check_app_id(id);
+  return normalize_name(name) ? ec::none : ec::bad_name;
+}
+
 /// Whether a body is within its limits, whoever sent it.
 struct body_check {
   complaint operator()(const wire::hello& x) const {
@@ -158,12 +172,7 @@ struct body_check {
       return over(limits::device_label_bytes, "bytes in the word for a device");
     if (x.jwt.size() > limits::jwt_bytes)
       return over(limits::jwt_bytes, "bytes in a JSON Web Token");
-    if (normalize_name(x.name))
-      return ec::none;
-    if (x.jwt.empty())
-      return ec::wrong_credentials;
-    return {ec::wrong_credentials,
-            "the name, and so the token's subject (sub), must be 1 to 64 of a-z 0-9 . _ -"};
+    return normalize_name(x.name) || !x.jwt.empty() ? ec::none : ec::wrong_credentials;
   }
 
   complaint operator()(const wire::quiet_login& x) const {
@@ -235,7 +244,19 @@ struct body_check {
   }
 
   complaint operator()(const wire::import_account& x) const {
-    return normalize_name(x.name) ? ec::none : ec::bad_name;
+    return check_name_or_id(x.name, x.id);
+  }
+
+  complaint operator()(const wire::put_user& x) const {
+    auto wrong = check_name_or_id(x.name, x.id);
+    return wrong != ec::none ? wrong : (*this)(wire::set_profile{x.shown});
+  }
+
+  complaint operator()(const wire::resolve& x) const {
+    for (auto mark : {app_id_mark, room_key_mark})
+      if (x.text.starts_with(mark))
+        return check_app_id(x.text.substr(mark.size()));
+    return {ec::malformed, "'text' must begin with id: or key:"};
   }
 
   complaint operator()(const wire::send& x) const {
@@ -296,17 +317,20 @@ struct body_check {
   }
 
   complaint operator()(const wire::create_room& x) const {
-    if (x.access > wire::room_access::by_request)
+    if (x.access > wire::room_access::by_request || x.history > wire::history_access::all)
       return ec::malformed;
     if (x.title.size() > limits::title_bytes)
       return over(limits::title_bytes, "bytes in the title of a room");
     if (auto wrong = check_filled("title", x.title); wrong != ec::none)
       return wrong;
+    if (!x.key.empty() && !is_app_id(x.key))
+      return check_app_id(x.key);
     return check_names(x.members);
   }
 
   complaint operator()(const wire::change_room& x) const {
-    if (x.access > wire::room_access::by_request || x.inviters > wire::room_role::owner)
+    if (x.access > wire::room_access::by_request || x.inviters > wire::room_role::owner
+        || x.history > wire::history_access::all)
       return ec::malformed;
     if (x.keep.seconds > limits::retention_seconds_max)
       return out_of_range(

@@ -84,6 +84,7 @@ inline constexpr auto features = std::to_array<feature_row>({
   {wire::feature_notices},
   {wire::feature_safety, record::format_with_safety},
   {wire::feature_growing, record::format_with_quiet_logins},
+  {wire::feature_apps, record::format_with_apps},
 });
 
 /// What requests of the feature `safety` have in common.
@@ -91,6 +92,14 @@ consteval request_extras of_safety(parley::scopes needed = scope::none, bool pag
   return {.format = record::format_with_safety,
           .feature = wire::feature_safety,
           .paged = paged,
+          .scopes = needed};
+}
+
+/// What requests of the feature `apps` have in common.
+consteval request_extras of_apps(parley::scopes needed, std::string_view audited = {}) {
+  return {.format = record::format_with_apps,
+          .feature = wire::feature_apps,
+          .audited = audited,
           .scopes = needed};
 }
 
@@ -110,19 +119,21 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::ack>("ack", right::user, by::inbox),
   row_for<wire::read>("read", right::member, by::inbox),
   row_for<wire::list_conversations>("conversations", right::user, by::inbox, {.paged = true}),
-  row_for<wire::read_history>("history", right::member, by::room, {.paged = true}),
+  row_for<wire::read_history>("history", right::member, by::room,
+                              {.paged = true, .scopes = scope::read}),
   row_for<wire::create_room>("createRoom", right::user, by::contents, {.scopes = scope::rooms}),
   row_for<wire::invite>("invite", right::member, by::room, {.scopes = scope::rooms}),
   row_for<wire::kick>("kick", right::member, by::room, {.scopes = scope::rooms}),
   row_for<wire::join>("join", right::user, by::room),
-  row_for<wire::leave>("leave", right::member, by::room),
+  row_for<wire::leave>("leave", right::member, by::room, {.scopes = scope::rooms}),
   row_for<wire::list_members>("members", right::member, by::room,
                               {.paged = true, .scopes = scope::rooms}),
   row_for<wire::ping>("ping", right::anyone, by::session),
   row_for<wire::pong>("pong", right::anyone, by::session),
   row_for<wire::revise>("revise", right::member, by::room,
                         {.feature = wire::feature_revisions, .scopes = scope::send}),
-  row_for<wire::read_versions>("versions", right::member, by::room, {.paged = true}),
+  row_for<wire::read_versions>("versions", right::member, by::room,
+                               {.paged = true, .scopes = scope::read}),
   row_for<wire::hide>("hide", right::member, by::room),
   row_for<wire::typing>("typing", right::member, by::room),
   row_for<wire::change_room>("changeRoom", right::member, by::room,
@@ -132,8 +143,9 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::put_file>(
     "putFile", right::user, by::inbox,
     {.feature = wire::feature_files, .moves_piece = true, .scopes = scope::send}),
-  row_for<wire::get_file>("getFile", right::member, by::room,
-                          {.feature = wire::feature_files, .paged = true, .moves_piece = true}),
+  row_for<wire::get_file>(
+    "getFile", right::member, by::room,
+    {.feature = wire::feature_files, .paged = true, .moves_piece = true, .scopes = scope::read}),
   row_for<wire::keep_file>("keepFile", right::member, by::room, {.feature = wire::feature_files}),
   row_for<wire::change_contact>("changeContact", right::user, by::contents,
                                 {.feature = wire::feature_contacts}),
@@ -157,7 +169,7 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
     "onlineTimes", right::user, by::named_inbox,
     {.feature = wire::feature_devices, .paged = true, .scopes = scope::users}),
   row_for<wire::search>("search", right::member, by::room,
-                        {.feature = wire::feature_search, .paged = true}),
+                        {.feature = wire::feature_search, .paged = true, .scopes = scope::read}),
   row_for<wire::broadcast>(
     "broadcast", right::service, by::contents,
     {.feature = wire::feature_broadcasts, .scopes = scope::send | scope::users}),
@@ -208,6 +220,10 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
     "growing", right::member,
     by::room,
     {.format = record::format_with_quiet_logins, .feature = wire::feature_growing, .paged = true}),
+  row_for<wire::resolve>("resolve", right::service, by::session, of_apps(scope::none)),
+  row_for<wire::get_room>("getRoom", right::member, by::room, of_apps(scope::rooms)),
+  row_for<wire::put_user>("putUser", right::service, by::named_inbox,
+                          of_apps(scope::users, "put-user")),
 }};
 
 constexpr bool in_order(const decltype(request_table)& table) {
@@ -230,6 +246,21 @@ static_assert(named_in_welcome(request_table), "clients learn of every feature w
 
 inline const request_row& row_of(const wire::client_body& x) {
   return request_table[x.index()];
+}
+
+/// Whether the request has a field of the feature `apps`, which an earlier build would ignore.
+inline bool uses_apps(const wire::client_body& x) {
+  if (auto room = std::get_if<wire::create_room>(&x))
+    return room->managed || !room->key.empty() || room->history != wire::history_access::joined;
+  if (auto change = std::get_if<wire::change_room>(&x))
+    return change->what == wire::room_change::history || change->what == wire::room_change::managed;
+  auto account = std::get_if<wire::import_account>(&x);
+  return account != nullptr && (account->temporary || !account->id.empty());
+}
+
+/// Returns the format of rows that all nodes must know for this request.
+inline uint16_t format_of(const wire::client_body& x) {
+  return uses_apps(x) ? record::format_with_apps : row_of(x).format;
 }
 
 } // namespace parley::core

@@ -3,6 +3,7 @@
 #include "actors/core/session/keyed_rooms.hpp"
 #include "actors/core/session/request_check.hpp"
 #include "actors/core/session/requests.hpp"
+#include "schema/app_ids.hpp"
 #include "schema/avatar.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
@@ -134,14 +135,22 @@ void session::take(request&& x) {
   host_.trace_request(x);
   if (auto wrong = check(x); wrong != ec::none)
     return refuse(x.number, wrong.code, wrong.text);
-  if (auto code = node_.refusal_for(row_of(x.body).format); code != ec::none)
+  if (auto code = node_.refusal_for(format_of(x.body)); code != ec::none)
     return refuse(x.number, code);
-  if (enter_again(x))
+  if (enter_again(x) || (uses_app_ids(x.body) && !take_app_ids(x)))
     return;
   attempts_.watch(*who_, x);
   if (auto code = attempts_.admit(*who_, x.body, heard_at_); code != ec::none)
     return refuse(x.number, code);
+  if (who_->is_service() && !log_read(x.body))
+    return refuse(x.number, ec::overloaded);
   route(std::move(x));
+}
+
+/// Returns false if the request needs a line in the log of reads, and that takes none now.
+bool session::log_read(const wire::client_body& x) {
+  auto line = read_in(*who_, x);
+  return !line || node_.logged_reads.log(*line, heard_at_);
 }
 
 void session::welcome(uint64_t number) {
@@ -192,8 +201,10 @@ complaint session::check(const request& x) const {
 
 complaint session::check_reserved(const wire::client_body& x) const {
   auto& reserved = node_.reserved_names;
-  if (auto account = std::get_if<wire::register_account>(&x))
-    return reserved.has(*normalize_name(account->name)) ? ec::name_taken : ec::none;
+  if (auto account = std::get_if<wire::register_account>(&x)) {
+    auto name = *normalize_name(account->name);
+    return reserved.has(name) || is_derived_name(name) ? ec::name_taken : ec::none;
+  }
   auto profile = std::get_if<wire::set_profile>(&x);
   if (profile != nullptr && reserved.sounds_official(profile->shown.display_name)
       && !who_->is_service() && !reserved.has(who_->name))
@@ -207,6 +218,8 @@ bool session::allows(const request& x) const {
     return ticket_for(x.body) == who_->file;
   if (std::holds_alternative<wire::act_for>(x.body)) // Who gets pushes stays who they are.
     return who_->quiet && (who_->scopes & (scope::act | scope::rooms)) != 0;
+  if (std::holds_alternative<wire::resolve>(x.body))
+    return who_->is_service();
   if (who_->scopes == scope::all)
     return true;
   auto needed = row_of(x.body).scopes;
@@ -240,11 +253,18 @@ void session::bind_to_certificate(request& x) const {
   auto certificate = node_.certificate.load();
   auto bound = bound_challenge(asked.challenge, certificate ? *certificate : "");
   asked.challenge = bound;
-  x.bytes = wire::encode(wire::client_frame{x.number, asked});
+  replace_body(x, asked);
+}
+
+/// Other nodes get the bytes of a request, and its body points into them.
+void session::replace_body(request& x, const wire::client_body& body) {
+  x.bytes = wire::encode(wire::client_frame{x.number, body});
   x.body = std::move(wire::decode_client(x.bytes)->body);
 }
 
 void session::route(request&& x) {
+  if (!awaiting_.empty() && logs_in(x.body)) // What waits must not become another user's request.
+    return refuse(x.number, ec::retry);
   if (std::holds_alternative<wire::prove>(x.body))
     bind_to_certificate(x);
   if (logs_in(x.body) && !std::holds_alternative<wire::act_for>(x.body))
@@ -252,9 +272,12 @@ void session::route(request&& x) {
       origin{.session = who_->session, .address = std::string{attempts_.address()}});
   x.probing = node_.name_misses.is_probing(who_->user, heard_at_);
   auto to = route_.of(*who_, x.body);
-  if (auto room = std::get_if<wire::create_room>(&x.body))
-    if (host_.speaks_http() && is_keyed_room_nonce(room->nonce))
+  if (auto room = std::get_if<wire::create_room>(&x.body)) {
+    if (!room->key.empty())
+      to = room_of_key(*node_.id_secret.load(), room->key);
+    else if (host_.speaks_http() && is_keyed_room_nonce(room->nonce))
       to = keyed_room(who_->user, room->nonce);
+  }
   auto shard = std::visit([](auto id) { return shard_of(id); }, to);
   if (auto step = std::get_if<wire::grow>(&x.body))
     if (!unfinished_.note(who_, std::get<conversation_id>(to), *step, heard_at_))
@@ -315,7 +338,7 @@ bool session::log_in_now() {
 
 bool session::take(parcel& x) {
   auto only_writes = phase_ == phase::logged_in && !host_.speaks_http() && on_their_way_ == 0
-                     && !x.login && !x.ended && x.close == ec::none
+                     && !x.login && !x.ended && x.close == ec::none && x.id_secret.empty()
                      && host_.unread() <= limits::session_queue_bytes;
   if (only_writes)
     write(x);
@@ -329,6 +352,8 @@ void session::deliver(parcel& x) {
   if (phase_ == phase::closing)
     return;
   write(x);
+  if (!x.id_secret.empty())
+    learn_id_secret(x.id_secret);
   if (phase_ == phase::logging_in && credit_.empty()) {
     phase_ = phase::greeted; // Refused: may try again.
     leave_logins();
@@ -362,6 +387,8 @@ void session::write(parcel& x) {
         now = host_.now();
       node_.meters.took(stage::answer, now - *asked_at);
     }
+    if (is_answer && !awaiting_.empty())
+      stop_awaiting(item.request);
     if (is_answer && x.login)
       enter(std::move(x.login));
     if (is_answer && !trusted_as_.empty())
@@ -423,6 +450,7 @@ void session::refuse(uint64_t number, ec code, std::string_view text) {
 void session::refuse(const std::vector<uint64_t>& lost) {
   for (auto number : lost) {
     (void)credit_.give_back(number);
+    stop_awaiting(number);
     refuse(number, ec::retry);
   }
   if (phase_ == phase::logging_in && credit_.empty()) {

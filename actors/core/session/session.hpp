@@ -97,11 +97,22 @@ private:
   complaint check(const request& x) const;
   complaint check_reserved(const wire::client_body& x) const;
   bool allows(const request& x) const;
+  bool log_read(const wire::client_body& x);
   bool enter_again(const request& x);
+  static void replace_body(request& x, const wire::client_body& body);
   void bind_to_certificate(request& x) const;
   void route(request&& x);
   void post(const request_route::decider& to, request&& x);
   void send_out();
+
+  // An app's ids and keys (session_app_ids.cpp).
+  bool uses_app_ids(const wire::client_body& x) const;
+  bool take_app_ids(request& x);
+  void await_id_secret(request&& x);
+  void learn_id_secret(const std::string& secret);
+  void stop_awaiting(uint64_t number);
+  complaint name_by_jwt(request& x, std::string_view secret) const;
+  void answer_resolve(const request& x, std::string_view secret);
 
   // Output.
   void write(parcel& x);
@@ -136,6 +147,7 @@ private:
   std::vector<room_mail> to_rooms_; ///< Of this step.
   std::vector<inbox_mail> to_inboxes_;
   std::optional<inbox_mail> held_login_; ///< Until it is its turn.
+  std::vector<request> awaiting_;        ///< They need the id secret, and have taken credit.
   std::string trusted_as_;               ///< If it has just logged in for requests only.
   bool among_logins_ = false;            ///< Has a place among those that are on their way.
   size_t on_their_way_ = 0;              ///< Parcels to be delivered.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/session/logged_reads.hpp"
 #include "actors/core/session/name_misses.hpp"
 #include "actors/core/session/reserved_names.hpp"
 #include "actors/core/session/trusted_logins.hpp"
@@ -11,6 +12,7 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -47,8 +49,15 @@ struct session_commons {
   /// SHA-256 of the certificate that clients are shown; none: they speak plain text.
   std::atomic<std::shared_ptr<const std::string>> certificate;
 
+  /// See app_ids.hpp. There is none until a session has needed it.
+  std::atomic<std::shared_ptr<const std::string>> id_secret;
+
+  /// Returns the subject of a JSON Web Token, without checking the token. Null: none are taken.
+  std::function<std::string(std::string_view)> subject_of_jwt;
+
   core::trusted_logins trusted_logins;
   core::name_misses name_misses;
+  core::logged_reads logged_reads;
 
   /// What operators see.
   parley::meters meters;
@@ -57,6 +66,7 @@ struct session_commons {
   bool search = false;        ///< Messages can be searched.
   bool notices = false;       ///< There is a feed of members who were away.
   bool registrations = true;  ///< Else accounts come with their first JSON Web Token.
+  bool jwt_ids = false;       ///< The subjects of these are an app's ids, and no names.
   bool keep_addresses = true; ///< From which devices logged in.
   core::reserved_names reserved_names;
   core::user_rates user_rates; ///< How much each user may ask for.

@@ -118,18 +118,59 @@ void http_call::log_in(std::function<void()> then) {
            by_.self = let_in->user;
            device_ = let_in->device;
            links_ = {user_, *let_in};
-           auto other = asked_.field("parley-as");
-           if (!other)
-             return then();
-           try_to(wire::act_for{*other}, [this, then](const wire::server_body& y) {
-             auto acts = std::get_if<wire::session>(&y);
-             if (acts == nullptr)
-               return reply(y);
-             by_.self = acts->user;
-             links_ = {};
-             then();
-           });
+           names_.find_in(arguments_);
+           names_.add(asked_.field("parley-as").value_or(""));
+           resolve_names([this, then] { act_as_asked(then); });
          });
+}
+
+/// Replaces an app's ids and keys in the arguments. The session answers these requests itself.
+void http_call::resolve_names(const std::function<void()>& then) {
+  if (names_.size() > limits::app_names_per_request)
+    return refuse(ec::too_large, "a request has at most "
+                                   + std::to_string(limits::app_names_per_request)
+                                   + " ids and keys");
+  auto text = names_.next_unknown();
+  if (!text) {
+    if (names_.size() != 0)
+      names_.replace_in(arguments_);
+    return then();
+  }
+  try_to(wire::resolve{*text}, [this, text = *text, then](const wire::server_body& x) {
+    auto refused = std::get_if<wire::error>(&x);
+    if (refused != nullptr && refused->code == ec::forbidden)
+      return refuse(ec::forbidden, "only backends may write id: and key:");
+    if (refused != nullptr)
+      return refuse(*refused);
+    names_.learn(text, std::get<wire::resolved>(x));
+    resolve_names(then);
+  });
+}
+
+void http_call::act_as_asked(const std::function<void()>& then) {
+  auto other = asked_.field("parley-as");
+  if (!other)
+    return then();
+  auto name = names_.meaning_of(*other);
+  try_to(wire::act_for{name}, [this, then](const wire::server_body& x) {
+    auto acts = std::get_if<wire::session>(&x);
+    if (acts == nullptr)
+      return reply(x);
+    by_.self = acts->user;
+    links_ = {};
+    then();
+  });
+}
+
+nlohmann::json http_call::path_parameters() const {
+  auto result = to_.parameters;
+  names_.replace_in(result);
+  return result;
+}
+
+std::string http_call::marked_parameter(const std::string& name, std::string_view mark) const {
+  auto text = to_.parameters.value(name, "");
+  return text.starts_with(mark) ? text.substr(mark.size()) : "";
 }
 
 void http_call::handle() {
@@ -270,7 +311,7 @@ void http_call::refuse(unsigned status, const wire::error& why, const nlohmann::
   if (code == ec::retry)
     text = "outcome unknown: repeat with the same Idempotency-Key";
   nlohmann::ordered_json body{{"type", "urn:parley:error:" + std::string{name_of(code)}},
-                              {"title", text},
+                              {"title", names_.as_written(text)},
                               {"status", status},
                               {"code", name_of(code)},
                               {"retryable", why.retryable},

@@ -2,6 +2,7 @@
 
 #include "actors/core/web/api/file_links.hpp"
 #include "actors/core/web/api/routes.hpp"
+#include "actors/core/web/app_names.hpp"
 #include "actors/core/web/http_answer.hpp"
 #include "actors/core/web/http_reader.hpp"
 #include "actors/core/web/inner_client.hpp"
@@ -92,10 +93,11 @@ public:
     return rules_;
   }
 
-  /// What the path says, by name.
-  const nlohmann::json& path_parameters() const noexcept {
-    return to_.parameters;
-  }
+  /// What the path says, by name. An app's ids and keys are replaced, as in arguments().
+  nlohmann::json path_parameters() const;
+
+  /// Returns what a parameter of the path has behind `mark`; empty if it does not begin with it.
+  std::string marked_parameter(const std::string& name, std::string_view mark) const;
 
   /// What path, query and body say, by name.
   nlohmann::json& arguments() noexcept {
@@ -167,6 +169,8 @@ private:
   void read_arguments();
   void refuse(unsigned status, const wire::error& why, const nlohmann::json& more);
   void name_request();
+  void resolve_names(const std::function<void()>& then);
+  void act_as_asked(const std::function<void()>& then);
   void handle();
 
   http_request asked_;
@@ -179,6 +183,7 @@ private:
   device_id device_;
   std::string advice_;
   std::string user_; ///< Who logs in.
+  app_names names_;
   file_links links_;
   std::vector<std::pair<std::string_view, std::string>> fields_;
   std::optional<http_answer> answer_;

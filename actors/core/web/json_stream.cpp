@@ -135,6 +135,8 @@ void json_stream::end_login(wire::server_frame& answer) {
   answer.request = id;
   if (auto let_in = std::get_if<wire::session>(&answer.body)) {
     by_ = {let_in->user, quiet ? random_number() / 2 : static_cast<uint64_t>(let_in->time)};
+    if (user_.empty()) // A login with a JSON Web Token may leave it out.
+      user_ = let_in->name;
     links_ = {user_, *let_in};
   }
 }

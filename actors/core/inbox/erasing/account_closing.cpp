@@ -3,6 +3,7 @@
 #include "actors/core/base/farewell.hpp"
 #include "actors/core/base/page.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
+#include "actors/core/inbox/people/app_users.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
@@ -78,6 +79,9 @@ void account_closing::close(const std::function<void(effect)>& write) {
     all.push_back(known.id);
     known.label.clear(); // Of the events that follow.
   }
+  facts about;
+  if (auto id = app_id_of(account); !id.empty())
+    about.push_back({"id", std::string{id}});
   account.closed = state_.now.wall;
   account.password_hash.clear();
   account.subject.clear();
@@ -91,7 +95,7 @@ void account_closing::close(const std::function<void(effect)>& write) {
   auto rest = devices_.forget(all);
   for (auto& x : rest.rows)
     change.put(x.key, std::move(x.value));
-  io_.tell_webhooks(event_type::user_deleted, {});
+  io_.tell_webhooks(event_type::user_deleted, std::move(about));
   write(std::move(change));
   io_.commit({}, std::move(tell));
 }

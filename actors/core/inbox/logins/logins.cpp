@@ -1,5 +1,6 @@
 #include "actors/core/inbox/logins/logins.hpp"
 
+#include "actors/core/inbox/people/app_users.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
@@ -236,19 +237,18 @@ void logins::decide(const waiting_request& x, const wire::import_account& body) 
           && (!state_.is_open() || !state_.account->password_hash.empty()
               || state_.account->role != record::role::person)))
     return io_.refuse(x, ec::name_taken);
-  if (!state_.account) {
-    state_.account =
-      record::account{*normalize_name(body.name), record::role::person, {}, {}, state_.now.wall};
-    io_.tell_webhooks(event_type::user_registered, {{"by", "service"}});
-  }
+  if (auto wrong = create_for_service(state_, io_, body.name, body.id); wrong != ec::none)
+    return io_.refuse(x, wrong);
   std::string token;
-  auto added = devices_.add({}, false, token);
+  wire::login device;
+  device.temporary = body.temporary;
+  auto added = devices_.add(device, false, token);
   if (added == nullptr)
     return io_.refuse(x, ec::too_many_devices);
   io_.commit_for(x, state_.account_row(), [this, x, token, id = added->id] {
     if (auto known = state_.known_device(id))
       devices_.announce(*known);
-    io_.answer(x, wire::session{state_.id, id, token, state_.now.wall});
+    io_.answer(x, wire::session{state_.id, id, token, state_.now.wall, {}, state_.account->name});
   });
 }
 

@@ -27,8 +27,9 @@ void quiet_logins::answer(const waiting_request& x, origin who, std::string toke
                  [this, x, who = std::make_shared<const origin>(std::move(who)),
                   token = std::move(token), ticket_key = std::move(ticket_key)] {
                    state_.out->parcel_for(x.from->session).login = who;
-                   io_.answer(
-                     x, wire::session{who->user, who->device, token, state_.now.wall, ticket_key});
+                   auto name = token.empty() ? std::string_view{} : who->name;
+                   io_.answer(x, wire::session{who->user, who->device, token, state_.now.wall,
+                                               ticket_key, name});
                  });
 }
 
@@ -64,7 +65,9 @@ const record::api_key* quiet_logins::use_key(std::string_view token) {
 bool quiet_logins::let_in_by_key(const waiting_request& x, std::string_view token) {
   auto known = use_key(token);
   if (known != nullptr)
-    answer(x, {.device = device_of(state_.id, known->name), .scopes = known->scopes}, {}, {});
+    answer(
+      x, {.device = device_of(state_.id, known->name), .scopes = known->scopes, .key = known->name},
+      {}, {});
   return known != nullptr;
 }
 
@@ -92,7 +95,8 @@ void quiet_logins::decide(const waiting_request& x, const wire::act_for&) {
     return io_.refuse(x, ec::locked);
   auto may_all = (x.from->scopes & scope::act) != 0;
   auto may = may_all ? scope::all : static_cast<scopes>(x.from->scopes & scope::rooms);
-  answer(x, {.device = x.from->device, .scopes = may, .actor = x.from->name}, {}, {});
+  answer(x, {.device = x.from->device, .scopes = may, .actor = x.from->name, .key = x.from->key},
+         {}, {});
 }
 
 // -- for operators --------------------------------------------------------------------------

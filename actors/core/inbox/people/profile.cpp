@@ -1,5 +1,6 @@
 #include "actors/core/inbox/people/profile.hpp"
 
+#include "actors/core/inbox/people/app_users.hpp"
 #include "actors/core/mail/before_send.hpp"
 #include "schema/avatar.hpp"
 #include "schema/codec.hpp"
@@ -32,7 +33,8 @@ void profile::decide(const waiting_request& x, const wire::ask_profile&) {
                          wire::user_profile{state_.id,
                                             account.name,
                                             {account.profile.display_name, account.profile.avatar},
-                                            account.role == record::role::service});
+                                            account.role == record::role::service,
+                                            x.from->is_service() ? app_id_of(account) : ""});
 }
 
 void profile::decide(const waiting_request& x, const wire::get_avatar& body) {

@@ -148,6 +148,8 @@ void tell_contacts(room_state& room, room_log& log, const contact_changer& by, c
 }
 
 void forget_knock(room_state& room, room_log& log, user_id knocker) {
+  if (room.members.find(knocker) == nullptr)
+    return; // A service is no member, and never knocks.
   auto other = room.other_than(knocker);
   auto before = room.relation;
   if (!room.relation.forget_knock(contact_relation::side_of(knocker, other)))

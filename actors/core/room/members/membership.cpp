@@ -15,18 +15,25 @@ void count_return(record::member& x, time_us now) {
   ++x.returns;
 }
 
+void note_orphaned(room_state& room, room_log& log, seq_t owner_left) {
+  room.conversation->orphaned = owner_left;
+  log.put_conversation();
+}
+
 } // namespace
 
 void change_members(room_state& room, room_log& log, const waiting_request& x,
                     wire::event_kind kind, const people& who, bool pending) {
-  if (who.empty())
-    return log.answer(x, wire::change{room.id, room.head, pending});
   using event = wire::event_kind;
+  if (who.empty()) {
+    if (kind == event::created) // A managed room may begin without members.
+      log.store(*x.from, 0, wire::event{kind, {}});
+    return log.answer(x, wire::change{room.id, room.head, pending});
+  }
   auto now = room.now.trusted();
   auto enters = kind != event::left && kind != event::removed && kind != event::banned;
-  auto host = room.members.current(x.from->user);
-  auto vouched =
-    kind == event::created || (kind == event::added && host->role() != wire::room_role::member);
+  auto vouched = kind == event::created
+                 || (kind == event::added && room.has_rank_for(*x.from, permission::approve));
   auto seq = log.store(*x.from, 0, wire::event{kind, names_of(who)}).seq;
   outbox_added news{
     {room.id, seq, room.conversation->kind, {}}, x.from->session, x.what.number, pending};
@@ -44,6 +51,8 @@ void change_members(room_state& room, room_log& log, const waiting_request& x,
       begin_stay(member, seq);
     } else {
       member.left = seq;
+      if (member.owner)
+        note_orphaned(room, log, seq);
       log.building().removed.push_back(user);
     }
     member.since = now;
@@ -61,11 +70,27 @@ void change_members(room_state& room, room_log& log, const waiting_request& x,
 
 void let_go(room_state& room, room_log& log, const waiting_request& x) {
   auto& who = *x.from;
-  if (room.members.current(who.user)->owner) {
-    room.conversation->orphaned = room.head + 1;
-    log.put_conversation();
-  }
   change_members(room, log, x, wire::event_kind::left, {{who.user, who.name}});
+}
+
+void make_managed(room_state& room, room_log& log, const waiting_request& x) {
+  auto& now = *room.conversation;
+  now.managed = true;
+  now.offered_to.clear();
+  now.offered_until = 0;
+  auto& all = room.members.members();
+  auto owner = std::ranges::find_if(all, [](const auto& y) { return y.second.owner; });
+  if (owner == all.end())
+    return change_conversation(room, log, x, {wire::event_kind::managed, {}});
+  log.put_conversation();
+  log.store(*x.from, 0, wire::event{wire::event_kind::managed, {}});
+  if (owner->first == x.from->user)
+    return let_go(room, log, x);
+  room.members.appoint(owner->first, wire::room_role::admin, log.rows());
+  change_conversation(room, log, x,
+                      {.kind = wire::event_kind::appointed,
+                       .members{owner->second.name},
+                       .role = wire::room_role::admin});
 }
 
 void invite_people(room_state& room, room_log& log, const origin& from, const people& who) {

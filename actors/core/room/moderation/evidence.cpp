@@ -43,14 +43,15 @@ void gather_evidence(const room_state& room, const row_reader& read, user_id rep
   for (auto seq : ends)
     changes.push_back({keys::revised(room.id, seq, seq)});
   read(std::move(changes), [&room, read, reporter, seqs, ends, then](const rows& changed) {
+    const origin who{.user = reporter};
     auto wanted = seqs;
     for (auto& found : changed.results)
       for (auto& row : found)
-        if (auto now = room.revised_for(reporter, row))
+        if (auto now = room.revised_for(who, row))
           wanted.insert(wanted.end(), now->edits.rbegin(), now->edits.rend());
     for (seq_t back = 1; back <= limits::evidence_context; ++back)
       for (auto seq : ends)
-        if (seq > back && room.sees(reporter, seq - back))
+        if (seq > back && room.sees(who, seq - back))
           wanted.push_back(seq - back);
     if (wanted.empty())
       return then({});

@@ -44,8 +44,7 @@ void moderation_log::add_in_private(const origin& by, const wire::event& what) {
 void moderation_log::decide(const waiting_request& x, const wire::read_room_log& body) {
   auto code = room_.allows(*x.from, permission::see_asking);
   if (code == ec::dissolved)
-    code = may(room_.members.find(x.from->user)->role(), permission::see_asking) ? ec::none
-                                                                                 : ec::forbidden;
+    code = room_.has_rank_for(*x.from, permission::see_asking) ? ec::none : ec::forbidden;
   if (code != ec::none)
     return log_.refuse(x, code);
   auto before = body.before == 0 ? UINT64_MAX : body.before;

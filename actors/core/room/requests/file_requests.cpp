@@ -38,7 +38,7 @@ void file_requests::decide(const waiting_request& x, const wire::keep_file& body
 /// `then` gets the file of a message that the user sees, and the shard whose nodes have it.
 void file_requests::find_file(const waiting_request& x, seq_t seq,
                               std::function<void(const wire::file&, shard_id)> then) {
-  if (seq == 0 || seq > room_.committed_head || !room_.sees(x.from->user, seq))
+  if (seq == 0 || seq > room_.committed_head || !room_.sees(*x.from, seq))
     return log_.refuse(x, ec::unknown_file);
   reads_.load_for(
     x, {{keys::messages(room_.id, seq, seq)}, {keys::hidden(room_.id, x.from->user, seq, seq)}},

@@ -111,7 +111,7 @@ bool grow_requests::may_go_on(const waiting_request& x, const wire::grow& body) 
 /// Null if the request was refused.
 grow_requests::growing* grow_requests::begin(const waiting_request& x, const wire::grow& body) {
   auto reply_to = body.content.extra ? body.content.extra->reply_to : 0;
-  if (reply_to != 0 && !room_.sees(x.from->user, reply_to))
+  if (reply_to != 0 && !room_.may_refer_to(*x.from, reply_to))
     results_.refuse(x, body.counter, digest_of_piece, ec::unknown_message);
   else if (all_.size() >= limits::growing_per_room)
     log_.postpone(x, time{limits::growing_beat}.count(), "too many messages grow here");
@@ -135,7 +135,7 @@ void grow_requests::interrupt(const waiting_request& x, const wire::grow& body) 
       && (known == nullptr || (known->ends_at != never && known->ends_at > room_.now.steady)))
     return; // Its end or a piece stood before it in the backlog.
   wire::content_extra extra{.interrupted = true};
-  if (known != nullptr && room_.sees(x.from->user, known->reply_to))
+  if (known != nullptr && room_.may_refer_to(*x.from, known->reply_to))
     extra.reply_to = known->reply_to;
   wire::content what{{}, {}, std::make_shared<const wire::content_extra>(std::move(extra))};
   if (known == nullptr) {

@@ -16,7 +16,7 @@ namespace {
 
 /// Format 9 tells in the timeline who asked, and who was refused, banned or muted. That is for
 /// admins and for the user concerned; the sender of `asked` is who asked.
-void hide_if_private(frame& record, const record::member& reader) {
+void hide_if_private(frame& record, const origin& reader) {
   auto stored = wire::decode_server(record);
   auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
   auto event = message != nullptr ? std::get_if<wire::event>(&message->body) : nullptr;
@@ -37,8 +37,9 @@ history_requests::history_requests(room_state& room, room_log& log, lookups& rea
 }
 
 void history_requests::decide(const waiting_request& x, const wire::read_history& body) {
-  find_since(x, {body.from, body.to == 0 ? UINT64_MAX : body.to, body.limit, body.back}, body.since,
-             body.until);
+  find_since(x,
+             {body.from, body.to == 0 ? UINT64_MAX : body.to, body.limit, body.back, body.shared},
+             body.since, body.until);
 }
 
 void history_requests::find_since(const waiting_request& x, excerpt what, time_us since,
@@ -72,11 +73,11 @@ row_reader history_requests::reader_for(const waiting_request& x) {
 void history_requests::show_excerpt(const waiting_request& x, excerpt what) {
   if (room_.is_hidden_from(x)) // The room was deleted meanwhile.
     return log_.refuse(x, ec::unknown_conversation);
-  auto& member = *room_.members.find(x.from->user);
-  auto last = visible_end(member, room_.committed_head);
+  auto seen = room_.view_of(*x.from, what.shared);
+  auto last = visible_end(seen, room_.committed_head);
   what.to = std::min(what.to, last);
-  what.from = std::max({what.from, visible_begin(member), room_.first()});
-  auto stay = what.back ? stay_at_or_before(member, what.to) : stay_at_or_after(member, what.from);
+  what.from = std::max({what.from, visible_begin(seen), room_.first()});
+  auto stay = what.back ? stay_at_or_before(seen, what.to) : stay_at_or_after(seen, what.from);
   auto from = stay ? std::max(what.from, stay->first) : 1;
   auto to = stay && stay->last != 0 ? std::min(what.to, stay->last) : what.to;
   if (!stay || from > to)
@@ -132,7 +133,7 @@ void history_requests::show_page(const waiting_request& x, excerpt what, const r
   std::map<seq_t, record::revised> changed;
   std::vector<query> edits;
   for (auto& y : revised) {
-    auto now = room_.revised_for(x.from->user, y);
+    auto now = room_.revised_for(*x.from, y);
     if (!now || page.empty() || comes_first(page.back(), y))
       continue;
     if (edits.size() == limits::edited_per_page && !now->edits.empty()) {
@@ -155,16 +156,15 @@ void history_requests::show_page(const waiting_request& x, excerpt what, const r
     for (auto& y : edited.results)
       for (auto& z : y)
         last_edits[seq_of(z)] = z.value;
-    auto reader = room_.members.find(x.from->user);
-    if (reader == nullptr)
+    if (room_.is_hidden_from(x))
       return log_.refuse(x, ec::unknown_conversation);
-    wire::history_page result{
-      room_.id, visible_end(*reader, room_.committed_head), {}, false, room_.conversation->first};
-    auto has_secrets = !room_.is_direct() && !may(reader->role(), permission::see_asking);
+    auto last = visible_end(room_.view_of(*x.from), room_.committed_head);
+    wire::history_page result{room_.id, last, {}, false, room_.conversation->first};
+    auto has_secrets = !room_.is_direct() && !room_.has_rank_for(*x.from, permission::see_asking);
     size_t bytes = 0;
     for (auto& y : page) {
       if (has_secrets)
-        hide_if_private(y.value, *reader);
+        hide_if_private(y.value, *x.from);
       if (auto at = changed.find(seq_of(y)); at != changed.end()) {
         auto& now = at->second;
         y.value = present(y.value, now, now.edits.empty() ? frame{} : last_edits[now.edits.back()]);
@@ -185,7 +185,7 @@ void history_requests::show_page(const waiting_request& x, excerpt what, const r
 }
 
 void history_requests::decide(const waiting_request& x, const wire::read_versions& body) {
-  if (body.seq > room_.committed_head || !room_.sees(x.from->user, body.seq))
+  if (body.seq > room_.committed_head || !room_.sees(*x.from, body.seq))
     return log_.refuse(x, ec::unknown_message);
   reads_.load_for(
     x,
@@ -198,7 +198,7 @@ void history_requests::show_versions(const waiting_request& x, seq_t seq, const 
     return log_.refuse(x, ec::unknown_message);
   std::vector<query> edits;
   for (auto& y : found.results[1])
-    if (auto now = room_.revised_for(x.from->user, y))
+    if (auto now = room_.revised_for(*x.from, y))
       for (auto edit : now->edits)
         edits.push_back({keys::messages(room_.id, edit, edit)});
   auto answer = [this, x, seq, original = found.results[0][0].value](const rows& edited) {

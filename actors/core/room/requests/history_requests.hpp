@@ -23,6 +23,7 @@ private:
     seq_t to = 0;
     uint32_t limit = 0;
     bool back = false; ///< Begins at `to`.
+    bool shared = false;
   };
 
   row_reader reader_for(const waiting_request& x);

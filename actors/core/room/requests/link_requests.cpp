@@ -23,8 +23,16 @@ bool link_requests::know_links() {
 }
 
 bool link_requests::holds(const record::link& x) const {
-  return x.uses != 0 && room_.now.trusted() < x.until && room_.members.current(x.by)
+  if (x.uses == 0 || room_.now.trusted() >= x.until)
+    return false;
+  if (!x.backend.empty())
+    return !room_.conversation->dissolved;
+  return room_.members.current(x.by)
          && room_.allows({.user = x.by}, permission::invite) == ec::none;
+}
+
+std::string_view link_requests::maker_of(const record::link& x) const {
+  return x.backend.empty() ? room_.members.find(x.by)->name : x.backend;
 }
 
 void link_requests::write() {
@@ -51,9 +59,9 @@ void link_requests::decide(const waiting_request& x, const wire::enter& body) {
   if (link == links_->all.end())
     return log_.refuse(x, ec::unknown_conversation);
   if (body.look)
-    return log_.answer(x, wire::invitation{room_.id, room_.conversation->title,
-                                           room_.members.find(link->by)->name, link->until,
-                                           static_cast<uint32_t>(room_.members.size())});
+    return log_.answer(x,
+                       wire::invitation{room_.id, room_.conversation->title, maker_of(*link),
+                                        link->until, static_cast<uint32_t>(room_.members.size())});
   if (members_.keeps_out(x))
     return;
   auto before = room_.members.find(user);
@@ -73,7 +81,7 @@ bool link_requests::ready(const waiting_request&, const wire::change_links&) {
 
 void link_requests::decide(const waiting_request& x, const wire::change_links& body) {
   auto& from = *x.from;
-  if (room_.is_direct() || !room_.members.current(from.user))
+  if (room_.is_direct() || (!room_.members.current(from.user) && !room_.is_managed_by(from)))
     return log_.refuse(x, room_.is_direct() ? ec::forbidden : ec::not_member);
   if (body.what == wire::link_change::revoke)
     revoke(from, body.id);
@@ -84,8 +92,8 @@ void link_requests::decide(const waiting_request& x, const wire::change_links& b
   auto made = body.code.empty() ? std::string{} : hash_token(body.code);
   for (auto& y : links_->all)
     if (holds(y) && may_see(from, y))
-      result.all.push_back({token_name(y.hash), room_.members.find(y.by)->name, y.created, y.until,
-                            y.uses, y.hash == made ? body.code : std::string_view{}});
+      result.all.push_back({token_name(y.hash), maker_of(y), y.created, y.until, y.uses,
+                            y.hash == made ? body.code : std::string_view{}});
   log_.answer(x, std::move(result));
 }
 
@@ -108,7 +116,8 @@ ec link_requests::make(const origin& from, const wire::change_links& what) {
     life = limits::link_for;
   auto now = room_.now.trusted();
   all.push_back({std::move(hash), from.user, now, now + life.count(),
-                 what.uses == 0 ? limits::link_uses : what.uses});
+                 what.uses == 0 ? limits::link_uses : what.uses,
+                 room_.is_managed_by(from) ? from.name : ""});
   write();
   trail_.add(from, {.kind = wire::event_kind::link_made, .members{}, .until = all.back().until});
   return ec::none;
@@ -120,7 +129,7 @@ void link_requests::revoke(const origin& from, uint64_t id) {
   });
   if (link == links_->all.end())
     return;
-  trail_.add(from, {wire::event_kind::link_revoked, {room_.members.find(link->by)->name}});
+  trail_.add(from, {wire::event_kind::link_revoked, {maker_of(*link)}});
   links_->all.erase(link);
   write();
 }

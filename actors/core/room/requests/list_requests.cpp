@@ -13,9 +13,20 @@ list_requests::list_requests(room_state& room, room_log& log, lookups& reads)
   // nop
 }
 
+void list_requests::decide(const waiting_request& x, const wire::get_room&) {
+  if (room_.is_direct())
+    return log_.refuse(x, ec::forbidden, "this is a direct chat");
+  if (!room_.participant(x.from->user) && !room_.is_managed_by(*x.from))
+    return log_.refuse(x, ec::not_member);
+  auto& now = *room_.conversation;
+  log_.answer(x, wire::room{room_.id, now.title, now.created, now.access, room_.is_live(),
+                            now.dissolved, now.managed, now.history(),
+                            x.from->is_service() ? now.key : std::string_view{}});
+}
+
 void list_requests::decide(const waiting_request& x, const wire::list_members& body) {
   auto asker = x.from->user;
-  if (!room_.participant(asker))
+  if (!room_.participant(asker) && !room_.is_managed_by(*x.from))
     return log_.refuse(x, ec::not_member);
   auto newest = body.which == wire::member_list::newest;
   if (body.which != wire::member_list::members && !newest)
@@ -33,12 +44,14 @@ void list_requests::decide(const waiting_request& x, const wire::list_members& b
                           offered_to(now, room_.now.trusted()),
                           now.inviters,
                           now.slow,
-                          now.newcomers};
+                          now.newcomers,
+                          now.history(),
+                          now.managed};
   auto limit = rows_of_page(body.limit);
   auto users = newest ? newest_after(body.after, limit + 1) : by_id_after(body.after, limit + 1);
   page.more = users.size() > limit;
   users.resize(std::min(users.size(), limit));
-  auto is_admin = may(room_.members.find(asker)->role(), permission::see_asking);
+  auto is_admin = room_.has_rank_for(*x.from, permission::see_asking);
   for (auto user : users) {
     auto& member = *room_.members.find(user);
     auto reach = total <= limits::readers_members ? room_.reach_of(user, asker) : record::reach{};
@@ -107,7 +120,7 @@ void list_requests::decide(const waiting_request& x, const wire::list_readers& b
     return log_.refuse(x, ec::not_member);
   if (room_.members.size() > limits::readers_members)
     return log_.refuse(x, ec::too_many_members);
-  if (body.seq > room_.committed_head || !room_.sees(x.from->user, body.seq))
+  if (body.seq > room_.committed_head || !room_.is_for(x.from->user, body.seq))
     return log_.refuse(x, ec::unknown_message);
   reads_.load_for(x, {{keys::messages(room_.id, body.seq, body.seq)}},
                   [this, x, body](const rows& found) { show_readers(x, body, found); });
@@ -123,7 +136,7 @@ void list_requests::show_readers(const waiting_request& x, const wire::list_read
   auto limit = rows_of_page(body.limit);
   wire::readers_page page{room_.id, body.seq};
   for (auto& [user, member] : room_.members.members()) {
-    auto sees = room_.is_direct() || (member.left == 0 && room_.sees(user, body.seq));
+    auto sees = room_.is_direct() || (member.left == 0 && room_.is_for(user, body.seq));
     if (!sees || user == sender || (member.discreet && !room_.is_direct()))
       continue;
     auto reach = room_.reach_of(user, x.from->user);

@@ -11,6 +11,7 @@ class list_requests {
 public:
   list_requests(room_state& room, room_log& log, lookups& reads);
 
+  void decide(const waiting_request& x, const wire::get_room& body);
   void decide(const waiting_request& x, const wire::list_members& body);
   void decide(const waiting_request& x, const wire::list_readers& body);
 

@@ -27,14 +27,23 @@ bool member_requests::ready(const waiting_request& x, const wire::create_room& b
 
 void member_requests::decide(const waiting_request& x, const wire::create_room& body) {
   auto digest = digest_of(body);
-  if (room_.conversation) { // The nonce names the room: this is a repeat.
-    if (x.from->quiet && room_.conversation->request != digest)
+  if (room_.conversation) { // The nonce or the key names the room: this is a repeat.
+    if (!body.key.empty() && room_.is_vacant())
+      return log_.refuse(x, ec::dissolved);
+    if (body.key.empty() && x.from->quiet && room_.conversation->request != digest)
       return log_.refuse(x, ec::conflict);
     return log_.answer(x, wire::change{room_.id, 1, false, false, true});
   }
-  if (checks_.of(x.from->user).full)
+  auto is_backend = room_.rules.backends && x.from->is_backend_with(scope::rooms);
+  auto is_asked_for = body.managed || !body.key.empty();
+  auto managed = is_asked_for || checks_.of(x.from->user).full;
+  if (is_asked_for && !is_backend)
+    return log_.refuse(x, ec::forbidden, only_backends_manage);
+  if (managed && !is_backend)
     return log_.refuse(x, ec::too_many_conversations);
-  guests who{{{x.from->user, x.from->name}}, {}};
+  guests who;
+  if (!managed)
+    who.added.emplace_back(x.from->user, x.from->name);
   if (!sort_guests(x, body.members, who))
     return;
   auto kind = body.live ? wire::conversation_kind::live : wire::conversation_kind::room;
@@ -43,6 +52,12 @@ void member_requests::decide(const waiting_request& x, const wire::create_room& 
                          room_.now.wall, body.entrance()};
   room_.conversation->creator = x.from->name;
   room_.conversation->noted = !room_.rules.upgrading;
+  room_.conversation->managed = managed;
+  room_.conversation->key = body.key;
+  if (is_asked_for)
+    room_.conversation->inviters = wire::room_role::owner;
+  if (body.history != wire::history_access::joined)
+    room_.conversation->shared_from = 1;
   give_title(*room_.conversation, x.from->user, room_.now.wall);
   if (x.from->quiet)
     room_.conversation->request = digest;
@@ -197,7 +212,7 @@ void member_requests::decide(const waiting_request& x, const wire::kick& body) {
   for (auto& [user, name] : who)
     if (user == x.from->user)
       return log_.refuse(x, ec::forbidden, "to go, leave the room");
-    else if (!room_.members.outranks(x.from->user, user))
+    else if (!room_.outranks(*x.from, user))
       return log_.refuse(x, ec::forbidden, name);
   if (!who.empty())
     trail_.add(*x.from, {wire::event_kind::removed, names_of(who)});
@@ -209,8 +224,11 @@ void member_requests::decide(const waiting_request& x, const wire::leave&) {
   auto user = x.from->user;
   if (room_.is_direct())
     return log_.refuse(x, ec::forbidden);
-  if (room_.members.current(user))
-    return let_go(room_, log_, x);
+  if (auto member = room_.members.current(user)) {
+    auto hands_over =
+      member->owner && room_.is_managed_by(*x.from) && !room_.conversation->dissolved;
+    return hands_over ? make_managed(room_, log_, x) : let_go(room_, log_, x);
+  }
   if (room_.members.list_of(user, room_.now.trusted()) == wire::member_list::invited)
     end_invitations(room_, log_, {user});
   auto before = room_.members.find(user);

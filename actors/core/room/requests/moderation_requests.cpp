@@ -79,7 +79,7 @@ void moderation_requests::decide(const waiting_request& x, const wire::change_me
       for (auto& [user, name] : who)
         if (!room_.members.current(user))
           return log_.refuse(x, ec::not_member, name);
-        else if (!room_.members.outranks(x.from->user, user))
+        else if (!room_.outranks(*x.from, user))
           return log_.refuse(x, ec::forbidden, name);
       return change_each(x, body, who);
   }
@@ -137,7 +137,7 @@ void moderation_requests::ban(const waiting_request& x, const people& who, const
   auto& outsiders = room_.members.outsiders();
   people fresh;
   for (auto& [user, name] : who) {
-    auto may = !room_.members.current(user) || room_.members.outranks(x.from->user, user);
+    auto may = !room_.members.current(user) || room_.outranks(*x.from, user);
     if (user == x.from->user || !may)
       return log_.refuse(x, ec::forbidden, name);
     auto at = outsiders.find(user);

@@ -35,7 +35,7 @@ bool report_requests::ready(const waiting_request& x, const wire::report& body) 
     return false;
   if (!evidence_) {
     auto read = [this](auto what, auto then) { reads_.load(std::move(what), std::move(then)); };
-    auto seen = std::ranges::all_of(body.seqs, [&](seq_t seq) { return room_.sees(from, seq); });
+    auto seen = std::ranges::all_of(body.seqs, [&](seq_t seq) { return room_.sees(*x.from, seq); });
     if (!seen)
       return true;
     if (std::ranges::any_of(body.seqs, [this](seq_t seq) { return seq > room_.committed_head; }))

@@ -238,7 +238,7 @@ void revision_requests::revise(const waiting_request& x, const wire::revise& bod
   if (auto code = room_.verdict_on(x); code != ec::none)
     return refuse(code);
   auto at = subjects_.find(body.what.target);
-  if (at == subjects_.end() || !room_.sees(from.user, at->first)
+  if (at == subjects_.end() || !room_.may_refer_to(from, at->first)
       || !at->second.takes(body.what.kind))
     return refuse(ec::unknown_message);
   if (!takes_back && !pace_.lets_write(x))
@@ -248,7 +248,8 @@ void revision_requests::revise(const waiting_request& x, const wire::revise& bod
   if (auto code = takes_back ? may_recall(from, of) : ec::none;
       code != ec::none || (takes_back && !rows))
     return refuse(code != ec::none ? code : ec::retry);
-  if (auto other = room_.other_than(from.user); room_.relation.blocked() && other != from.user)
+  if (auto other = room_.other_than(from.user);
+      room_.relation.blocked() && other != from.user && room_.members.find(from.user) != nullptr)
     follow_block(room_, log_, other, {from.user, from.name}); // If it is of format 9.
   if (takes_back) {
     log_.flush();
@@ -259,7 +260,8 @@ void revision_requests::revise(const waiting_request& x, const wire::revise& bod
   } else {
     write(what.target, of);
   }
-  results_.store(x, body.counter, digest, std::move(what), room_.members.current(from.user));
+  results_.store(x, body.counter, digest, std::move(what),
+                 room_.members.current(from.user) != nullptr || from.is_service());
   if (takes_back)
     log_.flush(); // What is redacted weighs enough for an append.
 }
@@ -294,7 +296,7 @@ ec revision_requests::edit(const origin& from, wire::revision& what, subject& of
   if (of.now.edits.size() >= limits::edits_per_message)
     return ec::too_many;
   auto extra = what.content.extra.get();
-  if (extra != nullptr && extra->reply_to != 0 && !room_.sees(from.user, extra->reply_to))
+  if (extra != nullptr && extra->reply_to != 0 && !room_.may_refer_to(from, extra->reply_to))
     return ec::unknown_message;
   if (auto code = checks_.may_name(from.user, what.content); code != ec::none)
     return code;
@@ -309,8 +311,8 @@ ec revision_requests::may_recall(const origin& from, const subject& of) const {
   constexpr std::chrono::microseconds within = limits::recall_within;
   if (of.by == from.user)
     return room_.now.trusted() > of.time + within.count() ? ec::too_late : ec::none;
-  auto may = room_.allows(from, permission::recall_others) == ec::none
-             && room_.members.outranks(from.user, of.by);
+  auto may =
+    room_.allows(from, permission::recall_others) == ec::none && room_.outranks(from, of.by);
   return may ? ec::none : ec::forbidden;
 }
 
@@ -441,7 +443,7 @@ ec revision_requests::react(const origin& from, wire::revision& what, subject& o
 
 void revision_requests::decide(const waiting_request& x, const wire::hide& body) {
   for (auto seq : body.seqs)
-    if (!room_.sees(x.from->user, seq))
+    if (!room_.sees(*x.from, seq))
       return log_.refuse(x, ec::unknown_message);
   for (auto seq : body.seqs)
     log_.rows().put(keys::hidden(room_.id, x.from->user, seq), record::encode(record::counter{1}));

@@ -73,7 +73,7 @@ void search_requests::decide(const waiting_request& x, const wire::search& body)
 /// Looks up what the lists did not tell, as far as more is wanted.
 void search_requests::make_sure(const waiting_request& x, const search_query& wanted,
                                 common_postings what, size_t limit) {
-  auto hidden = [this, &x](seq_t seq) { return !room_.sees(x.from->user, seq); };
+  auto hidden = [this, &x](seq_t seq) { return !room_.sees(*x.from, seq); };
   std::erase_if(what.found, hidden);
   std::erase_if(what.likely, hidden);
   if (what.likely.empty() || what.found.size() >= limit) {
@@ -125,7 +125,7 @@ void search_requests::look_at(const waiting_request& x, const search_query& want
         continue;
       auto& one = seen.emplace_back(candidate{found.results[i].front().value, {}});
       for (auto& row : found.results[i + 1])
-        if (auto now = room_.revised_for(x.from->user, row))
+        if (auto now = room_.revised_for(*x.from, row))
           one.now = *std::move(now);
       auto edit = one.now.edits.empty() ? 0 : one.now.edits.back();
       edits.push_back({keys::messages(room_.id, edit, edit)}); // Of 0 there is none.

@@ -49,7 +49,7 @@ void send_requests::decide(const waiting_request& x, const wire::send& body, boo
   if (auto code = room_.verdict_on(x); code != ec::none)
     return refuse(code);
   auto extra = body.content.extra.get();
-  if (extra != nullptr && extra->reply_to != 0 && !room_.sees(x.from->user, extra->reply_to))
+  if (extra != nullptr && extra->reply_to != 0 && !room_.may_refer_to(*x.from, extra->reply_to))
     return refuse(ec::unknown_message);
   if (extra != nullptr && !room_.is_live())
     if (auto code = checks_.may_name(x.from->user, body.content); code != ec::none)

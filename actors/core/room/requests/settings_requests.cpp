@@ -10,6 +10,8 @@ namespace parley::core {
 
 namespace {
 
+constexpr std::string_view has_no_owner = "a managed room has no owner";
+
 permission permission_for(const wire::change_room& x) {
   switch (x.what) {
     case wire::room_change::title:
@@ -22,7 +24,10 @@ permission permission_for(const wire::change_room& x) {
       return permission::quiet;
     case wire::room_change::transfer:
     case wire::room_change::claim:
+    case wire::room_change::managed:
       return permission::transfer;
+    case wire::room_change::history:
+      return permission::share;
     case wire::room_change::dissolve:
       return permission::dissolve;
     case wire::room_change::keep:
@@ -86,6 +91,10 @@ void settings_requests::decide(const waiting_request& x, const wire::change_room
       now.newcomers = body.seconds;
       return changed(
         {.kind = wire::event_kind::newcomers_changed, .members{}, .seconds = body.seconds});
+    case wire::room_change::history:
+      return share(x, body.history);
+    case wire::room_change::managed:
+      return manage(x);
     case wire::room_change::claim:
       break;
   }
@@ -110,11 +119,40 @@ void settings_requests::rename(const waiting_request& x, std::string_view title)
   log_.put_outbox(std::move(news));
 }
 
+void settings_requests::share(const waiting_request& x, wire::history_access how) {
+  using enum wire::event_kind;
+  auto& from = room_.conversation->shared_from;
+  auto change = [&](seq_t first, wire::event_kind kind) {
+    if (std::exchange(from, first) == first)
+      return log_.answer(x, wire::change{room_.id, room_.head, false});
+    change_conversation(room_, log_, x, {kind, {}});
+  };
+  if (how == wire::history_access::joined)
+    change(0, history_closed);
+  else if (how == wire::history_access::shared)
+    change(from != 0 ? from : room_.head + 1, history_shared);
+  else if (x.from->is_backend_with(scope::read))
+    change(1, past_shared);
+  else
+    log_.refuse(x, ec::forbidden, "only an API key with the scope 'read' shares the past");
+}
+
 // -- the owner ------------------------------------------------------------------------------
+
+void settings_requests::manage(const waiting_request& x) {
+  if (!room_.is_managed_by(*x.from))
+    log_.refuse(x, ec::forbidden, only_backends_manage);
+  else if (room_.conversation->managed)
+    log_.answer(x, wire::change{room_.id, room_.head, false});
+  else
+    make_managed(room_, log_, x);
+}
 
 /// Nothing changes until the member claims the room.
 void settings_requests::offer(const waiting_request& x, std::string_view to) {
   constexpr std::chrono::microseconds holds = limits::offer_for;
+  if (room_.conversation->managed)
+    return log_.refuse(x, ec::forbidden, has_no_owner);
   auto name = normalize_name(to);
   auto heir = room_.members.current(name ? user_of(*name) : user_id{});
   if (heir == nullptr)
@@ -138,6 +176,8 @@ void settings_requests::claim(const waiting_request& x) {
     return log_.refuse(x, room_.is_direct() ? ec::forbidden : ec::not_member);
   if (now.dissolved)
     return log_.refuse(x, ec::dissolved);
+  if (now.managed)
+    return log_.refuse(x, ec::forbidden, has_no_owner);
   if (member->owner)
     return log_.answer(x, wire::change{room_.id, room_.head, false});
   if (offered_to(now, room_.now.trusted()) != x.from->name && !inherits(*member))

@@ -17,6 +17,8 @@ public:
 
 private:
   void rename(const waiting_request& x, std::string_view title);
+  void share(const waiting_request& x, wire::history_access how);
+  void manage(const waiting_request& x);
   void offer(const waiting_request& x, std::string_view to);
   void claim(const waiting_request& x);
   bool inherits(const record::member& who) const;

@@ -110,7 +110,7 @@ void change_profile_from(http_call& x, const json& now) {
 
 void change_each(http_call& x) {
   auto changeable = fields_in(x.way().body);
-  auto& in_path = x.path_parameters();
+  auto in_path = x.path_parameters();
   for (auto& [name, value] : x.arguments().items())
     if (!in_path.contains(name) && std::ranges::count(changeable, name, &route_field::name) == 0)
       return refuse_unknown(x, name);

@@ -271,9 +271,11 @@ void download_file(http_call& x) {
 }
 
 void download_avatar(http_call& x) {
-  auto name = *normalize_name(x.arguments()["name"].get<std::string>().substr(1));
-  log_in_for(x, avatar_place(user_of(name)), [&x, name] {
-    expect<wire::user_profile>(x, wire::ask_profile{name},
+  auto name = [&x] { // What id:ID means is known after the login.
+    return normalize_name(x.arguments()["name"].get<std::string>().substr(1)).value_or("?");
+  };
+  log_in_for(x, avatar_place(user_of(name())), [&x, name] {
+    expect<wire::user_profile>(x, wire::ask_profile{name()},
                                [&x](const wire::user_profile& found) { show_avatar(x, found); });
   });
 }

@@ -1,5 +1,6 @@
 #include "actors/core/web/api/routes.hpp"
 #include "actors/core/web/url.hpp"
+#include "schema/app_ids.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
@@ -15,8 +16,9 @@ namespace {
 /// Returns what the parameter must be if `part` cannot stand for it, and an empty text otherwise.
 std::string_view misfit(std::string_view parameter, std::string_view part) {
   auto unless = [](bool fits, std::string_view right) { return fits ? "" : right; };
-  auto is_user = part.starts_with('@') && normalize_name(part.substr(1));
-  auto is_id = parse_hex<conversation_id>(part).has_value();
+  auto is_user =
+    part.starts_with(app_id_mark) || (part.starts_with('@') && normalize_name(part.substr(1)));
+  auto is_id = part.starts_with(room_key_mark) || parse_hex<conversation_id>(part).has_value();
   if (parameter == "name" || parameter == "member")
     return unless(is_user, "@ and a name of a-z 0-9 . _ -, as in @bob");
   if (parameter == "conversation")

@@ -70,6 +70,7 @@ void read_messages(http_call& x) {
   asked["back"] = !forward;
   if (!asked.contains("limit"))
     asked["limit"] = 50;
+  asked.emplace("shared", true);
   x.ask("history", asked, [&x, forward, nothing = before == 1](const wire::server_body& said) {
     auto page = wire::to_json(said).value;
     auto& messages = page["messages"];

@@ -64,7 +64,7 @@ constexpr auto frame_of_document = R"json({
       "IdempotencyKey": {"name": "Idempotency-Key", "in": "header", "schema": {"type": "string"},
         "description": "Names the request. A repeat changes nothing, and gets the first answer."},
       "ParleyAs": {"name": "Parley-As", "in": "header", "schema": {"type": "string"},
-        "description": "With an API key that has the scope act: the name of the user for whom it asks."},
+        "description": "With an API key that has the scope act: the name of the user for whom it asks, or id: and the app's id."},
       "Range": {"name": "Range", "in": "header", "schema": {"type": "string"},
         "description": "One range of bytes, as in bytes=0-1023."},
       "WebhookId": {"name": "webhook-id", "in": "header", "required": true,
@@ -223,11 +223,12 @@ private:
         schema["required"].push_back(name);
     }
     auto name = static_cast<char>(std::toupper(x.name[0])) + std::string{x.name.substr(1)} + "Body";
+    auto is_required = schema.contains("required") || x.method == "PATCH" || !x.example.empty();
     schemas_[name] = std::move(schema);
     auto content = content_of("application/json", component("schemas", name));
     if (!x.example.empty())
       content["application/json"]["example"] = ordered::parse(x.example);
-    return {{"required", true}, {"content", std::move(content)}};
+    return {{"required", is_required}, {"content", std::move(content)}};
   }
 
   /// Returns references to the types that may answer the route.
@@ -236,7 +237,7 @@ private:
     if (!x.gives.empty())
       result.push_back(component("schemas", x.gives));
     else if (!x.member.empty())
-      for (auto member : member_of("ClientFrame", x.member).at("x-parley-answers"))
+      for (auto& member : member_of("ClientFrame", x.member).at("x-parley-answers"))
         result.push_back({{"$ref", member_of("ServerFrame", member.get<std::string>())["$ref"]}});
     return result;
   }
@@ -272,6 +273,8 @@ private:
       add(204, "It is done.");
     } else {
       auto schema = types.size() == 1 ? types[0] : ordered{{"oneOf", types}};
+      if (x.may_exist)
+        add(200, "It existed before.", content_of("application/json", schema));
       add(x.status, "It is done.", content_of("application/json", std::move(schema)));
     }
     if (auto change = component("schemas", "Change"); std::ranges::count(types, change) != 0)

@@ -33,13 +33,14 @@ struct route {
   std::string_view gives = {};  ///< A type or a media type, if it is not the request's answer.
   handler handle;
   unsigned status = 200;
+  bool may_exist = false; ///< If so, the status is 200.
   caller who = caller::user;
   std::string_view also = {};    ///< Further fields of the request, in JSON.
   std::string_view example = {}; ///< A body, which a test sends to a node.
 
   /// Returns whether a repeat of the request gets the first answer.
   bool takes_idempotency_key() const noexcept {
-    return member == "send" || member == "revise" || member == "create_room"
+    return member == "send" || member == "revise" || (member == "create_room" && !may_exist)
            || member == "broadcast";
   }
 };

@@ -1,0 +1,34 @@
+#pragma once
+
+#include "actors/core/inbox/inbox_io.hpp"
+#include "actors/core/inbox/logins/known_devices.hpp"
+
+namespace parley::core {
+
+/// Returns the app's id of an account, or an empty text.
+std::string_view app_id_of(const record::account& x);
+
+/// Creates a person's account without a password for a service, unless there is one. Returns why it
+/// cannot.
+complaint create_for_service(inbox_state& state, inbox_io& io, std::string_view name,
+                             std::string_view app_id);
+
+/// Lets backends create, change and lock the account.
+class app_users {
+public:
+  app_users(inbox_state& state, inbox_io& io, known_devices::disconnect disconnect)
+      : state_(state), io_(io), disconnect_(std::move(disconnect)) {
+    // nop
+  }
+
+  void decide(const waiting_request& x, const wire::put_user& body);
+
+private:
+  void lock(bool yes);
+
+  inbox_state& state_;
+  inbox_io& io_;
+  known_devices::disconnect disconnect_;
+};
+
+} // namespace parley::core

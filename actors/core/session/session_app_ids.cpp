@@ -1,0 +1,130 @@
+#include "actors/core/session/session.hpp"
+#include "schema/app_ids.hpp"
+#include "schema/codec.hpp"
+#include "schema/identity.hpp"
+
+#include <algorithm>
+
+// How a session turns an app's ids into names before it routes a request. That needs the id secret,
+// which the inbox of nobody in shard 0 has. The first request that needs it on a node waits for it.
+
+namespace parley::core {
+
+namespace {
+
+/// Returns the app's id that takes the place of the request's name, or an empty text.
+std::string_view app_id_in(const wire::client_body& x) {
+  if (auto user = std::get_if<wire::put_user>(&x))
+    return user->id;
+  auto account = std::get_if<wire::import_account>(&x);
+  return account != nullptr ? account->id : std::string_view{};
+}
+
+wire::client_body with_name(wire::client_body x, std::string_view name) {
+  std::visit(
+    [name](auto& y) {
+      if constexpr (requires { y.name = name; })
+        y.name = name;
+    },
+    x);
+  return x;
+}
+
+} // namespace
+
+bool session::uses_app_ids(const wire::client_body& x) const {
+  if (auto login = wire::login_in(x))
+    return !login->jwt.empty();
+  if (auto room = std::get_if<wire::create_room>(&x))
+    return !room->key.empty();
+  return std::holds_alternative<wire::resolve>(x) || !app_id_in(x).empty();
+}
+
+/// Returns whether the request goes on. If not, it is answered or waits for the secret.
+bool session::take_app_ids(request& x) {
+  auto known = node_.id_secret.load();
+  auto is_login = wire::login_in(x.body) != nullptr;
+  auto is_keyed_room = std::holds_alternative<wire::create_room>(x.body);
+  if (is_keyed_room && !who_->is_backend_with(scope::rooms)) {
+    refuse(x.number, ec::forbidden, "only an API key with the scope 'rooms' gives a room a key");
+    return false;
+  }
+  if (!known && (!is_login || node_.jwt_ids)) {
+    await_id_secret(std::move(x));
+    return false;
+  }
+  std::string_view secret = known ? *known : std::string_view{};
+  if (std::holds_alternative<wire::resolve>(x.body)) {
+    answer_resolve(x, secret);
+    return false;
+  }
+  if (auto id = app_id_in(x.body); !id.empty())
+    replace_body(x, with_name(x.body, derived_name(secret, id)));
+  auto wrong = is_login ? name_by_jwt(x, secret) : complaint{ec::none};
+  if (wrong != ec::none)
+    refuse(x.number, wrong.code, wrong.text);
+  return wrong == ec::none;
+}
+
+/// Gives a login the name that its token claims. The user's inbox has the token checked.
+complaint session::name_by_jwt(request& x, std::string_view secret) const {
+  auto& login = *wire::login_in(x.body);
+  auto name = normalize_name(login.name);
+  if (node_.jwt_ids) {
+    auto derived = derived_name(secret, node_.subject_of_jwt(login.jwt));
+    if (!login.name.empty() && name != derived)
+      return {ec::wrong_credentials,
+              "the token is not of the user with this name: leave the name out"};
+    name = derived;
+  } else if (login.name.empty() && node_.subject_of_jwt) {
+    name = normalize_name(node_.subject_of_jwt(login.jwt));
+  }
+  if (!name || (!node_.jwt_ids && is_derived_name(*name)))
+    return {
+      ec::wrong_credentials,
+      "the name, and so the token's subject, must be 1 to 64 of a-z 0-9 . _ - unless the node runs with --jwt-ids"};
+  if (login.name.empty())
+    replace_body(x, with_name(x.body, *name));
+  return ec::none;
+}
+
+void session::answer_resolve(const request& x, std::string_view secret) {
+  auto text = std::get<wire::resolve>(x.body).text;
+  if (text.starts_with(room_key_mark))
+    return answer(x.number,
+                  wire::resolved{.room = room_of_key(secret, text.substr(room_key_mark.size()))});
+  auto name = derived_name(secret, text.substr(app_id_mark.size()));
+  answer(x.number, wire::resolved{.name = name});
+}
+
+/// The question has the number of the request, so a refusal or a lost answer ends the request.
+void session::await_id_secret(request&& x) {
+  constexpr shard_id home{0};
+  if (auto code = node_.refusal_for(record::format_with_apps); code != ec::none)
+    return refuse(x.number, code);
+  if (!credit_.take(x, home, heard_at_))
+    return refuse(x.number, ec::no_credit);
+  if (wire::login_in(x.body) != nullptr)
+    phase_ = phase::logging_in;
+  request question{x.number, {}, {}};
+  replace_body(question, wire::resolve{});
+  post(nobody_in(home), std::move(question));
+  awaiting_.push_back(std::move(x));
+}
+
+void session::learn_id_secret(const std::string& secret) {
+  node_.id_secret = std::make_shared<const std::string>(secret);
+  for (auto& x : std::exchange(awaiting_, {})) {
+    (void)credit_.give_back(x.number);
+    if (wire::login_in(x.body) != nullptr)
+      phase_ = phase::greeted;
+    take(std::move(x));
+  }
+  send_out();
+}
+
+void session::stop_awaiting(uint64_t number) {
+  std::erase_if(awaiting_, [number](const request& x) { return x.number == number; });
+}
+
+} // namespace parley::core

@@ -1,0 +1,56 @@
+#include "actors/core/web/api/app_calls.hpp"
+
+#include "actors/core/web/api/route_handlers.hpp"
+#include "actors/core/web/http_call.hpp"
+#include "schema/app_ids.hpp"
+#include "schema/json/json.hpp"
+
+namespace parley::core {
+
+namespace {
+
+/// The account is to keep the app's id, so the request needs that and not only the derived name.
+void add_app_id(http_call& x) {
+  x.arguments()["id"] = x.marked_parameter("name", app_id_mark);
+}
+
+void reply_put(http_call& x, const wire::server_body& said, bool existed) {
+  auto value = wire::to_json(said).value;
+  value.erase("repeated");
+  x.reply(existed ? 200 : 201, std::move(value));
+}
+
+} // namespace
+
+void put_user(http_call& x) {
+  auto& asked = x.arguments();
+  auto changes = nlohmann::json::object();
+  for (auto& field : fields_in(x.way().body))
+    changes[field.name] = asked.contains(field.name);
+  asked["changes"] = std::move(changes);
+  add_app_id(x);
+  x.ask("put_user", asked, [&x](const wire::server_body& said) {
+    reply_put(x, said, std::get<wire::app_user>(said).repeated);
+  });
+}
+
+void import_account(http_call& x) {
+  add_app_id(x);
+  ask_request(x);
+}
+
+void put_room(http_call& x) {
+  auto key = x.marked_parameter("room", room_key_mark);
+  if (key.empty())
+    return x.refuse(ec::malformed, "PUT creates a room by the app's key: /v1/rooms/key:KEY");
+  auto room = x.take_text("room");
+  x.arguments()["key"] = key;
+  x.ask("create_room", x.arguments(), [&x, room](const wire::server_body& made) {
+    x.ask("get_room", {{"room", room}},
+          [&x, existed = std::get<wire::change>(made).repeated](const wire::server_body& said) {
+            reply_put(x, said, existed);
+          });
+  });
+}
+
+} // namespace parley::core

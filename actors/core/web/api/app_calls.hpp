@@ -1,0 +1,13 @@
+#pragma once
+
+// The routes that create a user by an app's id, or a room by its key.
+
+namespace parley::core {
+
+class http_call;
+
+void put_user(http_call& x);
+void import_account(http_call& x);
+void put_room(http_call& x);
+
+} // namespace parley::core
