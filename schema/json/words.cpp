@@ -32,10 +32,6 @@ word_list words_of(event_kind) {
   return words::event_kind;
 }
 
-word_list words_of(history_access) {
-  return words::history_access;
-}
-
 word_list words_of(member_list) {
   return words::member_list;
 }

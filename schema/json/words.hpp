@@ -20,7 +20,6 @@ word_list words_of(conversation_kind);
 word_list words_of(conversation_list);
 word_list words_of(device_kind);
 word_list words_of(event_kind);
-word_list words_of(history_access);
 word_list words_of(member_list);
 word_list words_of(presence_state);
 word_list words_of(report_reason);

@@ -16,6 +16,7 @@ parley_test(NAME room_test
           core/room/room_growing_test.cpp core/room/room_safety_test.cpp
           core/room/room_search_test.cpp core/room/room_service_test.cpp core/room/room_test.cpp
           core/room/members/roster_test.cpp core/room/timeline/search_terms_test.cpp
+          core/room/room_backend_test.cpp core/room/room_shared_history_test.cpp
   LIBS parley_core parley_persistence)
 target_compile_definitions(room_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 
@@ -45,7 +46,7 @@ parley_test(NAME core_test
           core/net/frame_decoder_test.cpp core/session/address_limits_test.cpp
           core/session/login_attempts_test.cpp core/session/request_check_test.cpp
           core/session/request_credit_test.cpp core/session/request_route_test.cpp
-          core/session/reserved_names_test.cpp
+          core/session/logged_reads_test.cpp core/session/reserved_names_test.cpp
           core/session/session_test.cpp core/session/turnstile_test.cpp
           core/shard/outbox_relay_broadcast_test.cpp core/shard/outbox_relay_order_test.cpp
           core/shard/retention_sweep_test.cpp

@@ -38,6 +38,8 @@ const std::array<std::string_view, 8> texts{"hello",
                                             long_text,
                                             too_long};
 
+constexpr std::string_view api_key = "the key of a backend";
+
 constexpr auto steps_of_life = 2000;
 
 /// Requests that nobody answers.
@@ -72,6 +74,9 @@ struct babbler : client_fixture {
       account.devices.push_back(
         {device_id{100 * user + i}, hash_token(tokens[user].back()), 1, true});
     }
+    if (role == record::role::service)
+      account.keys.push_back({"backend", hash_token(api_key),
+                              scope::send | scope::rooms | scope::users | scope::read, 1});
     effect change;
     change.put(keys::account(user_of(names[user])), record::encode(account));
     BOOST_REQUIRE(disk->write({&change, 1}, store::space::free).ok());
@@ -162,7 +167,7 @@ struct babbler : client_fixture {
   }
 
   wire::client_body body() {
-    switch (below(54)) {
+    switch (below(56)) {
       case 0:
         return wire::hello{chance(95) ? wire::protocol_version : 7, "babbler", name()};
       case 1:
@@ -188,11 +193,18 @@ struct babbler : client_fixture {
                                         any(wire::conversation_list::hidden)};
       case 12:
         return wire::read_history{
-          conversation(), number(), number(), static_cast<uint32_t>(number()), chance(50), 0, 0};
+          conversation(), number(), number(), static_cast<uint32_t>(number()),
+          chance(50),     0,        0,        chance(50)};
       case 13:
-        return wire::create_room{
-          number(),  one_of(texts), some_names(), chance(50), any(wire::room_access::by_request),
-          chance(20)};
+        return wire::create_room{number(),
+                                 one_of(texts),
+                                 some_names(),
+                                 chance(50),
+                                 any(wire::room_access::by_request),
+                                 chance(20),
+                                 chance(15),
+                                 any(wire::history_access::all),
+                                 chance(10) ? one_of(texts) : ""};
       case 14:
         return wire::invite{conversation(), some_names()};
       case 15:
@@ -216,11 +228,12 @@ struct babbler : client_fixture {
       case 24:
         return wire::typing{conversation(), {}};
       case 25: {
-        wire::change_room result{conversation(), any(wire::room_change::newcomers), one_of(texts)};
+        wire::change_room result{conversation(), any(wire::room_change::managed), one_of(texts)};
         if (result.what == wire::room_change::transfer)
           result.text = name();
         result.keep = {number(), number()};
         result.quiet = chance(50);
+        result.history = any(wire::history_access::all);
         result.seconds = static_cast<uint32_t>(number());
         return result;
       }
@@ -309,6 +322,15 @@ struct babbler : client_fixture {
                           content()};
       case 52:
         return wire::read_growing{conversation(), user_of(names[below(users)]), 1 + below(3)};
+      case 53:
+        return chance(50) ? wire::client_body{wire::get_room{conversation()}}
+                          : wire::resolve{chance(80) ? "id:7" : one_of(texts)};
+      case 54:
+        return wire::put_user{name(),
+                              chance(50) ? "" : one_of(texts),
+                              {one_of(texts)},
+                              false,
+                              {chance(50), chance(50), chance(50)}};
       default:
         return wire::broadcast{number(), number(), content()};
     }
@@ -319,7 +341,9 @@ struct babbler : client_fixture {
   void come(client& x) {
     x = {connect(), {}, true};
     say(x.line, 1, wire::hello{});
-    if (chance(90))
+    if (chance(20))
+      say(x.line, 2, wire::quiet_login{{"service", {}, api_key, {}}});
+    else if (chance(90))
       say(x.line, 2, login());
   }
 

@@ -57,10 +57,23 @@ struct node_with_room : client_fixture {
     answer(kit, wire::grow{at.room, {}, 7, wire::grow_step::piece, 0, {{}, "half"}});
   }
 
+  /// Logs in with an API key of the service that has only this scope.
+  caf::io::connection_handle log_in_by_key(size_t scope_bit) {
+    auto line = connect();
+    say(line, 1, wire::hello{});
+    auto let_in = answer(line, wire::quiet_login{{"service", {}, scope::names[scope_bit], {}}});
+    BOOST_REQUIRE(std::holds_alternative<wire::session>(let_in));
+    return line;
+  }
+
+  /// The token of each of its API keys is the name of the key's scope.
   std::string import_service() {
     auto token = make_token();
     record::account account{"service", record::role::service, {}, {}, 1};
     account.devices.push_back({device_id{1}, hash_token(token), 1, true});
+    for (size_t bit = 0; auto name : scope::names)
+      account.keys.push_back(
+        {std::string{name}, hash_token(name), static_cast<scopes>(1 << bit++), 1});
     effect change;
     change.put(keys::account(user_of("service")), record::encode(account));
     BOOST_REQUIRE(disk->write({&change, 1}).ok());
@@ -184,6 +197,7 @@ const std::vector<probe> probes{
   with_room(room_change::transfer, permission::transfer),
   with_room(room_change::dissolve, permission::dissolve),
   with_room(room_change::keep, permission::keep),
+  with_room(room_change::history, permission::share),
   with_members(member_change::ban, permission::ban),
   with_members(member_change::unban, permission::ban),
   with_members(member_change::role, permission::appoint),
@@ -227,6 +241,9 @@ const std::vector<probe> probes{
   {[](auto at) { return wire::change_links{at.room, wire::link_change::make, link_code}; },
    permission::invite},
   {[](auto at) { return wire::read_room_log{at.room}; }, permission::see_asking},
+  plain(wire::resolve{"id:7"}),
+  {[](auto at) { return wire::get_room{at.room}; }},
+  plain(wire::put_user{"new"}),
 };
 
 bool may(standing who, const wire::client_body& what, const std::optional<permission>& in_room) {
@@ -242,7 +259,7 @@ bool may(standing who, const wire::client_body& what, const std::optional<permis
              && !(who == standing::service && std::holds_alternative<wire::close_account>(what));
     case right::member:
       if (who == standing::service)
-        return wire::is_any<wire::send, wire::grow>(what);
+        return in_room == permission::write;
       return who >= standing::member && (!in_room || core::may(role, *in_room));
     case right::service: // These have logged in for pushes, too.
       return who == standing::service && !std::holds_alternative<wire::act_for>(what);
@@ -269,6 +286,32 @@ BOOST_AUTO_TEST_CASE(every_request_is_everybodys_whom_the_table_names_and_nobody
                                                   << names[static_cast<size_t>(who)]
                                                   << "': " << name_of(code));
     }
+}
+
+BOOST_AUTO_TEST_CASE(an_api_key_may_do_what_its_one_scope_names_in_a_room_that_it_is_not_in) {
+  const std::set<ec> refusals{ec::forbidden, ec::not_member, ec::unknown_conversation,
+                              ec::unknown_message};
+  for (size_t bit = 0; bit < scope::names.size(); ++bit) {
+    std::optional<node_with_room> node;
+    caf::io::connection_handle line;
+    for (auto& x : probes) {
+      if (!node)
+        line = node.emplace().log_in_by_key(bit);
+      auto what = x.make(node->at);
+      auto& row = row_of(what);
+      if (row.whose <= right::stranger || wire::is_any<wire::act_for, wire::close_account>(what))
+        continue;
+      auto allowed = wire::is_any<wire::resolve>(what)
+                     || (row.scopes == 1 << bit && x.what != permission::recall_others);
+      auto body = node->answer(line, what);
+      auto error = std::get_if<wire::error>(&body);
+      auto code = error == nullptr ? ec::none : error->code;
+      BOOST_TEST(!refusals.contains(code) == allowed,
+                 row.name << " with " << scope::names[bit] << ": " << name_of(code));
+      if (allowed)
+        node.reset(); // It may have changed the room.
+    }
+  }
 }
 
 /// A closed room, a direct chat of others, and an id that nobody has.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Other projects build the bots of client.hpp and docs/build/bots.md, as that page shows."""
+"""Other projects build the bots of client.hpp and of the manual, as the manual shows."""
 import os
 import pathlib
 import re

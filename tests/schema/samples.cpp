@@ -166,6 +166,9 @@ std::vector<wire::client_frame> client_samples() {
     wire::grow{room, {}, 77, wire::grow_step::interrupt},
     wire::grow{room, {}, 77, wire::grow_step::piece, 5, {{}, "more"}},
     wire::read_growing{room, alice, 77},
+    wire::resolve{"id:auth0|64f1"},
+    wire::get_room{room},
+    wire::put_user{{}, "auth0|64f1", {"Alice L.", "a picture"}, true, {true, true, true}},
   };
   std::vector<wire::client_frame> result;
   result.reserve(bodies.size());
@@ -288,6 +291,10 @@ std::vector<wire::server_frame> server_samples() {
                   {7},
                   77,
                   with({{}, "half"}, {.reply_to = 3, .interrupted = true})},
+    wire::resolved{"alice", room},
+    wire::room{room, "the title", 1, wire::room_access::open, true, true, true,
+               wire::history_access::shared, "order-17"},
+    wire::app_user{"alice", "auth0|64f1", {"Alice L.", "a picture"}, true, true},
   };
   std::vector<wire::server_frame> result;
   result.reserve(bodies.size());

@@ -139,7 +139,11 @@ void download::go_on() {
     early_.clear();
     return ask_some();
   }
-  ask<wire::history_page>(wire::read_history{in_, seq_, seq_, 1},
+  ask<wire::history_page>(wire::read_history{.conversation = in_,
+                                             .from = seq_,
+                                             .to = seq_,
+                                             .limit = 1,
+                                             .shared = node_.has_feature(wire::feature_apps)},
                           [this](const wire::history_page& page) {
                             if (page.records.empty())
                               return finish(wire::make_error(ec::unknown_file));

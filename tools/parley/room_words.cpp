@@ -96,6 +96,12 @@ std::optional<wire::client_body> change_of_room(std::string_view word, const roo
     what.quiet = words.front() == "on";
     return what;
   }
+  if (word == "share" && (words.front() == "on" || words.front() == "off")) {
+    what.what = wire::room_change::history;
+    what.history =
+      words.front() == "on" ? wire::history_access::shared : wire::history_access::joined;
+    return what;
+  }
   return std::nullopt;
 }
 

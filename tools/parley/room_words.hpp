@@ -31,7 +31,7 @@ inline constexpr std::string_view room_changes =
   "mute NAMES... --minutes N, unmute NAMES..., rename TITLE, announce TEXT, "
   "entrance open|request|closed, quiet on|off, keep --days N --messages N, transfer NAME, "
   "claim, inviters member|admin|owner, slow 1s..7d|off, newcomers 1s..7d|off, "
-  "wave TIME [list] [except NAMES...], log, "
+  "share on|off, wave TIME [list] [except NAMES...], log, "
   "link make [TIME [USES]]|list|revoke ID, enter LINK, dissolve";
 
 /// Whether it is one of these.

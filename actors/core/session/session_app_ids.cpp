@@ -71,11 +71,10 @@ complaint session::name_by_jwt(request& x, std::string_view secret) const {
   auto& login = *wire::login_in(x.body);
   auto name = normalize_name(login.name);
   if (node_.jwt_ids) {
+    // A wrong name is refused only after the signature is checked. Otherwise anybody could try
+    // with forged tokens which id is behind a name.
     auto derived = derived_name(secret, node_.subject_of_jwt(login.jwt));
-    if (!login.name.empty() && name != derived)
-      return {ec::wrong_credentials,
-              "the token is not of the user with this name: leave the name out"};
-    name = derived;
+    name = login.name.empty() || name == derived ? derived : "-";
   } else if (login.name.empty() && node_.subject_of_jwt) {
     name = normalize_name(node_.subject_of_jwt(login.jwt));
   }
@@ -83,7 +82,7 @@ complaint session::name_by_jwt(request& x, std::string_view secret) const {
     return {
       ec::wrong_credentials,
       "the name, and so the token's subject, must be 1 to 64 of a-z 0-9 . _ - unless the node runs with --jwt-ids"};
-  if (login.name.empty())
+  if (login.name != *name)
     replace_body(x, with_name(x.body, *name));
   return ec::none;
 }

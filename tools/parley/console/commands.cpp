@@ -103,6 +103,7 @@ void commands::history(const command& x) {
     return view_.say("! /history N: the last N messages");
   wire::read_history what{view_.here()->id, 0, 0, static_cast<uint32_t>(*lines)};
   what.back = true;
+  what.shared = node_->has_feature(wire::feature_apps);
   read_messages(std::make_shared<history_reader>(what), [](const history_reader&) {});
 }
 

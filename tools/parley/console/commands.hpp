@@ -129,6 +129,7 @@ private:
   void inviters(const command& x);
   void slow(const command& x);
   void newcomers(const command& x);
+  void share(const command& x);
 
   // Against trouble (safety_commands.cpp).
   void member_list(const command& x);

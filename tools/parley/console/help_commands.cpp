@@ -120,6 +120,8 @@ const commands::row commands::table[] = {
   {"admins", "slow", "TIME", "between two messages of a member: 30s, 5m, or off", &commands::slow},
   {"admins", "newcomers", "TIME", "how long they wait before they write: 10m, 1d, or off",
    &commands::newcomers},
+  {"admins", "share", "on|off", "who joins later may read what is written from now on",
+   &commands::share},
   {"admins", "newest", "", "members, those who came last first", &commands::member_list},
   {"admins", "wave", "TIME [ban [except NAMES...]]",
    "list who came in that time; ban them, recall their words, close the entrance",

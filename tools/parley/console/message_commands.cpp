@@ -208,7 +208,11 @@ void commands::forward(const command& x) {
   if (!seq || !to)
     return;
   ask<wire::history_page>(
-    wire::read_history{view_.here()->id, *seq, *seq, 1},
+    wire::read_history{.conversation = view_.here()->id,
+                       .from = *seq,
+                       .to = *seq,
+                       .limit = 1,
+                       .shared = node_->has_feature(wire::feature_apps)},
     [this, to](const wire::history_page& page) {
       auto found = page.records.empty() ? std::nullopt : wire::decode_server(page.records[0]);
       auto message = found ? std::get_if<wire::message>(&found->body) : nullptr;

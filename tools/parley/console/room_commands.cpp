@@ -121,6 +121,10 @@ void commands::newcomers(const command& x) {
               "/newcomers TIME, from 1s to 7d; or /newcomers off");
 }
 
+void commands::share(const command& x) {
+  change_here("share", {x.words}, "changed what newcomers may read in", "/share on or off");
+}
+
 void commands::dissolve(const command&) {
   change_here("dissolve", {}, "dissolved", "/dissolve");
 }

@@ -74,6 +74,7 @@ status script::history() {
   what.back = how_.from == 0 && how_.since == 0;
   what.since = how_.since;
   what.until = how_.until;
+  what.shared = login_->has_feature(wire::feature_apps);
   history_reader reader{what};
   for (auto more = true; more;) {
     auto done = ask<wire::history_page>(

@@ -31,7 +31,8 @@ struct room_on_disk {
   user_checked full; ///< What each list has no place for.
   user_id nobody;    ///< Does not exist.
   bool holds_commits = false;
-  bool quiet = false; ///< Whoever speaks sends requests only, which have names.
+  bool quiet = false;                     ///< Whoever speaks sends requests only, which have names.
+  std::map<std::string, scopes> api_keys; ///< These are backends.
   std::vector<uint64_t> held;
   std::map<uint64_t, frame> answers;
   std::vector<tell> tells;
@@ -135,13 +136,14 @@ struct room_on_disk {
 
   /// In one burst.
   std::vector<uint64_t> say_at_once(const std::string& who, std::vector<wire::client_body> what) {
-    auto from = std::make_shared<const origin>(
-      origin{make_session({1}, 1),
-             user_of(who),
-             {user_of(who).low},
-             who == "service" ? record::role::service : record::role::person,
-             who,
-             quiet});
+    auto from = std::make_shared<const origin>(origin{
+      make_session({1}, 1),
+      user_of(who),
+      {user_of(who).low},
+      who == "service" || api_keys.contains(who) ? record::role::service : record::role::person,
+      who,
+      quiet,
+      api_keys.contains(who) ? api_keys.at(who) : scope::all});
     requests burst{from, {}};
     std::vector<uint64_t> numbers;
     for (auto& x : what) {

@@ -47,7 +47,21 @@ BOOST_AUTO_TEST_CASE(a_service_does_nothing_else_there) {
   BOOST_TEST(refusal("service", wire::kick{id, {"bob"}}) == ec::unknown_conversation);
   BOOST_TEST(refusal("service", wire::read_history{id}) == ec::unknown_conversation);
   BOOST_TEST(refusal("service", change("service", {seq, wire::revision_kind::recall}))
-             == ec::unknown_conversation);
+             == ec::forbidden);
+}
+
+BOOST_AUTO_TEST_CASE(a_service_replies_and_changes_its_own_messages_where_it_is_no_member) {
+  make("ada", {"bob"});
+  auto reply = text("service", "1234");
+  reply.content.extra = std::make_shared<const wire::content_extra>(
+    wire::content_extra{.reply_to = write("ada", "my code?")});
+  auto seq = seq_of(ask("service", reply));
+  BOOST_TEST(
+    seq_of(ask("service", change("service", {seq, wire::revision_kind::edit, {{}, "4321"}})))
+    == seq + 1);
+  BOOST_TEST(std::get<wire::revised>(shown("bob", seq).body).content.body == "4321");
+  BOOST_TEST(refusal("service", change("service", {seq, wire::revision_kind::recall})) == ec::none);
+  BOOST_TEST(std::holds_alternative<wire::tombstone>(shown("bob", seq).body));
 }
 
 BOOST_AUTO_TEST_CASE(what_a_service_repeats_is_stored_once) {

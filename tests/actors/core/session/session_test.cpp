@@ -1,5 +1,6 @@
 #include "actors/core/session/session.hpp"
 
+#include "schema/app_ids.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 
@@ -134,6 +135,34 @@ struct session_machine_fixture {
            && std::holds_alternative<Body>(wire::decode_server(frames[0].bytes())->body);
   }
 
+  /// Returns the code of the one refusal that was written.
+  ec refusal() {
+    auto frames = heard();
+    return std::get<wire::error>(wire::decode_server(frames.at(0).bytes())->body).code;
+  }
+
+  void deliver(parcel x) {
+    if (!session.take(x))
+      session.deliver(x);
+  }
+
+  void log_in_as_backend() {
+    node.agreed_format = record::format_version;
+    say(1, wire::hello{});
+    say(2, wire::login{"shop", {}, "key", {}});
+    deliver({{7},
+             {{2, wire::encode_answer(2, wire::session{})}},
+             std::make_shared<const origin>(origin{{7},
+                                                   user_of("shop"),
+                                                   {1},
+                                                   record::role::service,
+                                                   "shop",
+                                                   true,
+                                                   scope::users | scope::read})});
+    heard();
+    host.out = {};
+  }
+
   void log_in() {
     say(1, wire::hello{});
     say(2, wire::login{"ada", {}, "token", {}});
@@ -169,10 +198,49 @@ BOOST_AUTO_TEST_CASE(a_welcome_names_what_all_nodes_have_agreed_on) {
     return std::ranges::count(said.features, feature) == 1;
   };
   BOOST_TEST(is_named(wire::feature_files, record::format_released));
-  for (auto feature : {wire::feature_safety, wire::feature_growing}) {
+  for (auto feature : {wire::feature_safety, wire::feature_growing, wire::feature_apps}) {
     BOOST_TEST(!is_named(feature, record::format_released));
     BOOST_TEST(is_named(feature, record::format_version));
   }
+}
+
+BOOST_AUTO_TEST_CASE(new_fields_of_old_requests_wait_for_all_nodes) {
+  node.agreed_format = node.possible_format = record::format_with_apps - 1;
+  log_in();
+  say(3, wire::create_room{.title = "tea", .members{}, .history = wire::history_access::shared});
+  BOOST_TEST((refusal() == ec::unsupported));
+  say(4, wire::create_room{.title = "tea", .members{}});
+  BOOST_TEST(host.out.rooms.size() == 1u);
+}
+
+BOOST_AUTO_TEST_CASE(the_first_request_with_an_apps_id_waits_for_the_secret) {
+  log_in_as_backend();
+  say(3, wire::put_user{{}, "auth0|7"});
+  BOOST_TEST((host.out.inboxes.at(0).to == nobody_in({0})));
+  deliver({.to{7}, .frames{}, .login{}, .id_secret = "secret"});
+  say(4, wire::put_user{{}, "auth0|8"});
+  BOOST_TEST((host.out.inboxes.at(1).to == user_of(derived_name("secret", "auth0|7"))));
+  BOOST_TEST((host.out.inboxes.at(2).to == user_of(derived_name("secret", "auth0|8"))));
+  BOOST_TEST(heard().empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_request_that_was_given_up_does_not_go_on_when_the_secret_comes) {
+  log_in_as_backend();
+  say(3, wire::put_user{{}, "auth0|7"});
+  host.clock += limits::answer_within + 1s;
+  session.step(tick{});
+  BOOST_TEST(session.credit().empty());
+  host.out = {};
+  deliver({.to{7}, .frames{}, .login{}, .id_secret = "secret"});
+  BOOST_TEST(host.out.inboxes.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_read_that_cannot_be_logged_is_overloaded) {
+  log_in_as_backend();
+  node.logged_reads.write = [](const core::read_line&) { return false; };
+  say(3, wire::read_history{{9, 9}});
+  BOOST_TEST((refusal() == ec::overloaded));
+  BOOST_TEST(host.out.rooms.empty());
 }
 
 BOOST_AUTO_TEST_CASE(a_login_waits_for_its_turn) {
