@@ -392,7 +392,7 @@ enum ErrorCode {
   tooManyConnections @56;
   # The client's address has as many connections as `--connections-per-address` allows.
   locked @57;
-  # An operator has locked the account, so nobody can log in to it.
+  # An operator or a backend has locked the account, so nobody can log in to it.
   kicked @58;
   # An operator ended the connection. The device may connect again.
   refused @59;

@@ -72,7 +72,7 @@ constexpr words table[] = {
   {"too_many_attempts", 30'000, "too many attempts; wait a while"},
   {"too_fast", 1000, "too many requests in a short time"},
   {"too_many_connections", 30'000, "too many connections from this address"},
-  {"locked", never, "an operator has locked this account"},
+  {"locked", never, "this account is locked"},
   {"kicked", 1000, "an operator has ended this connection"},
   {"refused", never, "this is not allowed here"},
 };

@@ -40,6 +40,16 @@ std::optional<wire::cursor> ticket_for(const wire::client_body& x) {
   return std::nullopt;
 }
 
+/// Returns a text that names a scope which the API key lacks for the request, or an empty one.
+std::string missing_scope(const origin& who, const wire::client_body& x) {
+  auto acts = !who.actor.empty() || std::holds_alternative<wire::act_for>(x);
+  auto missing = (acts ? scope::act : row_of(x).scopes) & ~who.scopes;
+  for (size_t bit = 0; bit < scope::names.size(); ++bit)
+    if ((missing >> bit & 1) != 0)
+      return "the API key lacks the scope '" + std::string{scope::names[bit]} + "'";
+  return {};
+}
+
 } // namespace
 
 session::session(session_commons& node, session_host& host, session_id id,
@@ -188,7 +198,7 @@ complaint session::check(const request& x) const {
   if (whose == right::stranger && phase_ == phase::logged_in && !who_->quiet)
     return ec::forbidden;
   if (whose > right::stranger && !allows(x))
-    return ec::forbidden;
+    return {ec::forbidden, missing_scope(*who_, x.body)};
   if (std::holds_alternative<wire::register_account>(x.body) && !node_.registrations)
     return ec::forbidden;
   if (x.number == 0 && !std::holds_alternative<wire::ack>(x.body))
