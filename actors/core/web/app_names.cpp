@@ -66,11 +66,12 @@ void app_names::replace_in(nlohmann::json& arguments) const {
   });
 }
 
-std::string app_names::as_written(std::string_view refusal) const {
-  std::string result{refusal};
-  for (auto& [text, meaning] : meanings_)
-    if (auto at = result.find(meaning); !meaning.empty() && at != std::string::npos)
-      result.replace(at, meaning.size(), text);
+std::string app_names::as_written(std::string_view text) const {
+  std::string result{text};
+  for (auto& [written, meaning] : meanings_)
+    for (auto& form : {"@" + meaning, meaning})
+      if (auto at = result.find(form); !meaning.empty() && at != std::string::npos)
+        result.replace(at, form.size(), written);
   return result;
 }
 

@@ -33,8 +33,8 @@ public:
   std::string meaning_of(std::string_view text) const;
   void replace_in(nlohmann::json& arguments) const;
 
-  /// Returns the text of a refusal with the app's ids in the place of derived names.
-  std::string as_written(std::string_view refusal) const;
+  /// Returns the text with the app's ids and keys in the place of what they stand for.
+  std::string as_written(std::string_view text) const;
 
 private:
   std::map<std::string, std::string, std::less<>> meanings_;

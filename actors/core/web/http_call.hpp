@@ -99,6 +99,11 @@ public:
   /// Returns what a parameter of the path has behind `mark`; empty if it does not begin with it.
   std::string marked_parameter(const std::string& name, std::string_view mark) const;
 
+  /// Returns a text with the app's ids and keys as the client wrote them.
+  std::string as_written(std::string_view text) const {
+    return names_.as_written(text);
+  }
+
   /// What path, query and body say, by name.
   nlohmann::json& arguments() noexcept {
     return arguments_;

@@ -9,8 +9,16 @@ namespace parley::core {
 
 namespace {
 
+/// Throws if the body has a field that the handler sets itself.
+void forbid_fields(http_call& x, std::initializer_list<const char*> names) {
+  for (auto name : names)
+    if (x.arguments().contains(name))
+      throw wire::bad_json{"'" + std::string{name} + "' is no field of this route"};
+}
+
 /// The account is to keep the app's id, so the request needs that and not only the derived name.
 void add_app_id(http_call& x) {
+  forbid_fields(x, {"id"});
   x.arguments()["id"] = x.marked_parameter("name", app_id_mark);
 }
 
@@ -23,6 +31,7 @@ void reply_put(http_call& x, const wire::server_body& said, bool existed) {
 } // namespace
 
 void put_user(http_call& x) {
+  forbid_fields(x, {"changes"});
   auto& asked = x.arguments();
   auto changes = nlohmann::json::object();
   for (auto& field : fields_in(x.way().body))
@@ -43,6 +52,7 @@ void put_room(http_call& x) {
   auto key = x.marked_parameter("room", room_key_mark);
   if (key.empty())
     return x.refuse(ec::malformed, "PUT creates a room by the app's key: /v1/rooms/key:KEY");
+  forbid_fields(x, {"key", "managed"});
   auto room = x.take_text("room");
   x.arguments()["key"] = key;
   x.ask("create_room", x.arguments(), [&x, room](const wire::server_body& made) {

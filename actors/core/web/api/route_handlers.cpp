@@ -81,7 +81,7 @@ void mail_next(http_call& x, const std::shared_ptr<mailing>& all) {
   fields["to"] = all->to[i];
   x.try_to("send", fields, [&x, all, i](const wire::server_body& said) {
     auto& result = all->results[i];
-    result = {{"to", all->to[i]}};
+    result = {{"to", x.as_written(all->to[i].get<std::string>())}};
     if (auto refused = std::get_if<wire::error>(&said))
       result["code"] = name_of(refused->code);
     else
