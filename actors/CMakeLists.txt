@@ -137,6 +137,7 @@ add_library(parley_web STATIC
   core/web/api/file_calls.cpp
   core/web/api/file_links.cpp
   core/web/api/find_route.cpp
+  core/web/api/growing_call.cpp
   core/web/http_answer.cpp
   core/web/http_call.cpp
   core/web/http_reader.cpp

@@ -91,6 +91,16 @@ std::optional<body_part> http_reader::next_part(size_t size) {
   return result;
 }
 
+std::optional<body_part> http_reader::next_arrived(size_t most) {
+  if (auto whole = next_part(most))
+    return whole;
+  auto& from = chunked_ ? joined_ : arrived_;
+  if (from.empty())
+    return std::nullopt;
+  left_ -= chunked_ ? 0 : from.size();
+  return body_part{std::exchange(from, {})};
+}
+
 std::optional<http_request> http_reader::next() {
   if (header() == nullptr)
     return std::nullopt;

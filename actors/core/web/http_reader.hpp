@@ -52,6 +52,9 @@ public:
   /// Returns the next `size` bytes of that body, or its rest, once they have arrived.
   std::optional<body_part> next_part(size_t size);
 
+  /// Returns what has arrived of that body, up to `most` bytes. Only the last part may be empty.
+  std::optional<body_part> next_arrived(size_t most);
+
   /// Whether some of that body has not been taken.
   bool has_parts_left() const noexcept {
     return chunked_ || left_ != 0;

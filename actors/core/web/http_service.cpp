@@ -177,7 +177,8 @@ bool http_service::work(std::vector<char>& out) {
   if (node_.ending() != ec::none)
     call_->give_up(node_.ending());
   while (call_->wants_part() && node_.ending() == ec::none) {
-    auto part = requests_.next_part(limits::file_piece_bytes);
+    auto part = call_->way().body_is_text ? requests_.next_arrived(limits::text_bytes)
+                                          : requests_.next_part(limits::file_piece_bytes);
     if (!part)
       return wait_or_refuse(out) == progress::none;
     call_->take_part(*std::move(part));

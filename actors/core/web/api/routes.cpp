@@ -4,6 +4,7 @@
 #include "actors/core/web/api/app_calls.hpp"
 #include "actors/core/web/api/change_calls.hpp"
 #include "actors/core/web/api/file_calls.hpp"
+#include "actors/core/web/api/growing_call.hpp"
 #include "actors/core/web/api/list_calls.hpp"
 #include "actors/core/web/api/route_handlers.hpp"
 
@@ -292,6 +293,18 @@ constexpr route table[]{
    .query = "for?",
    .handle = take_message_back,
    .status = 204},
+  {.method = "POST",
+   .path = "/v1/conversations/{conversation}/growing",
+   .name = "growMessage",
+   .does = "Sends a text that members read while its chunks arrive",
+   .member = "grow",
+   .last = "to",
+   .query = "reply_to?",
+   .body = "*",
+   .body_is_text = true,
+   .gives = "Sent",
+   .handle = grow_message,
+   .status = 201},
 
   // -- conversations --
   {.method = "GET",

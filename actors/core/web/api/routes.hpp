@@ -30,6 +30,7 @@ struct route {
   std::string_view takes = {};  ///< The type with the fields below, if it is not that request.
   std::string_view query = {};  ///< Parameters, with a ? behind those that may be missing.
   std::string_view body = {};   ///< Fields, in the same way; *: bytes, which come in parts.
+  bool body_is_text = false;    ///< Those bytes are a text, and each part is taken as it arrives.
   std::string_view gives = {};  ///< A type or a media type, if it is not the request's answer.
   handler handle;
   unsigned status = 200;
@@ -41,7 +42,7 @@ struct route {
   /// Returns whether a repeat of the request gets the first answer.
   bool takes_idempotency_key() const noexcept {
     return member == "send" || member == "revise" || (member == "create_room" && !may_exist)
-           || member == "broadcast";
+           || member == "broadcast" || member == "grow";
   }
 };
 

@@ -91,6 +91,25 @@ BOOST_AUTO_TEST_CASE(a_body_in_chunks_comes_in_the_same_parts_however_it_is_cut)
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_body_can_be_taken_as_it_arrives) {
+  for (auto [header, body] : {std::pair<std::string, std::string>{
+                                "Transfer-Encoding: chunked", "2\r\nab\r\n3\r\ncde\r\n0\r\n\r\n"},
+                              {"Content-Length: 5", "abcde"}}) {
+    http_reader reader;
+    reader.feed("POST / HTTP/1.1\r\nHost: a\r\n" + header + "\r\n\r\n");
+    BOOST_REQUIRE(reader.header() != nullptr);
+    reader.begin_parts();
+    std::string parts;
+    for (auto byte : body + "GET / HTTP/1.1\r\nHost: a\r\n\r\n") {
+      reader.feed({&byte, 1});
+      while (auto part = reader.has_parts_left() ? reader.next_arrived(4) : std::nullopt)
+        parts += part->bytes + (part->last ? "." : " ");
+    }
+    BOOST_TEST((parts == "a b c d e ." || parts == "a b c d e."), parts);
+    BOOST_TEST(reader.next().has_value());
+  }
+}
+
 BOOST_AUTO_TEST_CASE(broken_or_endless_chunks_are_refused) {
   std::string head = "PUT / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n";
   for (auto body : {"x\r\n", "\r\n", "1\r\nab\r\n", "0\r\nA: b\r\n", "000000000000000000001"})
