@@ -1,11 +1,12 @@
 // A real parleyd for tests, from the folder in PARLEY_BIN.
 
-import { spawn, type ChildProcess } from "node:child_process";
+import { execFile, spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { promisify } from "node:util";
 
 export const program = (name: string): string => join(process.env.PARLEY_BIN ?? "../build/bin", name);
 
@@ -41,6 +42,15 @@ export class Node {
       }
     }
     throw new Error(`parleyd ${this.options.join(" ")} did not start`);
+  }
+
+  /** Returns a new API key of this service. */
+  async addKey(service: string, ...scopes: string[]): Promise<string> {
+    const { stdout } = await promisify(execFile)(program("parleyctl"), [
+      "--node", this.admin, "--key-file", `${this.dataDir}/admin.key`, "--timeout", "120", "--json",
+      "key", "add", service, "test", ...scopes.flatMap(scope => ["--scope", scope]),
+    ]);
+    return (JSON.parse(stdout) as { key: string }).key;
   }
 
   /** Makes the node load its keys and certificates again. */

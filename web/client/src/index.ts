@@ -14,6 +14,6 @@ export { ParleyError, type ErrorCode } from "./wire/errors.js";
 export { directId, userId } from "./wire/ids.js";
 export type {
   Access, Audience, Ban, Contact, Content, ConversationInfo, Device, EventKind, Fields, FileRef, Frame, Gone, Happened,
-  HistoryPage, Invitation, ListPage, Member, MembersPage, Message, Picture, Place, Presence, Privacy, Profile, Readers,
-  Reason, Receipt, Report, Retention, Revision, Role, RoomLink, Said, Stored, Unknown, Visibility,
+  HistoryAccess, HistoryPage, Invitation, ListPage, Member, MembersPage, Message, Picture, Place, Presence, Privacy,
+  Profile, Readers, Reason, Receipt, Report, Retention, Revision, Role, RoomLink, Said, Stored, Unknown, Visibility,
 } from "./wire/types.js";

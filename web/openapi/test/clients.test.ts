@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { before, it } from "node:test";
 
-import { Node, program } from "../../test/node.js";
+import { Node } from "../../test/node.js";
 import { defer, suite } from "../../test/suite.js";
 import { User } from "../../test/users.js";
 
@@ -21,10 +21,7 @@ async function tour(command: string, file: string, env = {}): Promise<void> {
   const node = await new Node().start();
   defer(() => node.remove());
   await User.create(node, "ada", "correct horse");
-  const { key } = JSON.parse(run(program("parleyctl"), [
-    "--node", node.admin, "--key-file", `${node.dataDir}/admin.key`, "--timeout", "120", "--json",
-    "key", "add", "shop", "orders", "--scope", "send",
-  ])) as { key: string };
+  const key = await node.addKey("shop", "send");
   assert.equal(run(command, [file, node.url], { SHOP_KEY: key, ...env }), "the tour is complete\n");
 }
 

@@ -9,7 +9,9 @@ import type { Links } from "./links.js";
 import { optional, type Output } from "./messages.js";
 import { Id, ServerFrame } from "./schema.js";
 
-const isEmpty = (type: Type, x: unknown) => type === Id ? !(x as Id).high && !(x as Id).low : !optional(x);
+/** An enum is empty with its first word. */
+const isEmpty = (type: Type, x: unknown) => type === Id ? !(x as Id).high && !(x as Id).low
+  : typeof type === "object" && "names" in type ? x === type.names[0] : !optional(x);
 
 class Writer implements Output {
   constructor(readonly links?: Links) {}

@@ -48,8 +48,8 @@ function content(x: FieldReader, read: Read): Init<schema.Content> {
 /** Each returns further fields of its struct. */
 export const shapes: Record<string, (x: FieldReader, read: Read) => object> = {
   Credentials: x => x.oneOf<Init<schema.ClientFrame_Login>>({
-    password: name => ({ password: x.text(name) }),
-    token: name => ({ token: x.bytes(name) }),
+    password: name => ({ password: x.need("name").text(name) }),
+    token: name => ({ token: x.need("name").bytes(name) }),
     jwt: name => ({ jwt: x.text(name) }),
   }),
   Resume: (x, read): Init<schema.ClientFrame_Login> => ({ resume: x.objects("resume", y => read(y, schema.Cursor)) }),

@@ -33,7 +33,8 @@ export interface ClientFrame {
   close_account?: string; get_avatar?: ClientFrame_GetAvatar; set_privacy?: ClientFrame_SetPrivacy; privacy?: null;
   expel?: ClientFrame_Expel; enter?: ClientFrame_Enter; links?: ClientFrame_LinksRequest;
   room_log?: ClientFrame_RoomLogRequest; invitations?: ClientFrame_Page; report?: ClientFrame_Report; reports?: null;
-  grow?: ClientFrame_Grow; growing?: ClientFrame_GrowingRequest;
+  grow?: ClientFrame_Grow; growing?: ClientFrame_GrowingRequest; resolve?: string; get_room?: Id;
+  put_user?: ClientFrame_PutUser;
 }
 export const ClientFrame: Struct<ClientFrame> =
   struct(2, 1, 4, () => [
@@ -63,12 +64,14 @@ export const ClientFrame: Struct<ClientFrame> =
     ["enter", ClientFrame_Enter, 0, 55], ["links", ClientFrame_LinksRequest, 0, 56],
     ["room_log", ClientFrame_RoomLogRequest, 0, 57], ["invitations", ClientFrame_Page, 0, 58],
     ["report", ClientFrame_Report, 0, 59], ["reports", "Void", 0, 60], ["grow", ClientFrame_Grow, 0, 61],
-    ["growing", ClientFrame_GrowingRequest, 0, 62],
+    ["growing", ClientFrame_GrowingRequest, 0, 62], ["resolve", "Text", 0, 63], ["get_room", Id, 0, 64],
+    ["put_user", ClientFrame_PutUser, 0, 65],
   ], {
     request_id: { member: "request", json: "id" }, none: { json: "" }, login: { shape: "Resume" },
     read: { member: "to" }, join: { member: "room" }, leave: { member: "room" }, typing: { member: "conversation" },
     set_profile: { member: "shown" }, profile: { member: "name", form: "name" }, ticket_login: { json: "" },
     act_for: { member: "name", form: "name" }, close_account: { member: "name", form: "name" },
+    resolve: { member: "text" }, get_room: { member: "room" },
   });
 
 export interface ClientFrame_Ack {
@@ -135,13 +138,15 @@ export const ClientFrame_ChangePassword: Struct<ClientFrame_ChangePassword> =
 
 export interface ClientFrame_ChangeRoom {
   room: Id; title?: string; announcement?: string; access?: Access; quiet?: boolean; transfer?: string; dissolve?: null;
-  keep?: Retention; claim?: null; inviters?: Role; slow?: number; newcomers?: number;
+  keep?: Retention; claim?: null; inviters?: Role; slow?: number; newcomers?: number; history?: HistoryAccess;
+  managed?: null;
 }
 export const ClientFrame_ChangeRoom: Struct<ClientFrame_ChangeRoom> =
   struct(1, 2, 0, () => [
     ["room", Id, 0], ["title", "Text", 1, 0], ["announcement", "Text", 1, 1], ["access", Access, 1, 2],
     ["quiet", "Bool", 16, 3], ["transfer", "Text", 1, 4], ["dissolve", "Void", 0, 5], ["keep", Retention, 1, 6],
     ["claim", "Void", 0, 7], ["inviters", Role, 1, 8], ["slow", "Uint32", 1, 9], ["newcomers", "Uint32", 1, 10],
+    ["history", HistoryAccess, 1, 11], ["managed", "Void", 0, 12],
   ], {
     transfer: { json: "owner", form: "name" },
   });
@@ -199,15 +204,17 @@ export const ClientFrame_ConversationsRequest_Which = { names: [
 ] } as const;
 
 export interface ClientFrame_CreateRoom {
-  nonce: bigint; title: string; members: string[]; open: boolean; access: Access; live: boolean;
+  nonce: bigint; title: string; members: string[]; open: boolean; access: Access; live: boolean; managed: boolean;
+  history: HistoryAccess; key: string;
 }
 export const ClientFrame_CreateRoom: Struct<ClientFrame_CreateRoom> =
-  struct(2, 2, 0, () => [
+  struct(2, 3, 0, () => [
     ["nonce", "BigUint64", 0], ["title", "Text", 0], ["members", { list: "Text" }, 1], ["open", "Bool", 64],
-    ["access", Access, 5], ["live", "Bool", 65],
+    ["access", Access, 5], ["live", "Bool", 65], ["managed", "Bool", 66], ["history", HistoryAccess, 6],
+    ["key", "Text", 2],
   ], {
     $: { shape: "Entrance" }, nonce: { form: "own_counter" }, title: { required: true }, open: { json: "" },
-    access: { json: "" },
+    access: { json: "" }, managed: { optional: true }, history: { optional: true }, key: { optional: true },
   });
 
 export interface ClientFrame_Enter {
@@ -306,23 +313,24 @@ export const ClientFrame_Hide: Struct<ClientFrame_Hide> =
 
 export interface ClientFrame_HistoryRequest {
   conversation: Id; from: bigint; to: bigint; limit: number; back: boolean; since: bigint; until: bigint;
+  shared: boolean;
 }
 export const ClientFrame_HistoryRequest: Struct<ClientFrame_HistoryRequest> =
   struct(5, 1, 0, () => [
     ["conversation", Id, 0], ["from", "BigUint64", 0], ["to", "BigUint64", 1], ["limit", "Uint32", 4],
-    ["back", "Bool", 160], ["since", "BigInt64", 3], ["until", "BigInt64", 4],
+    ["back", "Bool", 160], ["since", "BigInt64", 3], ["until", "BigInt64", 4], ["shared", "Bool", 161],
   ], {
-    until: { form: "end_time" },
+    until: { form: "end_time" }, shared: { optional: true },
   });
 
 export interface ClientFrame_ImportAccount {
-  name: string;
+  name: string; temporary: boolean; id: string;
 }
 export const ClientFrame_ImportAccount: Struct<ClientFrame_ImportAccount> =
-  struct(0, 1, 0, () => [
-    ["name", "Text", 0],
+  struct(1, 2, 0, () => [
+    ["name", "Text", 0], ["temporary", "Bool", 0], ["id", "Text", 1],
   ], {
-    name: { form: "name" },
+    name: { form: "name" }, temporary: { optional: true }, id: { optional: true },
   });
 
 export interface ClientFrame_LinksRequest {
@@ -346,8 +354,7 @@ export const ClientFrame_Login: Struct<ClientFrame_Login> =
     ["kind", DeviceKind, 1], ["label", "Text", 3], ["jwt", "Text", 1, 2], ["device", "Text", 4],
     ["temporary", "Bool", 32],
   ], {
-    $: { shape: "Credentials" }, name: { required: true }, resume: { json: "" }, device: { optional: true },
-    temporary: { optional: true },
+    $: { shape: "Credentials" }, resume: { json: "" }, device: { optional: true }, temporary: { optional: true },
   });
 
 export interface ClientFrame_MemberChange {
@@ -442,6 +449,25 @@ export const ClientFrame_PutFile: Struct<ClientFrame_PutFile> =
   ], {
     hash: { json: "sha256" }, size: { required: true }, unnamed: { json: "" }, found: { json: "" },
   });
+
+export interface ClientFrame_PutUser {
+  name: string; id: string; profile: Profile; locked: boolean; changes: ClientFrame_PutUser_Changes;
+}
+export const ClientFrame_PutUser: Struct<ClientFrame_PutUser> =
+  struct(1, 4, 0, () => [
+    ["name", "Text", 0], ["id", "Text", 1], ["profile", Profile, 2], ["locked", "Bool", 0],
+    ["changes", ClientFrame_PutUser_Changes, 3],
+  ], {
+    name: { form: "name", optional: true }, id: { optional: true }, profile: { flat: true },
+  });
+
+export interface ClientFrame_PutUser_Changes {
+  display_name: boolean; avatar: boolean; locked: boolean;
+}
+export const ClientFrame_PutUser_Changes: Struct<ClientFrame_PutUser_Changes> =
+  struct(1, 0, 0, () => [
+    ["display_name", "Bool", 0], ["avatar", "Bool", 1], ["locked", "Bool", 2],
+  ]);
 
 export interface ClientFrame_ReadersRequest {
   conversation: Id; seq: bigint; after: Id; limit: number;
@@ -670,6 +696,13 @@ export const Event_Kind = { names: [
   "created", "added", "joined", "left", "removed", "banned", "unbanned", "asked", "refused", "appointed", "muted",
   "quieted", "unquieted", "renamed", "announced", "access_changed", "dissolved", "keep_changed", "offered",
   "inviters_changed", "slow_changed", "newcomers_changed", "invited", "recalled", "link_made", "link_revoked",
+  "history_shared", "past_shared", "history_closed", "managed",
+] } as const;
+
+export type HistoryAccess =
+  typeof HistoryAccess.names[number] | "unknown";
+export const HistoryAccess = { names: [
+  "joined", "shared", "all",
 ] } as const;
 
 export interface Id {
@@ -762,7 +795,8 @@ export interface ServerFrame {
   rooms?: ServerFrame_RoomsPage; privacy?: ServerFrame_Privacy; invitation?: ServerFrame_Invitation;
   invitations?: ServerFrame_InvitationsPage; links?: ServerFrame_Links; room_log?: ServerFrame_RoomLogPage;
   logged?: Message; device_added?: ServerFrame_Device; reports?: ServerFrame_Reports; grown?: number;
-  piece?: ServerFrame_Piece;
+  piece?: ServerFrame_Piece; resolved?: ServerFrame_Resolved; room?: ServerFrame_RoomsPage_Room;
+  user?: ServerFrame_User;
 }
 export const ServerFrame: Struct<ServerFrame> =
   struct(2, 1, 4, () => [
@@ -787,7 +821,8 @@ export const ServerFrame: Struct<ServerFrame> =
     ["invitations", ServerFrame_InvitationsPage, 0, 39], ["links", ServerFrame_Links, 0, 40],
     ["room_log", ServerFrame_RoomLogPage, 0, 41], ["logged", Message, 0, 42],
     ["device_added", ServerFrame_Device, 0, 43], ["reports", ServerFrame_Reports, 0, 44], ["grown", "Uint32", 3, 45],
-    ["piece", ServerFrame_Piece, 0, 46],
+    ["piece", ServerFrame_Piece, 0, 46], ["resolved", ServerFrame_Resolved, 0, 47],
+    ["room", ServerFrame_RoomsPage_Room, 0, 48], ["user", ServerFrame_User, 0, 49],
   ], {
     request_id: { member: "request", json: "id", optional: true }, none: { json: "" },
     closing: { member: "why", shape: "Elsewhere" }, live: { member: "what" }, proof: { member: "bytes" },
@@ -805,14 +840,14 @@ export const ServerFrame_AccountsPage: Struct<ServerFrame_AccountsPage> =
   });
 
 export interface ServerFrame_AccountsPage_Account {
-  user: Id; name: string; service: boolean; created: bigint; last_seen: bigint; locked: boolean;
+  user: Id; name: string; service: boolean; created: bigint; last_seen: bigint; locked: boolean; id: string;
 }
 export const ServerFrame_AccountsPage_Account: Struct<ServerFrame_AccountsPage_Account> =
-  struct(3, 2, 0, () => [
+  struct(3, 3, 0, () => [
     ["user", Id, 0], ["name", "Text", 1], ["service", "Bool", 0], ["created", "BigInt64", 1],
-    ["last_seen", "BigInt64", 2], ["locked", "Bool", 1],
+    ["last_seen", "BigInt64", 2], ["locked", "Bool", 1], ["id", "Text", 2],
   ], {
-    $: { shape: "IdOfName" }, user: { json: "" },
+    $: { shape: "IdOfName" }, user: { json: "" }, id: { optional: true },
   });
 
 export interface ServerFrame_Change {
@@ -1017,14 +1052,16 @@ export const ServerFrame_Member: Struct<ServerFrame_Member> =
 export interface ServerFrame_MembersPage {
   members: ServerFrame_Member[]; total: number; more: boolean; access: Access; quiet: boolean; announcement: string;
   keep: Retention; creator: string; offered_to: string; inviters: Role; slow: number; newcomers: number;
+  history: HistoryAccess; managed: boolean;
 }
 export const ServerFrame_MembersPage: Struct<ServerFrame_MembersPage> =
   struct(3, 5, 0, () => [
     ["members", { list: ServerFrame_Member }, 0], ["total", "Uint32", 0], ["more", "Bool", 32], ["access", Access, 3],
     ["quiet", "Bool", 33], ["announcement", "Text", 1], ["keep", Retention, 2], ["creator", "Text", 3],
     ["offered_to", "Text", 4], ["inviters", Role, 4], ["slow", "Uint32", 3], ["newcomers", "Uint32", 4],
+    ["history", HistoryAccess, 5], ["managed", "Bool", 34],
   ], {
-    $: { shape: "NextPage" }, more: { json: "" },
+    $: { shape: "NextPage" }, more: { json: "" }, history: { optional: true }, managed: { optional: true },
   });
 
 export interface ServerFrame_NoticesPage {
@@ -1170,6 +1207,16 @@ export const ServerFrame_Reports_Made: Struct<ServerFrame_Reports_Made> =
     conversation: { optional: true },
   });
 
+export interface ServerFrame_Resolved {
+  name: string; room: Id;
+}
+export const ServerFrame_Resolved: Struct<ServerFrame_Resolved> =
+  struct(0, 2, 0, () => [
+    ["name", "Text", 0], ["room", Id, 1],
+  ], {
+    name: { optional: true }, room: { optional: true },
+  });
+
 export interface ServerFrame_RoomLogPage {
   room: Id; records: Uint8Array[]; next: bigint;
 }
@@ -1191,13 +1238,16 @@ export const ServerFrame_RoomsPage: Struct<ServerFrame_RoomsPage> =
   });
 
 export interface ServerFrame_RoomsPage_Room {
-  room: Id; title: string; created: bigint; access: Access; live: boolean; dissolved: boolean;
+  room: Id; title: string; created: bigint; access: Access; live: boolean; dissolved: boolean; managed: boolean;
+  history: HistoryAccess; key: string;
 }
 export const ServerFrame_RoomsPage_Room: Struct<ServerFrame_RoomsPage_Room> =
-  struct(2, 2, 0, () => [
+  struct(2, 3, 0, () => [
     ["room", Id, 0], ["title", "Text", 1], ["created", "BigInt64", 0], ["access", Access, 4], ["live", "Bool", 80],
-    ["dissolved", "Bool", 81],
-  ]);
+    ["dissolved", "Bool", 81], ["managed", "Bool", 82], ["history", HistoryAccess, 6], ["key", "Text", 2],
+  ], {
+    managed: { optional: true }, history: { optional: true }, key: { optional: true },
+  });
 
 export interface ServerFrame_Sent {
   conversation: Id; seq: bigint; time: bigint; repeated: boolean;
@@ -1210,14 +1260,15 @@ export const ServerFrame_Sent: Struct<ServerFrame_Sent> =
   });
 
 export interface ServerFrame_Session {
-  user: Id; device: bigint; token: Uint8Array; time: bigint; ticket_key: Uint8Array;
+  user: Id; device: bigint; token: Uint8Array; time: bigint; ticket_key: Uint8Array; name: string;
 }
 export const ServerFrame_Session: Struct<ServerFrame_Session> =
-  struct(2, 3, 0, () => [
+  struct(2, 4, 0, () => [
     ["user", Id, 0], ["device", "BigUint64", 0], ["token", "Data", 1], ["time", "BigInt64", 1],
-    ["ticket_key", "Data", 2],
+    ["ticket_key", "Data", 2], ["name", "Text", 3],
   ], {
     user: { json: "user_id" }, device: { form: "short_id" }, token: { optional: true }, ticket_key: { optional: true },
+    name: { optional: true },
   });
 
 export interface ServerFrame_Typing {
@@ -1230,14 +1281,24 @@ export const ServerFrame_Typing: Struct<ServerFrame_Typing> =
     user: { json: "user_id" },
   });
 
+export interface ServerFrame_User {
+  name: string; id: string; profile: Profile; locked: boolean; repeated: boolean;
+}
+export const ServerFrame_User: Struct<ServerFrame_User> =
+  struct(1, 3, 0, () => [
+    ["name", "Text", 0], ["id", "Text", 1], ["profile", Profile, 2], ["locked", "Bool", 0], ["repeated", "Bool", 1],
+  ], {
+    id: { optional: true }, profile: { flat: true }, repeated: { optional: true },
+  });
+
 export interface ServerFrame_UserProfile {
-  user: Id; name: string; profile: Profile; service: boolean;
+  user: Id; name: string; profile: Profile; service: boolean; id: string;
 }
 export const ServerFrame_UserProfile: Struct<ServerFrame_UserProfile> =
-  struct(1, 3, 0, () => [
-    ["user", Id, 0], ["name", "Text", 1], ["profile", Profile, 2], ["service", "Bool", 0],
+  struct(1, 4, 0, () => [
+    ["user", Id, 0], ["name", "Text", 1], ["profile", Profile, 2], ["service", "Bool", 0], ["id", "Text", 3],
   ], {
-    $: { shape: "AvatarAddress" }, user: { json: "user_id" }, profile: { flat: true },
+    $: { shape: "AvatarAddress" }, user: { json: "user_id" }, profile: { flat: true }, id: { optional: true },
   });
 
 export interface ServerFrame_VersionsPage {

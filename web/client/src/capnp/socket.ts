@@ -99,6 +99,7 @@ export class CapnpSocket implements Socket {
       closing.elsewhere = closing.elsewhere.map(node => this.#scheme + node);
     if (session && !this.#links) { // A later one answers `import_account`, and is another user's.
       this.#context.counter = session.time;
+      this.#user ||= session.name; // A login with a JSON Web Token may have no name.
       this.#links = new Links(this.#user, this.#token ?? session.token, session);
     }
     return toJson(frame, this.#links);

@@ -16,8 +16,10 @@ export type Account = {
   created: Time;
   /** When the last device left; 0: none ever did. */
   last_seen: Time;
-  /** An operator lets nobody log in. */
+  /** An operator or a backend lets nobody log in. */
   locked: boolean;
+  /** The app's id of the user. */
+  id?: string;
 };
 
 /** Some accounts. */
@@ -122,7 +124,7 @@ export type ChangeConversationRequest = {
 
 /** Bans, unbans, appoints, mutes, lets in or refuses users. It does exactly one of these. */
 export type ChangeMembersRequest = {
-  room: ConversationInput;
+  room: Id;
   /** Names of users. */
   members: string[];
   /**
@@ -146,7 +148,7 @@ export type ChangePasswordRequest = {
 
 /** Changes exactly one setting of a room. An event tells the members. */
 export type ChangeRoomRequest = {
-  room: ConversationInput;
+  room: Id;
   title?: string;
   /** A text that all members see. An empty one removes it. */
   announcement?: string;
@@ -167,6 +169,9 @@ export type ChangeRoomRequest = {
   slow?: number;
   /** Seconds after joining in which a member may not write. */
   newcomers?: number;
+  history?: HistoryAccess;
+  /** For API keys: the room has no owner any more. The key's own account leaves; another owner becomes an admin. */
+  managed?: true;
 };
 
 /** What a client sends: a request id and exactly one request. */
@@ -303,6 +308,15 @@ export type ClientFrame = {
   grow?: GrowRequest;
   /** Asks for the text so far of a growing message, for a reader that lacks a part. */
   growing?: GrowingRequest;
+  /**
+   * Gives the name for `id:` and an app's id of a user, or the room for `key:` and an app's key. Neither need exist.
+   * Any API key may ask.
+   */
+  resolve?: ResolveRequest;
+  /** Shows a room to its members and to backends. */
+  get_room?: GetRoomRequest;
+  /** Creates an account without a password or a device, if there is none, and changes it. */
+  put_user?: PutUserRequest;
 };
 
 /** The id that the sender gave a message. */
@@ -521,10 +535,18 @@ export type CreateRoomRequest = {
   /** The same nonce of the same device makes the same room, so the request may be repeated. */
   nonce?: CounterInput;
   title: string;
-  /** The names of the users to add. The creator is always a member. */
+  /** The names of the users to add. The creator is a member too, unless the room is managed. */
   members?: string[];
   /** Messages are not stored: members who are online get them, or are told how many they missed. */
   live?: boolean;
+  /**
+   * For API keys: the room has no owner, and only backends invite. A room is also managed if the list of the key's
+   * account is full.
+   */
+  managed?: boolean;
+  history?: HistoryAccess;
+  /** For API keys: the app's key of a managed room, up to 256 bytes. If a room has that key, nothing changes. */
+  key?: string;
   access?: Access;
 };
 
@@ -579,7 +601,7 @@ export type Dropped = {
 
 /** Joins a room by a link. */
 export type EnterRequest = {
-  room: ConversationInput;
+  room: Id;
   /** The secret of the link. */
   code?: Bytes;
   /** Only asks what the link leads to. The answer is `invitation`. */
@@ -665,7 +687,7 @@ export type Error = {
  * accounts from the address.
  * - `too_fast`: The user did this too often, or too soon. Nothing was changed.
  * - `too_many_connections`: The client's address has as many connections as `--connections-per-address` allows.
- * - `locked`: An operator has locked the account, so nobody can log in to it.
+ * - `locked`: An operator or a backend has locked the account, so nobody can log in to it.
  * - `kicked`: An operator ended the connection. The device may connect again.
  * - `refused`: The before-send hook does not allow it.
  */
@@ -697,12 +719,16 @@ export type ErrorCode =
  * - `recalled`: An admin recalled what the member wrote. Only in the log of a room.
  * - `link_made`: Only in the log of a room.
  * - `link_revoked`: Only in the log of a room.
+ * - `history_shared`: Members who join later may read what is written from here on.
+ * - `past_shared`: Members may read all that was ever written.
+ * - `history_closed`: Members may read only what was written while they were members.
+ * - `managed`: Backends manage the room from now on, and it has no owner.
  */
 export type EventKind =
   | "created" | "added" | "joined" | "left" | "removed" | "banned" | "unbanned" | "asked" | "refused" | "appointed"
   | "muted" | "quieted" | "unquieted" | "renamed" | "announced" | "access_changed" | "dissolved" | "keep_changed"
   | "offered" | "inviters_changed" | "slow_changed" | "newcomers_changed" | "invited" | "recalled" | "link_made"
-  | "link_revoked";
+  | "link_revoked" | "history_shared" | "past_shared" | "history_closed" | "managed";
 
 /** A change of a room, in its timeline or in its log. */
 export type EventMessage = {
@@ -743,7 +769,7 @@ export type EventMessage = {
 
 /** Bans users for a time and with a reason, and recalls what they wrote. They need not be members. */
 export type ExpelRequest = {
-  room: ConversationInput;
+  room: Id;
   /** Names of users. */
   members: string[];
   /** The end of the ban; 0: for ever. */
@@ -833,6 +859,11 @@ export type GetFileRequest = {
   offset?: number;
 };
 
+/** Shows a room to its members and to backends. */
+export type GetRoomRequest = {
+  room: Id;
+};
+
 /** Writes a text in pieces while members read along. Only the finished message is stored. */
 export type GrowRequest = {
   /**
@@ -908,6 +939,14 @@ export type HideRequest = {
   seqs: number[];
 };
 
+/**
+ * What the members of a room may read of the time in which they were not in it.
+ * - `joined`: Nothing.
+ * - `shared`: Everything that is written from now on.
+ * - `all`: Also what was written before. It needs an API key with the scope `read`. Answers call it `shared`.
+ */
+export type HistoryAccess = "joined" | "shared" | "all";
+
 /** Some messages of a conversation, oldest first. */
 export type HistoryPage = {
   conversation: Id;
@@ -936,6 +975,8 @@ export type HistoryRequest = {
   since?: TimeInput;
   /** Only messages up to this time; 0: no limit. */
   until?: TimeInput;
+  /** Also the messages that the room shares with members who joined later. */
+  shared?: boolean;
 };
 
 /** The id of a user or a conversation: 32 hexadecimal digits. */
@@ -947,6 +988,10 @@ export type Id = string;
  */
 export type ImportAccountRequest = {
   name?: string;
+  /** The token is for one visit: its device is forgotten an hour after it was used last, and before lasting ones. */
+  temporary?: boolean;
+  /** The app's id of the user, up to 256 bytes. It takes the place of `name`. */
+  id?: string;
 };
 
 /** An invitation to a room, or what a link leads to. */
@@ -978,14 +1023,14 @@ export type InvitationsRequest = {
 
 /** Adds members to a room, or invites those who do not let the user add them. */
 export type InviteRequest = {
-  room: ConversationInput;
+  room: Id;
   /** Names of users. */
   members: string[];
 };
 
 /** Enters a room, accepts an invitation, or asks to be let in. */
 export type JoinRequest = {
-  room: ConversationInput;
+  room: Id;
 };
 
 /** Makes the file of a message the user's own, so that the user may send it elsewhere. */
@@ -997,14 +1042,14 @@ export type KeepFileRequest = {
 
 /** Removes members from a room. */
 export type KickRequest = {
-  room: ConversationInput;
+  room: Id;
   /** Names of users. */
   members: string[];
 };
 
 /** Leaves a room, or declines an invitation. */
 export type LeaveRequest = {
-  room: ConversationInput;
+  room: Id;
 };
 
 /** Lets the holders of its code into a room, also into a closed one. */
@@ -1032,7 +1077,7 @@ export type LinkList = {
 
 /** Makes, revokes or lists links into a room. Admins see all links, and other members their own. */
 export type LinksRequest = {
-  room: ConversationInput;
+  room: Id;
   change?: LinkChange;
   /** Of a new link: 16 random bytes. Without them the node draws some. */
   code?: Bytes;
@@ -1067,8 +1112,8 @@ export type LocationInput = {
  * token. With that token the device comes back.
  */
 export type LoginRequest = {
-  /** The name of the user. */
-  name: string;
+  /** The name of the user. It may be left out with a JSON Web Token. */
+  name?: string;
   /** For the list of devices. If it is not given, it stays as it was. */
   kind?: DeviceKind;
   /** What the user calls this device. If it is not given, it stays as it was. */
@@ -1085,7 +1130,7 @@ export type LoginRequest = {
   /** The token of the device. */
   token?: Bytes;
   /**
-   * A JSON Web Token of an issuer that the node trusts, with the name as its subject. It creates the account if there
+   * A JSON Web Token of an issuer that the node trusts, with the user as its subject. It creates the account if there
    * is none.
    */
   jwt?: string;
@@ -1145,13 +1190,17 @@ export type MembersPage = {
   slow: number;
   /** Seconds after joining in which a member may not write. */
   newcomers: number;
+  /** Left out if it is `joined`. */
+  history?: HistoryAccess;
+  /** The room has no owner: backends manage it. */
+  managed?: boolean;
   /** The `page` of the next request; none: that was all. */
   next?: string;
 };
 
 /** Lists the members of a room, and shows its settings. */
 export type MembersRequest = {
-  room: ConversationInput;
+  room: Id;
   /** Where the page before ended; none: the first page. */
   page?: string;
   /** At most so many, up to 256. */
@@ -1332,6 +1381,8 @@ export type Profile = {
   avatar: string;
   /** It is a program of the deployment, not a person. */
   service: boolean;
+  /** The app's id of the user. Only services get it. */
+  id?: string;
   /** Where the node serves a picture that the user has uploaded. */
   avatar_url?: string;
 };
@@ -1370,6 +1421,20 @@ export type PutFileRequest = {
   data?: Bytes;
 };
 
+/** Creates an account without a password or a device, if there is none, and changes it. */
+export type PutUserRequest = {
+  name?: string;
+  /** The app's id of the user, up to 256 bytes. It takes the place of `name`. */
+  id?: string;
+  /** The name that people see; may be empty. */
+  display_name?: string;
+  /** Where the user's picture is. file:SHA256 names a file that the user has uploaded. */
+  avatar?: string;
+  /** The user cannot log in. A lock of an operator is not changed by this. */
+  locked?: boolean;
+  changes?: UserChangesInput;
+};
+
 /**
  * Logs in for requests only, over any number of connections: the device is not shown online and gets no pushes. Another
  * one may follow; from then on requests are those of that user. What is sent then is named by its `counter`: any
@@ -1377,8 +1442,8 @@ export type PutFileRequest = {
  * answer has its token. With that token the device comes back.
  */
 export type QuietLoginRequest = {
-  /** The name of the user. */
-  name: string;
+  /** The name of the user. It may be left out with a JSON Web Token. */
+  name?: string;
   /** For the list of devices. If it is not given, it stays as it was. */
   kind?: DeviceKind;
   /** What the user calls this device. If it is not given, it stays as it was. */
@@ -1395,7 +1460,7 @@ export type QuietLoginRequest = {
   /** The token of the device. */
   token?: Bytes;
   /**
-   * A JSON Web Token of an issuer that the node trusts, with the name as its subject. It creates the account if there
+   * A JSON Web Token of an issuer that the node trusts, with the user as its subject. It creates the account if there
    * is none.
    */
   jwt?: string;
@@ -1487,6 +1552,20 @@ export type ReportRequest = {
 
 /** Lists the reports that the user made. */
 export type ReportsRequest = object;
+
+/**
+ * Gives the name for `id:` and an app's id of a user, or the room for `key:` and an app's key. Neither need exist. Any
+ * API key may ask.
+ */
+export type ResolveRequest = {
+  text?: string;
+};
+
+/** What an app's id or key stands for. */
+export type Resolved = {
+  name?: string;
+  room?: Id;
+};
 
 /** How long messages are kept. A message that is beyond either limit is deleted. */
 export type Retention = {
@@ -1598,7 +1677,7 @@ export type RevokeRequest = {
 /** The rank of a member in a room. docs/build/protocol.md has a table of what each may do. */
 export type Role = "member" | "admin" | "owner";
 
-/** A room, as services see it. */
+/** A room, without its members. */
 export type Room = {
   room: Id;
   title: string;
@@ -1607,6 +1686,12 @@ export type Room = {
   /** Its messages are not stored. */
   live: boolean;
   dissolved: boolean;
+  /** It has no owner: backends manage it. */
+  managed?: boolean;
+  /** Left out if it is `joined`. */
+  history?: HistoryAccess;
+  /** The app's key of the room. Only services get it. */
+  key?: string;
 };
 
 /** Some entries of the log of a room, newest first. */
@@ -1620,7 +1705,7 @@ export type RoomLogPage = {
 
 /** For admins: shows what was done to people in a room, newest first. */
 export type RoomLogRequest = {
-  room: ConversationInput;
+  room: Id;
   /** Only entries with a lower number; 0: from the last entry on. */
   before?: number;
   /** At most so many, up to 256. */
@@ -1772,6 +1857,9 @@ export type ServerFrame = {
   grown?: Grown;
   /** Also a push: a message grows. It is not acknowledged. */
   piece?: Piece;
+  resolved?: Resolved;
+  room?: Room;
+  user?: User;
 };
 
 /** A device is logged in. */
@@ -1784,6 +1872,8 @@ export type Session = {
   time: Time;
   /** A secret that makes tickets for files. */
   ticket_key?: Bytes;
+  /** The name of the user. It comes with `token`. */
+  name?: string;
 };
 
 /** Sets either the state of this device, or who may see the user's presence. */
@@ -1881,6 +1971,28 @@ export type UnknownMessage = {
   sender: string;
   client_id?: ClientId;
   type: "unknown";
+};
+
+/** An account, as the backend that manages it sees it. */
+export type User = {
+  name: string;
+  /** The app's id of the user. */
+  id?: string;
+  /** The name that people see; may be empty. */
+  display_name: string;
+  /** Where the user's picture is. file:SHA256 names a file that the user has uploaded. */
+  avatar: string;
+  /** A backend keeps the user out. */
+  locked: boolean;
+  /** The account existed before. */
+  repeated?: boolean;
+};
+
+/** Which of the fields count. The others stay as they are. */
+export type UserChangesInput = {
+  display_name?: boolean;
+  avatar?: boolean;
+  locked?: boolean;
 };
 
 /** The versions of a message. */
@@ -1986,10 +2098,14 @@ export type Answers = {
   reports: ReportList;
   grow: Grown | Sent;
   growing: Piece;
+  resolve: Resolved;
+  get_room: Room;
+  put_user: User;
 };
 
 export const eventKinds: readonly EventKind[] = [
   "created", "added", "joined", "left", "removed", "banned", "unbanned", "asked", "refused", "appointed", "muted",
   "quieted", "unquieted", "renamed", "announced", "access_changed", "dissolved", "keep_changed", "offered",
   "inviters_changed", "slow_changed", "newcomers_changed", "invited", "recalled", "link_made", "link_revoked",
+  "history_shared", "past_shared", "history_closed", "managed",
 ];

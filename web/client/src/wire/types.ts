@@ -4,9 +4,9 @@ import type { Problem } from "./errors.js";
 import type * as json from "./json.js";
 
 export type {
-  Access, Audience, Contact, ContentMessage as Said, EventKind, File as FileRef, Invitation, Link as RoomLink,
-  Location as Place, Member, MembersPage, Piece, Presence, Privacy, Profile, Reason, Receipt, Report, Retention,
-  RevisionMessage as Revision, Role, Visibility,
+  Access, Audience, Contact, ContentMessage as Said, EventKind, File as FileRef, HistoryAccess, Invitation,
+  Link as RoomLink, Location as Place, Member, MembersPage, Piece, Presence, Privacy, Profile, Reason, Receipt, Report,
+  Retention, RevisionMessage as Revision, Role, Visibility,
 } from "./json.js";
 
 /** Only the fields `K` are required, so that a program that builds such an object need not give the others. */

@@ -61,6 +61,12 @@ class Caller {
     this.transcript.push([`pushed ${member}`, this.#pushes.get(member)]);
   }
 
+  /** Removes these texts from the answers so far. */
+  hide(...texts: string[]): void {
+    for (const step of this.transcript)
+      step[1] = JSON.parse(JSON.stringify(step[1]).replace(RegExp(texts.join("|"), "g"), "HIDDEN"));
+  }
+
   acknowledge(cursor: object): void {
     this.#connection.acknowledge([cursor]);
   }
@@ -184,6 +190,27 @@ async function services(service: Caller): Promise<void> {
   await service.ask("close_account", { name: "kit" });
 }
 
+async function apps(backend: Caller, ada: Caller): Promise<void> {
+  const { name } = await backend.ask("resolve", { text: "id:auth0|64f1" });
+  const { room: keyed } = await backend.ask("resolve", { text: "key:order 17" });
+  await backend.ask("put_user", { name: "lin" },
+    { id: "auth0|64f1", display_name: "Lin", locked: true, changes: { display_name: true, locked: true } },
+    { id: "auth0|64f1", changes: { locked: true } });
+  await backend.ask("import_account", { name: "lin", temporary: true });
+  await backend.ask("create_room", { nonce: 1, title: "order", key: "order 17" });
+  await backend.ask("get_room", { room: keyed });
+  await backend.ask("create_room", { nonce: 2, title: "help", managed: true, history: "shared" });
+  const { room } = await ada.ask("create_room", { nonce: 3, title: "ours", history: "joined" });
+  await ada.ask("get_room", { room });
+  await ada.ask("change_room", { room, history: "shared" }, { room, history: "joined" });
+  await ada.refused("change_room", { room, history: "all" }, { room, history: "some" }, { room, managed: true });
+  await backend.ask("change_room", { room, history: "all" }, { room, managed: true });
+  await ada.ask("get_room", { room });
+  await ada.ask("members", { room });
+  await ada.ask("history", { conversation: room, shared: true });
+  backend.hide(name as string, keyed as string); // They follow from a secret of the node.
+}
+
 async function mistakes(ada: Caller): Promise<void> {
   await ada.refused("toString", {});
   await ada.refused("send", { to: "bob", text: "x" }, ...each({ to: "@bob" }, {}, { text: 1 }, { text: "" },
@@ -204,6 +231,7 @@ export async function everyRequest(node: Node, open: OpenSocket): Promise<Transc
   };
   const [ada, bob, eve, service] = [await greeted(), await greeted(), await greeted(), await greeted()];
   await eve.refused("prove", { name: "ada", token_name: "1", challenge: "00".repeat(32) });
+  await eve.refused("login", { password });
   for (const [name, caller] of Object.entries({ ada, bob, eve })) {
     await caller.ask("register", { name, password });
     await caller.ask(caller === eve ? "quiet_login" : "login",
@@ -214,6 +242,11 @@ export async function everyRequest(node: Node, open: OpenSocket): Promise<Transc
   for (const part of [people, messages, growing, rooms, contacts, safety, mistakes])
     await part(ada, bob);
   await services(service);
+  const key = await node.addKey("app", "users", "act", "rooms", "read");
+  const [name, token] = key.replace("parley_sk_", "").split("~");
+  const backend = await greeted();
+  await backend.ask("quiet_login", { name, token });
+  await apps(backend, ada);
   await ada.ask("ping", {});
   await ada.ask("online_times", { name: "ada" });
   await (await greeted()).ask("login", { name: "ada", password, device: "phone", label: "B" });
