@@ -66,6 +66,8 @@ export class Provider {
       clients: [{
         client_id: audience, client_secret: "secret", redirect_uris: [callback], id_token_signed_response_alg: alg,
       }],
+      cookies: { keys: ["secret"] },
+      ttl: { Interaction: 3600, Session: 3600, Grant: 3600, AccessToken: 3600, IdToken: 3600 },
       pkce: { required: () => false },
       findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub }) }),
       features: {

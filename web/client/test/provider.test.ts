@@ -3,11 +3,12 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 
+import { addBackend } from "../../test/backend.js";
 import { Node } from "../../test/node.js";
 import { Provider } from "../../test/provider.js";
 import { defer, suite } from "../../test/suite.js";
-import { becomes, until } from "../../test/wait.js";
-import { connect } from "../src/index.js";
+import { becomes, eventually, until } from "../../test/wait.js";
+import { connect } from "../src/node.js";
 import { transport } from "./support/transports.js";
 
 async function startProvider(): Promise<Provider> {
@@ -16,16 +17,18 @@ async function startProvider(): Promise<Provider> {
   return provider;
 }
 
-async function startNode(provider: Provider): Promise<Node> {
-  const node = await new Node(provider.options).start();
+async function startNode(provider: Provider, ...options: string[]): Promise<Node> {
+  const node = await new Node([...provider.options, ...options]).start();
   defer(() => node.remove());
   return node;
 }
 
+const postSession = (node: Node, body: object) => fetch(`${node.url}/v1/sessions`,
+  { method: "POST", body: JSON.stringify(body), headers: { "Content-Type": "application/json" } });
+
 /** Returns "ok", or the code and the title of the refusal. */
 async function logIn(node: Node, name: string, jwt: string): Promise<string> {
-  const response = await fetch(`${node.url}/v1/sessions`,
-    { method: "POST", body: JSON.stringify({ name, jwt }), headers: { "Content-Type": "application/json" } });
+  const response = await postSession(node, { name, jwt });
   const { code, title } = await response.json() as { code: string; title: string };
   return response.ok ? "ok" : `${code}: ${title}`;
 }
@@ -42,6 +45,25 @@ suite("an identity provider", () => undefined, () => {
       assert.equal(await logIn(node, "ada", access_token), "ok");
       assert.match(await logIn(node, "bob", access_token), /^wrong_credentials/);
     }
+  });
+
+  it("has subjects that are no names, which --jwt-ids takes as the app's ids", async () => {
+    const provider = await startProvider();
+    const node = await startNode(provider, "--jwt-ids");
+    const { access_token: jwt } = await provider.logIn("auth0|64f1");
+    const nameOf = (jwt: string) => eventually(async () => {
+      const answer = await (await postSession(node, { jwt, device: "name" })).json() as { name?: string };
+      return answer.name ?? assert.fail(JSON.stringify(answer));
+    });
+    const name = await nameOf(jwt);
+    assert.match(name, /^u-\w{26}$/);
+    assert.notEqual(await nameOf((await provider.logIn("auth0|64F1")).access_token), name);
+    assert.match(await logIn(node, "ada", jwt), /^wrong_credentials/);
+    const chat = connect(node.url, { user: name, socket: transport, login: () => ({ jwt }) });
+    defer(() => chat.close());
+    assert.deepEqual(await chat.list(), []);
+    const backend = await addBackend(node, "app", "users");
+    assert.equal((await backend<{ name: string }>("PUT", "users/id:auth0%7C64f1", {})).name, name);
   });
 
   it("changes its key, and the library logs in without being refused", async () => {

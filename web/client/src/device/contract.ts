@@ -8,6 +8,7 @@ import type { State } from "./state.js";
 export type Credentials = { password: string } | { jwt: string };
 
 export interface Options {
+  /** The user's name. An app's id has a derived name, which the answer to `POST /v1/sessions` tells. */
   user: string;
   /** Called when no token is stored, or the node refused it. */
   login?: () => Credentials | Promise<Credentials>;
