@@ -11,8 +11,8 @@ let users = 0;
 
 export const keyFile = (node: Node): string => `${node.dataDir}.key`;
 
-export function startJwtNode(): Promise<Node> {
-  const node = new Node(["--user-rate", "0", "--web-origin", "*", "--jwt-algorithm", "HS256"]);
+export function startJwtNode(...options: string[]): Promise<Node> {
+  const node = new Node(["--user-rate", "0", "--web-origin", "*", "--jwt-algorithm", "HS256", ...options]);
   writeFileSync(keyFile(node), secret, { mode: 0o600 });
   process.once("exit", () => rmSync(keyFile(node)));
   node.options.push("--jwt-key", keyFile(node));

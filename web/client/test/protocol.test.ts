@@ -31,9 +31,9 @@ class FakeNode implements Socket {
     return this;
   }
 
-  letIn(nodes: string[] = []): this {
+  letIn(nodes: string[] = [], features?: string[]): this {
     this.onopen!(undefined as never);
-    return this.push({ id: 1, welcome: { nodes, deployment: "1", credit_sends: 999, credit_bytes: 1e6 } },
+    return this.push({ id: 1, welcome: { nodes, features, deployment: "1", credit_sends: 999, credit_bytes: 1e6 } },
       { id: 2, session: { device: "d", token: "t", time: 5e15 } });
   }
 
@@ -92,6 +92,21 @@ test("a duplicate is acknowledged again, and the next login resumes", async t =>
   }
   first.close();
   assert.deepEqual((await node(1)).letIn().got("login")[0]!.resume, [{ conversation: "c", seq: 1 }]);
+});
+
+test("only a node with the feature apps gets its fields", async t => {
+  const { chat, node } = start(t);
+  const room = chat.conversation("c");
+  const view = room.view();
+  t.after(view.subscribe(() => undefined));
+  const older = (await node(0)).letIn();
+  await becomes(() => older.got("history").map(x => "shared" in x), [false]);
+  await assert.rejects(room.changeRoom({ history: "shared" }), { code: "unsupported" });
+  await assert.rejects(chat.createRoom("r", [], { history: "shared" }), { code: "unsupported" });
+  assert.deepEqual([...older.got("change_room"), ...older.got("create_room")], []);
+  older.close();
+  const newer = (await node(1)).letIn([], ["apps"]);
+  await becomes(() => newer.got("history").map(x => x.shared), [true]);
 });
 
 test("kinds of a later release are unknown", async t => {

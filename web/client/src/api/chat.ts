@@ -20,8 +20,8 @@ import { toError, type ParleyError, type Problem } from "../wire/errors.js";
 import { directId, normalize, userId } from "../wire/ids.js";
 import type { ContactChange, ContactList } from "../wire/json.js";
 import type {
-  Access, Contact, ConversationInfo, Device, Fields, FileRef, Frame, Happened, Invitation, ListPage, Message, OneOf,
-  Presence, Privacy, Profile, Reason, Receipt, Report, Requests, Said, Unknown,
+  Access, Contact, ConversationInfo, Device, Fields, FileRef, Frame, Happened, HistoryAccess, Invitation, ListPage,
+  Message, OneOf, Presence, Privacy, Profile, Reason, Receipt, Report, Requests, Said, Unknown,
 } from "../wire/types.js";
 import { Conversation } from "./conversation.js";
 import { Outbox } from "./outbox.js";
@@ -157,8 +157,9 @@ export class Chat extends Emitter<Events> {
     return getOrAdd(this.#conversations, id, () => new Conversation(this, id));
   }
 
+  /** With `history: "shared"`, members who join later may read all that was written before. */
   async createRoom(title: string, members: string[] = [],
-    options?: { access?: Access; live?: boolean }): Promise<Conversation> {
+    options?: { access?: Access; live?: boolean; history?: HistoryAccess }): Promise<Conversation> {
     const fields = { title, members: members.map(normalize), ...options };
     return this.conversation((await this.request<{ room: string }>("create_room", fields)).room);
   }

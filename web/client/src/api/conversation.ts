@@ -7,7 +7,7 @@ import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { normalize, userId } from "../wire/ids.js";
 import type { Answers, MemberList } from "../wire/json.js";
-import { bodyOf, clientId, referencesOf } from "../wire/messages.js";
+import { bodyOf, changesPast, clientId, referencesOf } from "../wire/messages.js";
 import type {
   Ban, Content, ConversationInfo, Happened, Invitation, Member, Message, OneOf, Readers, Reason, Receipt, Requests,
   Role, RoomLink, Said, Stored, Unknown,
@@ -70,7 +70,7 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.names.get(user) ?? [this.peer, this.#chat.user].find(name => name && userId(name) === user) ?? "";
   }
 
-  /** The last messages, and all that follow. */
+  /** The last messages, and all that follow. It reaches back into the history that a room shares. */
   view({ last = 50 } = {}): View {
     const view = new View(this.#chat, this, last);
     this.#views.push(new WeakRef(view));
@@ -178,7 +178,10 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.#chat.pages("members", "members", { room: this.id, which });
   }
 
-  /** `owner` offers the room to a member, who takes it with `claim`. `slow` and `newcomers` are seconds. */
+  /**
+   * `owner` offers the room to a member, who takes it with `claim`; a managed room refuses both. `slow` and `newcomers`
+   * are seconds. With `history: "shared"`, members who join later may read what is written from now on.
+   */
   changeRoom(what: OneOf<Omit<Requests["change_room"], "room">>): Promise<void> {
     return this.#manage("change_room", undefined, what);
   }
@@ -267,6 +270,8 @@ export class Conversation extends Emitter<ConversationEvents> {
     this.names.set(user_id, message.sender);
     if (seq) {
       this.views().forEach(view => view.add(message));
+      if (changesPast(message, this.#chat.user))
+        this.views().forEach(view => view.reset());
       if (message.type !== "event") // Writing counts as reading.
         this.receipt({ user_id, delivered: seq, read: seq });
     } else if (message.type === "revision") { // A recall that lies outside the user's stay.
@@ -312,7 +317,7 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   /** @internal One message as it is now. */
   async load(seq: number): Promise<Message | undefined> {
-    return (await this.#request("history", { from: seq, to: seq })).messages[0];
+    return (await this.#request("history", { from: seq, to: seq, shared: true })).messages[0];
   }
 
   #links(fields: object): Promise<RoomLink[]> {

@@ -1,4 +1,5 @@
 // A window on a conversation that stays current. It begins at the end, and can be moved to any message.
+// It includes the history that a room shares with members who joined later.
 
 import { inSendingOrder } from "../device/outgoing.js";
 import { messageOf } from "../device/sender.js";
@@ -166,6 +167,17 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     }).catch(ignore);
   }
 
+  /** @internal The user may read more or less of the past now, so the window is read anew at about its size. */
+  reset(): void {
+    this.#inTurn(async online => {
+      const shown = this.get();
+      this.#complete = 0;
+      if (online)
+        await (this.atEnd ? this.#readEnd(Math.max(shown.length, this.#pageSize))
+          : this.#readAround(shown[shown.length >> 1]?.seq ?? this.#to));
+    }).catch(ignore);
+  }
+
   /** @internal */
   add(message: Message): void {
     if (!this.#loads && !this.#concerns(message)) // A load may be about to move the window.
@@ -252,9 +264,9 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
       await this.#read(this.#complete && this.#from - 1, this.#pageSize);
   }
 
-  async #readEnd(): Promise<void> {
-    await this.#read(0, this.#pageSize);
-    await this.#extend(this.#pageSize);
+  async #readEnd(count = this.#pageSize): Promise<void> {
+    await this.#read(0, count);
+    await this.#extend(count);
   }
 
   /** Reads the page that ends at `to`; 0 is the head. */
@@ -308,7 +320,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     const known = [...this.#records.keys()];
     const head = this.#conversation.info?.head ?? 0;
     const { messages = [], more }: Partial<HistoryPage> = await this.#chat.request("history",
-      { conversation: this.#conversation.id, ...fields, limit: Math.min(limit, maxPage) })
+      { conversation: this.#conversation.id, ...fields, limit: Math.min(limit, maxPage), shared: true })
       .catch(rethrowRetryable) ?? {};
     if (this.#chat.state.name === "refused")
       return;

@@ -9,8 +9,10 @@ import { MessageCache } from "../store/message_cache.js";
 import { clearing, type Rows, type Store } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { ignore, randomId } from "../util/basics.js";
+import { ParleyError } from "../wire/errors.js";
 import { userId } from "../wire/ids.js";
 import type { Answers } from "../wire/json.js";
+import { beginsStay } from "../wire/messages.js";
 import type { Fields, Frame, Gone, HistoryPage, Message } from "../wire/types.js";
 import type { Emit, Options } from "./contract.js";
 import { ConversationList } from "./conversation_list.js";
@@ -25,6 +27,7 @@ type Saved = [Rows["identity"][], Rows["cursors"][], Rows["list"][], Rows["size"
 export class Device {
   declare readonly session: Session;
   declare readonly sender: Sender;
+  #user: string;
   #receiver: Receiver;
   #list: ConversationList;
   #cache: MessageCache;
@@ -36,7 +39,7 @@ export class Device {
 
   constructor(url: string, options: Options, store: Store, writer: Writer,
     [[identity], cursors, rows, [size]]: Saved, emit: Emit) {
-    const { user } = options;
+    const user = this.#user = options.user;
     this.#writer = writer;
     this.#emit = emit;
     identity ??= { word: randomId() + randomId(), devices: [], counter: 0 };
@@ -66,9 +69,9 @@ export class Device {
     }
     if (member === "set_presence" && fields.state)
       this.#away = fields.state === "away";
-    const answer = await this.session.request(member as keyof Answers, fields);
+    const answer = await this.session.request(member as keyof Answers, this.#forNode(member, fields));
     if (member === "history" && fields.back && !fields.to && !fields.until)
-      (answer as HistoryPage).messages.forEach(message => this.#cache.add(message));
+      this.#cacheEnd((answer as HistoryPage).messages);
     if (member === "hide")
       this.#onFrame({ member: "hidden", value: fields } as Frame, true);
     return answer;
@@ -81,6 +84,21 @@ export class Device {
   close(): void {
     clearInterval(this.#ticker);
     this.session.close();
+  }
+
+  /** An older node refuses fields that it lacks, or in Cap'n Proto ignores them. None of its rooms shares history. */
+  #forNode(member: string, fields: Fields): Fields {
+    if (this.session.features.includes("apps"))
+      return fields;
+    if (/^(create|change)_room/.test(member) && (fields.history || fields.managed || fields.key))
+      throw new ParleyError("unsupported", "the node lacks the feature apps");
+    return member === "history" ? { ...fields, shared: undefined } : fields;
+  }
+
+  /** Leaves out what precedes the user's stay, so the cache stays right when a room stops sharing that. */
+  #cacheEnd(page: Message[]): void {
+    const first = page.filter(message => beginsStay(message, this.#user)).at(-1)?.seq ?? 0;
+    page.forEach(message => message.seq < first || this.#cache.add(message));
   }
 
   #tick(): void {

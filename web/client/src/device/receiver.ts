@@ -1,7 +1,7 @@
 // Hands over the messages of all conversations, fills holes from history, and acknowledges.
 //
 // Only history decides that a seq is skipped. The `next` of an announcement cannot: it also jumps over what
-// was written while the device was logged out.
+// was written while the device was logged out. The history that a room shares is never read here: it is no news.
 
 import { maxResumed } from "../limits.js";
 import type { Rows } from "../store/store.js";

@@ -23,6 +23,8 @@ interface Owner {
 export class Session {
   /** The connection, while it is logged in. */
   declare online: Connection | undefined;
+  /** Those of the node that it is connected to. */
+  features: string[] = [];
   #connection: Connection | undefined;
   #url: string;
   #options: Options;
@@ -128,6 +130,7 @@ export class Session {
     const { deployment, devices, since, token, behind } = this.identity;
     if (member === "welcome") {
       this.#learn(value.nodes);
+      this.features = value.features ?? [];
       if (deployment !== value.deployment)
         this.#owner.reset();
       this.update({ deployment: value.deployment });

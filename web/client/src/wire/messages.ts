@@ -27,6 +27,15 @@ export const tombstone = (x: Message, why: Gone["why"]): Gone => ({ ...headerOf(
 
 export const clientId = (x?: { device?: string; counter?: string | number }): string => `${x?.device} ${x?.counter}`;
 
+/** Whether a stay of the user in a room begins with this message. */
+export const beginsStay = (x: Message, user: string): boolean =>
+  x.type === "event" && ["joined", "added"].includes(x.event_kind) && x.members.includes(user);
+
+/** Whether the user may read more or less of a room's past after this message. */
+export const changesPast = (x: Message, user: string): boolean => beginsStay(x, user)
+  || x.type === "event" && (["past_shared", "history_closed"].includes(x.event_kind)
+    || ["left", "removed"].includes(x.event_kind) && x.members.includes(user));
+
 /** The message after a revision. Applying a revision again changes nothing. */
 export function revised(target: Message, x: Revision): Message {
   if (target.type !== "message" || target.seq !== x.target)
