@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { addBackend } from "../../test/backend.js";
 import { suite } from "../../test/suite.js";
 import { becomes } from "../../test/wait.js";
 import type { TextKey } from "../src/texts/en.js";
-import { Fixture } from "./fixture.js";
+import { Fixture, times } from "./fixture.js";
 
 const fixture = await Fixture.start();
 
@@ -60,6 +61,38 @@ suite("rooms", fixture.stop, () => {
       "ada announced: On Fridays", "ada allowed only admins to write", "ada changed who can join: By invitation",
       "ada changed how long messages are kept: 30 days", "ada dissolved the room",
     ]);
+  });
+
+  test("an owner shares the history, a newcomer scrolls back into it, and nobody claims a managed room", async () => {
+    const [mia, noa, miasPhone] =
+      await Promise.all([fixture.signedIn("mia"), fixture.signedIn("noa"), fixture.client("mia")]);
+    const room = await miasPhone.createRoom("Garden");
+    await room.send("private");
+    await mia.openChat("Garden");
+    await mia.click("roomDetails");
+    await mia.tab("manage");
+    await mia.checkbox("shareHistory").check();
+    await mia.sees(".event", "mia allowed newcomers to read");
+    const { seq } = await room.send("first shared");
+    await times(80, number => room.send(`line ${number}`));
+    await room.invite(["noa"]);
+    await room.send({ text: "welcome", reply_to: seq });
+    await noa.openChat("Garden");
+    await noa.sees(".quote", "first shared");
+    await becomes(async () => {
+      await noa.page.locator(".timeline .scroller").evaluate(box => box.scrollTop = 0);
+      return noa.page.locator(".message .text").first().textContent();
+    }, "first shared");
+    await noa.sees(".event", "mia allowed newcomers to read");
+    await noa.seesNo(".message", "private");
+
+    await room.leaveRoom();
+    await noa.click("roomDetails");
+    await noa.button("claim").waitFor();
+    const backend = await addBackend(fixture.node, "app", "rooms");
+    await backend("PATCH", `rooms/${room.id}`, { managed: true });
+    await noa.button("claim").waitFor({ state: "hidden" });
+    await noa.sees(".event", "app now manages the room");
   });
 
   test("links lead into rooms, also through the sign-in and into a live room", async () => {

@@ -65,7 +65,8 @@ function Quote({ conversation, message, quoted, tabIndex }: MessageProps & { quo
   const { nameOf } = people;
   const seq = message.reply_to!;
   const { value: page } = useLoad(async () => quoted ? undefined
-    : chat.request<{ messages: Message[] }>("history", { conversation: conversation.id, from: seq, to: seq }),
+    : chat.request<{ messages: Message[] }>("history",
+      { conversation: conversation.id, from: seq, to: seq, shared: true }),
   [!quoted]);
   const original = quoted ?? page?.messages[0];
   const folded = original && !conversation.peer && people.isBlocked(original.sender);

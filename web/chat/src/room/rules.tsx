@@ -2,6 +2,7 @@ import { Fragment, h } from "preact";
 
 import type { Access, Retention, Role } from "../client.js";
 import type { Room } from "../state/room.js";
+import { server } from "../state/server.js";
 import { secondsOptions } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Button, Checkbox, Select } from "../ui/controls.js";
@@ -58,7 +59,7 @@ export function Rules({ room }: { room: Room }) {
 
 function OwnerRules({ room }: { room: Room }) {
   const { conversation } = room;
-  const { access, keep } = room.details!;
+  const { access, keep, history } = room.details!;
   const limit = (which: keyof Retention) => (value: number) => {
     const action = () => room.change({ keep: { ...keep, [which]: value } });
     if (value > 0 && value < (keep[which] || Infinity))
@@ -74,6 +75,8 @@ function OwnerRules({ room }: { room: Room }) {
     <Select label={t("access")} value={access} options={accessOptions()}
       change={value => attempt(room.change({ access: value }))} />
     {conversation.info?.kind !== "live" && <>
+      {server.features.includes("apps") && <Checkbox label={t("shareHistory")} hint={t("shareHistoryHint")}
+        checked={history === "shared"} change={on => attempt(room.change({ history: on ? "shared" : "joined" }))} />}
       <Select label={t("keepFor")} value={keep.seconds} change={limit("seconds")}
         options={secondsOptions("noLimit", [1, 7, 30, 365].map(days => days * 86_400), keep.seconds)} />
       <Select label={t("keepAtMost")} value={keep.messages} change={limit("messages")}

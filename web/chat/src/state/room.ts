@@ -2,7 +2,7 @@ import type { Chat, Conversation, Member, MembersPage, Role } from "../client.js
 import { isMuted } from "./chat_list.js";
 import { redraw } from "./redraw.js";
 
-type Rules = Pick<MembersPage, "quiet" | "access" | "keep" | "inviters" | "slow" | "newcomers">;
+type Rules = Required<Pick<MembersPage, "quiet" | "access" | "keep" | "inviters" | "slow" | "newcomers" | "history">>;
 
 const ranks: Role[] = ["member", "admin", "owner"];
 
@@ -43,9 +43,12 @@ export class Room {
     return this.details?.offered_to === this.chat.user;
   }
 
-  /** The room has no owner, and nobody outranks the user. A large room needs all its members loaded for that. */
+  /**
+   * The room has no owner, no backend manages it, and nobody outranks the user. A large room needs all its members
+   * loaded for that.
+   */
   get isVacant(): boolean {
-    return this.members.length === this.details?.total && !this.isOwner
+    return this.members.length === this.details?.total && !this.details.managed && !this.isOwner
       && this.members.every(member => rankOf(member) <= rankOf(this.me));
   }
 
