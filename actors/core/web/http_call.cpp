@@ -57,7 +57,8 @@ std::string http_call::unsupported_body() const {
   if (!encoding.empty() && !equal_words(encoding, "identity"))
     return "the body must be sent as it is, not with Content-Encoding: " + std::string{encoding};
   auto type = media_type(asked_.field("content-type").value_or(""));
-  if (way().body_is_text && !type.empty() && type != "text/plain")
+  auto is_plain = type.empty() || type == "text/plain" || type == "application/octet-stream";
+  if (way().body_is_text && !is_plain)
     return "Content-Type must be text/plain, not '" + type + "'";
   if (is_file && type == "multipart/form-data")
     return "the body must be the bytes of the file, not a form (multipart/form-data): use curl -T "

@@ -214,8 +214,6 @@ private:
 
   /// Each body in JSON is a type of its own, which has the name of its operation.
   ordered request_body(const route& x) {
-    if (x.body_is_text)
-      return {{"required", true}, {"content", content_of("text/plain", {{"type", "string"}})}};
     if (x.body == "*")
       return {{"required", true}, {"content", bytes_content("application/octet-stream")}};
     ordered schema{{"type", "object"}, {"description", std::string{x.does} + "."}};

@@ -296,7 +296,7 @@ constexpr route table[]{
   {.method = "POST",
    .path = "/v1/conversations/{conversation}/growing",
    .name = "growMessage",
-   .does = "Sends a text that members read while its chunks arrive",
+   .does = "Sends a text in UTF-8 that members read while its chunks arrive",
    .member = "grow",
    .last = "to",
    .query = "reply_to?",
