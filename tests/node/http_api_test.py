@@ -15,7 +15,8 @@ from http_node import Cluster, Node, ask
 # What only services may ask for, or would end the tour.
 LEFT_OUT = {"GET /v1/users/{name}/online-times", "POST /v1/users/{name}/sessions",
             "POST /v1/broadcasts", "GET /v1/notices", "POST /v1/notices/confirm", "GET /v1/users",
-            "GET /v1/rooms", "DELETE /v1/users/{name}", "DELETE /v1/rooms/{room}/members/me"}
+            "GET /v1/rooms", "DELETE /v1/users/{name}", "DELETE /v1/rooms/{room}/members/me",
+            "PUT /v1/users/{name}", "PUT /v1/rooms/{room}"}
 
 
 def in_query(value: Any) -> str:

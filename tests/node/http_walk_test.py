@@ -35,7 +35,7 @@ class Walk(unittest.TestCase):
     def test_every_route_works_with_the_ids_of_real_answers(self) -> None:
         paths = self.go("", "GET /v1/openapi.json")["paths"]
         for part in (self.node_itself, self.accounts, self.messages, self.files, self.rooms,
-                     self.links, self.backends, self.ends):
+                     self.links, self.backends, self.apps, self.ends):
             part()
         self.assertEqual(self.walked, {f"{y.upper()} {x}" for x in paths for y in paths[x]})
 
@@ -141,6 +141,14 @@ class Walk(unittest.TestCase):
         names = [x["name"] for x in self.go(self.service, "GET /v1/users")["accounts"]]
         self.assertIn("kit", names)
         self.go(self.service, "DELETE /v1/users/{name}", name="@kit")
+
+    def apps(self) -> None:
+        key = self.node.ctl("key", "add", "shop", "web", "--scope", "users",
+                            "--scope", "rooms")["key"]
+        name = self.go(key, "PUT /v1/users/{name}", {"display_name": "Zoe"}, name="id:7")["name"]
+        room = self.go(key, f"PUT {ROOM}", {"title": "bike", "members": [name, "ada"]},
+                       room="key:order-17")["room"]
+        self.go(self.ada, f"GET {ROOM}", room=room)
 
     def ends(self) -> None:
         other = self.log_in()["device"]
