@@ -80,6 +80,11 @@ class Stream:
     def ask(self, member: str, /, **fields: Any) -> Any:
         return self.ask_all({member: fields})[0]
 
+    def end(self) -> str:
+        """Returns the node's reason, once it has closed the connection."""
+        self.loop.run_until_complete(asyncio.wait_for(self.socket.wait_closed(), PATIENCE))
+        return self.socket.close_reason
+
     def pushed(self, text: str) -> list[Any]:
         """Returns all pushed messages, once one has this text."""
         self.frame(lambda x: x.get("message", {}).get("text") == text)
@@ -134,7 +139,14 @@ class Requests(unittest.TestCase):
         return self.does(token, f"POST conversations/{to}/messages", {"file": file})["seq"]
 
     def history(self, token: str, conversation: str, query: str = "") -> list[Any]:
-        return self.does(token, f"GET conversations/{conversation}/messages{query}")["messages"]
+        """Returns the messages of all pages, oldest first. A page ends where a stay does."""
+        route = f"GET conversations/{conversation}/messages?{query or 'limit=50'}"
+        page = self.does(token, route)
+        result = page["messages"]
+        while "next" in page:
+            page = self.does(token, f"{route}&page={page['next']}")
+            result = page["messages"] + result
+        return result
 
     def texts(self, token: str, conversation: str, query: str = "") -> list[str]:
         return [x.get("text") for x in self.history(token, conversation, query)
@@ -150,6 +162,9 @@ class Requests(unittest.TestCase):
     def listed(self, token: str) -> dict[str, Any]:
         return {x["conversation"]: x
                 for x in self.does(token, "GET conversations?limit=256")["conversations"]}
+
+    def length_of_list(self, name: str) -> int:
+        return self.node.ctl("inspect", "user", name)["conversations"]
 
     def all_of(self, token: str, path: str, member: str) -> list[Any]:
         """Returns the entries of all pages."""

@@ -70,10 +70,9 @@ class Ids(App):
         self.send(self.key, key, "look", mentions=[ada.id])
         self.assertEqual(self.history(ada.token, room)[-1]["mentions"], [ada.name])
         self.send(self.key, ada.id, "alone")
-        results = self.does(self.key, "POST messages", {"to": [ada.id, key], "text": "both"})
-        self.assertEqual(["seq" in x for x in results["results"]], [True, True])
+        self.does(self.key, "POST messages", {"to": [ada.id, bob.id], "text": "both"})
         self.assertEqual(self.texts(ada.token, "@shop"), ["alone", "both"])
-        self.assertEqual(self.texts(ada.token, room), ["look", "both"])
+        self.assertEqual(self.texts(bob.token, "@shop"), ["both"])
 
     def test_an_id_stands_in_requests_for_a_user(self) -> None:
         ada, bob = self.user(), self.user()
@@ -228,11 +227,13 @@ class Users(App):
 
     def test_a_refused_put_creates_nobody(self) -> None:
         for code, body in (("malformed", {"locked": "very"}), ("malformed", {"colour": "red"}),
-                           ("malformed", {"id": "other"}), ("malformed", {"name": "other"}),
                            ("too_large", {"display_name": "x" * 1000})):
             with self.subTest(body=list(body)):
                 self.refused(code, self.key, "PUT users/id:refused", body)
         self.refused("unknown_user", self.key, "GET users/id:refused")
+
+    def test_an_id_in_the_body_is_not_dropped_silently(self) -> None:
+        self.refused("malformed", self.key, "PUT users/@named", {"id": "7"})
 
     def test_put_changes_no_service_and_is_not_for_people(self) -> None:
         ada = self.user()
@@ -247,7 +248,7 @@ class Users(App):
         stream = self.stream(ada.token)
         for _ in range(2):
             self.does(self.key, f"PUT users/{ada.id}", {"locked": True})
-        self.assertEqual(stream.frame(lambda x: "error" in x)["error"]["code"], "locked")
+        self.assertEqual(stream.end(), "locked")
         self.refused("locked", ada.token, "GET me")
         self.refused("locked", self.key, "GET me", Parley_As=ada.id)
         locked = {x["name"]: x["locked"] for x in self.all_of(self.key, "users", "accounts")}

@@ -91,7 +91,18 @@ class Reading(App):
                      f"GET conversations/{room}/messages", Parley_As=ada.id)
 
 
-class Encrypted(Requests):
+class LogOfReads(Requests):
+    def test_old_lines_expire(self) -> None:
+        self.node = self.enterContext(Node("--audit-days", "1"))
+        self.key = add_key(self.node, "rooms", "read")
+        room, log = self.managed_room(), pathlib.Path(self.node.place.name, "data/reads.log")
+        self.history(self.key, room)
+        line = wait_for(log.read_bytes)
+        self.node.kill()
+        log.write_bytes(b"time=2020" + line[len("time=2020"):] + line)
+        self.node.start()
+        wait_for(lambda: log.read_bytes() == line)
+
     def test_an_encrypted_node_writes_reads_to_its_own_log(self) -> None:
         place = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="parley-key-")))
         (place / "key").write_text(secrets.token_hex(32), encoding="utf-8")
@@ -216,7 +227,7 @@ class SharedHistory(App):
         self.write("shared")
         self.join(self.bob)
         self.write("own")
-        for query, texts in (("?shared=false", ["own"]), ("?shared=true", ["shared", "own"])):
+        for query, texts in (("shared=false", ["own"]), ("shared=true", ["shared", "own"])):
             self.assertEqual(self.texts(self.bob.token, self.room, query), texts)
         stream = self.stream(self.bob.token)
         for fields, texts in (({}, ["own"]), ({"shared": True}, ["shared", "own"])):
@@ -229,15 +240,9 @@ class SharedHistory(App):
         first = self.write("shared") - 1
         self.join(self.bob)
         last = self.write("own")
-        for query, seqs in (("", range(last, first - 1, -1)),
-                            ("&shared=false", range(last, last - 2, -1))):
-            page = self.does(self.bob.token, f"GET {self.at}?limit=1{query}")
-            seen = page["messages"]
-            while "next" in page:
-                page = self.does(self.bob.token,
-                                 f"GET {self.at}?limit=1{query}&page={page['next']}")
-                seen += page["messages"]
-            self.assertEqual([x["seq"] for x in seen], list(seqs))
+        for query, begin in (("limit=1", first), ("limit=1&shared=false", last - 1)):
+            self.assertEqual([x["seq"] for x in self.history(self.bob.token, self.room, query)],
+                             list(range(begin, last + 1)))
 
     def test_delivery_counts_and_readers_begin_at_joining(self) -> None:
         self.share("shared")

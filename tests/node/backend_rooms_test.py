@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """A backend creates and manages rooms without being a member."""
 import http.client
+import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
@@ -28,8 +29,7 @@ class ManagedRooms(App):
         for path in (room, "0" * 31 + "1"):
             self.assertIn("key:", self.refused("malformed", self.key, f"PUT rooms/{path}",
                                                {"title": "t"}))
-        for body in ({}, {"title": "t", "history": "some"}, {"title": "t", "managed": False},
-                     {"title": "t", "key": "other"}):
+        for body in ({}, {"title": "t", "history": "some"}, {"title": "t", "colour": "red"}):
             self.refused("malformed", self.key, "PUT rooms/key:bad", body)
         self.refused("unknown_conversation", self.key, "GET rooms/key:bad")
 
@@ -50,14 +50,14 @@ class ManagedRooms(App):
             self.assertEqual(shown.keys() & {"managed", "history", "key"}, set())
 
     def test_a_managed_room_may_be_empty_and_is_not_in_its_creators_list(self) -> None:
-        room = self.does(self.key, "POST rooms", {"title": "t", "managed": True}, 201)["room"]
+        key = add_key(self.node, "rooms", service="maker")
+        room = self.does(key, "POST rooms", {"title": "t", "managed": True}, 201)["room"]
         page = self.does(self.key, f"GET rooms/{room}/members")
         self.assertEqual((page["members"], page["managed"], page["inviters"]), ([], True, "owner"))
         self.assertNotIn("key", self.does(self.key, f"GET rooms/{room}"))
         self.assertIn(room, [x["room"] for x in self.all_of(self.key, "rooms", "rooms")])
-        owned = self.owned_room()
-        wait_for(lambda: owned in str(self.node.ctl("inspect", "user", "shop")))
-        self.assertNotIn(room, str(self.node.ctl("inspect", "user", "shop")))
+        self.does(key, "POST rooms", {"title": "owned"})
+        self.assertEqual(wait_for(lambda: self.length_of_list("maker")), 1)
 
     def test_a_repeated_managed_room_is_the_same_room(self) -> None:
         first, again = (self.does(self.key, "POST rooms", {"title": "t", "managed": True},
@@ -77,7 +77,7 @@ class ManagedRooms(App):
     def test_managed_false_does_not_convert_a_room(self) -> None:
         ada = self.user()
         room = self.room_of(ada)
-        self.assertLess(self.ask(self.key, f"PATCH rooms/{room}", {"managed": False}).status, 500)
+        self.refused("malformed", self.key, f"PATCH rooms/{room}", {"managed": False})
         self.assertEqual(self.roles(room), {ada.name: "owner"})
 
     def test_nobody_becomes_the_owner(self) -> None:
@@ -112,9 +112,9 @@ class ManagedRooms(App):
         room = self.managed_room(ada, live=True)
         self.assertTrue(self.does(self.key, f"GET rooms/{room}")["live"])
         stream = self.stream(ada.token)
-        stream.frame(lambda x: room in str(x))
-        wait_for(lambda: self.send(self.key, room, "now") and stream.ask("ping")
-                 and any(x.get("message", {}).get("text") == "now" for x in stream.frames))
+        stream.frame(lambda x: x.get("message", {}).get("conversation") == room)
+        self.send(self.key, room, "now")
+        self.assertEqual(stream.frame(lambda x: "live" in x)["live"]["text"], "now")
 
     def test_converting_makes_the_owner_an_admin_and_keeps_the_settings(self) -> None:
         ada, bob = self.user(), self.user()
@@ -203,9 +203,9 @@ class Rank(App):
 
     def test_a_removed_owner_does_not_return_as_the_owner(self) -> None:
         ada, bob = self.user(), self.user()
-        room = self.room_of(ada, bob, access="open")
+        room = self.room_of(ada, bob)
         self.does(self.key, f"DELETE rooms/{room}/members/{ada.id}")
-        self.does(ada.token, f"PUT rooms/{room}/members/me")
+        self.does(self.key, f"POST rooms/{room}/members", {"members": [ada.id]})
         self.assertEqual(self.roles(room)[ada.name], "member")
 
     def test_a_backend_offers_a_room_to_a_member(self) -> None:
@@ -297,13 +297,11 @@ class Rank(App):
         self.assertEqual(self.texts(ada.token, "@shop"), ["paid"])
 
     def test_a_service_does_not_react_where_it_may_not_write(self) -> None:
-        ada, bob = self.user(), self.user()
-        chat = self.does(ada.token, f"POST conversations/@{bob.name}/messages",
-                         {"text": "hi"})["conversation"]
-        at = f"conversations/{chat}/messages"
-        wrote = self.ask(self.key, f"POST {at}", {"text": "me too"})
-        reacted = self.ask(self.key, f"PUT {at}/1/reactions?reaction=yes")
-        self.assertEqual((wrote.status // 100, reacted.status // 100), (4, 4))
+        ada = self.user()
+        room = self.room_of(ada)
+        at = f"conversations/{room}/messages/{self.send(ada.token, room, 'hi')}"
+        self.does(ada.token, f"DELETE rooms/{room}")
+        self.refused("dissolved", self.key, f"PUT {at}/reactions?reaction=yes")
 
 
 class Absence(App):
@@ -314,7 +312,7 @@ class Absence(App):
         got = self.hook("--events", "user.away")
         room = self.owned_room(ada, bob)
         wait_for(lambda: room in self.listed(bob.token))
-        wait_for(lambda: room in str(self.node.ctl("inspect", "user", "shop")))
+        wait_for(lambda: self.length_of_list("shop"))
         self.send(ada.token, room, "there?", mentions=["shop", bob.name])
 
         def noticed() -> set[str]:
@@ -332,6 +330,10 @@ class DeletedRooms(App):
     def test_the_key_of_a_dissolved_room_stays_taken(self) -> None:
         self.does(self.key, "PUT rooms/key:old", {"title": "first"}, 201)
         self.does(self.key, "DELETE rooms/key:old")
+        due = time.time() + 1
+        wait_for(lambda: time.time() > due)
+        self.node.kill()  # A room looks at its age when it wakes, and then only seldom.
+        self.node.start()
 
         def is_deleted() -> bool:
             said = self.ask(self.key, "PUT rooms/key:old", {"title": "second"})

@@ -120,7 +120,7 @@ class Node:
         while True:
             try:
                 said = self.ask(method, path, body, token, **fields)
-                if said.status < 400 or not said.json["retryable"]:
+                if said.status < 400 or not said.json.get("retryable"):
                     return said
             except (OSError, http.client.HTTPException):
                 if self.process.poll() is not None:
