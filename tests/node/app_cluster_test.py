@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """An app's ids and keys mean the same on every node, and whatever happens to the nodes."""
+import contextlib
 import http.client
 import os
 import pathlib
@@ -85,7 +86,16 @@ class ThreeNodes(Requests):
         self.node = self.nodes[0]
         for node in self.nodes:
             wait_for(lambda x=node: "apps" in x.insist("GET", "/v1/limits").json["features"])
-        self.key = add_key(self.node, *SCOPES)
+        self.key = self.add_key("shop", *SCOPES)
+
+    def add_key(self, service: str, *scopes: str) -> str:
+        """Only the node that leads the service's shard adds a key."""
+        def attempt() -> str:
+            for node in self.nodes:
+                with contextlib.suppress(subprocess.CalledProcessError):
+                    return add_key(node, *scopes, service=service)
+            return ""
+        return wait_for(attempt)
 
     def test_nodes_that_need_the_secret_at_once_get_the_same(self) -> None:
         def put(node: Node) -> list[Answer]:
@@ -108,7 +118,7 @@ class ThreeNodes(Requests):
     def test_eight_api_keys_create_each_room_once_while_a_node_dies(self) -> None:
         """There are many rooms, so that the dying node leads some."""
         count, together = 24, threading.Barrier(8, timeout=60)
-        keys = [add_key(self.node, "rooms", service=f"shop{i}") for i in range(8)]
+        keys = [self.add_key(f"shop{i}", "rooms") for i in range(8)]
 
         def put(racer: int, number: int) -> Answer:
             request = ("PUT", f"/v1/rooms/key:{number}", {"title": f"by {racer}"}, keys[racer])

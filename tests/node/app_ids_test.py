@@ -234,6 +234,7 @@ class Users(App):
 
     def test_an_id_in_the_body_is_not_dropped_silently(self) -> None:
         self.refused("malformed", self.key, "PUT users/@named", {"id": "7"})
+        self.refused("malformed", self.key, "PUT rooms/key:a", {"title": "t", "key": "b"})
 
     def test_put_changes_no_service_and_is_not_for_people(self) -> None:
         ada = self.user()
