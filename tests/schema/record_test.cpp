@@ -44,7 +44,7 @@ const record::outbox namings{room, 9,     wire::conversation_kind::direct,
                              {},   alice, {{8, file, true}}};
 const record::contact contact{alice, "alice", 7, wire::contact_state::asked, 5, "hi", true, "work"};
 const record::pair pair{7, true, 5, {4, "hi", false}, {0, {}, true}};
-const record::counter counter{record::format_version};
+const record::counter counter{10};
 const record::outsider outsider{"bob", true, 4};
 const record::revised revised{{1, 2}, 3, {{"+1", 4}}};
 const record::reacted reacted{{"+1", "-1"}, {0, 0}};

@@ -16,6 +16,7 @@ const frame eight{"12345678"};
 /// Has something in every field.
 peer_frame sample() {
   peer_frame x{1, {2}, 3, 4, 5, 6, {{shard_id{7}, eight, node_message_kind::info}}, eight, 8};
+  x.reads = 10;
   return x;
 }
 

@@ -140,6 +140,7 @@ const attempt attempts[] = {
   {core::permission::access,
    [](fixture& x, auto& who) { return x.enter_by(who, wire::room_access::by_request); }},
   {core::permission::keep, [](fixture& x, auto& who) { return x.set(who, room_change::keep); }},
+  {core::permission::share, [](fixture& x, auto& who) { return x.set(who, room_change::history); }},
   {core::permission::appoint,
    [](fixture& x, auto& who) { return x.role(who, "max", room_role::admin); }},
   {core::permission::transfer,
