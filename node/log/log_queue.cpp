@@ -40,7 +40,7 @@ make_logger(std::string name, const std::vector<spdlog::sink_ptr>& sinks,
 
 } // namespace
 
-log_queue::log_queue(std::string name, std::vector<spdlog::sink_ptr> sinks, size_t lines)
+log_queue::log_queue(std::string name, const std::vector<spdlog::sink_ptr>& sinks, size_t lines)
     : thread_(std::make_shared<spdlog::details::thread_pool>(lines, 1)),
       logger_(make_logger(std::move(name), sinks, thread_)) {
   // nop

@@ -14,7 +14,7 @@ namespace parley {
 class log_queue {
 public:
   /// Holds up to `lines`.
-  log_queue(std::string name, std::vector<spdlog::sink_ptr> sinks, size_t lines);
+  log_queue(std::string name, const std::vector<spdlog::sink_ptr>& sinks, size_t lines);
 
   const std::shared_ptr<spdlog::logger>& logger() const noexcept {
     return logger_;

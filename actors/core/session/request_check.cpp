@@ -142,9 +142,9 @@ complaint check_app_id(std::string_view x) {
 }
 
 complaint check_name_or_id(std::string_view name, std::string_view id) {
-  if (!id.empty())
-    return check_app_id(id);
-  return normalize_name(name) ? ec::none : ec::bad_name;
+  if (!normalize_name(name) && (!name.empty() || id.empty()))
+    return ec::bad_name;
+  return id.empty() ? ec::none : check_app_id(id);
 }
 
 /// Whether a body is within its limits, whoever sent it.
@@ -172,7 +172,13 @@ struct body_check {
       return over(limits::device_label_bytes, "bytes in the word for a device");
     if (x.jwt.size() > limits::jwt_bytes)
       return over(limits::jwt_bytes, "bytes in a JSON Web Token");
-    return normalize_name(x.name) || !x.jwt.empty() ? ec::none : ec::wrong_credentials;
+    if (normalize_name(x.name) || (x.name.empty() && !x.jwt.empty()))
+      return ec::none;
+    if (x.jwt.empty())
+      return ec::wrong_credentials;
+    return {
+      ec::wrong_credentials,
+      "the name must be 1 to 64 of a-z 0-9 . _ - or be left out; other subjects (sub) need --jwt-ids"};
   }
 
   complaint operator()(const wire::quiet_login& x) const {

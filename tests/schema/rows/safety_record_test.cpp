@@ -1,4 +1,3 @@
-#include "schema/identity.hpp"
 #include "schema/keys.hpp"
 #include "schema/record.hpp"
 #include "tests/schema/hex.hpp"
@@ -28,9 +27,8 @@ void is(const T& x, std::string_view digits) {
 
 /// The record has got fields since it was written as these bytes. They are read as it is.
 template <class T>
-void was(const T& x, std::string digits) {
-  std::erase(digits, ' ');
-  auto read = record::decode<T>(frame{from_hex(digits).value()}.bytes());
+void was(const T& x, std::string_view digits) {
+  auto read = record::decode<T>(frame{testing::bytes_in(digits)}.bytes());
   BOOST_REQUIRE(read);
   BOOST_TEST(hex(record::encode(*read).bytes()) == hex(record::encode(x).bytes()));
 }

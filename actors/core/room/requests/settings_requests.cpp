@@ -112,12 +112,12 @@ void settings_requests::rename(const waiting_request& x, std::string_view title)
   give_title(now, x.from->user, room_.now.wall);
   log_.put_conversation();
   auto seq = log_.store(*x.from, 0, wire::event{wire::event_kind::renamed, {}, title}).seq;
-  if (room_.members.size() == 0) // A backend asks, and no list would confirm an outbox row.
-    return log_.answer(x, wire::change{room_.id, seq, false});
   outbox_added news{{room_.id, seq, now.kind, {}}, x.from->session, x.what.number};
   for (auto& [user, member] : room_.members.members())
     if (member.left == 0)
       news.row.members.push_back(listed_as(room_, user, now.title));
+  if (news.row.members.empty()) // A backend asks, and no list would confirm the row.
+    return log_.answer(x, wire::change{room_.id, seq, false});
   log_.put_outbox(std::move(news));
 }
 
