@@ -1,10 +1,10 @@
 #include "actors/core/web/api/growing_call.hpp"
 
-#include "actors/core/base/complaint.hpp"
 #include "actors/core/web/http_call.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 
@@ -41,9 +41,9 @@ nlohmann::json step_with_text(http_call& x, std::string_view step, std::string_v
 }
 
 /// The room stores what it has as interrupted.
-void interrupt_growing(http_call& x, const complaint& why) {
+void interrupt_growing(http_call& x, ec code, const std::string& why) {
   x.try_to("grow", step_of_grow(x, "interrupt"),
-           [&x, why](const wire::server_body&) { x.refuse(why.code, why.text); });
+           [&x, code, why](const wire::server_body&) { x.refuse(code, why); });
 }
 
 void await_chunk(http_call& x, const growing_ptr& body);
@@ -73,9 +73,10 @@ void await_chunk(http_call& x, const growing_ptr& body) {
     body->text += part.bytes;
     auto whole = whole_characters(body->text);
     if (body->text.size() > limits::text_bytes)
-      interrupt_growing(x, over(limits::text_bytes, "bytes in a text"));
+      interrupt_growing(x, ec::too_large,
+                        "at most " + std::to_string(limits::text_bytes) + " bytes in a text");
     else if (!whole || (part.last && *whole != body->text))
-      interrupt_growing(x, {ec::bad_text, "the body must be UTF-8"});
+      interrupt_growing(x, ec::bad_text, "the body must be UTF-8");
     else if (!part.last)
       send_piece(x, body, whole->size());
     else
