@@ -268,7 +268,8 @@ void commands::add_keys(CLI::App& app) {
     return add_key{{}, said_.other, all};
   });
   add_key_option(*made);
-  made->add_option("--scope", said_.scopes, "What it allows: send, rooms, users, act, webhooks, read")
+  made
+    ->add_option("--scope", said_.scopes, "What it allows: send, rooms, users, act, webhooks, read")
     ->required()
     ->check(CLI::IsMember(std::vector<std::string>{scope::names.begin(), scope::names.end()}));
   add_key_option(*add_to_user(*keys, "remove", "From now on it opens nothing any more",
