@@ -18,6 +18,7 @@ add_library(parley_core STATIC
   core/inbox/delivery/conversation_requests.cpp
   core/inbox/delivery/cursor_writer.cpp
   core/inbox/people/daily_limits.cpp
+  core/inbox/people/finder.cpp
   core/inbox/delivery/delivery.cpp
   core/inbox/delivery/delivery_rule.cpp
   core/inbox/erasing/erased_words.cpp
@@ -43,6 +44,7 @@ add_library(parley_core STATIC
   core/inbox/people/privacy.cpp
   core/inbox/people/profile.cpp
   core/inbox/logins/quiet_logins.cpp
+  core/inbox/logins/short_tokens.cpp
   core/inbox/delivery/receipt_queue.cpp
   core/inbox/erasing/unlisted_limit.cpp
   core/inbox/people/user_contacts.cpp
@@ -74,10 +76,13 @@ add_library(parley_core STATIC
   core/room/timeline/named_results.cpp
   core/room/members/people.cpp
   core/room/moderation/recall_targets.cpp
+  core/room/requests/app_settings.cpp
   core/room/requests/contact_requests.cpp
+  core/room/requests/export_requests.cpp
   core/room/requests/file_requests.cpp
   core/room/requests/grow_requests.cpp
   core/room/requests/history_requests.cpp
+  core/room/requests/import_requests.cpp
   core/room/requests/link_requests.cpp
   core/room/requests/list_requests.cpp
   core/room/requests/member_requests.cpp
@@ -95,12 +100,15 @@ add_library(parley_core STATIC
   core/room/room_state.cpp
   core/room/members/roster.cpp
   core/room/timeline/search_index.cpp
-  core/room/timeline/search_terms.cpp
   core/room/webhook_places.cpp
   core/room/moderation/wipes.cpp
   core/session/address_limits.cpp
+  core/session/app_fields.cpp
+  core/session/confinement.cpp
+  core/session/import_check.cpp
   core/session/logged_reads.cpp
   core/session/login_attempts.cpp
+  core/session/pages_with_people.cpp
   core/session/request_check.cpp
   core/session/request_credit.cpp
   core/session/request_route.cpp
@@ -120,10 +128,12 @@ add_library(parley_core STATIC
   core/telemetry/meters.cpp
   core/telemetry/tracer.cpp
   core/timeline/case_facts.cpp
+  core/timeline/directories.cpp
   core/timeline/present.cpp
+  core/timeline/search_terms.cpp
   core/cluster/file_watch.cpp)
 target_include_directories(parley_core PRIVATE ${CMAKE_BINARY_DIR})
-target_link_libraries(parley_core PUBLIC parley_schema PRIVATE parley_framing CapnProto::capnp PkgConfig::ICU)
+target_link_libraries(parley_core PUBLIC parley_schema PRIVATE parley_framing parley_json CapnProto::capnp PkgConfig::ICU)
 target_precompile_headers(parley_core PRIVATE core/mail/actions.hpp ../schema/codec.hpp)
 
 # What stands between a browser and a session.
@@ -134,6 +144,7 @@ add_library(parley_web STATIC
   core/web/api/openapi.cpp
   core/web/byte_range.cpp
   core/web/credentials.cpp
+  core/web/api/feed_calls.cpp
   core/web/api/file_calls.cpp
   core/web/api/file_links.cpp
   core/web/api/find_route.cpp
@@ -169,9 +180,11 @@ add_library(parley_webhooks STATIC
   core/webhooks/event_batch.cpp
   core/webhooks/event_data.cpp
   core/webhooks/event_reader.cpp
+  core/webhooks/event_rows.cpp
   core/webhooks/feed.cpp
   core/webhooks/listeners.cpp
   core/webhooks/post.cpp
+  core/webhooks/pulled_feed.cpp
   core/webhooks/question_text.cpp
   core/webhooks/replay_walk.cpp
   core/webhooks/screening.cpp

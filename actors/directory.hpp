@@ -157,6 +157,7 @@ struct directory : core::session_commons {
 
   /// How many new people a user may reach in a day.
   stranger_rules strangers;
+  bool search_prefixes = false;
 
   /// Who may write to whom in direct chats.
   parley::writing writing = parley::writing::anyone;
@@ -245,6 +246,7 @@ inline room_rules rules_of_rooms(const directory& x) {
           .notices = x.notices,
           .upgrading = x.agreed_format < record::format_with_safety,
           .backends = x.agreed_format >= record::format_with_apps,
+          .search_prefixes = x.search_prefixes && x.agreed_format >= record::format_with_apps,
           .writing = x.writing,
           .keep = x.keep,
           .keep_reports = x.keep_reports};

@@ -120,10 +120,12 @@ status node::open(node_options options) {
     return ruled;
   dir_->writing = options.writing;
   dir_->search = options.search;
+  dir_->search_prefixes = options.search_prefixes;
   dir_->keep = {options.keep, options.keep_dissolved};
   dir_->keep_reports = std::chrono::seconds{options.keep_reports};
   dir_->keep_addresses = options.keep_addresses;
   dir_->strangers = options.strangers;
+  dir_->registrations = !options.strangers.confine;
   for (auto& name : options.reserved_names)
     dir_->reserved_names.add(name);
   dir_->notices = options.notices;

@@ -29,6 +29,7 @@ using decoder = bool (*)(std::string_view);
 /// Of all rows of shards but those of messages.
 constexpr std::pair<char, decoder> decoders[] = {
   {'B', is_a<record::counter>},
+  {'D', is_a<record::counter>},
   {'E', is_a<record::evidence>},
   {'F', [](std::string_view x) { return decode_stored_event(x).has_value(); }},
   {'H', [](std::string_view x) { return decode_webhooks(x) != nullptr; }},

@@ -51,8 +51,8 @@ target_link_options(parley_schema_sanitized PUBLIC ${SANITIZERS})
 
 # For people's programs, over HTTP and from the command line.
 add_library(parley_json STATIC
-  json/answer.cpp json/content.cpp json/facts.cpp json/fields.cpp json/forms.cpp json/message.cpp
-  json/parse.cpp json/request.cpp json/text.cpp json/times.cpp json/words.cpp)
+  json/answer.cpp json/app_data.cpp json/content.cpp json/facts.cpp json/fields.cpp json/forms.cpp
+  json/message.cpp json/parse.cpp json/request.cpp json/text.cpp json/times.cpp json/words.cpp)
 target_include_directories(parley_json PRIVATE ${PROJECT_BINARY_DIR})
 target_link_libraries(parley_json PUBLIC parley_schema nlohmann_json::nlohmann_json)
 

@@ -91,6 +91,8 @@ struct Content $byHand $shape("Content") {
     # The names of the members who are mentioned.
     forwarded @3 :Text $sparse;
     # The sender's own name marks a forwarded message. The node drops any other name.
+    data @4 :Text $sparse;
+    # The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
   }
 }
 
@@ -245,6 +247,10 @@ struct Event $shape("EventValues") {
     # Members may read only what was written while they were members.
     managed @29;
     # Backends manage the room from now on, and it has no owner.
+    dataChanged @30;
+    # A backend has changed the data of the room, or of the named members.
+    tagsChanged @31;
+    directoryChanged @32;
   }
 }
 
@@ -451,6 +457,45 @@ struct Error $rule("map_unknown_code") $shape("RetryAdvice") {
   retryAfterMs @3 :UInt32 $json("");
   elsewhere @4 :List(Text) $member("") $json("");
   # Only in `closing`: where other nodes listen for clients, HOST:PORT, best first. Go there at once.
+  stopped @5 :Bool $optional;
+  # With `conflict`, to the writer of a growing message: a reader has stopped it.
+}
+
+struct ConversationHead {
+  # The settings with which a conversation is imported or exported. A direct chat has only `time`.
+  time @0 :Int64 $required;
+  # When it was created. No message is older.
+  title @1 :Text $optional;
+  announcement @2 :Text $sparse $optional;
+  access @3 :Access $optional;
+  live @4 :Bool $optional;
+  sharedFrom @5 :UInt64 $optional;
+  # Current members may read everything from this seq on.
+  keep @6 :Retention $sparse $optional;
+  tags @7 :List(Text) $sparse $optional;
+  data @8 :Text $sparse $optional $form("json");
+  directory @9 :Text $sparse $optional;
+}
+
+struct MemberState {
+  # A current or past member, as imported or exported. By default a member sees and has read everything.
+  user @0 :Text $required $form("name");
+  role @1 :Role $optional;
+  stays @2 :List(Stay) $sparse $optional;
+  # The messages that the member sees, oldest first.
+  unreadFrom @3 :UInt64 $optional;
+  # The seq of the first message that the member has not read.
+  hidden @4 :List(UInt64) $sparse $optional;
+  # Messages that the member has hidden, up to 4,096.
+  mutedUntil @5 :Int64 $optional $form("end_of_mute");
+  data @6 :Text $sparse $optional $form("json");
+
+  struct Stay $json("Stay") {
+    # A range of seqs.
+    first @0 :UInt64 $required;
+    last @1 :UInt64 $optional;
+    # The last stay of a current member has none.
+  }
 }
 
 struct ClientFrame $variant("body") $otherwise("unknown") {
@@ -593,6 +638,135 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Shows a room to its members and to backends.
     putUser @66 :PutUser $answer("user");
     # Creates an account without a password or a device, if there is none, and changes it.
+    issueToken @67 :IssueToken $answer("token");
+    # Makes a short token for a user, and the account if there is none. The node does not store the token.
+    people @68 :PeopleRequest $answer("people");
+    # Reads the profiles of several users. Unknown names are left out.
+    findPeople @69 :DirectoryRequest $answer("people");
+    # Finds users in a directory by the beginnings of the words of their display names.
+    findRooms @70 :DirectoryRequest $answer("rooms");
+    # Finds rooms in a directory by the beginnings of the words of their titles.
+    blocks @71 :BlocksRequest $answer("contacts");
+    # Lists whom a user has blocked, ordered by id.
+    stopGrowing @72 :GrowingRequest $answer("done");
+    # Stops a growing message whose writer allows that. The text so far is stored as interrupted.
+    importBatch @73 :ImportBatch $answer("imported");
+    # Brings a part of a conversation from another system. Until its last batch the conversation takes no other request.
+    exportPage @74 :ExportRequest $answer("exported");
+    # Shows the settings and the current and past members of a conversation, as `importBatch` takes them.
+    chats @75 :Page $answer("rooms");
+    # Lists all direct chats, ordered by id. They have no titles.
+    pull @76 :Pull $answer("batches");
+    # Leases events of a feed from the node that leads a shard.
+    settle @77 :Settle $answer("done");
+    # Confirms a batch of a feed, or extends its lease. If the lease is over, the answer is `conflict`.
+  }
+
+  struct IssueToken {
+    name @0 :Text $form("name") $optional;
+    id @1 :Text $sparse $optional;
+    # The app's id of the user. It takes the place of `name`.
+    seconds @2 :UInt32;
+    # How long the token holds, up to a day; 0: an hour.
+    device @3 :Text $sparse $optional;
+    # The app's word for the device. Without it the device is temporary.
+  }
+
+  struct PeopleRequest {
+    names @0 :List(Text) $required;
+    # Names of users.
+    with @1 :List(Text) $sparse $optional;
+    # `data` adds the data of the users.
+  }
+
+  struct DirectoryRequest {
+    prefix @0 :Text $required;
+    # The beginnings of words. One has at least 2 characters.
+    directory @1 :Text $sparse $optional;
+    # Services name the directory. Users search their own.
+  }
+
+  struct BlocksRequest {
+    name @0 :Text $required $form("name");
+    after @1 :Id $json("page") $optional $form("page");
+    # Where the page before ended; none: the first page.
+    limit @2 :UInt32;
+    # At most so many, up to 256.
+  }
+
+  struct ImportBatch {
+    # A batch has messages or members, and members come after all messages. A repeat changes nothing.
+    room @0 :Id $optional;
+    # Exactly one of `room`, `key` and `users` names the conversation.
+    key @1 :Text $sparse $optional;
+    # The app's key of a room.
+    users @2 :List(Text) $sparse $optional;
+    # The two users of a direct chat.
+    fingerprint @3 :UInt64 $required $form("decimal");
+    # A hash of all that the conversation is to get. A batch with another one is a `conflict`.
+    head @4 :ConversationHead $sparse $optional;
+    # The first batch needs it.
+    start @5 :UInt64 $required;
+    # The seq of the first message of this batch, or the one behind all messages. Messages begin at 2 in a room and at 1
+    # in a direct chat, and each reaction takes a seq behind its message. A batch that does not start at the `next` of
+    # the conversation is ignored.
+    messages @6 :List(Entry) $sparse $optional;
+    # Oldest first. With their reactions they are at most 256.
+    members @7 :List(MemberState) $sparse $optional;
+    bans @8 :List(Ban) $sparse $optional;
+    last @9 :Bool $optional;
+    # The import ends with this batch, and the members' lists get the conversation.
+    dissolved @10 :Bool $optional;
+    # With `last`: the room can only be read.
+
+    struct Entry $json("ImportedMessage") {
+      # A message from another system.
+      sender @0 :Text $required $form("name");
+      time @1 :Int64 $required;
+      content @2 :Content $flat;
+      reactions @3 :List(Reacted) $sparse $optional;
+    }
+
+    struct Reacted $json("ImportedReaction") {
+      # A reaction from another system. It gets the time of its message.
+      user @0 :Text $required $form("name");
+      reaction @1 :Text $required;
+    }
+
+    struct Ban $json("ImportedBan") {
+      # A ban from another system.
+      user @0 :Text $required $form("name");
+      until @1 :Int64 $optional;
+      # The end of the ban; 0: for ever.
+      reason @2 :Text $optional;
+    }
+  }
+
+  struct ExportRequest {
+    conversation @0 :Id;
+    after @1 :Id $json("page") $optional $form("page");
+    # Where the page before ended; none: the first page.
+  }
+
+  struct Pull {
+    feed @0 :UInt64 $required;
+    # The id of a webhook with `pull`.
+    shard @1 :UInt8 $form("feed");
+    # 0 to 63. The node that leads this shard answers for all that it leads.
+    waitMs @2 :UInt32;
+    # How long the node may wait for events. It waits less if other nodes lead shards too.
+    lease @3 :UInt32;
+    # Seconds for which no other worker gets these conversations, 5 to 600; 0: 60.
+    limit @4 :UInt32;
+    # At most so many batches, up to 16; 0: 8.
+  }
+
+  struct Settle {
+    feed @0 :UInt64 $required;
+    cursor @1 :Data $required;
+    # The cursor of the batch.
+    keep @2 :UInt32;
+    # Seconds for which the lease holds from now on, 5 to 600. 0 confirms the batch.
   }
 
   struct PutUser {
@@ -603,12 +777,20 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     locked @3 :Bool;
     # The user cannot log in. A lock of an operator is not changed by this.
     changes @4 :Changes;
+    confined @5 :Bool $optional;
+    # The user takes part in the conversations that a backend opens, and reaches nobody else.
+    directory @6 :Text $sparse $optional;
+    # The directory in which the user is listed and searches, up to 64 bytes; empty: none.
+    data @7 :Text $sparse $optional $form("json");
+    # A merge patch (RFC 7396) for the user's data.
 
     struct Changes $json("UserChanges") {
       # Which of the fields count. The others stay as they are.
       displayName @0 :Bool;
       avatar @1 :Bool;
       locked @2 :Bool;
+      confined @3 :Bool $optional;
+      directory @4 :Bool $optional;
     }
   }
 
@@ -626,6 +808,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Of a piece: how many bytes of the text stand before it.
     content @5 :Content $json("");
     # A text.
+    stoppable @6 :Bool $optional;
+    # Readers may stop the message. The first piece decides.
 
     enum Step {
       # What a `grow` does.
@@ -656,6 +840,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       # Whose mentions count and notify.
       receipts @3 :Bool;
       # Whether others see what the user read, and the user what they read.
+      listed @4 :Bool;
+      # Whether others find the user in the public directory.
     }
   }
 
@@ -920,6 +1106,12 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     active @3 :Int64 $json("");
     pinned @4 :Bool $json("");
     # Both as the page before had them for `after`, unless all are asked for.
+    with @5 :List(Text) $sparse $optional;
+    # `people` adds the profiles of the users whom the page names. `data` adds all data.
+    tag @6 :Text $sparse $optional;
+    # Only rooms with this tag. The totals follow the filters.
+    unread @7 :Bool $optional;
+    # Only conversations with unread messages.
 
     enum Which $json("ConversationList") {
       # Which conversations are listed, and in which order.
@@ -960,6 +1152,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Only messages up to this time; 0: no limit.
     shared @7 :Bool $optional;
     # Also the messages that the room shares with members who joined later.
+    with @8 :List(Text) $sparse $optional;
+    # `people` adds the profiles of the users whom the page names. `data` adds their data.
   }
 
   struct SearchRequest $shape("PageBefore") {
@@ -970,6 +1164,10 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Only messages with a lower seq; 0: from the head on.
     limit @3 :UInt32;
     # At most so many.
+    with @4 :List(Text) $sparse $optional;
+    # `people` adds the profiles of the users whom the page names. `data` adds their data.
+    prefix @5 :Bool $optional;
+    # The last word may be the beginning of one. The node needs --search-prefixes.
   }
 
   struct CreateRoom $shape("Entrance") {
@@ -989,6 +1187,14 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     history @7 :HistoryAccess $optional;
     key @8 :Text $sparse $optional;
     # For API keys: the app's key of a managed room, up to 256 bytes. If a room has that key, nothing changes.
+    data @9 :Text $sparse $optional $form("json");
+    # For API keys: a JSON object of up to 2 KiB, which current members read.
+    tags @10 :List(Text) $sparse $optional;
+    # For API keys: up to 8 words of 32 bytes, by which members filter their lists.
+    directory @11 :Text $sparse $optional;
+    # For API keys: the directory in which the room is listed unless it is closed.
+    unlessBlocked @12 :Bool $optional;
+    # For API keys: the answer is `blocked` if one of the members, of whom there are up to 8, has blocked another.
   }
 
   struct ChangeRoom $tag("what") {
@@ -1017,6 +1223,12 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       history @12 :HistoryAccess;
       managed @13 :Void;
       # For API keys: the room has no owner any more. The key's own account leaves; another owner becomes an admin.
+      data @14 :Text $member("text") $form("json");
+      # For API keys: a merge patch (RFC 7396) for the room's data.
+      tags @15 :List(Text);
+      # For API keys: all tags of the room.
+      directory @16 :Text $member("text");
+      # For API keys: the directory in which the room is listed unless it is closed; empty: none.
     }
   }
 
@@ -1037,6 +1249,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       # Lets in users who have asked.
       refuse @7 :Void;
       # Refuses users who have asked.
+      data @8 :Text $form("json");
+      # For API keys: a merge patch (RFC 7396) for the data of their memberships, up to 512 bytes.
     }
   }
 
@@ -1129,6 +1343,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     limit @2 :UInt32;
     # At most so many, up to 256.
     which @3 :Which;
+    with @4 :List(Text) $sparse $optional;
+    # `people` adds the profiles of the users whom the page names. `data` adds all data.
 
     enum Which $json("MemberList") {
       # Which people of a room are listed.
@@ -1221,6 +1437,59 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     resolved @48 :Resolved;
     room @49 :RoomsPage.Room;
     user @50 :User;
+    token @51 :Token;
+    people @52 :People;
+    imported @53 :Imported;
+    exported @54 :Exported;
+    batches @55 :Batches;
+  }
+
+  struct Token $json("ShortToken") {
+    # A short token. It works where the token of a device does.
+    name @0 :Text;
+    token @1 :Data;
+    expires @2 :Int64;
+  }
+
+  struct People {
+    # The profiles of some users.
+    people @0 :List(UserProfile);
+  }
+
+  struct Imported {
+    # How far the import of a conversation has come.
+    conversation @0 :Id;
+    next @1 :UInt64;
+    # The `start` of the next batch.
+    ended @2 :Bool;
+  }
+
+  struct Exported {
+    # The settings of a conversation, and some of its current and past members.
+    conversation @0 :Id;
+    key @1 :Text $sparse $optional;
+    direct @2 :Bool;
+    dissolved @3 :Bool;
+    head @4 :ConversationHead;
+    members @5 :List(MemberState);
+    next @6 :Id $optional;
+    # Where the next page begins; none: that was all.
+  }
+
+  struct Batches {
+    # Events of a feed, which are leased to the worker that asked.
+    batches @0 :List(Batch);
+    shards @1 :UInt64 $form("decimal");
+    # The shards for which this answer holds, a bit for each. Other nodes have the events of the others.
+    waitedMs @2 :UInt32;
+
+    struct Batch $json("FeedBatch") {
+      # Up to 100 events of one conversation or user, in their order.
+      cursor @0 :Data;
+      # Confirms the batch, or extends its lease.
+      events @1 :Text $form("events");
+      # In Cap'n Proto: a JSON array.
+    }
   }
 
   struct Resolved {
@@ -1239,6 +1508,9 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # A backend keeps the user out.
     repeated @4 :Bool $optional;
     # The account existed before.
+    confined @5 :Bool $optional;
+    directory @6 :Text $sparse $optional;
+    data @7 :Text $sparse $optional $form("json");
   }
 
   struct Piece {
@@ -1256,6 +1528,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The seq of the message that it answers.
     over @7 :Bool $optional;
     # It grows no more: it was stored, or its writer may not write any more.
+    stoppable @8 :Bool $optional;
+    # Readers may stop it.
   }
 
   struct Privacy {
@@ -1268,6 +1542,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # Whose mentions count and notify.
     receipts @3 :Bool;
     # Whether others see what the user read, and the user what they read.
+    listed @4 :Bool $optional;
+    # Others find the user in the public directory.
   }
 
   struct Invitation {
@@ -1390,6 +1666,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       # An operator or a backend lets nobody log in.
       id @6 :Text $sparse $optional;
       # The app's id of the user.
+      confined @7 :Bool $optional;
+      directory @8 :Text $sparse $optional;
     }
   }
 
@@ -1414,6 +1692,10 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       # Left out if it is `joined`.
       key @8 :Text $sparse $optional;
       # The app's key of the room. Only services get it.
+      tags @9 :List(Text) $sparse $optional;
+      directory @10 :Text $sparse $optional;
+      data @11 :Text $sparse $optional $form("json");
+      # Lists of rooms leave it out.
     }
   }
 
@@ -1424,6 +1706,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # Messages as history shows them, newest first.
     next @2 :UInt64 $optional;
     # The `before` of the next request; none: that was all. There may be more though this page is empty.
+    people @3 :List(UserProfile) $sparse $optional;
+    # The profiles of the users whom this page names, if they were asked for.
   }
 
   struct NoticesPage {
@@ -1463,6 +1747,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # It is a program of the deployment, not a person.
     id @4 :Text $sparse $optional;
     # The app's id of the user. Only services get it.
+    data @5 :Text $sparse $optional $form("json");
+    # What backends have stored about the user.
   }
 
   struct OnlineTimes {
@@ -1567,6 +1853,11 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # In a push: what lies before `firstSeq` and has not come was deleted because of its age.
     next @15 :UInt64 $optional;
     # In a push: the seq with which this device goes on, unless it holds more already.
+    tags @16 :List(Text) $sparse $optional;
+    data @17 :Text $sparse $optional $form("json");
+    # The data of the room, if it was asked for. Only current members get it.
+    memberData @18 :Text $sparse $optional $form("json");
+    # The same of the user's membership.
 
     enum Kind {
       # What a conversation is.
@@ -1589,6 +1880,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The unread messages of all conversations that are shown and muted.
     mentions @5 :UInt32;
     # The mentions in all conversations that are shown. They are counted only when those are asked for.
+    people @6 :List(UserProfile) $sparse $optional;
+    # The profiles of the users whom this page names, if they were asked for.
   }
 
   struct HistoryPage {
@@ -1602,6 +1895,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # There are more behind the last one, or before the first one if the request went back.
     first @4 :UInt64;
     # Messages before this seq were deleted because of their age; 0: none were.
+    people @5 :List(UserProfile) $sparse $optional;
+    # The profiles of the users whom this page names, if they were asked for.
   }
 
   struct Member $shape("OwnerOfRole") {
@@ -1622,6 +1917,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The end of a ban or an invitation. A ban for ever has none.
     reason @9 :Text $sparse $optional;
     # The reason of a ban.
+    data @10 :Text $sparse $optional $form("json");
+    # The data of the membership, if it was asked for.
   }
 
   struct MembersPage $shape("NextPage") {
@@ -1649,6 +1946,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # Left out if it is `joined`.
     managed @13 :Bool $optional;
     # The room has no owner: backends manage it.
+    people @14 :List(UserProfile) $sparse $optional;
+    # The profiles of the users whom this page names, if they were asked for.
   }
 
   struct Receipt {

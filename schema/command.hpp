@@ -145,7 +145,8 @@ struct change_webhook {
 
   // What a change sets. DO NOT CHANGE: other nodes see them.
   static constexpr uint16_t url = 1, events = 2, rooms = 4, users = 8, kinds = 16, content = 32,
-                            own_key = 64, off = 128, fails_open = 256, timeout = 512;
+                            own_key = 64, off = 128, fails_open = 256, timeout = 512, tags = 1024,
+                            with = 2048;
 
   verb what = verb::add;
   webhook values{};

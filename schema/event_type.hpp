@@ -37,6 +37,8 @@ enum class event_type : uint8_t {
   contact_accepted,
   events_lost,
   webhook_test,
+  user_blocked,
+  user_unblocked,
   types ///< No type; their number.
 };
 
@@ -47,7 +49,8 @@ inline constexpr std::array<std::string_view, static_cast<size_t>(event_type::ty
   "member.left",     "member.removed",   "member.role",      "member.asked",   "member.refused",
   "member.invited",  "member.banned",    "member.unbanned",  "member.muted",   "user.registered",
   "user.deleted",    "user.locked",      "user.unlocked",    "user.away",      "device.added",
-  "device.revoked",  "contact.accepted", "events.lost",      "webhook.test"};
+  "device.revoked",  "contact.accepted", "events.lost",      "webhook.test",   "user.blocked",
+  "user.unblocked"};
 
 constexpr std::string_view name_of(event_type x) noexcept {
   return event_names[static_cast<size_t>(x)];

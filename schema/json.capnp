@@ -142,6 +142,8 @@ struct Shape {
     # The sender's own name marks a forwarded message. The node drops any other name.
     interrupted @8 :Bool $optional;
     # The text grew and was not finished. Only the node sets it.
+    data @9 :Text $optional $form("json");
+    # The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
   }
 
   struct PictureSize {
@@ -231,7 +233,17 @@ struct Shape {
     # In a direct chat: the name of the other user, unless that is a service.
     held @3 :Bool $optional;
     # That user does not get the message, because of a block or a setting.
+    people @4 :List(Client.ServerFrame.UserProfile) $optional;
+    # With `people`: the sender, the other user of a direct chat, and the members whom an event names.
+    room @5 :RoomContext $optional;
   }
+}
+
+struct RoomContext {
+  # What a webhook with `room` gets of the room, as it is when the event leaves.
+  key @0 :Text $optional;
+  tags @1 :List(Text);
+  data @2 :Text $optional $form("json");
 }
 
 enum RevisionKind {
@@ -286,6 +298,37 @@ struct PathRequest {
   link @7 :UInt64 $form("short_id");
   sha256 @8 :Data;
   # The SHA-256 of the whole file.
+  feed @9 :UInt64;
+  # The id of a webhook with `pull`.
+}
+
+struct SettleFeedRequest {
+  done @0 :List(Text);
+  # The cursors of batches that are handled. With those of `keep` there are at most 32.
+  keep @1 :List(Text);
+  # The cursors of batches whose leases begin again.
+  lease @2 :UInt32;
+  # Seconds for which no other worker gets these conversations, 5 to 600; by default 60.
+}
+
+struct PullFeedRequest {
+  settle @0 :SettleFeedRequest $flat;
+  wait @1 :UInt32;
+  # Seconds for which the request waits for events, up to 30.
+  limit @2 :UInt32;
+  # At most so many batches, up to 16; by default 8.
+}
+
+struct SettledFeed {
+  # What became of the cursors of a request.
+  conflicts @0 :List(Text);
+  # Cursors whose leases were over: another worker has their events, or they were confirmed before.
+}
+
+struct PulledFeed {
+  # Events of a feed, which are leased to the worker that asked.
+  batches @0 :List(Client.ServerFrame.Batches.Batch);
+  settled @1 :SettledFeed $flat;
 }
 
 struct WayRequest {
@@ -324,6 +367,8 @@ struct MessagesRequest {
   # The `next` of the answer before.
   shared @6 :Bool;
   # With false, the messages that the room shares with members who joined later are left out.
+  with @7 :List(Text);
+  # `people` adds the profiles of the users whom the page names. `data` adds their data.
 }
 
 struct RemovalRequest {
@@ -366,6 +411,8 @@ struct Problem {
   # Names the request in the node's log.
   done @6 :List(Text) $optional;
   # Of a PATCH: the fields that were changed before the refusal.
+  stopped @7 :Bool $optional;
+  # With `conflict`: a reader has stopped the growing message.
 }
 
 struct Limits {
@@ -401,6 +448,8 @@ struct MessagesPage {
   # Messages before this seq were deleted because of their age; 0: none were.
   messages @3 :List(Message);
   next @4 :Shape.NextPage $flat;
+  people @5 :List(Client.ServerFrame.UserProfile) $optional;
+  # The profiles of the users whom this page names, if they were asked for.
 }
 
 struct Mailing {
@@ -450,7 +499,7 @@ struct WebhookBatch {
 }
 
 struct Event $json("WebhookEvent") $tag("type") {
-  # Something that happened. A webhook without content gets no text, body, file, location, reaction, title or label.
+  # Something that happened. A webhook without content gets no text, body, file, location, reaction, data, title or label.
   id @0 :Text;
   # A repeat of the event has the same id.
   time @1 :Int64;
@@ -514,6 +563,10 @@ struct Event $json("WebhookEvent") $tag("type") {
     # Retention has deleted messages before their turn. It passes every filter of event types.
     webhookTest @30 :TestData $json("webhook.test");
     # An operator tests the webhook.
+    userBlocked @31 :BlockData $json("user.blocked");
+    # A user has blocked another one.
+    userUnblocked @32 :BlockData $json("user.unblocked");
+    # A user has ended a block.
   }
 }
 
@@ -567,6 +620,15 @@ struct UserData {
   # A user.
   user @0 :Text;
   # The name of the user.
+  people @1 :List(Client.ServerFrame.UserProfile) $optional;
+  # With `people`: the users whom the event is about.
+}
+
+struct BlockData {
+  # A block, which the other user is not told of.
+  user @0 :UserData $flat;
+  other @1 :Text;
+  # The name of the user who is blocked, or was.
 }
 
 struct DeletionData {
@@ -631,6 +693,8 @@ struct ContactData {
   # The user who has accepted.
   contact @1 :Text;
   # The user who had asked.
+  people @2 :List(Client.ServerFrame.UserProfile) $optional;
+  # With `people`: both users.
 }
 
 struct LossData {

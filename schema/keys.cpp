@@ -53,6 +53,25 @@ key_range behind(const key& prefix, wide_id<Tag> after) {
   return all;
 }
 
+constexpr size_t directory_word_bytes = 12;
+
+template <class Id>
+key directory_start(shard_id shard, std::string_view directory, std::string_view word) {
+  auto lists = std::is_same_v<Id, user_id> ? "people/" : "rooms/";
+  auto result = shard_key(shard, 'D').id(user_of(lists + std::string{directory}));
+  for (auto letter : word.substr(0, directory_word_bytes))
+    result.byte(static_cast<uint8_t>(letter));
+  return result;
+}
+
+template <class Id>
+key entry_of(std::string_view directory, std::string_view word, Id id) {
+  auto result = directory_start<Id>(shard_of(id), directory, word);
+  for (auto size = word.size(); size < directory_word_bytes; ++size)
+    result.byte(0);
+  return result.id(id);
+}
+
 template <class Id>
 Id id_at_end(std::string_view key) {
   Id result;
@@ -203,6 +222,22 @@ key notification(time_us time, user_id user, conversation_id conversation, seq_t
 key id_secret() {
   return start(nobody_in({0}), 'S');
 }
+
+key directory_entry(std::string_view directory, std::string_view word, user_id user) {
+  return entry_of(directory, word, user);
+}
+
+key directory_entry(std::string_view directory, std::string_view word, conversation_id room) {
+  return entry_of(directory, word, room);
+}
+
+template <class Id>
+key_range directory_entries(shard_id shard, std::string_view directory, std::string_view prefix) {
+  return with_prefix(directory_start<Id>(shard, directory, prefix));
+}
+
+template key_range directory_entries<user_id>(shard_id, std::string_view, std::string_view);
+template key_range directory_entries<conversation_id>(shard_id, std::string_view, std::string_view);
 
 key webhooks(shard_id shard) {
   return start(nobody_in(shard), 'H');

@@ -49,6 +49,7 @@
 //                | 'H' user                              Webhooks (of nobody, in every shard)
 //                | 'R' user webhook                      Counter (of nobody: replays that are finished)
 //                | 'S' user                              IdSecret (of nobody, in shard 0)
+//                | 'D' directory word (user | conversation)  Counter (the name or title has the word: 1)
 //                | 'W' conversation                      Places (of webhooks)
 //                | 'V' user webhook time                 Event (that the webhook has not had)
 //                | 'F' source webhook number             Event (a dead letter)
@@ -67,6 +68,8 @@
 //   -seq, -index                              = 8 bytes: the complement of the number
 //   conversation2                             = 8 bytes: the last of a conversation
 //   name, webhook, number                     = 8 bytes
+//   directory                                 = 16 bytes: a hash of its name and of what it lists
+//   word                                      = 12 bytes: its beginning, filled up with zeros
 //   day                                       = 2 bytes: since 1970
 //   slot                                      = 1 byte: index % 256
 //   slot2                                     = 2 bytes: count of a user's sessions % 1024
@@ -180,6 +183,15 @@ key notification(time_us time, user_id user, conversation_id conversation, seq_t
 key webhooks(shard_id shard);
 key replays(shard_id shard, webhook_id webhook);
 key id_secret();
+
+/// The rows of a directory lie in the shards of the users or rooms that it lists.
+key directory_entry(std::string_view directory, std::string_view word, user_id user);
+key directory_entry(std::string_view directory, std::string_view word, conversation_id room);
+
+/// The entries of a shard whose words begin with `prefix`. `Id` says what they list.
+template <class Id>
+key_range directory_entries(shard_id shard, std::string_view directory, std::string_view prefix);
+
 key webhook_places(conversation_id conversation);
 key person_event(user_id user, webhook_id webhook, time_us time);
 key dead_letter(event_source source, webhook_id webhook, uint64_t number);

@@ -501,6 +501,90 @@ inline constexpr size_t app_id_bytes = 256;
 /// The different ids and keys in one HTTP request.
 inline constexpr size_t app_names_per_request = 300;
 
+/// The app's JSON on a user, a room or a message, and on a membership: rooms hold all their members
+/// in memory. A patch may be twice as long, for it also names what it removes.
+inline constexpr size_t data_bytes = 2 << 10;
+inline constexpr size_t member_data_bytes = 512;
+
+/// Levels of such an object. With an answer around it, it stays within json_nesting.
+inline constexpr size_t data_nesting = 8;
+
+/// Members on a page that has their data, so that it stays near page_bytes.
+inline constexpr size_t members_with_data = 100;
+
+/// Each member's list has a copy of the tags of a room.
+inline constexpr size_t tags_per_room = 8;
+inline constexpr size_t tag_bytes = 32;
+
+/// A short token holds so long by default, and at most.
+inline constexpr auto short_token_for = 1h;
+inline constexpr auto short_token_for_max = 24h;
+
+/// Members of a room that is created unless one has blocked another: each is asked about all.
+inline constexpr size_t unblocked_members = 8;
+
+/// The name of a directory, and the words of a name or title that each cost a row in it.
+inline constexpr size_t directory_bytes = 64;
+inline constexpr size_t directory_words = 4;
+
+/// A search in a directory reads all shards. It needs a word of so many characters, compares so
+/// many hits with their rows, and answers with so many.
+inline constexpr size_t directory_prefix_letters = 2;
+inline constexpr size_t directory_candidates = 200;
+inline constexpr size_t directory_found = 50;
+
+/// A user may search five times a second, as one types.
+inline constexpr auto directory_search_every = 200ms;
+inline constexpr unsigned directory_searches = 5;
+
+/// With --search-prefixes a word also stands under so many of its first letters.
+inline constexpr size_t prefix_letters = 3;
+
+/// Messages and reactions, or members and bans, in one batch of an import.
+inline constexpr size_t import_records = 256;
+
+/// The hidden messages of a member in an import or export: 32 KiB.
+inline constexpr size_t hidden_per_member = 4096;
+
+/// Members on a page of an export. Each costs a read.
+inline constexpr size_t exported_members = 64;
+
+/// An import ends by itself after so long without a batch, for orders to erase wait meanwhile.
+inline constexpr auto import_given_up_after = 24h;
+
+/// For so long a worker of a feed has a batch: by default, at least and at most.
+inline constexpr auto feed_lease = 60s;
+inline constexpr auto feed_lease_min = 5s;
+inline constexpr auto feed_lease_max = 600s;
+
+/// Leases of one feed on a node. Each keeps a room awake.
+inline constexpr size_t feed_leases = 1024;
+
+/// Workers that wait for one feed on a node.
+inline constexpr size_t feed_workers = 1024;
+
+/// Batches of one pull, by default and at most, and the bytes after which it takes no further one.
+inline constexpr size_t feed_batches = 8;
+inline constexpr size_t feed_batches_max = 16;
+inline constexpr size_t feed_pull_bytes = 256 << 10;
+
+/// Cursors in one request over HTTP: all are on their way together, within credit_sends.
+inline constexpr size_t feed_cursors = 32;
+
+/// A dispatcher lets a pull wait so long. With its reads that stays below answer_within. Where
+/// other nodes lead shards too, it is their turn soon.
+inline constexpr auto feed_wait = 3s;
+inline constexpr auto feed_wait_in_turn = 100ms;
+
+/// A pull that has only found events which its filters drop goes on for so long after its wait.
+inline constexpr auto feed_overtime = 1s;
+
+/// A request over HTTP waits at most so long: proxies often give up after a minute.
+inline constexpr auto feed_wait_max = 30s;
+
+/// A feed that nobody has pulled for so long wakes no rooms to ask what waits.
+inline constexpr auto feed_unused_after = 60s;
+
 /// Of how a user wants to be called, and of where their picture is.
 inline constexpr size_t display_name_bytes = 128;
 inline constexpr size_t avatar_bytes = 512;
@@ -1014,6 +1098,10 @@ inline constexpr size_t audit_files = 10;
 
 /// The log of reads has one line for each API key and conversation or user in this time.
 inline constexpr auto read_logged_every = 10min;
+
+/// Lines that a node remembers for that long, some 200 bytes each. Beyond that it forgets them
+/// all, and writes them again.
+inline constexpr size_t read_lines_known = 100'000;
 
 /// Days for which lines stay in the audit log by default, and how often older ones are removed.
 inline constexpr unsigned audit_days = 365;

@@ -55,6 +55,9 @@ struct Origin {
   # All that it may read.
   key @12 :Text $sparse;
   # The name of the API key.
+  confined @13 :Bool;
+  lasts @14 :Int64;
+  # Microseconds for which the login holds; 0: for ever.
 
   enum Verdict {
     none @0;
@@ -136,6 +139,9 @@ struct UserChecked {
   waitMs @12 :UInt32;
   counted @13 :UInt64;
   unlistedFull @14 :Bool;
+  confined @15 :Bool;
+  closed @16 :Bool;
+  blocksOne @17 :Bool;
 }
 
 struct ToInbox $variant("what") {
@@ -176,6 +182,8 @@ struct ToInbox $variant("what") {
   reaches @19 :List(Id) $member("");
   report @20 :Data $member("");
   # Of checkUser, to the host's own inbox. The report is a Record.ReportsMade with one entry.
+  among @21 :List(Id) $member("");
+  # Of checkUser: has the user blocked one of these?
 }
 
 struct PresenceNote $rule("has_known_values") {

@@ -95,6 +95,15 @@ struct Account {
   # The new people of that day, by the low halves of their ids.
   lockedByApp @20 :Bool;
   # Nobody logs in, for a backend says so.
+  confined @21 :Bool;
+  # The user reaches nobody outside the conversations that a backend opens.
+  directory @22 :Text $sparse;
+  data @23 :Text $sparse;
+  # A JSON object.
+  tokenKey @24 :Data $sparse;
+  # Signs short tokens. Without it none is valid.
+  listed @25 :Bool $member("privacy.listed");
+  # The directory is the public one.
 }
 
 struct OnlineSession {
@@ -151,6 +160,15 @@ struct Conversation $rule("open_implies_access") {
   # Current members may read everything from this seq on; 0: they may not.
   key @30 :Text $sparse;
   # The app's key of the room.
+  data @31 :Text $sparse;
+  # A JSON object.
+  tags @32 :List(Text) $sparse;
+  directory @33 :Text $sparse;
+  importUntil @34 :Int64;
+  # When its import ends unless another batch comes; 0: none is under way.
+  importFingerprint @35 :UInt64;
+  imported @36 :UInt64;
+  # The seq behind the imported messages, once all have come; 0: none have, or not all.
 
   enum Kind {
     direct @0;
@@ -212,6 +230,14 @@ struct Stay {
   last @1 :UInt64;
 }
 
+struct Headstart {
+  # Where an imported member begins.
+  delivered @0 :UInt64;
+  # No device is pushed anything up to this seq.
+  read @1 :UInt64;
+  readOrdinal @2 :UInt64;
+}
+
 struct Member $rule("truly_covers_shown") {
   # In the conversation's shard.
   name @0 :Text;
@@ -245,6 +271,9 @@ struct Member $rule("truly_covers_shown") {
   waitsFrom @18 :UInt64;
   # In a direct chat: the user's settings hold back what was written from there on; 0: they do not.
   blocks @19 :List(Blocked) $sparse;
+  data @20 :Text $sparse;
+  # A JSON object.
+  headstart @21 :Headstart $sparse;
 
   struct Blocked {
     # Another member, and how far each of the two was when the room learned of the block.
@@ -449,6 +478,9 @@ struct Mailbox {
   settings @9 :Settings $sparse;
   guest @10 :Bool;
   # Somebody else put the user there, who never wrote in it.
+  tags @11 :List(Text) $sparse;
+  imported @12 :UInt64;
+  # No device is pushed anything up to this seq.
 
   struct Settings {
     # What the user made of it.
@@ -522,6 +554,8 @@ struct Outbox {
   holders @15 :List(Id) $with("wipe.by");
   # Inboxes with copies of what the wipe has taken. They get it after the conversation's other rows.
   contacts @6 :List(ContactChange) $sparse;
+  tags @16 :List(Text) $sparse;
+  # Of the room, for the lists of `members`.
 
   struct Change {
     user @0 :Id;
@@ -533,6 +567,7 @@ struct Outbox {
     earlier @5 :List(Stay) $sparse;
     guest @6 :Bool;
     # Somebody else let the user in, who had not asked for it.
+    headstart @7 :Headstart $sparse;
   }
 
   struct Naming {

@@ -4,6 +4,7 @@
 #include "schema/file_ref.hpp"
 #include "schema/frame.hpp"
 #include "schema/ids.hpp"
+#include "schema/limits.hpp"
 #include "schema/scopes.hpp"
 #include "schema/wire.hpp"
 
@@ -45,7 +46,7 @@ inline constexpr uint16_t format_without_digests = 10;
 /// and the logs of rooms.
 inline constexpr uint16_t format_with_safety = 10;
 
-/// Nodes that cannot read this one know no app's ids, managed rooms or shared history.
+/// Nodes that cannot read this one lack the feature `apps`.
 inline constexpr uint16_t format_with_apps = 11;
 
 enum class role : uint16_t { person, service };
@@ -106,6 +107,10 @@ struct account {
   day_t reached_on = 0;
   std::vector<uint64_t> reached{}; ///< The new people of that day, by the low halves of their ids.
   bool locked_by_app = false;      ///< Nobody logs in, whatever `locked_until` says.
+  bool confined = false;
+  std::string directory{};
+  std::string data{};      ///< A JSON object.
+  std::string token_key{}; ///< Signs short tokens. Without it none is valid.
 };
 
 /// When a device was online.
@@ -171,6 +176,12 @@ struct conversation {
   bool managed = false;                 ///< It has no owner, and nobody may claim it.
   seq_t shared_from = 0; ///< Current members may read everything from here on; 0: they may not.
   std::string key{};     ///< The app's.
+  std::string data{};    ///< A JSON object.
+  std::vector<std::string> tags{};
+  std::string directory{};
+  time_us import_until = 0; ///< When its import ends unless a batch comes; 0: none is under way.
+  uint64_t import_fingerprint = 0;
+  seq_t imported = 0; ///< The seq behind the imported messages, once all have come.
 
   wire::history_access history() const noexcept {
     return shared_from == 0 ? wire::history_access::joined : wire::history_access::shared;
@@ -209,6 +220,15 @@ struct blocked_member {
   reach theirs{};
 };
 
+/// Where an imported member begins.
+struct headstart {
+  seq_t delivered = 0; ///< No device is pushed anything up to here.
+  seq_t read = 0;
+  ordinal_t read_ordinal = 0;
+
+  friend bool operator==(const headstart&, const headstart&) = default;
+};
+
 struct member {
   std::string name;
   bool owner = false;
@@ -228,6 +248,8 @@ struct member {
   ordinal_t before = 0;  ///< Messages before the stay, or in a direct chat before `waits_from`.
   seq_t waits_from = 0;  ///< In a direct chat: the user's settings hold back all from there on.
   std::vector<blocked_member> blocks{};
+  std::string data{}; ///< A JSON object.
+  record::headstart headstart{};
 
   /// Null unless this member has blocked that one.
   const blocked_member* block_of(user_id other) const noexcept {
@@ -373,6 +395,12 @@ struct revised {
     std::string what;
     uint32_t count = 0;
     std::vector<seq_t> records{}; ///< The latest few that stand, oldest first.
+
+    void add_record(seq_t seq) {
+      records.push_back(seq);
+      if (records.size() > limits::reaction_records)
+        records.erase(records.begin() + 1); // The first one says who saw it.
+    }
   };
 
   std::vector<seq_t> edits; ///< Oldest first.
@@ -408,6 +436,8 @@ struct mailbox {
   time_us since = 0;         ///< When the user was let in or out.
   record::settings settings{};
   bool guest = false; ///< Was let in by others without having asked, and never wrote.
+  std::vector<std::string> tags{};
+  seq_t imported = 0; ///< No device is pushed anything up to here.
 
   /// Whether nobody is to be bothered with what is written in it.
   bool is_muted(time_us now) const noexcept {
@@ -435,6 +465,7 @@ struct membership {
   ordinal_t ordinal = 0;
   std::vector<stay> earlier;
   bool guest = false; ///< Was let in by others without having asked.
+  record::headstart headstart{};
 };
 
 /// A file that a user has put or keeps.
@@ -543,7 +574,8 @@ struct outbox {
   record::wipe wipe{};
   std::vector<conversation_id> wiped{}; ///< Those that are to do it; none: all of `wipe.users`.
   bool erases = false; ///< Takes erased words out of the lists of users: an operator waits for it.
-  std::vector<user_id> holders{}; ///< Of copies of what `wipe` has taken; they get it last.
+  std::vector<user_id> holders{};  ///< Of copies of what `wipe` has taken; they get it last.
+  std::vector<std::string> tags{}; ///< Of the room, for the lists of `members`.
 };
 
 struct counter {

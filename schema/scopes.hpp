@@ -17,13 +17,14 @@ inline constexpr scopes users = 4;     ///< To list and close accounts, and see 
 inline constexpr scopes act = 8;       ///< All that a user may, in the user's name only.
 inline constexpr scopes webhooks = 16; ///< To set webhooks, at the operator's port.
 inline constexpr scopes read = 32;     ///< To read and search all conversations. Reads are logged.
+inline constexpr scopes import = 64;   ///< To bring conversations from another system.
 
 inline constexpr scopes none = 0;
 inline constexpr scopes all = UINT16_MAX; ///< Who came without a key.
 
 /// By bit, as operators call them.
-inline constexpr std::array<std::string_view, 6> names{"send", "rooms",    "users",
-                                                       "act",  "webhooks", "read"};
+inline constexpr std::array<std::string_view, 7> names{"send",     "rooms", "users", "act",
+                                                       "webhooks", "read",  "import"};
 
 } // namespace scope
 

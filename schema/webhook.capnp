@@ -8,6 +8,7 @@ using Client = import "client.capnp";
 using Id = Client.Id;
 using Client.byHand;
 using Client.rule;
+using Client.sparse;
 $Cxx.namespace("parley::webhook_schema");
 
 struct Webhooks {
@@ -43,6 +44,12 @@ struct Webhook $rule("settle_filters") {
   replays @16 :UInt64;
   # How many there were; the last one goes back to:
   replaySince @17 :Int64;
+  pull @18 :Bool;
+  # It is a feed: it has no URL, and workers pull its events.
+  tags @19 :List(Text) $sparse;
+  # A filter: rooms with one of these.
+  with @20 :List(Text) $sparse;
+  # What events have besides: people, room.
 }
 
 struct Places $byHand {
@@ -57,6 +64,9 @@ struct Places $byHand {
     since @3 :Int64;
     # The next event is not older.
     replay @4 :UInt64;
+    lease @5 :UInt64;
+    leasedUntil @6 :Int64;
+    # Of a feed: a worker has the next events until then.
   }
 }
 

@@ -43,6 +43,32 @@ bool webhook::covers(const wire::content& x) const noexcept {
   return lets_through(kinds, x.kind.empty() ? plain_kind : x.kind);
 }
 
+bool webhook::covers_tags(const std::vector<std::string>& of_room) const noexcept {
+  return tags.empty() || std::ranges::find_first_of(tags, of_room) != tags.end();
+}
+
+bool webhook::has_extra(std::string_view word) const noexcept {
+  return std::ranges::count(with, word) != 0;
+}
+
+std::string feed_cursor::bytes() const {
+  std::array numbers{source.high, source.low, lease, seq, entry, static_cast<uint64_t>(since)};
+  std::string result;
+  for (auto number : numbers)
+    for (int shift = 56; shift >= 0; shift -= 8)
+      result.push_back(static_cast<char>(number >> shift));
+  return result;
+}
+
+std::optional<feed_cursor> feed_cursor::from(std::string_view bytes) {
+  std::array<uint64_t, 6> x{};
+  if (bytes.size() != sizeof x)
+    return std::nullopt;
+  for (size_t i = 0; i < bytes.size(); ++i)
+    x[i / 8] = x[i / 8] << 8 | static_cast<uint8_t>(bytes[i]);
+  return feed_cursor{{x[0], x[1]}, x[2], x[3], x[4], static_cast<time_us>(x[5])};
+}
+
 const webhook* webhooks::find(webhook_id id) const noexcept {
   auto at = std::ranges::find(all, id, &webhook::id);
   return at == all.end() ? nullptr : &*at;

@@ -22,6 +22,9 @@ inline constexpr std::string_view listener_url = "parleyctl:listen";
 /// Stands among the kinds of a filter for all that is no custom content.
 inline constexpr std::string_view plain_kind = "text";
 
+/// What events may have besides, next to wire::with_people: the room's key, tags and data.
+inline constexpr std::string_view with_room = "room";
+
 struct webhook {
   webhook_id id{};
   std::string url{};
@@ -48,6 +51,10 @@ struct webhook {
   uint64_t replays = 0;     ///< How many there were; the last one goes back to ...
   time_us replay_since = 0; ///< ... then.
 
+  bool pull = false;               ///< It is a feed: it has no URL, and workers pull its events.
+  std::vector<std::string> tags{}; ///< A filter: rooms with one of these.
+  std::vector<std::string> with{}; ///< What events have besides.
+
   // What follows from the above, once settle() was called.
   event_set wanted = 0;
   std::vector<user_id> user_ids{};
@@ -62,6 +69,8 @@ struct webhook {
   bool covers(conversation_id x) const noexcept;
   bool covers(user_id x) const noexcept;
   bool covers(const wire::content& x) const noexcept;
+  bool covers_tags(const std::vector<std::string>& of_room) const noexcept;
+  bool has_extra(std::string_view word) const noexcept;
 
   friend bool operator==(const webhook&, const webhook&) = default;
 };
@@ -105,11 +114,31 @@ inline bool take_newer(webhooks_ptr& known, const webhooks_ptr& other) {
 struct webhook_place {
   webhook_id webhook{};
   seq_t seq = 0;
-  uint64_t entry = 0;  ///< Of the room's log.
-  time_us since = 0;   ///< The next event is not older.
-  uint64_t replay = 0; ///< That has set it back; 0: none.
+  uint64_t entry = 0;       ///< Of the room's log.
+  time_us since = 0;        ///< The next event is not older.
+  uint64_t replay = 0;      ///< That has set it back; 0: none.
+  uint64_t lease = 0;       ///< Of a feed: a worker has the next events ...
+  time_us leased_until = 0; ///< ... until then.
 
   friend bool operator==(const webhook_place&, const webhook_place&) = default;
+};
+
+/// What a worker gives back for a batch of a feed.
+struct feed_cursor {
+  event_source source;
+  uint64_t lease = 0;
+  seq_t seq = 0; ///< The place behind the batch. Events about a person have none.
+  uint64_t entry = 0;
+  time_us since = 0;
+
+  bool is_of_person() const noexcept {
+    return seq == 0;
+  }
+
+  std::string bytes() const;
+
+  /// Returns nothing if the bytes are no cursor.
+  static std::optional<feed_cursor> from(std::string_view bytes);
 };
 
 /// An event about a person, until a webhook has it; or a dead letter.

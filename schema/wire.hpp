@@ -5,6 +5,7 @@
 #include "schema/ids.hpp"
 #include "schema/one_of.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <memory>
@@ -56,6 +57,8 @@ struct content_extra {
   std::string_view forwarded{};             ///< The sender's own name marks a forward.
   bool nested = false;                      ///< In another one, which nothing may be.
   bool interrupted = false; ///< A text that grew and was not finished. Only the node sets it.
+  bool stopped = false;     ///< A reader interrupted it. This is neither stored nor sent.
+  std::string_view data{};  ///< The app's JSON object.
 };
 
 /// A text if `kind` is empty, else a custom body; or what `extra` has. Most have
@@ -71,6 +74,10 @@ struct content {
 
   bool is_interrupted() const noexcept {
     return extra && extra->interrupted;
+  }
+
+  bool has_data() const noexcept {
+    return extra && !extra->data.empty();
   }
 };
 
@@ -119,7 +126,10 @@ enum class event_kind : uint16_t {
   history_shared,
   past_shared,
   history_closed,
-  managed
+  managed,
+  data_changed,
+  tags_changed,
+  directory_changed
 };
 
 struct event {
@@ -205,6 +215,9 @@ struct conversation {
   bool hidden = false;
   bool trimmed = false; ///< What lies before `first_seq` and did not come was let go.
   seq_t next = 0;       ///< Where the device that is told goes on.
+  std::vector<std::string_view> tags{};
+  std::string_view data{};
+  std::string_view member_data{};
 };
 
 struct error {
@@ -212,9 +225,20 @@ struct error {
   std::string_view text;
   bool retryable = false;
   uint32_t retry_after_ms = 0;
+  bool stopped = false; ///< A reader has stopped the growing message.
 };
 
 // -- client frames --------------------------------------------------------------
+
+/// What a page is to have besides its rows: some of the two words below.
+using extras = std::vector<std::string_view>;
+
+inline constexpr std::string_view with_people = "people";
+inline constexpr std::string_view with_data = "data";
+
+inline bool has_extra(const extras& xs, std::string_view word) {
+  return std::find(xs.begin(), xs.end(), word) != xs.end();
+}
 
 /// What a device is. Of `other` there may always be more than one online.
 enum class device_kind : uint16_t { other, mobile, desktop, web, bot };
@@ -344,6 +368,9 @@ struct list_conversations {
   conversation_list which = conversation_list::all;
   time_us active = 0;
   bool pinned = false;
+  extras with{};
+  std::string_view tag{}; ///< Only rooms that have it.
+  bool unread = false;    ///< Only conversations with unread messages.
 };
 
 enum class conversation_change : uint16_t { pin, mute, hide };
@@ -368,6 +395,7 @@ struct read_history {
   time_us since = 0;
   time_us until = 0;   ///< 0: whenever.
   bool shared = false; ///< Also what the room shares with members who joined later.
+  extras with{};
 };
 
 struct create_room {
@@ -380,6 +408,15 @@ struct create_room {
   bool managed = false; ///< It has no owner. Only API keys may ask for that.
   history_access history = history_access::joined;
   std::string_view key{}; ///< The app's. It names a managed room in the place of `nonce`.
+  std::string_view data{};
+  std::vector<std::string_view> tags{};
+  std::string_view directory{};
+  bool unless_blocked = false;
+
+  /// Whether it has fields that only backends may give, besides `managed` and `key`.
+  bool has_app_fields() const noexcept {
+    return !data.empty() || !tags.empty() || !directory.empty() || unless_blocked;
+  }
 
   room_access entrance() const noexcept {
     return open ? room_access::open : access;
@@ -411,6 +448,7 @@ struct list_members {
   user_id after;
   uint32_t limit = 0;
   member_list which = member_list::members;
+  extras with{};
 };
 
 /// Who has read a message.
@@ -434,29 +472,34 @@ enum class room_change : uint16_t {
   slow,
   newcomers,
   history,
-  managed
+  managed,
+  data,
+  tags,
+  directory
 };
 
 struct change_room {
   conversation_id room;
   room_change what = room_change::title;
-  std::string_view text{}; ///< The title, the announcement, or the name of the next owner.
+  std::string_view text{}; ///< The value of a setting that is a text, a name or a patch.
   room_access access = room_access::closed;
   bool quiet = false;
   retention keep{};
   room_role inviters = room_role::member;
   uint32_t seconds = 0; ///< Of slow and newcomers.
   history_access history = history_access::joined;
+  std::vector<std::string_view> tags{};
 };
 
-enum class member_change : uint16_t { ban, unban, role, mute, approve, refuse };
+enum class member_change : uint16_t { ban, unban, role, mute, approve, refuse, data };
 
 struct change_members {
   conversation_id room;
   std::vector<std::string_view> members;
   member_change what = member_change::ban;
   room_role role = room_role::member;
-  time_us until = 0; ///< Of mute.
+  time_us until = 0;       ///< Of mute.
+  std::string_view data{}; ///< A merge patch.
 };
 
 struct ping {};
@@ -594,6 +637,8 @@ struct search {
   std::string_view text;
   seq_t before = 0; ///< 0: from the head on.
   uint32_t limit = 0;
+  extras with{};
+  bool prefix = false; ///< The last word may be the beginning of one.
 };
 
 /// Whether the node knows a device's token.
@@ -612,16 +657,18 @@ struct privacy {
   audience add = audience::everybody;   ///< To rooms; others invite.
   audience mention = audience::everybody;
   bool receipts = true; ///< Others see what the user read, and the user what they read.
+  bool listed = false;  ///< In the public directory.
 
   friend bool operator==(const privacy&, const privacy&) = default;
 };
 
-enum class privacy_change : uint16_t { write, add, mention, receipts };
+enum class privacy_change : uint16_t { write, add, mention, receipts, listed };
 
 struct set_privacy {
   privacy_change what = privacy_change::write;
   audience who = audience::everybody;
   bool receipts = true;
+  bool listed = false;
 };
 
 struct ask_privacy {};
@@ -692,6 +739,7 @@ struct grow {
   grow_step step = grow_step::piece;
   uint32_t offset = 0;     ///< Bytes that stand before a piece.
   wire::content content{}; ///< A piece, or at the end the whole message.
+  bool stoppable = false;  ///< Readers may stop it.
 };
 
 /// Asks for the text so far of a growing message.
@@ -715,6 +763,8 @@ struct user_changes {
   bool display_name = false;
   bool avatar = false;
   bool locked = false;
+  bool confined = false;
+  bool directory = false;
 };
 
 struct put_user {
@@ -723,6 +773,125 @@ struct put_user {
   profile shown{};
   bool locked = false;
   user_changes changes{};
+  bool confined = false;
+  std::string_view directory{};
+  std::string_view data{}; ///< A merge patch.
+};
+
+struct issue_token {
+  std::string_view name;
+  std::string_view id{};     ///< As in put_user.
+  uint32_t seconds = 0;      ///< 0: limits::short_token_for.
+  std::string_view device{}; ///< The app's word for it; empty: it is temporary.
+};
+
+struct ask_people {
+  std::vector<std::string_view> names;
+  extras with{};
+};
+
+struct directory_search {
+  std::string_view prefix;
+  std::string_view directory{}; ///< Only services name one.
+};
+
+struct find_people : directory_search {};
+struct find_rooms : directory_search {};
+
+/// For services: whom a user has blocked.
+struct list_blocks {
+  std::string_view name;
+  user_id after{};
+  uint32_t limit = 0;
+};
+
+struct stop_growing : read_growing {};
+
+/// The settings with which a conversation is imported or exported.
+struct conversation_head {
+  time_us time = 0;
+  std::string_view title{};
+  std::string_view announcement{};
+  room_access access = room_access::closed;
+  bool live = false;
+  seq_t shared_from = 0;
+  retention keep{};
+  std::vector<std::string_view> tags{};
+  std::string_view data{};
+  std::string_view directory{};
+};
+
+/// `last` is 0 while it lasts.
+struct stay {
+  seq_t first = 0;
+  seq_t last = 0;
+};
+
+/// A current or past member, as imported or exported.
+struct member_state {
+  std::string_view user;
+  room_role role = room_role::member;
+  std::vector<stay> stays{}; ///< None: the member sees everything.
+  seq_t unread_from = 0;     ///< 0: the member has read everything.
+  std::vector<seq_t> hidden{};
+  time_us muted_until = 0;
+  std::string_view data{};
+};
+
+struct imported_reaction {
+  std::string_view user;
+  std::string_view reaction;
+};
+
+struct imported_message {
+  std::string_view sender;
+  time_us time = 0;
+  wire::content content{};
+  std::vector<imported_reaction> reactions{};
+};
+
+struct imported_ban {
+  std::string_view user;
+  time_us until = 0;
+  std::string_view reason{};
+};
+
+/// One of `room`, `key` and `users` names the conversation.
+struct import_batch {
+  conversation_id room{};
+  std::string_view key{};
+  std::vector<std::string_view> users{};
+  uint64_t fingerprint = 0;
+  std::shared_ptr<const conversation_head> head{};
+  seq_t start = 0;
+  std::vector<imported_message> messages{};
+  std::vector<member_state> members{};
+  std::vector<imported_ban> bans{};
+  bool last = false;
+  bool dissolved = false;
+};
+
+struct export_page {
+  conversation_id conversation;
+  user_id after{};
+};
+
+struct list_chats : list_rooms {};
+
+/// Leases events of a feed from the node that leads `shard`.
+struct pull {
+  uint64_t feed = 0;
+  uint8_t shard = 0;
+  uint32_t wait_ms = 0;
+  uint32_t lease = 0; ///< In seconds; 0: limits::feed_lease.
+  uint32_t limit = 0; ///< 0: limits::feed_batches.
+};
+
+/// Confirms a batch, or keeps it for so many seconds from now.
+struct settle {
+  uint64_t feed = 0;
+  std::string_view cursor{};
+  uint32_t keep = 0;
 };
 
 using client_body = one_of<std::variant<
@@ -734,7 +903,8 @@ using client_body = one_of<std::variant<
   broadcast, read_notices, confirm_notices, prove, quiet_login, ticket_login, act_for,
   list_accounts, list_rooms, close_account, get_avatar, set_privacy, ask_privacy, expel, enter,
   change_links, read_room_log, list_invitations, report, list_reports, grow, read_growing, resolve,
-  get_room, put_user>>;
+  get_room, put_user, issue_token, ask_people, find_people, find_rooms, list_blocks, stop_growing,
+  import_batch, export_page, list_chats, pull, settle>>;
 
 struct client_frame {
   uint64_t request = 0;
@@ -812,7 +982,7 @@ inline constexpr std::string_view feature_safety = "safety";
 /// A node that names this one takes messages that grow.
 inline constexpr std::string_view feature_growing = "growing";
 
-/// A node that names this one has an app's ids and keys, managed rooms and shared history.
+/// A node that names this one has what docs/build/apps.md describes.
 inline constexpr std::string_view feature_apps = "apps";
 
 struct session {
@@ -832,6 +1002,8 @@ struct account {
   time_us last_seen = 0;
   bool locked = false;
   std::string_view id{}; ///< The app's.
+  bool confined = false;
+  std::string_view directory{};
 };
 
 /// An account, as the backend that manages it sees it.
@@ -841,6 +1013,9 @@ struct app_user {
   profile shown{};
   bool locked = false;   ///< By a backend.
   bool repeated = false; ///< The account existed before.
+  bool confined = false;
+  std::string_view directory{};
+  std::string_view data{};
 };
 
 /// One of the two is set.
@@ -865,6 +1040,9 @@ struct room {
   bool managed = false;
   history_access history = history_access::joined;
   std::string_view key{}; ///< The app's. Only services get it.
+  std::vector<std::string_view> tags{};
+  std::string_view directory{};
+  std::string_view data{};
 };
 
 struct rooms_page {
@@ -893,10 +1071,24 @@ struct device_added {
   device what;
 };
 
+struct user_profile {
+  user_id user;
+  std::string_view name;
+  profile shown{};
+  bool service = false;
+  std::string_view id{}; ///< The app's. Only services get it.
+  std::string_view data{};
+};
+
+struct profiles {
+  std::vector<user_profile> people;
+};
+
 struct found {
   conversation_id conversation;
   std::vector<std::string_view> records; ///< Newest first.
   seq_t next = 0;                        ///< `before` of the next request; 0: that was all.
+  std::vector<user_profile> people{};
 };
 
 /// A user was away when this was written.
@@ -913,14 +1105,6 @@ struct notice {
 
 struct notices_page {
   std::vector<notice> notices; ///< Oldest first.
-};
-
-struct user_profile {
-  user_id user;
-  std::string_view name;
-  profile shown{};
-  bool service = false;
-  std::string_view id{}; ///< The app's. Only services get it.
 };
 
 /// One device was online from `start` to `end`.
@@ -950,6 +1134,7 @@ struct conversations_page {
   uint64_t unread = 0; ///< Where the user is not muted.
   uint64_t muted_unread = 0;
   uint32_t mentions = 0;
+  std::vector<user_profile> people{};
 };
 
 struct history_page {
@@ -958,6 +1143,7 @@ struct history_page {
   std::vector<std::string_view> records;
   bool more = false;
   seq_t first = 0; ///< What is older was let go; 0: nothing was.
+  std::vector<user_profile> people{};
 };
 
 struct change {
@@ -979,6 +1165,7 @@ struct member {
   time_us since = 0; ///< When the user came, asked, or was banned or invited.
   time_us until = 0; ///< Of a ban or an invitation.
   std::string_view reason{};
+  std::string_view data{};
 };
 
 struct members_page {
@@ -996,6 +1183,7 @@ struct members_page {
   uint32_t newcomers = 0;
   history_access history = history_access::joined;
   bool managed = false;
+  std::vector<user_profile> people{};
 };
 
 struct receipt {
@@ -1170,6 +1358,41 @@ struct piece {
   std::string_view text{}; ///< Empty: the message still grows.
   seq_t reply_to = 0;
   bool over = false; ///< It grows no more.
+  bool stoppable = false;
+};
+
+struct short_token {
+  std::string_view name;
+  std::string_view token;
+  time_us expires = 0;
+};
+
+/// How far the import of a conversation has come.
+struct imported {
+  conversation_id conversation;
+  seq_t next = 0;
+  bool ended = false;
+};
+
+struct exported {
+  conversation_id conversation;
+  std::string_view key{};
+  bool direct = false;
+  bool dissolved = false;
+  conversation_head head{};
+  std::vector<member_state> members{};
+  user_id next{}; ///< Nobody: that was all.
+};
+
+struct feed_batch {
+  std::string_view cursor;
+  std::string_view events; ///< A JSON array.
+};
+
+struct feed_batches {
+  std::vector<feed_batch> batches;
+  uint64_t shards = 0; ///< For which the answer holds. Bit n: shard n.
+  uint32_t waited_ms = 0;
 };
 
 using server_body = one_of<std::variant<
@@ -1178,7 +1401,8 @@ using server_body = one_of<std::variant<
   file_state, file_piece, contact, contacts_page, presence, presences, presence_forgotten,
   readers_page, live_message, dropped, devices, user_profile, online_times, found, notices_page,
   proof, accounts_page, rooms_page, privacy, invitation, invitations_page, links, room_log_page,
-  logged, device_added, reports, grown, piece, resolved, room, app_user>>;
+  logged, device_added, reports, grown, piece, resolved, room, app_user, short_token, profiles,
+  imported, exported, feed_batches>>;
 
 struct server_frame {
   uint64_t request = 0;

@@ -25,7 +25,7 @@ std::string_view words_for(ec code) {
       return "there are as many webhooks as can be";
     case ec::forbidden:
       return "a before-send hook has a time-out and a way to fail; only others have events, "
-             "users, content, an own key and replays";
+             "users, tags, content, an own key and replays; a feed has no URL, secret or test";
     default:
       return {};
   }
@@ -68,6 +68,10 @@ void admin_query_state::command_webhooks(admin::give_command& x) {
     auto& values = change->values;
     values.by_key = key_ == admin::key_kind::api;
     auto wrong = core::check_change(*change);
+    auto is_new = values.pull || !values.tags.empty() || !values.with.empty();
+    if (auto code = is_new ? dir_->refusal_for(record::format_with_apps) : ec::none;
+        code != ec::none)
+      return refuse(code, "feeds, tags and 'with' need disk format 11 on all nodes");
     auto listens = values.url == listener_url && !values.by_key;
     if (wrong.empty() && (change->sets & change_webhook::url) != 0 && !listens)
       wrong = dir_->http->why_not(values.url, values.by_key);

@@ -35,7 +35,9 @@ change_webhook read_values(change_webhook::verb what, webhook_id id, wire::field
                            {"own_key", change_webhook::own_key},
                            {"state", change_webhook::off},
                            {"fail", change_webhook::fails_open},
-                           {"timeout_ms", change_webhook::timeout}})
+                           {"timeout_ms", change_webhook::timeout},
+                           {"tags", change_webhook::tags},
+                           {"with", change_webhook::with}})
     result.sets |= in.has(name) ? bit : 0;
   auto& x = result.values;
   x.url = in.get<std::string_view>("url");
@@ -51,6 +53,9 @@ change_webhook read_values(change_webhook::verb what, webhook_id id, wire::field
   x.before_send = what == change_webhook::verb::add && in.get<bool>("before_send");
   x.fails_open = read_choice(in, "fail", "open", "closed");
   x.timeout_ms = in.get<uint32_t>("timeout_ms");
+  x.pull = what == change_webhook::verb::add && in.get<bool>("pull");
+  x.tags = words_in(in, "tags");
+  x.with = words_in(in, "with");
   return result;
 }
 

@@ -31,7 +31,7 @@ struct opened_log {
   }
 };
 
-/// Of this process. Who opens them again has another data directory.
+/// A process has one of each. Opening them again moves them to another data directory.
 opened_log audit_lines;
 opened_log read_lines;
 
@@ -67,8 +67,10 @@ bool log_read(const core::read_line& x) {
   auto key = x.key.empty() ? std::string{"-"} : x.key;
   if (x.conversation)
     write_read("event=read conversation={} by={} key={}", in_hex(x.conversation), x.service, key);
-  else
+  else if (!x.user.empty())
     write_read("event=act-for user={} by={} key={}", x.user, x.service, key);
+  else
+    write_read("event=read-feed feed={} by={} key={}", x.feed, x.service, key);
   return true;
 }
 

@@ -269,6 +269,11 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   app.add_flag("--search", out.search,
                "Indexes the words of messages from now on, so that users can search; each costs a "
                "row; the same on all nodes of a cluster");
+  app
+    .add_flag("--search-prefixes", out.search_prefixes,
+              "Also indexes the beginnings of words, so that users can search as they type; this "
+              "about doubles the rows; the same on all nodes of a cluster")
+    ->needs("--search");
   add_period(app, "--keep-for", out.keep.seconds,
              "Time after which messages are let go, as in 12h or 90d; by default never; the same "
              "on all nodes of a cluster");

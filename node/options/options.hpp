@@ -90,13 +90,14 @@ struct node_options {
   parley::writing writing = parley::writing::anyone; ///< Who may write to whom.
   bool no_chat = false;                              ///< Browsers get no page from this node.
   bool search = false;                               ///< Whether messages are indexed.
+  bool search_prefixes = false;                      ///< And the beginnings of their words.
   wire::retention keep;                              ///< How long messages are kept.
   bool notices = false;                              ///< Whether there is a feed of who was away.
   login_rules logins{};                              ///< How many devices, and for how long.
   issuer_options issuer{};                           ///< Of JSON Web Tokens.
   std::string sign_in_url; ///< Where people get such a token for the web chat.
 
-  stranger_rules strangers{};              ///< New people a day.
+  stranger_rules strangers{};              ///< How users reach new people.
   std::vector<std::string> reserved_names; ///< Besides those that are built in.
   bool keep_addresses = true;              ///< From which devices logged in.
   unsigned audit_days = limits::audit_days;

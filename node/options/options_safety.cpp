@@ -70,6 +70,12 @@ void add_safety_options(CLI::App& app, node_options& out) {
   app.add_option("--strangers-later", out.strangers.later, "The same, after these 30 days")
     ->check(CLI::Range(uint32_t{0}, limits::strangers_max))
     ->capture_default_str();
+  app.add_flag("--confine", out.strangers.confine,
+               "Ends registration, and confines all users to the conversations that backends open; "
+               "the same on all nodes of a cluster");
+  app.add_flag("--directory", out.strangers.directory,
+               "Lets users list themselves in a public directory, and search it; the same on all "
+               "nodes of a cluster");
   app
     .add_option_function<std::string>(
       "--reserve-names",

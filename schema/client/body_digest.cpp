@@ -67,7 +67,7 @@ uint64_t digest_of(const wire::content& x) {
   if (!x.extra)
     return digest_of(x.kind, x.body);
   if (x.extra->interrupted)
-    return digest_of(interrupted_kind, {});
+    return digest_of(interrupted_kind, x.extra->stopped ? "stopped" : "");
   parts all;
   all.add(x.kind).add(x.body).add(x.extra->thing.index());
   std::visit(thing_adder{all}, x.extra->thing);
@@ -75,6 +75,8 @@ uint64_t digest_of(const wire::content& x) {
   for (auto name : x.extra->mentions)
     all.add(name);
   all.add(x.extra->forwarded);
+  if (x.has_data())
+    all.add(x.extra->data);
   return all.digest(content_kind);
 }
 
@@ -87,6 +89,10 @@ uint64_t digest_of(const wire::create_room& x) {
   if (x.managed
       || x.history != wire::history_access::joined) // Repeats of old requests still match.
     all.add(uint64_t{x.managed}).add(static_cast<uint64_t>(x.history));
+  if (x.has_app_fields())
+    all.add(x.data).add(x.directory).add(uint64_t{x.unless_blocked});
+  for (auto tag : x.tags)
+    all.add(tag);
   return all.digest(room_kind);
 }
 

@@ -104,7 +104,8 @@ bool get_fields(Content::Reader in, content& x) {
 void put_fields(Content::Builder out, const content& x) {
   auto extra = x.extra.get();
   if (extra == nullptr
-      || (extra->reply_to == 0 && extra->mentions.empty() && extra->forwarded.empty()))
+      || (extra->reply_to == 0 && extra->mentions.empty() && extra->forwarded.empty()
+          && extra->data.empty()))
     return put_plain(out, x);
   auto around = out.initComposed();
   put_plain(around.initContent(), x);

@@ -39,6 +39,8 @@ constexpr auto form_schemas = R"({
   "end_of_mute": "TimeOrForever", "message": "Message", "page": {"type": "string"},
   "names": {"type": "string"}, "day": {"type": "string", "format": "date"},
   "feed": {"type": "integer", "minimum": 0, "maximum": 63},
+  "json": {"type": "object", "additionalProperties": true},
+  "events": {"type": "array", "items": {"$ref": "#/components/schemas/WebhookEvent"}},
   "numbers_by_text": {"type": "object", "additionalProperties": {"type": "integer", "minimum": 0}}
 })";
 

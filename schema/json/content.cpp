@@ -28,6 +28,8 @@ void write_content(nlohmann::json& out, const content& x) {
       out["forwarded"] = x.extra->forwarded;
     if (x.extra->interrupted)
       out["interrupted"] = true;
+    if (x.has_data())
+      write_json(out, "data", x.extra->data);
     if (auto what = std::get_if<file>(&x.extra->thing))
       return write_object<in_json::File>(out, "file", *what);
     if (auto where = std::get_if<location>(&x.extra->thing))
@@ -58,8 +60,9 @@ void read_content(fields& in, content& x) {
     read_object<in_json::Location>(in, "location", extra.thing.emplace<location>());
   }
   extra.interrupted = in.get<bool>("interrupted");
+  read_json(in, "data", extra.data);
   auto plain = extra.thing.index() == 0 && extra.reply_to == 0 && extra.mentions.empty()
-               && extra.forwarded.empty() && !extra.interrupted;
+               && extra.forwarded.empty() && !extra.interrupted && extra.data.empty();
   if (!plain)
     x.extra = std::make_shared<const content_extra>(std::move(extra));
 }

@@ -87,6 +87,12 @@ public:
   /// The same, where names are no fields.
   const nlohmann::json& object(std::string_view name);
 
+  /// The value of a field that must be there, whatever its type.
+  const nlohmann::json& value(std::string_view name) {
+    require(name);
+    return *find(name);
+  }
+
   /// The objects of a list; none if there is no list.
   std::vector<fields> list(std::string_view name);
 

@@ -1,6 +1,7 @@
 #include "schema/json/forms.hpp"
 
 #include "schema/identity.hpp"
+#include "schema/json/request.hpp"
 #include "schema/json/times.hpp"
 
 #include <string>
@@ -159,6 +160,31 @@ void read_error_code(fields& in, const char* name, ec& x) {
   for (int i = 0; i < static_cast<int>(ec::ec_count); ++i)
     if (parley::name_of(static_cast<ec>(i)) == word)
       x = static_cast<ec>(i);
+}
+
+void write_json(json& out, const char* name, std::string_view x) {
+  try {
+    out[name] = parse_json(x);
+  } catch (const bad_json&) { // Nodes check what they take, but a client may be lied to.
+    out[name] = json::object();
+  }
+}
+
+void read_json(fields& in, const char* name, std::string_view& x) {
+  if (!in.has(name))
+    return;
+  auto& value = in.value(name);
+  if (!value.is_object())
+    in.refuse(name, "an object");
+  x = in.keep(value.dump(-1, ' ', false, json::error_handler_t::replace));
+}
+
+void write_events(json& out, const char* name, std::string_view x) {
+  write_json(out, name, x);
+}
+
+void read_events(fields& in, const char* name, std::string_view& x) {
+  x = in.keep(in.value(name).dump(-1, ' ', false, json::error_handler_t::replace));
 }
 
 void write_names(json& out, const char* name, const std::vector<reader>& xs) {

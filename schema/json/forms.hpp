@@ -77,6 +77,20 @@ void read_object(fields& in, const char* name, T& x) {
 }
 
 template <class Struct, class T>
+void write_object(nlohmann::json& out, const char* name, const std::shared_ptr<const T>& x) {
+  Struct::write(out[name], *x);
+}
+
+template <class Struct, class T>
+void read_object(fields& in, const char* name, std::shared_ptr<const T>& x) {
+  if (!in.has(name))
+    return;
+  T value;
+  read_object<Struct>(in, name, value);
+  x = std::make_shared<const T>(std::move(value));
+}
+
+template <class Struct, class T>
 void write_objects(nlohmann::json& out, const char* name, const std::vector<T>& xs) {
   auto& list = out[name] = nlohmann::json::array();
   for (auto& x : xs)
@@ -134,6 +148,14 @@ void read_feed(fields& in, const char* name, uint8_t& x);
 /// A code of a later version is read as `internal`.
 void write_error_code(nlohmann::json& out, const char* name, ec x);
 void read_error_code(fields& in, const char* name, ec& x);
+
+/// The text of a JSON object stands there as the object.
+void write_json(nlohmann::json& out, const char* name, std::string_view x);
+void read_json(fields& in, const char* name, std::string_view& x);
+
+/// The same for an array of webhook events.
+void write_events(nlohmann::json& out, const char* name, std::string_view x);
+void read_events(fields& in, const char* name, std::string_view& x);
 
 /// Users by their names alone.
 void write_names(nlohmann::json& out, const char* name, const std::vector<reader>& xs);

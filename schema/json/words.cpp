@@ -94,7 +94,10 @@ std::string_view phrase_of(event_kind x) {
                                               "newcomers may read from here on",
                                               "newcomers may read everything",
                                               "newcomers may read nothing from before",
-                                              "the app manages the room"};
+                                              "the app manages the room",
+                                              "changed data",
+                                              "changed the tags",
+                                              "changed the directory"};
   static_assert(std::size(phrases) == std::size(words::event_kind));
   return static_cast<size_t>(x) < std::size(phrases) ? phrases[static_cast<size_t>(x)] : "changed";
 }

@@ -13,9 +13,10 @@
 #   tests/fuzz/corpus.py pack OLD tests/fuzz/corpus/client.pack
 
 set(CORE ${CMAKE_SOURCE_DIR}/actors/core)
-set(client_SOURCES ${CORE}/session/request_check.cpp ${CORE}/session/request_route.cpp
-  ${CORE}/session/reserved_names.cpp)
-set(client_LIBS PkgConfig::ICU)
+set(CHECKS ${CORE}/session/app_fields.cpp ${CORE}/session/import_check.cpp
+  ${CORE}/session/request_check.cpp ${CORE}/session/reserved_names.cpp)
+set(client_SOURCES ${CHECKS} ${CORE}/session/request_route.cpp ${CMAKE_SOURCE_DIR}/schema/json/app_data.cpp)
+set(client_LIBS nlohmann_json::nlohmann_json PkgConfig::ICU)
 set(frame_decoder_SOURCES ${CORE}/net/frame_decoder.cpp)
 set(record_SOURCES)
 set(peer_SOURCES ${CORE}/mail/mail.cpp ${CORE}/mail/mail_codec.cpp)
@@ -24,8 +25,7 @@ set(jwt_SOURCES ${CORE}/session/jwt.cpp ${CORE}/session/jwt_keys.cpp)
 set(jwt_LIBS nlohmann_json::nlohmann_json OpenSSL::Crypto)
 file(GLOB_RECURSE web_SOURCES
   ${CORE}/web/*.cpp ${CORE}/net/websocket.cpp ${CORE}/webhooks/question_text.cpp
-  ${CORE}/session/request_check.cpp ${CORE}/session/reserved_names.cpp
-  ${CMAKE_SOURCE_DIR}/schema/json/*.cpp)
+  ${CHECKS} ${CMAKE_SOURCE_DIR}/schema/json/*.cpp)
 set(web_LIBS parley_api_schemas wslay Boost::headers nlohmann_json::nlohmann_json OpenSSL::Crypto PkgConfig::ICU)
 set(FUZZERS client frame_decoder record peer message_row jwt web)
 

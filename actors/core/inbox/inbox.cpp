@@ -30,7 +30,7 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       limits_(state_, io_, presence_), unlisted_(state_, io_), copies_(state_, io_),
       erasing_(state_, io_, contacts_, copies_), webhooks_(state_, io_, copies_),
       app_users_(state_, io_, [this](auto& which, ec why) { disconnect(which, why); }),
-      id_secret_(state_, io_) {
+      id_secret_(state_, io_), finder_(state_, io_) {
   // nop
 }
 
@@ -50,6 +50,8 @@ void inbox::start(moment now, actions& out) {
   io_.load(std::move(queries), [this](const rows& x) {
     for (auto& row : x.results[0])
       state_.account = record::decode<record::account>(row.value.bytes());
+    if (state_.account)
+      state_.listed.load(state_.id, *state_.account);
     for (auto& row : x.results[2])
       if (auto contact = record::decode<record::contact>(row.value.bytes())) {
         presence_.on(*contact);
@@ -100,7 +102,7 @@ void inbox::step(const rows& event, moment now, actions& out) {
   state_.out = &out;
   if (failed() || !io_.expects(event))
     return;
-  if (event.code != ec::none)
+  if (event.code != ec::none && !io_.may_fail(event))
     fail(event.code);
   else
     io_.take(event);
@@ -166,6 +168,10 @@ void inbox::on(const check_user& x) {
     what.young =
       state_.account && state_.now.trusted() < state_.account->created + young_for.count();
     what.write = state_.privacy().write;
+    what.confined = state_.is_confined();
+    what.closed = state_.account && !state_.is_open();
+    what.blocks_one =
+      std::ranges::any_of(x.among, [this](user_id y) { return presence_.has_blocked(y); });
     auto is_person = what.exists && state_.account->role == record::role::person;
     if (!is_person || x.host == state_.id || presence_.is_among(x.host, wire::audience::contacts))
       return limits_.count(x, what);

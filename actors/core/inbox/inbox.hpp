@@ -19,6 +19,7 @@
 #include "actors/core/inbox/owned_files.hpp"
 #include "actors/core/inbox/people/app_users.hpp"
 #include "actors/core/inbox/people/daily_limits.hpp"
+#include "actors/core/inbox/people/finder.hpp"
 #include "actors/core/inbox/people/presence.hpp"
 #include "actors/core/inbox/people/privacy.hpp"
 #include "actors/core/inbox/people/profile.hpp"
@@ -59,7 +60,7 @@ public:
   }
 
   void limit_strangers(const stranger_rules& x) noexcept {
-    limits_.rule(x);
+    state_.strangers = x;
   }
 
   void keep_notices(bool yes) noexcept {
@@ -111,7 +112,7 @@ private:
   auto ask_all(F f) {
     return f(delivery_, conversations_, contacts_, presence_, files_, logins_, devices_, sessions_,
              profile_, feed_, quiet_, closing_, listing_, privacy_, limits_, erasing_, webhooks_,
-             app_users_, id_secret_);
+             app_users_, id_secret_, finder_);
   }
 
   // What concerns several parts.
@@ -185,6 +186,7 @@ private:
   webhook_book webhooks_;
   app_users app_users_;
   id_secret id_secret_;
+  finder finder_;
 
   bool reads_webhooks_ = false;
   bool loaded_ = false;

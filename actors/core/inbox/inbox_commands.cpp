@@ -58,6 +58,8 @@ void inbox::execute(uint64_t ticket, const lock_account& x) {
   if (state_.failed())
     return state_.out->outcomes.push_back({ticket, state_.failure});
   state_.account->locked_until = x.until;
+  if (state_.is_locked())
+    end_short_tokens(*state_.account);
   if (!state_.is_locked())
     io_.tell_webhooks(event_type::user_unlocked, {});
   else if (x.until == lock_account::for_good || state_.account->locked_by_app)

@@ -32,7 +32,7 @@ void inbox::take_back(const origin& from) {
   auto known = state_.known_device(from.device);
   auto rivals =
     known == nullptr ? std::vector<device_id>{} : devices_.rivals_of(known->id, known->kind);
-  if (known == nullptr || state_.is_online(from.device))
+  if (known == nullptr || state_.is_online(from.device) || from.confined != state_.is_confined())
     state_.out->parcel_for(from.session).close = ec::retry;
   else if (state_.is_locked())
     state_.out->parcel_for(from.session).close = ec::locked;
@@ -49,8 +49,10 @@ online_device& inbox::attach(const origin& from, record::device& known, bool tak
   added.away_since = away_since;
   added.taken_back = taken_back;
   added.id = known.id;
-  added.who = std::make_shared<const origin>(
-    origin{from.session, state_.id, known.id, state_.account->role, state_.account->name});
+  origin who{from.session, state_.id, known.id, state_.account->role, state_.account->name};
+  who.confined = state_.is_confined();
+  who.lasts = from.lasts;
+  added.who = std::make_shared<const origin>(std::move(who));
   added.seeded = known.seeded;
   // The cursors that the device's last connection left may still be on their way to disk.
   io_.commit({}, [this, session = from.session, device = known.id] {
@@ -103,11 +105,12 @@ void inbox::attached(online_device& x) {
     auto& parcel = state_.out->parcel_for(x.who->session);
     parcel.login = x.who;
     auto name = x.token.empty() ? std::string_view{} : x.who->name;
+    auto tickets = x.who->lasts.count() == 0 ? "" : short_ticket_key(*state_.account, x.id);
     parcel.frames.push_back(
       {x.login_request,
-       wire::encode_answer(
-         x.login_request,
-         wire::session{state_.id, x.id, std::exchange(x.token, {}), state_.now.wall, {}, name})});
+       wire::encode_answer(x.login_request,
+                           wire::session{state_.id, x.id, std::exchange(x.token, {}),
+                                         state_.now.wall, tickets, name})});
     devices_.announce_since(x, x.away_since);
   }
   auto others = std::any_of(state_.devices.begin(), state_.devices.end(),

@@ -21,6 +21,15 @@ void inbox_io::load_latest(const key& at, std::function<void(const rows&)> then)
   state_.out->loads.back().latest = true;
 }
 
+void inbox_io::load_elsewhere(std::vector<query> queries, std::function<void(const rows&)> then) {
+  load(std::move(queries), [this, then = std::move(then)](const rows& found) {
+    std::erase(elsewhere_, found.token);
+    then(found);
+  });
+  elsewhere_.push_back(tokens_);
+  state_.out->loads.back().group = map_group; // No replica takes it for a read of its own rows.
+}
+
 std::optional<query> inbox_io::rest_of(key_range all, const std::vector<row>& part) {
   if (part.size() < limits::conversations_at_once)
     return std::nullopt;
@@ -73,7 +82,7 @@ void inbox_io::tell_webhooks(event_type type, facts what, conversation_id in) {
   what.insert(what.begin(), {"user", state_.account->name});
   auto bytes = encode(stored_event{type, last_event_, std::move(what)});
   for (auto& hook : state_.hooks->all)
-    if (hook.wants(type) && hook.covers(state_.id) && hook.covers(in))
+    if (hook.wants(type) && hook.covers(state_.id) && hook.covers(in) && hook.tags.empty())
       events_.push_back({keys::person_event(state_.id, hook.id, last_event_), bytes});
 }
 

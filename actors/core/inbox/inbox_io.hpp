@@ -4,6 +4,7 @@
 #include "actors/core/base/fifo.hpp"
 #include "actors/core/inbox/inbox_state.hpp"
 
+#include <algorithm>
 #include <functional>
 #include <optional>
 #include <string>
@@ -23,6 +24,10 @@ public:
 
   /// A row of another shard, as its leader has it.
   void load_latest(const key& at, std::function<void(const rows&)> then);
+
+  /// Rows of any shards, perhaps as they were a moment ago. If that fails, `then` gets the code,
+  /// and the inbox goes on.
+  void load_elsewhere(std::vector<query> queries, std::function<void(const rows&)> then);
 
   /// Where a part of a range ended that was read up to limits::conversations_at_once rows, if there
   /// may be more.
@@ -63,6 +68,10 @@ public:
   /// Whether the rows are for this life of the inbox.
   bool expects(const rows& x) const {
     return loads_.contains(x.token);
+  }
+
+  bool may_fail(const rows& x) const {
+    return std::ranges::count(elsewhere_, x.token) != 0;
   }
 
   void take(const committed& x);
@@ -107,6 +116,7 @@ private:
   time_us last_event_ = 0;
   fifo<concerned> concerned_; ///< By appends that may be refused.
   std::unordered_map<uint64_t, std::function<void(const rows&)>> loads_;
+  std::vector<uint64_t> elsewhere_; ///< The tokens of those among them that may fail.
   std::unordered_map<uint64_t, std::function<void(const hashed&)>> hashes_;
 };
 

@@ -32,7 +32,9 @@ void inbox::on(const membership_change& x) {
     x.what.left == 0 && (x.what.joined != box.joined || box.read_seq + 1 < x.what.joined);
   auto moves = enters || x.what.left != box.left;
   auto goes_on = box.left != 0 && x.what.left == 0; // As after a block in which nobody wrote.
-  auto renamed = box.title != x.what.title && !box.title.empty();
+  auto renamed =
+    !fresh && ((box.title != x.what.title && !box.title.empty()) || box.tags != x.tags);
+  auto& headstart = x.what.headstart;
   if (!fresh)
     state_.places.discount(x.conversation, box);
   box.kind = x.kind;
@@ -41,6 +43,8 @@ void inbox::on(const membership_change& x) {
   box.joined = x.what.joined;
   box.left = x.what.left;
   box.earlier = x.what.earlier;
+  box.tags = x.tags;
+  box.imported = headstart.delivered;
   if (moves) { // Worth showing.
     box.since = state_.now.wall;
     box.settings.hidden_below = 0;
@@ -50,8 +54,9 @@ void inbox::on(const membership_change& x) {
   if (goes_on)
     known.own_known = false;
   if (enters) {
-    box.read_seq = known.delivered = box.joined - 1;
-    box.read_ordinal = x.what.ordinal;
+    box.read_seq = std::max(box.joined - 1, headstart.read);
+    box.read_ordinal = std::max(x.what.ordinal, headstart.read_ordinal);
+    known.delivered = std::max(box.joined - 1, headstart.delivered);
     known.mentions = {};
     box.guest = x.what.guest;
   } else if (goes_on) { // The ordinal of the end was made up; that of the cursor is true.
@@ -62,7 +67,7 @@ void inbox::on(const membership_change& x) {
   leave_one_of_too_many();
   effect change;
   change.put(keys::mailbox(state_.id, x.conversation), record::encode(box));
-  auto untold = renamed || (goes_on && !enters);
+  auto untold = renamed || (goes_on && !enters) || (fresh && box.imported != 0);
   io_.commit(std::move(change), [this, confirm, id = x.conversation, untold] {
     confirm();
     closing_.go_on(id);

@@ -35,8 +35,9 @@ bool inbox_state::is_locked() const {
   return account && (account->locked_by_app || account->locked_until > now.trusted());
 }
 
-effect inbox_state::account_row() const {
+effect inbox_state::account_row() {
   effect result;
+  listed.follow(id, *account, result);
   result.put(keys::account(id), record::encode(*account));
   return result;
 }

@@ -3,6 +3,8 @@
 #include "actors/core/inbox/delivery/conversation_list.hpp"
 #include "actors/core/inbox/delivery/list_places.hpp"
 #include "actors/core/inbox/delivery/online_device.hpp"
+#include "actors/core/inbox/people/stranger_rules.hpp"
+#include "actors/core/timeline/directories.hpp"
 
 #include <optional>
 #include <vector>
@@ -27,6 +29,8 @@ struct inbox_state {
   conversation_list list;
   list_places places; ///< How many conversations there may be.
   std::optional<record::account> account;
+  directory_rows listed;
+  stranger_rules strangers;
   time_us ordered_at = 0; ///< The last time that numbered an outbox row of this inbox.
   std::chrono::microseconds last_used{}; ///< When somebody needed the inbox.
   uint32_t notes_added = 0; ///< By note_unlisted, since unlisted_limit has counted them.
@@ -55,8 +59,14 @@ struct inbox_state {
   /// Whether an operator or a backend keeps the user out.
   bool is_locked() const;
 
-  /// The account as it is to be written.
-  effect account_row() const;
+  /// Whether the user reaches nobody outside the conversations that a backend opens.
+  bool is_confined() const noexcept {
+    return account && account->role == record::role::person
+           && (account->confined || strangers.confine);
+  }
+
+  /// The account as it is to be written, with its rows in a directory.
+  effect account_row();
 
   /// Who may see how the user is.
   wire::visibility visibility() const noexcept;

@@ -1,8 +1,8 @@
 #include "actors/core/inbox/listing.hpp"
 
 #include "actors/core/base/page.hpp"
-#include "actors/core/inbox/people/app_users.hpp"
 #include "actors/core/timeline/case_facts.hpp"
+#include "actors/core/timeline/shown_rows.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>
@@ -43,7 +43,7 @@ void listing::decide(const waiting_request& x, const wire::list_accounts& body) 
                page.accounts.push_back(
                  {last, known.name, known.role == record::role::service, known.created,
                   known.last_seen, known.locked_by_app || known.locked_until > state_.now.trusted(),
-                  app_id_of(known)});
+                  app_id_of(known), known.confined, known.directory});
              }
              page.next = next_after(found.results[0], most, last);
              io_.answer_from_memory(x, std::move(page));
@@ -51,24 +51,33 @@ void listing::decide(const waiting_request& x, const wire::list_accounts& body) 
 }
 
 void listing::decide(const waiting_request& x, const wire::list_rooms& body) {
+  list_conversations(x, body, false);
+}
+
+void listing::decide(const waiting_request& x, const wire::list_chats& body) {
+  if (!x.from->is_backend_with(scope::read))
+    return io_.refuse(x, {ec::forbidden, std::string{only_backends_read}});
+  list_conversations(x, body, true);
+}
+
+void listing::list_conversations(const waiting_request& x, const wire::list_rooms& body,
+                                 bool direct) {
   if (!x.from->is_service())
     return io_.refuse(x, ec::forbidden);
   auto most = rows_of_page(body.limit);
   io_.load({{keys::conversations(shard_of(body.after), body.after), most}},
-           [this, x, most, after = body.after](const rows& found) {
+           [this, x, most, direct, after = body.after](const rows& found) {
              std::deque<record::conversation> read;
              wire::rooms_page page;
              auto last = after;
              for (auto& row : found.results[0]) {
                last = keys::conversation_at_end(row.key.bytes());
                auto room = record::decode<record::conversation>(row.value.bytes());
-               if (!room || room->created == 0 || room->kind == wire::conversation_kind::direct
-                   || room->title.empty()) // That of a service's broadcasts has none.
+               if (!room || room->created == 0
+                   || (room->kind == wire::conversation_kind::direct) != direct
+                   || (!direct && room->title.empty())) // That of a service's broadcasts has none.
                  continue;
-               auto& known = read.emplace_back(*std::move(room));
-               page.rooms.push_back({last, known.title, known.created, known.access,
-                                     known.kind == wire::conversation_kind::live, known.dissolved,
-                                     known.managed, known.history(), known.key});
+               page.rooms.push_back(room_of(last, read.emplace_back(*std::move(room)), true));
              }
              page.next = next_after(found.results[0], most, last);
              io_.answer_from_memory(x, std::move(page));

@@ -14,9 +14,12 @@ public:
 
   void decide(const waiting_request& x, const wire::list_accounts& body);
   void decide(const waiting_request& x, const wire::list_rooms& body);
+  void decide(const waiting_request& x, const wire::list_chats& body);
   void execute(uint64_t ticket, const list_cases& x);
 
 private:
+  void list_conversations(const waiting_request& x, const wire::list_rooms& body, bool direct);
+
   inbox_state& state_;
   inbox_io& io_;
 };

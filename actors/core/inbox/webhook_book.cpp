@@ -105,6 +105,23 @@ void webhook_book::send_again(const keys::event_key& letter) {
        place_order{place_order::verb::again, {letter.webhook}, letter.number}});
 }
 
+void webhook_book::decide(const waiting_request& x, const wire::pull& body) {
+  pass_on(x, body.feed, body);
+}
+
+void webhook_book::decide(const waiting_request& x, const wire::settle& body) {
+  pass_on(
+    x, body.feed,
+    worker_request::settlement{*feed_cursor::from(body.cursor), std::chrono::seconds{body.keep}});
+}
+
+void webhook_book::pass_on(const waiting_request& x, uint64_t feed,
+                           decltype(worker_request::what) what) {
+  if (!x.from->is_backend_with(scope::read))
+    return io_.refuse(x, {ec::forbidden, std::string{only_backends_read}});
+  state_.out->webhooks.emplace_back(worker_request{x.from, x.what.number, {feed}, what});
+}
+
 void webhook_book::on(const dispatcher_rows& x) {
   state_.use();
   if (!state_.failed())

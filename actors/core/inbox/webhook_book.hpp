@@ -31,7 +31,12 @@ public:
   void execute(uint64_t ticket, const dead_letters& x);
   void on(const dispatcher_rows& x);
 
+  // Workers of feeds. The dispatcher answers them.
+  void decide(const waiting_request& x, const wire::pull& body);
+  void decide(const waiting_request& x, const wire::settle& body);
+
 private:
+  void pass_on(const waiting_request& x, uint64_t feed, decltype(worker_request::what) what);
   void keep(const webhooks_ptr& x, outcome then);
   void send_again(const keys::event_key& letter);
 

@@ -29,23 +29,27 @@ void set_values(const change_webhook& x, webhook& to) {
   set(change_webhook::off, &webhook::off);
   set(change_webhook::fails_open, &webhook::fails_open);
   set(change_webhook::timeout, &webhook::timeout_ms);
+  set(change_webhook::tags, &webhook::tags);
+  set(change_webhook::with, &webhook::with);
   to.settle();
 }
 
 /// Whether the change is one for this kind of webhook.
 bool suits(const change_webhook& x, const webhook& hook) {
   constexpr auto of_events = change_webhook::events | change_webhook::users
-                             | change_webhook::content | change_webhook::own_key;
+                             | change_webhook::content | change_webhook::own_key
+                             | change_webhook::tags | change_webhook::with;
   constexpr auto of_questions = change_webhook::fails_open | change_webhook::timeout;
   if (hook.before_send)
     return (x.sets & of_events) == 0 && x.what != verb::replay && hook.url != listener_url;
-  return (x.sets & of_questions) == 0;
+  return (x.sets & of_questions) == 0
+         && (!hook.pull || (hook.url.empty() && x.what != verb::renew_secret));
 }
 
 bool clashes(const webhook& x, const webhooks& with) {
   return std::ranges::any_of(with.all, [&x](const webhook& other) {
     return other.id != x.id && other.before_send == x.before_send
-           && (x.before_send || (other.url == x.url && x.url != listener_url));
+           && (x.before_send || (other.url == x.url && x.url != listener_url && !x.pull));
   });
 }
 
@@ -54,7 +58,8 @@ webhook& add_to(webhooks& all, const change_webhook& x) {
   added.id = {++all.last_id.value};
   added.before_send = x.values.before_send;
   added.timeout_ms = added.before_send ? limits::before_send_within.count() : 0;
-  added.secret = make_token();
+  added.pull = x.values.pull;
+  added.secret = added.pull ? "" : make_token();
   return added;
 }
 
@@ -90,7 +95,7 @@ ec apply(const change_webhook& x, webhooks& to, time_us now, facts& shown) {
   }
   shown = describe(*hook);
   shown.insert(shown.begin(), {"id", id.value});
-  if (x.what == verb::add || x.what == verb::renew_secret)
+  if ((x.what == verb::add && !hook->pull) || x.what == verb::renew_secret)
     shown.emplace_back("secret", "whsec_" + to_base64(hook->secret));
   if (x.what == verb::remove) {
     shown = {{"removed", id.value}};
@@ -109,6 +114,8 @@ facts describe(const webhook& x) {
                   {{"fail", x.fails_open ? "open" : "closed"}, {"timeout-ms", x.timeout_ms}});
   else
     result.insert(result.end(), {{"content", x.content}, {"own-key", x.own_key}});
+  if (x.pull)
+    result.emplace_back("pull", true);
   std::vector<std::string> rooms;
   rooms.reserve(x.rooms.size());
   for (auto id : x.rooms)
@@ -117,6 +124,8 @@ facts describe(const webhook& x) {
   add_filter("rooms", rooms, result);
   add_filter("users", x.users, result);
   add_filter("kinds", x.kinds, result);
+  add_filter("tags", x.tags, result);
+  add_filter("with", x.with, result);
   return result;
 }
 

@@ -51,6 +51,9 @@ struct request {
 /// What a user is told who is probing.
 inline constexpr std::string_view too_many_misses = "too many names that nobody has; wait a while";
 
+/// The same for a confined user, who always is.
+inline constexpr std::string_view reaches_no_strangers = "a confined user reaches no strangers";
+
 /// What one connection asked in one burst, in its order.
 struct requests {
   origin_ptr from;
@@ -155,6 +158,9 @@ struct user_checked {
   uint32_t wait_ms = 0; ///< What was asked for is over a limit of the day, for so long.
   uint64_t counted = 0; ///< Digest of what was counted against such a limit; 0: there is none.
   bool unlisted_full = false; ///< No stranger may name the user in another conversation.
+  bool confined = false;      ///< Only services reach the user.
+  bool closed = false;        ///< There was such an account.
+  bool blocks_one = false;    ///< Has blocked one of `among`.
 };
 
 /// Answers check_file.
@@ -272,12 +278,15 @@ struct check_user {
   user_id host{};
   std::vector<user_id> reaches{};
   record::report_made report{}; ///< Without a conversation: none.
+  std::vector<user_id> among{}; ///< Has the user blocked one of these?
 
   /// Tells the answer to this question from a late one to another.
   uint64_t digest() const noexcept {
     auto result = report.conversation.low + report.seq;
     for (auto user : reaches)
       result += user.low;
+    for (auto user : among)
+      result += user.high;
     return result | 1;
   }
 };
@@ -294,6 +303,7 @@ struct membership_change {
   uint64_t version = 0;
   wire::conversation_kind kind = wire::conversation_kind::direct;
   record::membership what;
+  std::vector<std::string> tags{}; ///< Of the room.
 };
 
 /// One side's part of an outbox row.

@@ -119,13 +119,15 @@ bool get_membership(ToInbox::Reader in, membership_change& x) {
   auto row = row_in<record::outbox>(in.getMembership());
   if (!row || row->members.size() != 1)
     return false;
-  x = {row->conversation, row->version, row->kind, std::move(row->members[0])};
+  x = {row->conversation, row->version, row->kind, std::move(row->members[0]),
+       std::move(row->tags)};
   return true;
 }
 
 void put_membership(ToInbox::Builder out, const membership_change& x) {
-  out.setMembership(
-    data_of(record::encode(record::outbox{x.conversation, x.version, x.kind, {x.what}})));
+  record::outbox row{x.conversation, x.version, x.kind, {x.what}};
+  row.tags = x.tags;
+  out.setMembership(data_of(record::encode(row)));
 }
 
 bool get_contact(ToInbox::Reader in, contact_news& x) {
@@ -203,6 +205,7 @@ bool get_check_user(ToInbox::Reader in, check_user& x) {
   mapping::get(in.getCheckUser(), x.asker);
   mapping::get(in.getHost(), x.host);
   mapping::get(in.getReaches(), x.reaches);
+  mapping::get(in.getAmong(), x.among);
   if (!in.hasReport())
     return true;
   auto made = row_in<record::reports_made>(in.getReport());
@@ -217,6 +220,8 @@ void put_check_user(ToInbox::Builder out, const check_user& x) {
   mapping::put(out.initHost(), x.host);
   if (!x.reaches.empty())
     mapping::put(out.initReaches(count_of(x.reaches)), x.reaches);
+  if (!x.among.empty())
+    mapping::put(out.initAmong(count_of(x.among)), x.among);
   if (x.report.conversation)
     out.setReport(data_of(record::encode(record::reports_made{{x.report}})));
 }

@@ -6,6 +6,7 @@
 #include "schema/wire.hpp"
 
 #include <atomic>
+#include <chrono>
 #include <memory>
 #include <string>
 
@@ -51,7 +52,9 @@ struct origin {
   parley::verdict verdict = verdict::none; ///< On the one request that comes with this origin ...
   std::string refusal{};                   ///< ... and its words for the sender.
   disconnected end{};
-  std::string key{}; ///< The name of the API key, if the service or the actor came with one.
+  std::string key{};     ///< The name of the API key, if the service or the actor came with one.
+  bool confined = false; ///< The user reaches nobody outside what a backend has opened.
+  std::chrono::microseconds lasts{}; ///< After a short token: how long the login holds.
 
   bool is_service() const noexcept {
     return role == record::role::service;
@@ -62,12 +65,20 @@ struct origin {
     return is_service() && scopes != scope::all && (scopes & needed) != 0;
   }
 
+  /// Whether this is a service, or one acts for the user.
+  bool is_trusted() const noexcept {
+    return is_service() || !actor.empty();
+  }
+
   /// Under which it sends. Who is quiet names what they send, others count it: of one device the
   /// two must not mix.
   device_id sender() const noexcept {
     return quiet ? device_id{~device.value} : device;
   }
 };
+
+inline constexpr std::string_view only_backends_read =
+  "this needs an API key with the scope 'read'";
 
 /// What the node does in somebody's name, without a connection.
 inline origin on_behalf_of(std::string_view name) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/mail/origin.hpp"
 #include "schema/command.hpp"
 #include "schema/rows/effect.hpp"
 #include "schema/webhook.hpp"
@@ -48,11 +49,35 @@ struct place_order {
     told,   ///< The webhook has all before `place`.
     replay, ///< Back to the first message since `place.since`.
     again,  ///< The event of the dead letter `letter`.
+    lease,  ///< A worker is to have what begins at `place`, with its lease.
   };
 
   verb what = verb::ask;
   webhook_place place;
   uint64_t letter = 0;
+};
+
+/// What has become of the lease of a conversation in a feed. A new one is durable.
+struct lease_news {
+  event_source source;
+  webhook_id feed;
+  uint64_t lease = 0;
+  time_us until = 0; ///< 0: it was refused, or is over.
+};
+
+inline constexpr std::string_view lease_is_over = "the lease of this batch is over";
+
+/// A worker pulls from a feed, or settles a batch of events about a person.
+struct worker_request {
+  struct settlement {
+    feed_cursor cursor;
+    std::chrono::seconds keep{}; ///< 0 confirms the batch.
+  };
+
+  origin_ptr from;
+  uint64_t number = 0;
+  webhook_id feed;
+  std::variant<wire::pull, settlement> what;
 };
 
 /// The replay is durable in a conversation.
@@ -85,7 +110,7 @@ struct shard_led {
 
 /// Webhooks among them are newer ones than the node may know.
 using dispatcher_event = std::variant<events_wait, place_set_back, rows_written, webhooks_copied,
-                                      shard_led, webhooks_ptr, command>;
+                                      shard_led, webhooks_ptr, command, lease_news, worker_request>;
 
 /// Nobody has asked for it, and it may be lost: the dispatcher's census finds such events.
 inline bool is_announcement(const dispatcher_event& x) noexcept {

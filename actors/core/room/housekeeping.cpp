@@ -63,6 +63,8 @@ void housekeeping::end_what_is_over(const rows& found) {
     drop_outsiders(room_, log_, some);
     log_.flush_if_complete();
   }
+  if (room_.is_importing())
+    next = std::min(next, room_.conversation->import_until);
   room_.due = next == INT64_MAX ? 0 : next;
   log_.put_conversation();
 }
@@ -81,6 +83,7 @@ void housekeeping::delete_some(const rows& found) {
     page.push_back(at->first);
   drop_outsiders(room_, log_, page);
   forget_room_in_notices(room_, log_);
+  room_.conversation->tags.clear();
   record::outbox news{room_.id, log_.next_version(), room_.conversation->kind, {}};
   while (news.members.size() < limits::page_rows / 2 && !room_.members.empty()) {
     auto user = room_.members.members().begin()->first;
@@ -94,7 +97,7 @@ void housekeeping::delete_some(const rows& found) {
   if (log_.is_building())
     return;
   auto& x = *room_.conversation;
-  x.title = x.announcement = x.creator = x.offered_to = x.key = {};
+  x.title = x.announcement = x.creator = x.offered_to = x.key = x.data = x.directory = {};
   x.titled_by = {};
   x.titled_before.clear();
   x.access = wire::room_access::closed;

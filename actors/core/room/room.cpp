@@ -21,7 +21,9 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
       moderation_(state_, log_, checks_, trail_), settings_(state_, log_, kept_, trail_),
       lists_(state_, log_, reads_), history_(state_, log_, reads_), search_(state_, log_, reads_),
       files_(state_, log_, reads_), links_(state_, log_, reads_, checks_, members_, trail_),
-      reports_(state_, log_, reads_, checks_, cases_), verdicts_(state_, log_, reads_, cases_),
+      reports_(state_, log_, reads_, checks_, cases_),
+      imports_(state_, log_, reads_, checks_, kept_), exports_(state_, log_, reads_),
+      leases_(state_, log_, places_), verdicts_(state_, log_, reads_, cases_),
       wipes_(state_, log_, reads_, [this](const origin& by, std::span<const seq_t> targets) {
         return revisions_.recall_by_order(by, targets);
       }) {
@@ -87,6 +89,7 @@ void room::load(const rows& found) {
   if (conversation) {
     state_.relation = contact_relation{conversation->pair};
     state_.due = conversation->due;
+    state_.listed.load(state_.id, *conversation);
   }
   if (conversation && conversation->created == 0)
     conversation.reset(); // The row has nothing but the relation of two users.
@@ -226,7 +229,7 @@ void room::on(const tick&) {
   if (state_.now.steady >= cursors_.deadline())
     cursors_.write(log_);
   if (state_.now.steady >= places_.deadline())
-    places_.write(log_);
+    places_.tick(log_);
   sends_.tick();
   if (!growing_.empty())
     last_used_ = state_.now.steady;
@@ -259,8 +262,10 @@ std::chrono::microseconds room::patience() const {
 
 /// A wipe and the requests take turns: one step of it, then all requests that waited meanwhile.
 void room::run() {
+  if (state_.due != 0 && !failed())
+    imports_.end_if_given_up();
   while (loaded_ && kept_.has_looked() && !failed() && !log_.is_busy()) {
-    if (before_wipe_ == 0 && !wipes_.idle() && !backfill_.is_owed()) {
+    if (before_wipe_ == 0 && !wipes_.idle() && !backfill_.is_owed() && !state_.is_importing()) {
       if (!wipes_.step())
         break;
       before_wipe_ = backlog_.size();
@@ -291,12 +296,14 @@ bool room::ready(const waiting_request& x) {
   auto ask = [this, &x](auto& body) {
     return ask_all([&](auto&... parts) { return (is_ready(parts, x, body) && ...); });
   };
-  return state_.is_hidden_from(x) || std::visit(ask, x.what.body);
+  return state_.is_hidden_from(x) || is_closed_to(x) || std::visit(ask, x.what.body);
 }
 
 void room::decide(const waiting_request& x) {
   if (state_.is_hidden_from(x))
     return log_.refuse(x, ec::unknown_conversation);
+  if (is_closed_to(x))
+    return log_.refuse(x, ec::retry, "the conversation is being imported");
   if (auto code = state_.verdict_on(x); code != ec::none && !may_be_repeat(x))
     return log_.refuse(x, code);
   auto ask = [this, &x](auto& body) {
@@ -304,6 +311,10 @@ void room::decide(const waiting_request& x) {
   };
   if (!std::visit(ask, x.what.body))
     log_.refuse(x, ec::unsupported);
+}
+
+bool room::is_closed_to(const waiting_request& x) const {
+  return state_.is_importing() && !std::holds_alternative<wire::import_batch>(x.what.body);
 }
 
 /// Of what is stored: then it gets its first answer, whatever the before-send hook says now.

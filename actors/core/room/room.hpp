@@ -11,9 +11,12 @@
 #include "actors/core/room/moderation/case_commands.hpp"
 #include "actors/core/room/moderation/wipes.hpp"
 #include "actors/core/room/requests/contact_requests.hpp"
+#include "actors/core/room/requests/export_requests.hpp"
 #include "actors/core/room/requests/file_requests.hpp"
 #include "actors/core/room/requests/grow_requests.hpp"
 #include "actors/core/room/requests/history_requests.hpp"
+#include "actors/core/room/requests/import_requests.hpp"
+#include "actors/core/room/requests/lease_requests.hpp"
 #include "actors/core/room/requests/link_requests.hpp"
 #include "actors/core/room/requests/list_requests.hpp"
 #include "actors/core/room/requests/member_requests.hpp"
@@ -129,12 +132,13 @@ private:
   bool ready(const waiting_request& x);
   void decide(const waiting_request& x);
   bool may_be_repeat(const waiting_request& x) const;
+  bool is_closed_to(const waiting_request& x) const;
 
   /// Calls `f` with everything that decides requests.
   template <class F>
   auto ask_all(F f) {
     return f(sends_, revisions_, contacts_, members_, moderation_, settings_, lists_, history_,
-             search_, files_, links_, reports_, trail_, growing_);
+             search_, files_, links_, reports_, trail_, growing_, imports_, exports_, leases_);
   }
 
   void release(pending_append& done, untold& news);
@@ -179,6 +183,9 @@ private:
   file_requests files_;
   link_requests links_;
   report_requests reports_;
+  import_requests imports_;
+  export_requests exports_;
+  lease_requests leases_;
   case_commands verdicts_;
   wipes wipes_;
 

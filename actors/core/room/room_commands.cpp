@@ -115,6 +115,8 @@ ec room::execute(const dissolve&) {
     return ec::forbidden;
   if (state_.conversation->dissolved)
     return ec::dissolved;
+  if (state_.is_importing())
+    return ec::retry;
   mark_dissolved(state_, log_);
   log_.put_conversation();
   log_.store(on_behalf_of(service_name), 0, wire::event{wire::event_kind::dissolved, {}});

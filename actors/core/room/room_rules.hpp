@@ -10,11 +10,12 @@ namespace parley {
 
 /// What the operator wants of rooms, and what all nodes of the cluster know.
 struct room_rules {
-  bool search = false;         ///< What is written can be found by its words.
-  bool forget_digests = false; ///< Of what is recalled.
-  bool notices = false;        ///< Who is away when something is written is noted.
-  bool upgrading = false;      ///< Some node does not know record::format_with_safety.
-  bool backends = false;       ///< All nodes know record::format_with_apps.
+  bool search = false;          ///< What is written can be found by its words.
+  bool forget_digests = false;  ///< Of what is recalled.
+  bool notices = false;         ///< Who is away when something is written is noted.
+  bool upgrading = false;       ///< Some node does not know record::format_with_safety.
+  bool backends = false;        ///< All nodes know record::format_with_apps.
+  bool search_prefixes = false; ///< The beginnings of words can be found too.
   parley::writing writing = parley::writing::anyone;
   core::retention_rules keep{}; ///< How long messages are, unless the room lets them go sooner.
   std::chrono::seconds keep_reports = limits::decided_case_for; ///< After their decision.

@@ -146,7 +146,8 @@ bool room_state::is_open_to_service(const waiting_request& x) const {
   auto& body = x.what.body;
   if (std::holds_alternative<wire::revise>(body))
     return !is_vacant();
-  if (wire::is_any<wire::read_history, wire::read_versions, wire::search, wire::get_file>(body))
+  if (wire::is_any<wire::read_history, wire::read_versions, wire::search, wire::get_file,
+                   wire::export_page, wire::settle>(body))
     return is_read_by(*x.from);
   return is_managed_by(*x.from);
 }
@@ -164,7 +165,8 @@ bool room_state::is_hidden_from(const waiting_request& x) const {
     return false;
   if (auto report = std::get_if<wire::report>(&body); report != nullptr && !report->conversation)
     return false;
-  if (wire::is_any<wire::create_room, wire::change_contact, wire::broadcast, wire::enter>(body))
+  if (wire::is_any<wire::create_room, wire::change_contact, wire::broadcast, wire::enter,
+                   wire::import_batch>(body))
     return false;
   if (std::holds_alternative<wire::search>(body) && !rules.search)
     return false; // Nobody may.

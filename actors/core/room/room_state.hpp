@@ -7,6 +7,7 @@
 #include "actors/core/room/members/roster.hpp"
 #include "actors/core/room/permissions.hpp"
 #include "actors/core/room/room_rules.hpp"
+#include "actors/core/timeline/directories.hpp"
 
 #include <optional>
 
@@ -32,6 +33,7 @@ struct room_state {
   bool row_written = false;                         ///< That may be so before.
   contact_relation relation;                        ///< Of the two users of a direct chat.
   roster members;
+  directory_rows listed;
   seq_t head = 0;
   ordinal_t ordinal = 0;
   time_us last_time = 0;
@@ -57,6 +59,11 @@ struct room_state {
   /// What is written in a live room is not stored.
   bool is_live() const noexcept {
     return conversation && conversation->kind == wire::conversation_kind::live;
+  }
+
+  /// Until its last batch an imported conversation takes no other request.
+  bool is_importing() const noexcept {
+    return conversation && conversation->import_until != 0;
   }
 
   /// The oldest message that is kept.
@@ -90,6 +97,9 @@ struct room_state {
 
   /// Whether this is a backend that ranks above the owner, as a member or not.
   bool is_managed_by(const origin& who) const noexcept;
+
+  /// Whether this is a backend that may read everything here.
+  bool is_read_by(const origin& who) const noexcept;
 
   /// Whether the rank of a member or a backend has the permission, whatever the room's state.
   bool has_rank_for(const origin& who, permission what) const;
@@ -132,7 +142,6 @@ struct room_state {
   void trace(passed what, const origin& from, seq_t seq, time_us at) const;
 
 private:
-  bool is_read_by(const origin& who) const noexcept;
   bool is_open_to_service(const waiting_request& x) const;
 };
 

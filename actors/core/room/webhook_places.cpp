@@ -43,7 +43,8 @@ webhook_places::place* webhook_places::find(webhook_id id) {
 
 /// A service is no member of its direct chats.
 bool webhook_places::concerns(const webhook& hook) const {
-  if (room_.is_vacant() || !hook.covers(room_.id))
+  if (room_.is_vacant() || room_.is_importing() || !hook.covers(room_.id)
+      || !hook.covers_tags(room_.conversation->tags))
     return false;
   auto is_here = [this, &all = room_.members.members()](user_id x) {
     return all.contains(x)
@@ -83,16 +84,24 @@ void webhook_places::announce_all(const room_log& log) {
     durable_entries_ = appended_entries_;
     log_changed_in_ = 0;
   }
+  lease_ends_at_ = never;
   if (!room_.hooks)
     return;
   auto is_over = [this, &log](place& x) {
-    if (x.replayed_in > log.durable())
+    if (std::max(x.replayed_in, x.leased_in) > log.durable())
       return false;
     if (std::exchange(x.replayed_in, 0) != 0)
       room_.out->webhooks.emplace_back(place_set_back{room_.id, x.webhook});
+    if (std::exchange(x.leased_in, 0) != 0)
+      tell_lease(x);
     auto hook = room_.hooks->find(x.webhook);
     if (hook == nullptr)
       return room_.hooks->was_removed(x.webhook);
+    if (is_leased(x)) {
+      std::chrono::microseconds rest{x.leased_until - room_.now.trusted()};
+      lease_ends_at_ = std::min(lease_ends_at_, room_.now.steady + rest);
+      return false;
+    }
     if (x.announced)
       return false;
     skip_unseen(*hook, x);
@@ -155,6 +164,8 @@ void webhook_places::on(const place_order& x, room_log& log) {
     ask(x.place.webhook);
   else if (x.what == place_order::verb::told)
     told(x.place);
+  else if (x.what == place_order::verb::lease)
+    lease(x.place, log);
   else if (hook != nullptr && x.what == place_order::verb::replay)
     replay(*hook, x.place, log);
   else if (hook != nullptr)
@@ -165,7 +176,7 @@ void webhook_places::ask(webhook_id id) {
   events_wait answer{same_bits<event_source>(room_.id), {id}, conversation_events{}};
   auto known = find(id);
   auto hook = room_.hooks ? room_.hooks->find(id) : nullptr;
-  if (known != nullptr && hook != nullptr && known->replayed_in == 0) {
+  if (known != nullptr && hook != nullptr && known->replayed_in == 0 && !is_leased(*known)) {
     skip_unseen(*hook, *known);
     known->announced = known->seq <= room_.committed_head || known->entry <= durable_entries_;
     if (known->announced)
@@ -204,6 +215,7 @@ void webhook_places::replay(const webhook& hook, const webhook_place& x, room_lo
     auto& known = *find(x.webhook);
     known.seq = std::min(known.seq, found);
     known.replay = x.replay;
+    known.lease = 0;
     known.announced = false;
     put(log.rows());
     known.replayed_in = log.last();
@@ -227,14 +239,62 @@ void webhook_places::again(const webhook& hook, uint64_t letter) {
   room_.out->webhooks.emplace_back(std::move(result));
 }
 
+// -- leases ---------------------------------------------------------------------------------
+
+bool webhook_places::is_leased(const webhook_place& x) const noexcept {
+  return x.lease != 0 && room_.now.trusted() < x.leased_until;
+}
+
+void webhook_places::tell_lease(const webhook_place& x) const {
+  room_.out->webhooks.emplace_back(
+    lease_news{same_bits<event_source>(room_.id), x.webhook, x.lease, x.leased_until});
+}
+
+/// The dispatcher has read the events from `x` on. They are out of date if the place has moved
+/// since.
+void webhook_places::lease(const webhook_place& x, room_log& log) {
+  auto known = find(x.webhook);
+  if (known != nullptr)
+    known->announced = false;
+  if (known == nullptr || is_leased(*known) || known->seq != x.seq || known->entry != x.entry
+      || known->replay != x.replay)
+    return tell_lease({.webhook = x.webhook, .lease = x.lease});
+  known->lease = x.lease;
+  known->leased_until = x.leased_until;
+  put(log.rows());
+  known->leased_in = log.last();
+}
+
+bool webhook_places::settle(webhook_id feed, const feed_cursor& x, std::chrono::seconds keep,
+                            room_log& log) {
+  auto known = find(feed);
+  if (known == nullptr || x.lease == 0 || known->lease != x.lease)
+    return false;
+  auto confirms = keep.count() == 0;
+  known->leased_until =
+    confirms ? 0 : room_.now.trusted() + std::chrono::microseconds{keep}.count();
+  known->announced = false;
+  tell_lease(*known);
+  if (confirms) {
+    known->lease = 0;
+    told({feed, std::min(x.seq, room_.head + 1), std::min(x.entry, logged() + 1),
+          std::min(x.since, room_.now.wall), known->replay});
+  }
+  put(log.rows());
+  return true;
+}
+
 // -- the row --------------------------------------------------------------------------------
 
 void webhook_places::write_soon() {
   write_at_ = std::min(write_at_, room_.now.steady + limits::webhook_place_written_after);
 }
 
-void webhook_places::write(room_log& log) {
-  log.append_apart([this, &log] { put(log.rows()); });
+void webhook_places::tick(room_log& log) {
+  if (room_.now.steady >= write_at_)
+    log.append_apart([this, &log] { put(log.rows()); });
+  if (room_.now.steady >= lease_ends_at_)
+    announce_all(log);
 }
 
 void webhook_places::put(effect& rows) {

@@ -16,6 +16,9 @@ struct pending_append;
 /// One row has the places of all webhooks that lack something. A place is written in the append of
 /// the first event that the webhook lacks, so no event is durable without it. Only the room moves
 /// and removes places, and it writes that a little later: the row may be behind, but never ahead.
+///
+/// The place of a feed also has the lease of the worker that has its next events. The lease is
+/// durable before they leave, so a new leader respects it.
 class webhook_places {
 public:
   webhook_places(room_state& room, lookups& reads) : room_(room), reads_(reads) {
@@ -35,17 +38,23 @@ public:
       announce_all(log);
   }
 
-  void write(room_log& log);
+  /// Confirms the batch of a feed, or keeps it for so long. Returns false if the lease is not the
+  /// current one. One that has expired still counts until another worker has the events.
+  bool settle(webhook_id feed, const feed_cursor& x, std::chrono::seconds keep, room_log& log);
 
-  /// When to write next; never if the disk knows everything.
+  /// Writes the row if it is due, and announces events whose lease has expired.
+  void tick(room_log& log);
+
+  /// Never if the disk knows everything, and nothing is leased.
   std::chrono::microseconds deadline() const noexcept {
-    return write_at_;
+    return std::min(write_at_, lease_ends_at_);
   }
 
 private:
   struct place : webhook_place {
     bool announced = false;
     uint64_t replayed_in = 0; ///< The append that sets it back, until that is durable.
+    uint64_t leased_in = 0;   ///< The same for a new lease.
   };
 
   uint64_t logged() const noexcept;
@@ -59,6 +68,9 @@ private:
   void told(const webhook_place& x);
   void replay(const webhook& hook, const webhook_place& x, room_log& log);
   void again(const webhook& hook, uint64_t letter);
+  void lease(const webhook_place& x, room_log& log);
+  bool is_leased(const webhook_place& x) const noexcept;
+  void tell_lease(const webhook_place& x) const;
   void put(effect& rows);
   void write_soon();
 
@@ -67,6 +79,7 @@ private:
   std::vector<place> places_;
   std::vector<webhook_id> written_; ///< Whose places the row has.
   std::chrono::microseconds write_at_ = never;
+  std::chrono::microseconds lease_ends_at_ = never; ///< The first one.
 
   // Entries of the room's log.
   uint64_t appended_entries_ = 0;

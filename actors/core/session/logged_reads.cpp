@@ -1,5 +1,6 @@
 #include "actors/core/session/logged_reads.hpp"
 
+#include "actors/core/session/request_route.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
@@ -7,30 +8,26 @@ namespace parley::core {
 
 namespace {
 
-/// Returns the conversation whose messages the request reads, or opens to others.
-conversation_id conversation_read_by(const wire::client_body& x) {
-  if (auto history = std::get_if<wire::read_history>(&x))
-    return history->conversation;
-  if (auto versions = std::get_if<wire::read_versions>(&x))
-    return versions->conversation;
-  if (auto search = std::get_if<wire::search>(&x))
-    return search->conversation;
-  if (auto file = std::get_if<wire::get_file>(&x))
-    return file->conversation;
-  auto change = std::get_if<wire::change_room>(&x);
-  auto opens_past = change != nullptr && change->history == wire::history_access::all;
-  return opens_past ? change->room : conversation_id{};
+/// Whether the request reads the messages of its conversation, or opens them to others.
+bool reads_conversation(const wire::client_body& x) {
+  if (auto change = std::get_if<wire::change_room>(&x))
+    return change->history == wire::history_access::all;
+  return wire::is_any<wire::read_history, wire::read_versions, wire::search, wire::get_file,
+                      wire::export_page>(x);
 }
 
 } // namespace
 
 std::optional<read_line> read_in(const origin& who, const wire::client_body& x) {
-  if (auto act = std::get_if<wire::act_for>(&x))
-    return read_line{who.name, who.key, {}, normalize_name(act->name).value_or("")};
-  auto conversation = conversation_read_by(x);
-  if (!conversation || !who.is_backend_with(scope::read))
+  if (wire::is_any<wire::act_for, wire::issue_token>(x))
+    return read_line{who.name, who.key, {}, normalize_name(named_user(x)).value_or("")};
+  if (!who.is_backend_with(scope::read))
     return std::nullopt;
-  return read_line{who.name, who.key, conversation};
+  if (auto pull = std::get_if<wire::pull>(&x))
+    return read_line{who.name, who.key, {}, {}, pull->feed};
+  if (reads_conversation(x))
+    return read_line{who.name, who.key, *wire::conversation_of(x)};
+  return std::nullopt;
 }
 
 bool logged_reads::log(const read_line& x, time now) {
@@ -44,6 +41,8 @@ bool logged_reads::log(const read_line& x, time now) {
     return true;
   if (!write(x))
     return false;
+  if (logged_at_.size() >= limits::read_lines_known)
+    logged_at_.clear();
   logged_at_.insert_or_assign(x, now);
   return true;
 }

@@ -17,8 +17,9 @@ namespace parley::core {
 struct read_line {
   std::string service;
   std::string key;                ///< Empty if the service came without an API key.
-  conversation_id conversation{}; ///< What it reads; none if it acts for a user.
-  std::string user{};             ///< For whom it acts.
+  conversation_id conversation{}; ///< What it reads ...
+  std::string user{};             ///< ... or for whom it acts ...
+  uint64_t feed = 0;              ///< ... or from which feed it pulls.
 
   friend auto operator<=>(const read_line&, const read_line&) = default;
 };

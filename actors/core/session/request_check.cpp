@@ -1,11 +1,14 @@
 #include "actors/core/session/request_check.hpp"
 
 #include "actors/core/base/new_password.hpp"
+#include "actors/core/session/app_fields.hpp"
+#include "actors/core/session/import_check.hpp"
 #include "actors/core/session/reserved_names.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "schema/record.hpp"
+#include "schema/webhook.hpp"
 
 #include <algorithm>
 #include <array>
@@ -98,6 +101,8 @@ complaint check_extra(const wire::content_extra& x) {
     return ec::bad_name;
   if (auto code = check_names(x.mentions); code != ec::none)
     return code;
+  if (auto wrong = check_data(x.data, limits::data_bytes); wrong != ec::none)
+    return wrong;
   return std::visit(thing_check{}, x.thing);
 }
 
@@ -145,6 +150,18 @@ complaint check_name_or_id(std::string_view name, std::string_view id) {
   if (!normalize_name(name) && (!name.empty() || id.empty()))
     return ec::bad_name;
   return id.empty() ? ec::none : check_app_id(id);
+}
+
+/// Returns the first of several complaints, if there is one.
+complaint first_of(std::initializer_list<complaint> all) {
+  auto at = std::ranges::find_if(all, [](const complaint& x) { return x != ec::none; });
+  return at == all.end() ? complaint{ec::none} : *at;
+}
+
+complaint check_prefix(const wire::directory_search& x) {
+  if (x.prefix.size() > limits::search_bytes)
+    return over(limits::search_bytes, "bytes to search for");
+  return first_of({check_filled("prefix", x.prefix), check_directory(x.directory)});
 }
 
 /// Whether a body is within its limits, whoever sent it.
@@ -206,15 +223,16 @@ struct body_check {
   }
 
   complaint operator()(const wire::revoke& x) const {
-    if (x.devices.size() > limits::devices_per_user)
-      return over(limits::devices_per_user, "devices");
+    constexpr auto most = 2 * limits::devices_per_user; // Temporary ones have their own limit.
+    if (x.devices.size() > most)
+      return over(most, "devices");
     return ec::none;
   }
 
   complaint operator()(const wire::search& x) const {
     if (x.text.size() > limits::search_bytes)
       return over(limits::search_bytes, "bytes to search for");
-    return !x.text.empty() && is_utf8(x.text) ? ec::none : ec::bad_text;
+    return !x.text.empty() && is_utf8(x.text) ? check_extras(x.with) : ec::bad_text;
   }
 
   complaint operator()(const wire::set_profile& x) const {
@@ -254,8 +272,49 @@ struct body_check {
   }
 
   complaint operator()(const wire::put_user& x) const {
-    auto wrong = check_name_or_id(x.name, x.id);
-    return wrong != ec::none ? wrong : (*this)(wire::set_profile{x.shown});
+    return first_of({check_name_or_id(x.name, x.id), (*this)(wire::set_profile{x.shown}),
+                     check_directory(x.directory), check_patch(x.data, limits::data_bytes)});
+  }
+
+  complaint operator()(const wire::issue_token& x) const {
+    constexpr std::chrono::seconds most = limits::short_token_for_max;
+    if (x.seconds > most.count())
+      return out_of_range("seconds", "at most " + std::to_string(most.count()), x.seconds);
+    if (x.device.size() > limits::device_label_bytes)
+      return over(limits::device_label_bytes, "bytes in the word for a device");
+    return check_name_or_id(x.name, x.id);
+  }
+
+  complaint operator()(const wire::ask_people& x) const {
+    return first_of({check_names(x.names), check_extras(x.with)});
+  }
+
+  complaint operator()(const wire::find_people& x) const {
+    return check_prefix(x);
+  }
+
+  complaint operator()(const wire::find_rooms& x) const {
+    return check_prefix(x);
+  }
+
+  complaint operator()(const wire::list_blocks& x) const {
+    return normalize_name(x.name) ? ec::none : ec::bad_name;
+  }
+
+  complaint operator()(const wire::import_batch& x) const {
+    return check_import(x);
+  }
+
+  complaint operator()(const wire::pull& x) const {
+    if (x.limit > limits::feed_batches_max)
+      return over(limits::feed_batches_max, "batches in a pull");
+    return x.shard < shard_count ? check_lease(x.lease) : ec::malformed;
+  }
+
+  complaint operator()(const wire::settle& x) const {
+    if (!feed_cursor::from(x.cursor))
+      return {ec::malformed, "this is not the 'cursor' of a batch"};
+    return check_lease(x.keep);
   }
 
   complaint operator()(const wire::resolve& x) const {
@@ -331,7 +390,10 @@ struct body_check {
       return wrong;
     if (!x.key.empty() && !is_app_id(x.key))
       return check_app_id(x.key);
-    return check_names(x.members);
+    if (x.unless_blocked && x.members.size() > limits::unblocked_members)
+      return over(limits::unblocked_members, "members with 'unless_blocked'");
+    return first_of({check_names(x.members), check_data(x.data, limits::data_bytes),
+                     check_tags(x.tags), check_directory(x.directory)});
   }
 
   complaint operator()(const wire::change_room& x) const {
@@ -345,6 +407,12 @@ struct body_check {
       return over(limits::room_wait_seconds_max, "seconds of waiting");
     if (x.what == wire::room_change::transfer)
       return normalize_name(x.text) ? ec::none : ec::bad_name;
+    if (x.what == wire::room_change::data)
+      return check_patch(x.text, limits::data_bytes);
+    if (x.what == wire::room_change::tags)
+      return check_tags(x.tags);
+    if (x.what == wire::room_change::directory)
+      return check_directory(x.text);
     auto is_title = x.what == wire::room_change::title;
     if (is_title && x.text.size() > limits::title_bytes)
       return over(limits::title_bytes, "bytes in the title of a room");
@@ -358,7 +426,8 @@ struct body_check {
   complaint operator()(const wire::change_members& x) const {
     if (x.role > wire::room_role::admin)
       return {ec::malformed, "'role' must be member or admin: a room is offered to its next owner"};
-    return x.until < 0 ? check_time("until", x.until) : check_names(x.members);
+    return first_of({check_time("until", x.until), check_names(x.members),
+                     check_patch(x.data, limits::member_data_bytes)});
   }
 
   complaint operator()(const wire::change_contact& x) const {
@@ -384,11 +453,14 @@ struct body_check {
   }
 
   complaint operator()(const wire::list_conversations& x) const {
-    return x.which <= wire::conversation_list::hidden ? ec::none : ec::malformed;
+    if (x.which > wire::conversation_list::hidden)
+      return ec::malformed;
+    return first_of({check_extras(x.with), x.tag.empty() ? ec::none : check_tags({x.tag})});
   }
 
   complaint operator()(const wire::read_history& x) const {
-    return x.since < 0 ? check_time("since", x.since) : check_time("until", x.until);
+    return first_of(
+      {check_time("since", x.since), check_time("until", x.until), check_extras(x.with)});
   }
 
   complaint operator()(const wire::change_conversation& x) const {
@@ -396,7 +468,7 @@ struct body_check {
   }
 
   complaint operator()(const wire::list_members& x) const {
-    return x.which <= wire::member_list::invited ? ec::none : ec::malformed;
+    return x.which <= wire::member_list::invited ? check_extras(x.with) : ec::malformed;
   }
 
   complaint operator()(const wire::put_file& x) const {

@@ -2,6 +2,7 @@
 
 #include "actors/core/session/requests.hpp"
 #include "schema/identity.hpp"
+#include "schema/webhook.hpp"
 
 namespace parley::core {
 
@@ -48,6 +49,29 @@ struct request_route::by_contents {
 
   decider operator()(const wire::list_rooms& x) const {
     return nobody_in(shard_of(x.after));
+  }
+
+  decider operator()(const wire::list_chats& x) const {
+    return nobody_in(shard_of(x.after));
+  }
+
+  /// The session replaces the room of a batch that has a key.
+  decider operator()(const wire::import_batch& x) const {
+    if (x.users.empty())
+      return x.room;
+    return direct_conversation(user_of(*normalize_name(x.users[0])),
+                               user_of(*normalize_name(x.users[1])));
+  }
+
+  decider operator()(const wire::pull& x) const {
+    return nobody_in({x.shard});
+  }
+
+  decider operator()(const wire::settle& x) const {
+    auto cursor = *feed_cursor::from(x.cursor);
+    if (cursor.is_of_person())
+      return nobody_in(shard_of(cursor.source));
+    return same_bits<conversation_id>(cursor.source);
   }
 
   decider operator()(const wire::confirm_notices& x) const {

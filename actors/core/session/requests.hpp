@@ -103,6 +103,12 @@ consteval request_extras of_apps(parley::scopes needed, std::string_view audited
           .scopes = needed};
 }
 
+consteval request_extras page_of_apps(parley::scopes needed) {
+  auto result = of_apps(needed);
+  result.paged = true;
+  return result;
+}
+
 /// THE table of requests: the reference shows it, and a test walks it as everybody.
 inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>> request_table{{
   row_for<wire::unknown>("none", right::anyone, by::session),
@@ -224,6 +230,18 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::get_room>("getRoom", right::member, by::room, of_apps(scope::rooms)),
   row_for<wire::put_user>("putUser", right::service, by::named_inbox,
                           of_apps(scope::users, "put-user")),
+  row_for<wire::issue_token>("issueToken", right::service, by::named_inbox,
+                             of_apps(scope::users | scope::act)),
+  row_for<wire::ask_people>("people", right::user, by::inbox, page_of_apps(scope::users)),
+  row_for<wire::find_people>("findPeople", right::user, by::inbox, page_of_apps(scope::users)),
+  row_for<wire::find_rooms>("findRooms", right::user, by::inbox, page_of_apps(scope::rooms)),
+  row_for<wire::list_blocks>("blocks", right::service, by::named_inbox, page_of_apps(scope::users)),
+  row_for<wire::stop_growing>("stopGrowing", right::member, by::room, of_apps(scope::none)),
+  row_for<wire::import_batch>("importBatch", right::service, by::contents, of_apps(scope::import)),
+  row_for<wire::export_page>("exportPage", right::service, by::room, page_of_apps(scope::read)),
+  row_for<wire::list_chats>("chats", right::service, by::contents, page_of_apps(scope::read)),
+  row_for<wire::pull>("pull", right::service, by::contents, page_of_apps(scope::read)),
+  row_for<wire::settle>("settle", right::service, by::contents, of_apps(scope::read)),
 }};
 
 constexpr bool in_order(const decltype(request_table)& table) {
@@ -246,21 +264,6 @@ static_assert(named_in_welcome(request_table), "clients learn of every feature w
 
 inline const request_row& row_of(const wire::client_body& x) {
   return request_table[x.index()];
-}
-
-/// Whether the request has a field of the feature `apps`, which an earlier build would ignore.
-inline bool uses_apps(const wire::client_body& x) {
-  if (auto room = std::get_if<wire::create_room>(&x))
-    return room->managed || !room->key.empty() || room->history != wire::history_access::joined;
-  if (auto change = std::get_if<wire::change_room>(&x))
-    return change->what == wire::room_change::history || change->what == wire::room_change::managed;
-  auto account = std::get_if<wire::import_account>(&x);
-  return account != nullptr && (account->temporary || !account->id.empty());
-}
-
-/// Returns the format of rows that all nodes must know for this request.
-inline uint16_t format_of(const wire::client_body& x) {
-  return uses_apps(x) ? record::format_with_apps : row_of(x).format;
 }
 
 } // namespace parley::core

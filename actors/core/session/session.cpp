@@ -1,5 +1,7 @@
 #include "actors/core/session/session.hpp"
 
+#include "actors/core/session/app_fields.hpp"
+#include "actors/core/session/confinement.hpp"
 #include "actors/core/session/keyed_rooms.hpp"
 #include "actors/core/session/request_check.hpp"
 #include "actors/core/session/requests.hpp"
@@ -145,9 +147,11 @@ void session::take(request&& x) {
   host_.trace_request(x);
   if (auto wrong = check(x); wrong != ec::none)
     return refuse(x.number, wrong.code, wrong.text);
-  if (auto code = node_.refusal_for(format_of(x.body)); code != ec::none)
-    return refuse(x.number, code);
-  if (enter_again(x) || (uses_app_ids(x.body) && !take_app_ids(x)))
+  if (node_.agreed_format < record::format_version)
+    if (auto code = node_.refusal_for(format_of(x.body)); code != ec::none)
+      return refuse(x.number, code);
+  if (!std::holds_alternative<wire::send>(x.body) && !std::holds_alternative<wire::ack>(x.body)
+      && (enter_again(x) || (uses_app_ids(x.body) && !take_app_ids(x))))
     return;
   attempts_.watch(*who_, x);
   if (auto code = attempts_.admit(*who_, x.body, heard_at_); code != ec::none)
@@ -203,6 +207,9 @@ complaint session::check(const request& x) const {
     return ec::forbidden;
   if (x.number == 0 && !std::holds_alternative<wire::ack>(x.body))
     return {ec::malformed, "a request needs an id other than 0"};
+  if (who_->confined && whose > right::stranger)
+    if (auto wrong = check_confined(x.body); wrong != ec::none)
+      return wrong;
   if (!wire::is_any<wire::register_account, wire::set_profile>(x.body))
     return check_request(x.body);
   auto wrong = check_request(x.body);
@@ -247,6 +254,8 @@ bool session::enter_again(const request& x) {
     return false;
   trusted_as_.clear();
   known->who.session = who_->session;
+  if (known->who.lasts.count() != 0)
+    known->who.lasts -= heard_at_ - known->at;
   become(std::make_shared<const origin>(std::move(known->who)));
   answer(x.number, wire::session{who_->user,
                                  who_->device,
@@ -280,12 +289,14 @@ void session::route(request&& x) {
   if (logs_in(x.body) && !std::holds_alternative<wire::act_for>(x.body))
     who_ = std::make_shared<const origin>(
       origin{.session = who_->session, .address = std::string{attempts_.address()}});
-  x.probing = node_.name_misses.is_probing(who_->user, heard_at_);
+  x.probing =
+    who_->confined ? may_probe(x.body) : node_.name_misses.is_probing(who_->user, heard_at_);
   auto to = route_.of(*who_, x.body);
-  if (auto room = std::get_if<wire::create_room>(&x.body)) {
-    if (!room->key.empty())
-      to = room_of_key(*node_.id_secret.load(), room->key);
-    else if (host_.speaks_http() && is_keyed_room_nonce(room->nonce))
+  if (wire::is_any<wire::create_room, wire::import_batch>(x.body)) {
+    auto room = std::get_if<wire::create_room>(&x.body);
+    if (auto key = room_key_in(x.body); !key.empty())
+      to = room_of_key(*node_.id_secret.load(), key);
+    else if (room != nullptr && host_.speaks_http() && is_keyed_room_nonce(room->nonce))
       to = keyed_room(who_->user, room->nonce);
   }
   auto shard = std::visit([](auto id) { return shard_of(id); }, to);
@@ -294,6 +305,8 @@ void session::route(request&& x) {
       return refuse(x.number, ec::too_fast, "too many messages grow on this connection");
   if (!std::holds_alternative<wire::ack>(x.body) && !credit_.take(x, shard, heard_at_))
     return refuse(x.number, ec::no_credit);
+  if (row_of(x.body).paged)
+    pages_.expect(who_, x);
   if (logs_in(x.body))
     phase_ = phase::logging_in; // What follows waits for the answer.
   if (auto login = std::get_if<wire::login>(&x.body)) {
@@ -349,7 +362,7 @@ bool session::log_in_now() {
 bool session::take(parcel& x) {
   auto only_writes = phase_ == phase::logged_in && !host_.speaks_http() && on_their_way_ == 0
                      && !x.login && !x.ended && x.close == ec::none && x.id_secret.empty()
-                     && host_.unread() <= limits::session_queue_bytes;
+                     && pages_.empty() && host_.unread() <= limits::session_queue_bytes;
   if (only_writes)
     write(x);
   else
@@ -383,11 +396,13 @@ void session::deliver(parcel& x) {
 }
 
 void session::write(parcel& x) {
-  if (x.misses != 0 && !who_->is_service() && who_->actor.empty())
+  if (x.misses != 0 && !who_->is_trusted())
     node_.name_misses.add(who_->user, x.misses, host_.now());
   time now{};
   for (auto& item : x.frames) {
     auto is_answer = item.request != 0;
+    if (is_answer && !pages_.empty() && holds_back(item))
+      continue;
     auto asked_at = is_answer ? credit_.give_back(item.request) : std::nullopt;
     auto wanted = is_answer ? asked_at.has_value() : phase_ == phase::logged_in;
     if (!wanted || (x.live && is_dropped(item.bytes)))
@@ -415,6 +430,15 @@ void session::write(parcel& x) {
     detach(x.login->user);
 }
 
+bool session::holds_back(outgoing& answer) {
+  auto question = pages_.complete(answer);
+  if (!question)
+    return false;
+  to_inboxes_.push_back(*std::move(question));
+  send_out();
+  return true;
+}
+
 void session::enter(origin_ptr who) {
   become(std::move(who));
   node_.meters.add(counted::logins);
@@ -424,6 +448,7 @@ void session::enter(origin_ptr who) {
 /// Over HTTP one connection serves many users: nothing of the last one may stay.
 void session::become(origin_ptr who) {
   who_ = std::move(who);
+  expires_at_ = who_->lasts.count() == 0 ? never : host_.now() + who_->lasts;
   phase_ = phase::logged_in;
   attempts_.change_user();
   route_.change_user();
@@ -461,6 +486,7 @@ void session::refuse(const std::vector<uint64_t>& lost) {
   for (auto number : lost) {
     (void)credit_.give_back(number);
     stop_awaiting(number);
+    pages_.forget(number);
     refuse(number, ec::retry);
   }
   if (phase_ == phase::logging_in && credit_.empty()) {

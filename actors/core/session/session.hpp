@@ -3,6 +3,7 @@
 #include "actors/core/base/complaint.hpp"
 #include "actors/core/net/frame_decoder.hpp"
 #include "actors/core/session/login_attempts.hpp"
+#include "actors/core/session/pages_with_people.hpp"
 #include "actors/core/session/request_credit.hpp"
 #include "actors/core/session/request_route.hpp"
 #include "actors/core/session/session_host.hpp"
@@ -107,6 +108,7 @@ private:
 
   // An app's ids and keys (session_app_ids.cpp).
   bool uses_app_ids(const wire::client_body& x) const;
+  static std::string_view room_key_in(const wire::client_body& x);
   bool take_app_ids(request& x);
   void await_id_secret(request&& x);
   void learn_id_secret(const std::string& secret);
@@ -116,6 +118,7 @@ private:
 
   // Output.
   void write(parcel& x);
+  bool holds_back(outgoing& answer);
   void answer(uint64_t number, wire::server_body body);
   void refuse(uint64_t number, ec code, std::string_view text = {});
   void refuse(const std::vector<uint64_t>& lost);
@@ -144,6 +147,7 @@ private:
   request_credit credit_;
   login_attempts attempts_;
   unfinished_messages unfinished_;
+  pages_with_people pages_;
   std::vector<room_mail> to_rooms_; ///< Of this step.
   std::vector<inbox_mail> to_inboxes_;
   std::optional<inbox_mail> held_login_; ///< Until it is its turn.
@@ -155,7 +159,8 @@ private:
   uint64_t addresses_told_ = 0;
   time opened_at_{};
   time heard_at_{};
-  time had_to_wait_at_{}; ///< Because the node was too busy.
+  time expires_at_ = never; ///< With its short token.
+  time had_to_wait_at_{};   ///< Because the node was too busy.
   bool pinged_ = false;
   bool reads_ = true;        ///< False while the client leaves too much unread.
   bool inbox_ended_ = false; ///< Its next life must be told who is here.

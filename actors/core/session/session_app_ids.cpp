@@ -16,6 +16,8 @@ namespace {
 std::string_view app_id_in(const wire::client_body& x) {
   if (auto user = std::get_if<wire::put_user>(&x))
     return user->id;
+  if (auto token = std::get_if<wire::issue_token>(&x))
+    return token->id;
   auto account = std::get_if<wire::import_account>(&x);
   return account != nullptr ? account->id : std::string_view{};
 }
@@ -35,9 +37,15 @@ wire::client_body with_name(wire::client_body x, std::string_view name) {
 bool session::uses_app_ids(const wire::client_body& x) const {
   if (auto login = wire::login_in(x))
     return !login->jwt.empty();
+  return std::holds_alternative<wire::resolve>(x) || !app_id_in(x).empty()
+         || !room_key_in(x).empty();
+}
+
+std::string_view session::room_key_in(const wire::client_body& x) {
   if (auto room = std::get_if<wire::create_room>(&x))
-    return !room->key.empty();
-  return std::holds_alternative<wire::resolve>(x) || !app_id_in(x).empty();
+    return room->key;
+  auto batch = std::get_if<wire::import_batch>(&x);
+  return batch != nullptr ? batch->key : std::string_view{};
 }
 
 /// Returns whether the request goes on. If not, it is answered or waits for the secret.

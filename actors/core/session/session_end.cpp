@@ -14,6 +14,8 @@ void session::step(tick) {
     return;
   go_on_reading();
   auto timed = !host_.speaks_http();
+  if (timed && now >= expires_at_)
+    return say_goodbye(ec::token_expired, true);
   if (timed && now >= heard_at_ + limits::dead_after)
     return say_goodbye(reads_ ? ec::idle : ec::unresponsive, false);
   auto idle = timed && phase_ != phase::logged_in && credit_.empty();

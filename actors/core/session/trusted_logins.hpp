@@ -34,7 +34,11 @@ public:
   std::optional<login> find(const std::string& key, time now) const {
     std::lock_guard guard{mutex_};
     auto at = logins_.find(key);
-    if (at == logins_.end() || now >= at->second.at + limits::quiet_login_for)
+    if (at == logins_.end())
+      return std::nullopt;
+    auto age = now - at->second.at;
+    auto lasts = at->second.who.lasts;
+    if (age >= limits::quiet_login_for || (lasts.count() != 0 && age >= lasts))
       return std::nullopt;
     return at->second;
   }

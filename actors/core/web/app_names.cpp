@@ -14,9 +14,12 @@ struct naming_field {
   std::string_view user_mark; ///< Stands before the name of a user.
 };
 
-constexpr naming_field naming_fields[]{{"name", "@"}, {"conversation", "@"}, {"to", "@"},
-                                       {"room", ""},  {"members", ""},       {"mentions", ""},
-                                       {"owner", ""}, {"user", ""}};
+constexpr naming_field naming_fields[]{
+  {"name", "@"},    {"conversation", "@"}, {"to", "@"},  {"room", ""},  {"members", ""},
+  {"mentions", ""}, {"owner", ""},         {"user", ""}, {"users", ""}, {"sender", ""}};
+
+/// The lists of an import, whose objects have such fields too.
+constexpr const char* nesting_fields[]{"messages", "reactions", "members", "bans"};
 
 /// Calls `f` with each text in these fields, and with its field.
 template <class Json, class F>
@@ -26,6 +29,10 @@ void for_each_name(Json& arguments, F f) {
       for (auto& value : *at) // A single value is a range of itself.
         if (value.is_string())
           f(value, field);
+  for (auto name : nesting_fields)
+    if (auto at = arguments.find(name); at != arguments.end() && at->is_array())
+      for (auto& inner : *at)
+        for_each_name(inner, f);
 }
 
 } // namespace

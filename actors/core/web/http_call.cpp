@@ -319,6 +319,8 @@ void http_call::refuse(unsigned status, const wire::error& why, const nlohmann::
                               {"code", name_of(code)},
                               {"retryable", why.retryable},
                               {"request", session_ + "/" + std::to_string(node_.number())}};
+  if (why.stopped)
+    body["stopped"] = true;
   if (more.is_object())
     body.update(more);
   http_answer answer{status, std::move(fields_)};

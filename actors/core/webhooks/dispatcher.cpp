@@ -1,24 +1,40 @@
 #include "actors/core/webhooks/dispatcher.hpp"
 
+#include "schema/codec.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>
 
 namespace parley::core {
 
+template <class Self, class F>
+void dispatcher::for_each(Self& self, F f) {
+  for (auto& [id, x] : self.posted_)
+    f(x);
+  for (auto& [id, x] : self.pulled_)
+    f(x);
+}
+
+template <class F>
+void dispatcher::with_parts(webhook_id id, F f) {
+  if (auto at = posted_.find(id); at != posted_.end())
+    f(at->second);
+  else if (auto pulled = pulled_.find(id); pulled != pulled_.end())
+    f(pulled->second);
+}
+
 dispatcher::dispatcher(node_id self, webhook_meters& meters)
     : io_(self, meters), census_(io_,
                                  [this](webhook_id id, shard_id shard) {
-                                   if (auto known = find(id))
-                                     known->events.look_into(shard);
+                                   with_parts(id, [shard](auto& x) { x.events.look_into(shard); });
                                  }),
       listeners_(io_) {
   // nop
 }
 
-dispatcher::parts* dispatcher::find(webhook_id id) {
-  auto at = feeds_.find(id);
-  return at == feeds_.end() ? nullptr : &at->second;
+feed* dispatcher::posted(webhook_id id) {
+  auto at = posted_.find(id);
+  return at == posted_.end() ? nullptr : &at->second.events;
 }
 
 // -- steps ----------------------------------------------------------------------------------
@@ -28,10 +44,10 @@ void dispatcher::step(moment now, webhook_actions& out, F what) {
   io_.now = now;
   io_.out = &out;
   what();
-  for (auto& [id, x] : feeds_) {
+  for_each(*this, [](auto& x) {
     x.events.go_on();
     x.replay.go_on(x.events.hook());
-  }
+  });
   census_.go_on(hooks_);
   listeners_.hold();
 }
@@ -60,42 +76,48 @@ void dispatcher::step(tick, moment now, webhook_actions& out) {
 }
 
 void dispatcher::start_over() {
-  for (auto& [id, x] : feeds_)
-    io_.forget(id);
-  feeds_.clear();
+  for_each(*this, [this](auto& x) { io_.forget(x.events.hook().id); });
+  posted_.clear();
+  pulled_.clear();
   hooks_.reset();
 }
 
 std::chrono::microseconds dispatcher::next_deadline() const {
   auto result = look_at_;
-  for (auto& [id, x] : feeds_)
-    result = std::min(result, x.events.deadline());
+  for_each(*this, [&result](auto& x) { result = std::min(result, x.events.deadline()); });
   return result;
 }
 
 size_t dispatcher::open() const noexcept {
   size_t result = 0;
-  for (auto& [id, x] : feeds_)
-    result += x.events.size();
+  for_each(*this, [&result](auto& x) { result += x.events.size(); });
   return result;
 }
 
 // -- events ---------------------------------------------------------------------------------
 
 void dispatcher::on(events_wait&& x) {
-  auto known = find(x.place.webhook);
-  if (known == nullptr)
-    return;
-  if (x.letter != 0) { // An operator wants it now.
-    known->events.recover();
+  if (auto known = x.letter != 0 ? posted(x.place.webhook) : nullptr) { // An operator wants it now.
+    known->recover();
     census_.hurry();
   }
-  known->events.add(std::move(x));
+  with_parts(x.place.webhook, [&x](auto& known) { known.events.add(std::move(x)); });
 }
 
 void dispatcher::on(const place_set_back& x) {
-  if (auto known = find(x.webhook))
-    known->replay.take(x);
+  with_parts(x.webhook, [&x](auto& known) { known.replay.take(x); });
+}
+
+void dispatcher::on(const lease_news& x) {
+  if (auto at = pulled_.find(x.feed); at != pulled_.end())
+    at->second.events.take(x);
+}
+
+void dispatcher::on(const worker_request& x) {
+  if (auto at = pulled_.find(x.feed); at != pulled_.end())
+    return at->second.events.take(x);
+  auto why = wire::make_error(ec::no_request, "no webhook with 'pull' has this id");
+  io_.out->answer(x.from->session, x.number, wire::encode_answer(x.number, why));
 }
 
 void dispatcher::on(const rows_written& x) {
@@ -109,25 +131,29 @@ void dispatcher::on(const webhooks_copied& x) {
 void dispatcher::on(const shard_led& x) {
   io_.led[x.shard.value] = x.yes;
   census_.hurry();
-  for (auto& [id, each] : feeds_) {
+  for_each(*this, [&x](auto& each) {
     each.events.look_into(x.shard);
     each.replay.look_into(x.shard);
-  }
+  });
 }
 
 void dispatcher::on(const webhooks_ptr& x) {
   if (!take_newer(hooks_, x))
     return;
   io_.restored = hooks_->restored;
-  std::erase_if(feeds_, [this](const auto& known) {
+  auto forget_if_gone = [this](const auto& known) {
     auto is_gone = hooks_->find(known.first) == nullptr;
     if (is_gone)
       io_.forget(known.first);
     return is_gone;
-  });
+  };
+  std::erase_if(posted_, forget_if_gone);
+  std::erase_if(pulled_, forget_if_gone);
   for (auto& hook : hooks_->all)
-    if (!hook.before_send)
-      feeds_.try_emplace(hook.id, hook, io_).first->second.events.follow(hook);
+    if (hook.pull)
+      pulled_.try_emplace(hook.id, hook, io_).first->second.events.follow(hook);
+    else if (!hook.before_send)
+      posted_.try_emplace(hook.id, hook, io_).first->second.events.follow(hook);
   census_.hurry();
 }
 
@@ -163,21 +189,25 @@ void dispatcher::on(const command& x) {
     io_.out->outcomes.push_back({x.ticket, ec::no_request});
   else if (asked.what == ask_dispatcher::verb::listen)
     answer(listeners_.hear(asked));
+  else if (hook->pull)
+    io_.out->outcomes.push_back({x.ticket, ec::forbidden});
   else
     test(x.ticket, *hook);
 }
 
 facts dispatcher::describe() {
   facts result;
-  for (auto& [id, x] : feeds_) {
+  for_each(*this, [this, &result](auto& x) {
+    auto id = x.events.hook().id;
     auto counted = census_.of(id);
+    auto known = posted(id);
     result.push_back({"id",
                       id.value,
                       {{"waiting", counted.waiting},
                        {"oldest", fact::moment{counted.oldest}},
                        {"failed", counted.failed},
-                       {"trouble", x.events.receiver().trouble()}}});
-  }
+                       {"trouble", known != nullptr ? known->receiver().trouble() : ""}}});
+  });
   return result;
 }
 
@@ -187,8 +217,8 @@ void dispatcher::test(uint64_t ticket, const webhook& hook) {
   batch.add({{}, static_cast<uint64_t>(now), event_type::webhook_test, now},
             [&hook](std::string& out) { out += "\"webhook\":" + std::to_string(hook.id.value); });
   io_.post(hook, batch.finish(), [this, ticket, id = hook.id](const http_result& result) {
-    if (auto known = find(id); known != nullptr && result.is_success())
-      known->events.recover();
+    if (auto known = posted(id); known != nullptr && result.is_success())
+      known->recover();
     io_.out->outcomes.push_back({ticket,
                                  ec::none,
                                  {{"delivered", result.is_success()},

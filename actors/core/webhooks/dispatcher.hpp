@@ -3,6 +3,7 @@
 #include "actors/core/webhooks/census.hpp"
 #include "actors/core/webhooks/feed.hpp"
 #include "actors/core/webhooks/listeners.hpp"
+#include "actors/core/webhooks/pulled_feed.hpp"
 #include "actors/core/webhooks/replay_walk.hpp"
 
 #include <array>
@@ -38,12 +39,13 @@ public:
 
 private:
   /// For one webhook that gets events.
+  template <class Feed>
   struct parts {
     parts(const webhook& hook, dispatcher_io& io) : events(hook, io), replay(io) {
       // nop
     }
 
-    feed events;
+    Feed events;
     replay_walk replay;
   };
 
@@ -57,15 +59,25 @@ private:
   void on(const shard_led& x);
   void on(const webhooks_ptr& x);
   void on(const command& x);
+  void on(const lease_news& x);
+  void on(const worker_request& x);
 
-  parts* find(webhook_id id);
+  /// Calls `f` with the parts of all webhooks, or of one if there is such a webhook.
+  template <class Self, class F>
+  static void for_each(Self& self, F f);
+  template <class F>
+  void with_parts(webhook_id id, F f);
+
+  /// Null unless the events of this webhook are posted.
+  feed* posted(webhook_id id);
   void look_after();
   facts describe();
   void test(uint64_t ticket, const webhook& hook);
 
   dispatcher_io io_;
   webhooks_ptr hooks_;
-  std::map<webhook_id, parts> feeds_;
+  std::map<webhook_id, parts<feed>> posted_;
+  std::map<webhook_id, parts<pulled_feed>> pulled_;
   census census_;
   listeners listeners_;
   std::array<uint64_t, shard_count> copies_{}; ///< The version that each shard is known to have.

@@ -22,9 +22,13 @@ void dispatcher_io::load(webhook_id of, std::vector<query> queries, after_load t
 }
 
 void dispatcher_io::load_latest(const key& at, after_load then) {
-  load({}, {query::of_row(at)}, std::move(then));
-  out->loads.back().group = map_group;
+  load_elsewhere({}, {query::of_row(at)}, std::move(then));
   out->loads.back().latest = true;
+}
+
+void dispatcher_io::load_elsewhere(webhook_id of, std::vector<query> queries, after_load then) {
+  load(of, std::move(queries), std::move(then));
+  out->loads.back().group = map_group;
 }
 
 void dispatcher_io::write(webhook_id of, shard_id shard, effect what,

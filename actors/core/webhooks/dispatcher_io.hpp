@@ -37,6 +37,9 @@ public:
   /// A row of any shard, as its leader has it.
   void load_latest(const key& at, after_load then);
 
+  /// Rows of any shards, perhaps as they were a moment ago.
+  void load_elsewhere(webhook_id of, std::vector<query> queries, after_load then);
+
   void write(webhook_id of, shard_id shard, effect what, std::function<void(bool)> then);
   void post(const webhook& to, std::string body, std::function<void(const http_result&)> then);
 

@@ -48,4 +48,8 @@ std::string event_batch::finish() {
   return std::move(body_ += batch_end);
 }
 
+std::string event_batch::finish_list() {
+  return body_.substr(body_.find('[')) + ']';
+}
+
 } // namespace parley::core

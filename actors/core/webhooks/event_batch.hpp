@@ -41,6 +41,9 @@ public:
 
   std::string finish();
 
+  /// The same without the envelope: only the array of events.
+  std::string finish_list();
+
 private:
   size_t begin(const heading& x);
   bool end(const heading& x, size_t before);

@@ -1,12 +1,15 @@
 #include "actors/core/webhooks/event_data.hpp"
 
+#include "actors/core/timeline/shown_rows.hpp"
 #include "schema/id_text.hpp"
+#include "schema/identity.hpp"
 #include "schema/json/facts.hpp"
 #include "schema/json/json.hpp"
 #include "schema/json/text.hpp"
 
 #include <algorithm>
 #include <optional>
+#include <set>
 
 namespace parley::core {
 
@@ -96,7 +99,7 @@ bool passes(const webhook& hook, event_type type, const wire::message& x) {
 
 void append_members(std::string& out, nlohmann::json x, bool content) {
   if (!content)
-    for (auto name : {"text", "body", "file", "location", "reaction", "title", "label"})
+    for (auto name : {"text", "body", "file", "location", "reaction", "data", "title", "label"})
       x.erase(name);
   auto text = x.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   out.append(text, 1, text.size() - 2);
@@ -113,10 +116,62 @@ void append_context(std::string& out, const conversation_events& in, const wire:
     out += R"(,"held":true)";
 }
 
+void append_people(std::string& out, const webhook& hook, const event_context& context,
+                   const std::vector<std::string_view>& names) {
+  auto list = nlohmann::json::array();
+  std::set<user_id> known;
+  for (auto name : names) {
+    auto at = context.people.find(user_of(name));
+    if (at == context.people.end() || at->second.closed != 0 || !known.insert(at->first).second)
+      continue;
+    auto profile = profile_of(at->first, at->second, true);
+    if (!hook.content)
+      profile.shown = {};
+    list.push_back(wire::to_json(profile));
+  }
+  append_members(out += ',', {{"people", std::move(list)}}, true);
+}
+
+/// Adds what the webhook wants `with` its events.
+void append_extras(std::string& out, const webhook& hook, const event_context& context,
+                   const conversation_events& in, const wire::message& x) {
+  if (hook.has_extra(wire::with_people)) {
+    auto names = names_in(x);
+    for (auto& party : in.parties)
+      names.emplace_back(party.name);
+    append_people(out, hook, context, names);
+  }
+  auto at = context.rooms.find(x.conversation);
+  if (at == context.rooms.end())
+    return;
+  nlohmann::json room{{"tags", at->second.tags}};
+  if (!at->second.key.empty())
+    room["key"] = at->second.key;
+  if (hook.content && !at->second.data.empty())
+    room["data"] = nlohmann::json::parse(at->second.data, nullptr, false);
+  append_members(out += ',', {{"room", std::move(room)}}, true);
+}
+
 } // namespace
 
-bool add_record(const webhook& hook, const conversation_events& in, const wire::message& x,
-                bool of_log, event_batch& out) {
+std::vector<std::string_view> names_in(const wire::message& x) {
+  std::vector<std::string_view> result{x.sender_name};
+  if (auto event = std::get_if<wire::event>(&x.body))
+    result.insert(result.end(), event->members.begin(), event->members.end());
+  return result;
+}
+
+std::vector<std::string_view> names_in(const stored_event& x) {
+  std::vector<std::string_view> result;
+  for (auto& each : x.what)
+    if (auto text = std::get_if<std::string>(&each.value);
+        text != nullptr && (each.name == "user" || each.name == "contact" || each.name == "other"))
+      result.emplace_back(*text);
+  return result;
+}
+
+bool add_record(const webhook& hook, const event_context& context, const conversation_events& in,
+                const wire::message& x, bool of_log, event_batch& out) {
   auto type = of_log ? type_in_log(x) : std::visit(type_of{}, x.body);
   if (!type || !passes(hook, *type, x))
     return true;
@@ -124,16 +179,17 @@ bool add_record(const webhook& hook, const conversation_events& in, const wire::
     auto is_gone = std::holds_alternative<wire::tombstone>(x.body);
     if (hook.content && !of_log && !is_gone) {
       wire::append_members(text, x);
-      return append_context(text, in, x);
+    } else {
+      auto all = wire::to_json(x);
+      if (is_gone)
+        all["target"] = x.seq; // As the recall itself has it.
+      if (of_log)
+        for (auto name : {"seq", "ordinal"})
+          all.erase(name);
+      append_members(text, std::move(all), hook.content);
     }
-    auto all = wire::to_json(x);
-    if (is_gone)
-      all["target"] = x.seq; // As the recall itself has it.
-    if (of_log)
-      for (auto name : {"seq", "ordinal"})
-        all.erase(name);
-    append_members(text, std::move(all), hook.content);
     append_context(text, in, x);
+    append_extras(text, hook, context, in, x);
   };
   auto number = of_log ? x.seq | event_of_log : x.seq;
   return out.add({same_bits<event_source>(x.conversation), number, *type, x.time}, data);
@@ -146,12 +202,16 @@ bool add_loss(event_source of, const webhook_place& at, seq_t to, event_batch& o
     });
 }
 
-bool add_of_person(const webhook& hook, event_source of, const stored_event& x, event_batch& out) {
+bool add_of_person(const webhook& hook, const event_context& context, event_source of,
+                   const stored_event& x, event_batch& out) {
   if (!hook.wants(x.type))
     return true;
-  return out.add(
-    {of, static_cast<uint64_t>(x.time) | event_of_person, x.type, x.time},
-    [&](std::string& text) { append_members(text, facts_json(x.what), hook.content); });
+  return out.add({of, static_cast<uint64_t>(x.time) | event_of_person, x.type, x.time},
+                 [&](std::string& text) {
+                   append_members(text, facts_json(x.what), hook.content);
+                   if (hook.has_extra(wire::with_people))
+                     append_people(text, hook, context, names_in(x));
+                 });
 }
 
 } // namespace parley::core

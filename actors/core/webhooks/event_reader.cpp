@@ -41,8 +41,8 @@ private:
 
 /// Messages and entries of the log in the order of their times. Where one of both goes on behind
 /// its page, the other one waits.
-void merge(const webhook& hook, const events_wait& x, records messages, records entries,
-           event_batch& out, webhook_place& at) {
+void merge(const webhook& hook, const event_context& context, const events_wait& x,
+           records messages, records entries, event_batch& out, webhook_place& at) {
   for (auto& in = *x.in;;) {
     auto message = messages.next();
     auto entry = entries.next();
@@ -54,7 +54,7 @@ void merge(const webhook& hook, const events_wait& x, records messages, records 
       return;
     auto of_log = message == nullptr || (entry != nullptr && entry->time <= message->time);
     auto& next = of_log ? *entry : *message;
-    if (!add_record(hook, in, next, of_log, out))
+    if (!add_record(hook, context, in, next, of_log, out))
       return;
     (of_log ? at.entry : at.seq) = next.seq + 1;
     at.since = next.time;
@@ -62,8 +62,9 @@ void merge(const webhook& hook, const events_wait& x, records messages, records 
   }
 }
 
-events_taken take_of_conversation(const webhook& hook, const events_wait& x,
-                                  std::span<const std::vector<row>> found, event_batch& out) {
+events_taken take_of_conversation(const webhook& hook, const event_context& context,
+                                  const events_wait& x, std::span<const std::vector<row>> found,
+                                  event_batch& out) {
   events_taken result{x.place, {}};
   auto& in = *x.in;
   auto& at = result.place;
@@ -75,18 +76,18 @@ events_taken take_of_conversation(const webhook& hook, const events_wait& x,
   if (fits) {
     result.lost = kept - std::min(kept, at.seq);
     at.seq = std::max(at.seq, kept);
-    merge(hook, x, std::move(messages), std::move(entries), out, at);
+    merge(hook, context, x, std::move(messages), std::move(entries), out, at);
   }
   result.more = !fits || at.seq <= in.to || (has_entries(x) && at.entry <= in.last_entry);
   return result;
 }
 
-events_taken take_of_person(const webhook& hook, const events_wait& x, const std::vector<row>& rows,
-                            event_batch& out) {
+events_taken take_of_person(const webhook& hook, const event_context& context, const events_wait& x,
+                            const std::vector<row>& rows, event_batch& out) {
   events_taken result{x.place, {}};
   for (auto& row : rows) {
     auto event = decode_stored_event(row.value.bytes());
-    if (event && !add_of_person(hook, x.source, *event, out))
+    if (event && !add_of_person(hook, context, x.source, *event, out))
       break;
     result.rows.push_back(row);
   }
@@ -118,10 +119,10 @@ void add_queries(const events_wait& x, std::vector<query>& out) {
     out.push_back({keys::room_log(id, x.place.entry, x.in->last_entry)});
 }
 
-events_taken take_events(const webhook& hook, const events_wait& x,
+events_taken take_events(const webhook& hook, const event_context& context, const events_wait& x,
                          std::span<const std::vector<row>> found, event_batch& out) {
-  return x.in ? take_of_conversation(hook, x, found, out)
-              : take_of_person(hook, x, found.front(), out);
+  return x.in ? take_of_conversation(hook, context, x, found, out)
+              : take_of_person(hook, context, x, found.front(), out);
 }
 
 } // namespace parley::core

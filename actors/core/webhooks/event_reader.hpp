@@ -2,6 +2,7 @@
 
 #include "actors/core/mail/webhook_mail.hpp"
 #include "actors/core/webhooks/event_batch.hpp"
+#include "actors/core/webhooks/event_context.hpp"
 #include "schema/peer/shard_read.hpp"
 
 #include <span>
@@ -27,7 +28,7 @@ void add_queries(const events_wait& x, std::vector<query>& out);
 
 /// Puts those that the webhook wants into the batch, in their order, as long as they fit. `found`
 /// has the rows of those queries.
-events_taken take_events(const webhook& hook, const events_wait& x,
+events_taken take_events(const webhook& hook, const event_context& context, const events_wait& x,
                          std::span<const std::vector<row>> found, event_batch& out);
 
 } // namespace parley::core

@@ -110,7 +110,7 @@ void feed::go_on() {
 
 void feed::begin() {
   auto made = std::make_shared<request>();
-  std::map<shard_id, std::vector<size_t>> by_shard;
+  std::vector<events_wait> waiting;
   for (size_t events = 0; !queue_.empty();) {
     auto& next = tickets_.at(queue_.front());
     auto count = count_of(next.what);
@@ -121,48 +121,29 @@ void feed::begin() {
     queued_events_ -= count;
     next.busy = true;
     next.again = false;
-    by_shard[shard_of(next.what.source)].push_back(made->parts.size());
+    waiting.push_back(next.what);
     made->parts.push_back({queue_.front()});
     queue_.pop_front();
   }
   ++requests_;
-  made->loads = by_shard.size();
-  for (auto& [shard, parts] : by_shard)
-    load(made, parts);
+  read_event_rows(io_, hook_, waiting, [this, made](const event_rows& rows) { send(made, rows); });
 }
 
-/// These parts are of one shard.
-void feed::load(const request_ptr& x, const std::vector<size_t>& parts) {
-  std::vector<query> queries;
-  std::vector<std::pair<size_t, size_t>> ends;
-  for (auto i : parts) {
-    add_queries(tickets_.at(x->parts[i].id).what, queries);
-    ends.emplace_back(i, queries.size());
-  }
-  io_.load(hook_.id, std::move(queries), [this, x, ends = std::move(ends)](rows* found) {
-    if (found == nullptr)
-      backlog_.rest();
-    for (size_t at = 0; auto [i, end] : ends)
-      for (; found != nullptr && at != end; ++at)
-        x->parts[i].found.push_back(std::move(found->results[at]));
-    if (--x->loads == 0)
-      send(x);
-  });
-}
-
-void feed::send(const request_ptr& x) {
+void feed::send(const request_ptr& x, const event_rows& rows) {
+  if (!rows.is_whole)
+    backlog_.rest();
   auto alone = tickets_.at(x->parts.front().id).alone;
   event_batch batch{io_.now.wall, alone ? 1 : limits::webhook_batch_events,
                     hook_.url == listener_url ? limits::listener_batch_bytes : batch_bytes_,
                     io_.restored};
   std::vector<part> read;
-  for (auto& each : x->parts) {
-    if (each.found.empty() || is_paused()) {
+  for (auto found = rows.found.begin(); auto& each : x->parts) {
+    auto& own = *found++;
+    if (own.empty() || is_paused()) {
       drop(each.id);
       continue;
     }
-    auto found = std::exchange(each.found, {});
-    each.taken = take_events(hook_, tickets_.at(each.id).what, found, batch);
+    each.taken = take_events(hook_, rows.context, tickets_.at(each.id).what, own, batch);
     read.push_back(std::move(each));
   }
   x->parts = std::move(read);

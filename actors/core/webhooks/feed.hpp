@@ -2,6 +2,7 @@
 
 #include "actors/core/webhooks/backlog.hpp"
 #include "actors/core/webhooks/event_reader.hpp"
+#include "actors/core/webhooks/event_rows.hpp"
 #include "actors/core/webhooks/receiver_state.hpp"
 
 #include <deque>
@@ -73,13 +74,11 @@ private:
   /// What one request is made of.
   struct part {
     ticket_id id;
-    std::vector<std::vector<row>> found{}; ///< None: the shard has failed.
     events_taken taken{};
   };
 
   struct request {
     std::vector<part> parts;
-    size_t loads = 0;
     size_t events = 0;
     size_t bytes = 0;
     event_batch::heading last;
@@ -95,8 +94,7 @@ private:
   void drop_queue();
 
   void begin();
-  void load(const request_ptr& x, const std::vector<size_t>& parts);
-  void send(const request_ptr& x);
+  void send(const request_ptr& x, const event_rows& rows);
   void answered(const request& x, const http_result& result);
   void split(const request& x, uint16_t status);
   void give_up(const request& x, uint16_t status);

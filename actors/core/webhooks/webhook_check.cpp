@@ -15,7 +15,9 @@ std::string check_sizes(const webhook& x) {
         {x.events.size(), limits::webhook_patterns, "events"},
         {x.rooms.size(), limits::webhook_rooms, "rooms"},
         {x.users.size(), limits::webhook_users, "users"},
-        {x.kinds.size(), limits::webhook_kinds, "kinds"}})
+        {x.kinds.size(), limits::webhook_kinds, "kinds"},
+        {x.tags.size(), limits::tags_per_room, "tags"},
+        {x.with.size(), size_t{2}, "words in 'with'"}})
     if (size > most)
       return "at most " + std::to_string(most) + " " + what;
   return {};
@@ -30,6 +32,12 @@ std::string check_filters(webhook& x) {
       user = *std::move(name);
     else
       return "a user is no name";
+  for (auto& tag : x.tags)
+    if (tag.empty() || tag.size() > limits::tag_bytes || !is_utf8(tag))
+      return "a tag is empty or too long";
+  for (auto& word : x.with)
+    if (word != wire::with_people && word != with_room)
+      return "'with' may have people and room";
   auto is_kind = [](auto& y) { return !y.empty() && y.size() <= limits::kind_bytes && is_utf8(y); };
   return std::ranges::all_of(x.kinds, is_kind) ? "" : "a kind is empty or too long";
 }
@@ -48,8 +56,10 @@ std::string check_change(change_webhook& x) {
   auto adds = x.what == change_webhook::verb::add;
   if (x.what > change_webhook::verb::replay)
     return "there is no such change";
-  if (adds && !sets(change_webhook::url))
-    return "a webhook needs a URL";
+  if (adds && values.pull && (sets(change_webhook::url) || values.before_send))
+    return "a feed has no URL, and is no before-send hook";
+  if (adds && !values.pull && !sets(change_webhook::url))
+    return "a webhook needs a URL, or is a feed that workers pull";
   if (adds && values.before_send && !sets(change_webhook::fails_open))
     return "say whether a before-send hook fails open or closed";
   if (sets(change_webhook::timeout)

@@ -8,6 +8,7 @@
 #include "schema/limits.hpp"
 
 #include <algorithm>
+#include <deque>
 #include <span>
 
 namespace parley::core {
@@ -27,6 +28,28 @@ struct sort_key {
     return x.active != y.active ? x.active > y.active : x.id < y.id;
   }
 };
+
+bool passes_filters(const list_entry& x, const wire::list_conversations& asked) {
+  return (!asked.unread || x.unread() != 0)
+         && (asked.tag.empty() || std::ranges::count(x.box.tags, asked.tag) != 0);
+}
+
+/// The data of a room and of the user's membership.
+struct listed_data {
+  std::string of_room{};
+  std::string of_member{};
+};
+
+/// The member's row decides, for an inbox hears late of a removal. It is read after the room's.
+listed_data data_in(const std::vector<row>& conversation, const std::vector<row>& member) {
+  if (conversation.empty() || member.empty())
+    return {};
+  auto room = record::decode<record::conversation>(conversation[0].value.bytes());
+  auto own = record::decode<record::member>(member[0].value.bytes());
+  if (!room || !own || own->left != 0)
+    return {};
+  return {std::move(room->data), std::move(own->data)};
+}
 
 } // namespace
 
@@ -285,7 +308,8 @@ conversation_requests::select(const wire::list_conversations& what) const {
   selection result;
   result.sums = what.which == list::shown;
   for (auto& [id, x] : state_.list) {
-    if (what.which != list::all && x.hidden() != (what.which == list::hidden))
+    if ((what.which != list::all && x.hidden() != (what.which == list::hidden))
+        || !passes_filters(x, what))
       continue;
     ++result.total;
     auto at = what.which == list::all ? sort_key{{}, {}, id}
@@ -302,44 +326,54 @@ conversation_requests::select(const wire::list_conversations& what) const {
 }
 
 void conversation_requests::show_page(const waiting_request& x, const selection& what) {
+  auto with_data =
+    wire::has_extra(std::get<wire::list_conversations>(x.what.body).with, wire::with_data);
   std::vector<query> queries;
   for (auto id : what.ids) {
     auto head = state_.list.at(id).last_visible();
     queries.push_back({.range = keys::messages(id, 0, head), .last = true});
     queries.push_back({keys::hidden(id, state_.id, head, head)});
     queries.push_back({keys::with_prefix(keys::conversation(id))});
+    if (with_data)
+      queries.push_back(query::of_row(keys::member(id, state_.id)));
   }
-  io_.load(std::move(queries), [this, x, what](const rows& found) {
+  io_.load(std::move(queries), [this, x, what, with_data](const rows& found) {
     wire::conversations_page page{{}, what.more, what.total};
     if (what.sums)
-      sum_up(page);
+      sum_up(std::get<wire::list_conversations>(x.what.body), page);
+    size_t each = with_data ? 4 : 3;
+    std::deque<listed_data> data;
     std::vector<frame> lasts;
     size_t bytes = 0;
     for (size_t i = 0; i < what.ids.size(); ++i) {
       auto& last = lasts.emplace_back();
-      auto results = std::span{found.results}.subspan(3 * i, 3);
+      auto results = std::span{found.results}.subspan(each * i, each);
       auto& known = state_.list.at(what.ids[i]);
       learn_first(known, results[2]);
       if (!results[0].empty() && keys::seq_at_end(results[0][0].key.bytes()) >= known.first)
         last = results[0][0].value;
       if (!last.empty() && !results[1].empty())
         last = tombstone_of(last, {wire::tombstone_kind::hidden, 0});
-      bytes += last.size_bytes();
+      auto& own = data.emplace_back(with_data ? data_in(results[2], results[3]) : listed_data{});
+      bytes += last.size_bytes() + own.of_room.size() + own.of_member.size();
       if (bytes > limits::page_bytes) {
         page.more = true;
         break;
       }
       auto state = describe(what.ids[i], state_.list.at(what.ids[i]));
       state.last = last.bytes();
+      state.data = own.of_room;
+      state.member_data = own.of_member;
       page.conversations.push_back(state);
     }
     io_.answer_from_memory(x, std::move(page));
   });
 }
 
-void conversation_requests::sum_up(wire::conversations_page& page) const {
+void conversation_requests::sum_up(const wire::list_conversations& asked,
+                                   wire::conversations_page& page) const {
   for (auto& [id, x] : state_.list) {
-    if (x.hidden() || x.unread() == 0)
+    if (x.hidden() || x.unread() == 0 || !passes_filters(x, asked))
       continue;
     (x.box.is_muted(state_.now.trusted()) ? page.muted_unread : page.unread) += x.unread();
     page.mentions += x.mentions.count;

@@ -55,7 +55,7 @@ private:
   selection select(const wire::list_conversations& what) const;
   std::vector<conversation_id> shown_and_not_counted() const;
   void show_page(const waiting_request& x, const selection& what);
-  void sum_up(wire::conversations_page& page) const;
+  void sum_up(const wire::list_conversations& asked, wire::conversations_page& page) const;
 
   inbox_state& state_;
   inbox_io& io_;

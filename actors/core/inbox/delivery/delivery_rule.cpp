@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "actors/core/timeline/shown_rows.hpp"
+
 namespace parley::core {
 
 device_progress& progress_of(online_device& to, conversation_id id, const list_entry& x) {
-  auto start = visible_begin(x.box) - 1;
+  auto start = std::max(visible_begin(x.box) - 1, x.box.imported);
   auto [at, added] = to.conversations.try_emplace(id, device_progress{start, start, start});
   auto& p = at->second;
   if (p.acked < start) // What an older stay showed is forgotten.
@@ -47,6 +49,7 @@ wire::conversation describe(conversation_id id, const list_entry& x) {
   result.pinned = x.box.settings.pinned;
   result.muted_until = x.box.settings.muted_until;
   result.hidden = x.hidden();
+  result.tags = views_of(x.box.tags);
   return result;
 }
 

@@ -3,7 +3,7 @@
 #include "actors/core/base/farewell.hpp"
 #include "actors/core/base/page.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
-#include "actors/core/inbox/people/app_users.hpp"
+#include "actors/core/timeline/shown_rows.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
@@ -87,10 +87,12 @@ void account_closing::close(const std::function<void(effect)>& write) {
   account.subject.clear();
   account.keys.clear();
   account.profile = {};
+  account.directory = account.data = {};
   account.visibility = wire::visibility::nobody;
   record::outbox reminder;
   reminder.closing = state_.id;
   effect change;
+  state_.listed.follow(state_.id, account, change);
   auto tell = put_outbox(state_, {reminder}, change);
   auto rest = devices_.forget(all);
   for (auto& x : rest.rows)

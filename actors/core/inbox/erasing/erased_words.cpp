@@ -80,7 +80,7 @@ std::optional<frame> erased_words::of_event(const row& x) const {
       return text_in(*event, "kind") == "direct" ? has_name(text) : titles_.contains(in);
     if (name == "sender")
       return has_name(text) || senders_.contains(in);
-    return name == "contact" && has_name(text);
+    return (name == "contact" || name == "other") && has_name(text);
   };
   auto changed = false;
   for (auto& each : event->what)

@@ -132,6 +132,7 @@ void erasing::execute(uint64_t ticket, const erase_user& x) {
   if (x.since != 0)
     return contacts_.when_known(order);
   state_.account->profile = {};
+  state_.account->data.clear();
   io_.commit(state_.account_row(), [this, order] { contacts_.forget_remarks(order); });
 }
 

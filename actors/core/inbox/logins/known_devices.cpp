@@ -1,5 +1,6 @@
 #include "actors/core/inbox/logins/known_devices.hpp"
 
+#include "actors/core/inbox/logins/short_tokens.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
@@ -16,11 +17,14 @@ known_devices::known_devices(inbox_state& state, inbox_io& io, online_sessions& 
   // nop
 }
 
-record::device* known_devices::add(const wire::login& what, bool quiet, std::string& token) {
+record::device* known_devices::add(const wire::login& what, bool quiet, std::string& token,
+                                   device_id given) {
   token = make_token();
   auto now = state_.now.trusted();
   device_id id{random_number()};
-  if (what.temporary)
+  if (given)
+    id = given;
+  else if (what.temporary)
     id = temporary_device(day_of(now), id.value);
   else if (!what.device.empty())
     id = device_of(state_.id, what.device);
@@ -31,12 +35,11 @@ record::device* known_devices::add(const wire::login& what, bool quiet, std::str
     return again;
   }
   auto& known = state_.account->devices;
-  make_place();
-  if (known.size() >= limits::devices_per_user)
+  if (!make_place(is_temporary(id)))
     return nullptr;
   auto& added = known.emplace_back(record::device{id, hash_token(token), now, state_.list.empty()});
   added.created = now;
-  if (what.temporary)
+  if (is_temporary(id))
     added.tenure = record::tenure::temporary;
   else if (quiet && what.device.empty())
     added.tenure = record::tenure::spare;
@@ -46,8 +49,8 @@ record::device* known_devices::add(const wire::login& what, bool quiet, std::str
 }
 
 /// Temporary devices that have left go, and if there are too many others, the one that is missed
-/// least.
-void known_devices::make_place() {
+/// least. Temporary and other devices each have their own limit. Returns whether there is a place.
+bool known_devices::make_place(bool temporary) {
   auto& known = state_.account->devices;
   auto forget = [this, &known](auto at) {
     forget_cursors(at->id);
@@ -56,21 +59,26 @@ void known_devices::make_place() {
   };
   for (auto at = known.begin(); at != known.end();)
     at = is_temporary(at->id) && has_expired(*at) ? forget(at) : at + 1;
-  if (known.size() < limits::devices_per_user)
-    return;
+  auto is_alike = [temporary](const record::device& x) { return is_temporary(x.id) == temporary; };
+  if (static_cast<size_t>(std::ranges::count_if(known, is_alike)) < limits::devices_per_user)
+    return true;
   auto least = known.end();
   auto worth = [](const record::device& x) {
     return std::pair{x.tenure == record::tenure::lasting, x.last_used};
   };
   for (auto at = known.begin(); at != known.end(); ++at)
-    if (!state_.is_online(at->id) && (least == known.end() || worth(*at) < worth(*least)))
+    if (is_alike(*at) && !state_.is_online(at->id)
+        && (least == known.end() || worth(*at) < worth(*least)))
       least = at;
-  if (least != known.end())
-    forget(least);
+  if (least == known.end())
+    return false;
+  forget(least);
+  return true;
 }
 
 effect known_devices::forget(const std::vector<device_id>& which) {
   effect change;
+  end_short_tokens(*state_.account);
   for (auto id : which) {
     forget_cursors(id);
     if (auto known = state_.known_device(id))

@@ -29,10 +29,11 @@ public:
   }
 
   /// Null if there are too many, and all are online. `token` is new, and so is the device unless it
-  /// was named before. `quiet`: it logs in for requests only.
-  record::device* add(const wire::login& what, bool quiet, std::string& token);
+  /// was named before. `quiet`: it logs in for requests only. `given` is its id, if it has one yet.
+  record::device* add(const wire::login& what, bool quiet, std::string& token,
+                      device_id given = {});
 
-  /// Their tokens are worth nothing once this is durable.
+  /// Their tokens, and all short ones, are worth nothing once this is durable.
   effect forget(const std::vector<device_id>& which);
 
   /// Takes over what a login says of its device; whether that is news.
@@ -64,7 +65,7 @@ public:
 
 private:
   wire::device shown(const record::device& x, device_id to = {}) const;
-  void make_place();
+  bool make_place(bool temporary);
   time_us expiry_of(const record::device& x) const;
   void tell_webhooks(event_type type, const record::device& x);
   void forget_cursors(device_id of);

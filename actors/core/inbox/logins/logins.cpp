@@ -121,15 +121,38 @@ void logins::login_with_token(const waiting_request& x, const wire::login& body)
         return io_.refuse(x, ec::token_expired);
       if (state_.is_locked())
         return io_.refuse(x, ec::locked);
-      if (!is_quiet(x) && !devices_.may_come(known.id, known_devices::kind_of(known, body)))
-        return io_.refuse(x, ec::kind_online);
-      auto moved = std::exchange(known.address, x.from->address) != x.from->address;
-      if (known_devices::describe(known, body) || moved)
-        io_.commit(state_.account_row(), [] {});
-      return let_in(x, known, {});
+      return come_back(x, known);
     }
+  if (auto claim = read_short_token(*state_.account, body.token))
+    return login_with_short_token(x, *claim);
   if (!is_quiet(x) || !quiet_.let_in_by_key(x, body.token))
     io_.refuse(x, ec::wrong_credentials);
+}
+
+/// The origin carries the rest of the token's life to the session, which closes then.
+void logins::login_with_short_token(const waiting_request& x, const short_token_claim& claim) {
+  auto from = *x.from;
+  from.lasts = std::chrono::microseconds{claim.expires - state_.now.trusted()};
+  if (from.lasts.count() <= 0)
+    return io_.refuse(x, ec::token_expired);
+  if (state_.is_locked())
+    return io_.refuse(x, ec::locked);
+  waiting_request brief{std::make_shared<const origin>(std::move(from)), x.what};
+  if (is_quiet(x))
+    return quiet_.let_in_briefly(brief, claim.device);
+  if (auto known = state_.known_device(claim.device))
+    return come_back(brief, *known);
+  login_with_new_device(brief, *wire::login_in(brief.what.body), claim.device);
+}
+
+void logins::come_back(const waiting_request& x, record::device& known) {
+  auto& body = *wire::login_in(x.what.body);
+  if (!is_quiet(x) && !devices_.may_come(known.id, known_devices::kind_of(known, body)))
+    return io_.refuse(x, ec::kind_online);
+  auto moved = std::exchange(known.address, x.from->address) != x.from->address;
+  if (known_devices::describe(known, body) || moved)
+    io_.commit(state_.account_row(), [] {});
+  let_in(x, known, {});
 }
 
 void logins::let_in(const waiting_request& x, record::device& known, std::string token) {
@@ -164,17 +187,21 @@ void logins::login_with_jwt(const waiting_request& x, const wire::login& body) {
   });
 }
 
-void logins::login_with_new_device(const waiting_request& x, const wire::login& body) {
+void logins::login_with_new_device(const waiting_request& x, const wire::login& body,
+                                   device_id given) {
   if (state_.is_locked())
     return io_.refuse(x, ec::locked);
   auto quiet = is_quiet(x);
-  if (!quiet && !devices_.may_come(named_by(state_.id, body), body.kind))
+  auto named = given ? given : named_by(state_.id, body);
+  if (!quiet && !devices_.may_come(named, body.kind))
     return io_.refuse(x, ec::kind_online);
   std::string token;
-  auto fresh = state_.known_device(named_by(state_.id, body)) == nullptr;
-  auto added = devices_.add(body, quiet, token);
+  auto fresh = state_.known_device(named) == nullptr;
+  auto added = devices_.add(body, quiet, token, given);
   if (added == nullptr)
     return io_.refuse(x, ec::too_many_devices);
+  if (given)
+    token.clear();
   added->address = x.from->address;
   io_.commit_for(x, state_.account_row(), [this, x, quiet, id = added->id, token, fresh] {
     auto known = state_.known_device(id);

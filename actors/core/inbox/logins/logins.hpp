@@ -4,6 +4,7 @@
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/logins/known_devices.hpp"
 #include "actors/core/inbox/logins/quiet_logins.hpp"
+#include "actors/core/inbox/logins/short_tokens.hpp"
 
 #include <functional>
 #include <string>
@@ -36,9 +37,14 @@ public:
 
 private:
   void login_with_token(const waiting_request& x, const wire::login& body);
+  void login_with_short_token(const waiting_request& x, const short_token_claim& claim);
   void login_with_jwt(const waiting_request& x, const wire::login& body);
+  void come_back(const waiting_request& x, record::device& known);
   void let_in(const waiting_request& x, record::device& known, std::string token);
-  void login_with_new_device(const waiting_request& x, const wire::login& body);
+
+  /// `given` is the device that a short token names. It gets no token of its own.
+  void login_with_new_device(const waiting_request& x, const wire::login& body,
+                             device_id given = {});
 
   /// `then` if it is the user's; each that is not counts against limits::account_guesses.
   void check_password(const waiting_request& x, std::string_view password,

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/logins/quiet_logins.hpp"
 
+#include "actors/core/inbox/logins/short_tokens.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
@@ -23,6 +24,7 @@ void quiet_logins::answer(const waiting_request& x, origin who, std::string toke
   who.role = state_.account->role;
   who.name = state_.account->name;
   who.quiet = true;
+  who.confined = who.actor.empty() && state_.is_confined();
   io_.commit_for(x, {},
                  [this, x, who = std::make_shared<const origin>(std::move(who)),
                   token = std::move(token), ticket_key = std::move(ticket_key)] {
@@ -44,6 +46,11 @@ void quiet_logins::let_in(const waiting_request& x, record::device& known, std::
     io_.write_droppable(state_.account_row());
   }
   answer(x, {.device = known.id}, std::move(token), ticket_key_of(known.token_hash));
+}
+
+void quiet_logins::let_in_briefly(const waiting_request& x, device_id device) {
+  answer(x, {.device = device, .lasts = x.from->lasts}, {},
+         short_ticket_key(*state_.account, device));
 }
 
 /// Null if no key has this token.
@@ -72,17 +79,22 @@ bool quiet_logins::let_in_by_key(const waiting_request& x, std::string_view toke
 }
 
 void quiet_logins::decide(const waiting_request& x, const wire::ticket_login& body) {
+  auto is_made_with = [&body](const std::string& key) {
+    return !key.empty()
+           && same_secret(body.proof,
+                          ticket_proof(key, body.file.conversation, body.file.seq, body.until));
+  };
   auto known = state_.known_device(body.device);
-  if (known == nullptr
-      || !same_secret(body.proof, ticket_proof(ticket_key_of(known->token_hash),
-                                               body.file.conversation, body.file.seq, body.until)))
+  auto is_of_device = known != nullptr && is_made_with(ticket_key_of(known->token_hash));
+  if (!is_of_device
+      && !(state_.account && is_made_with(short_ticket_key(*state_.account, body.device))))
     return io_.refuse(x, ec::wrong_credentials);
   constexpr time_us second = 1'000'000;
-  if (devices_.has_expired(*known) || state_.now.trusted() / second >= body.until)
+  if ((is_of_device && devices_.has_expired(*known)) || state_.now.trusted() / second >= body.until)
     return io_.refuse(x, ec::token_expired);
   if (state_.is_locked())
     return io_.refuse(x, ec::locked);
-  answer(x, {.device = known->id, .file = body.file}, {}, {});
+  answer(x, {.device = body.device, .file = body.file}, {}, {});
 }
 
 /// Of a person only: a service would bring rights that the key does not give.

@@ -18,6 +18,9 @@ public:
   /// One of the user's devices. `token` is new, or empty.
   void let_in(const waiting_request& x, record::device& known, std::string token);
 
+  /// After a short token, which makes no device here.
+  void let_in_briefly(const waiting_request& x, device_id device);
+
   /// False if it is not the token of an API key.
   bool let_in_by_key(const waiting_request& x, std::string_view token);
 

@@ -5,15 +5,12 @@
 
 namespace parley::core {
 
-/// Returns the app's id of an account, or an empty text.
-std::string_view app_id_of(const record::account& x);
-
 /// Creates a person's account without a password for a service, unless there is one. Returns why it
 /// cannot.
 complaint create_for_service(inbox_state& state, inbox_io& io, std::string_view name,
                              std::string_view app_id);
 
-/// Lets backends create, change and lock the account.
+/// Lets backends create, change and lock the account, and gives them short tokens for it.
 class app_users {
 public:
   app_users(inbox_state& state, inbox_io& io, known_devices::disconnect disconnect)
@@ -22,8 +19,12 @@ public:
   }
 
   void decide(const waiting_request& x, const wire::put_user& body);
+  void decide(const waiting_request& x, const wire::issue_token& body);
 
 private:
+  /// Whether a service asks about the open account of a person, which is created if need be.
+  /// Refuses the request if not.
+  bool has_person(const waiting_request& x, std::string_view name, std::string_view app_id);
   void lock(bool yes);
 
   inbox_state& state_;

@@ -46,7 +46,8 @@ bool daily_limits::count_strangers(const std::vector<user_id>& reaches, effect& 
   constexpr std::chrono::microseconds new_for = limits::new_account_for;
   auto& account = *state_.account;
   auto now = state_.now.trusted();
-  auto most = now < account.created + new_for.count() ? rules_.at_first : rules_.later;
+  auto most =
+    now < account.created + new_for.count() ? state_.strangers.at_first : state_.strangers.later;
   if (!account.registered || most == 0)
     return true;
   auto today = day_of(now) > account.reached_on ? std::vector<uint64_t>{} : account.reached;

@@ -2,7 +2,6 @@
 
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/people/presence.hpp"
-#include "actors/core/inbox/people/stranger_rules.hpp"
 
 #include <functional>
 #include <memory>
@@ -15,10 +14,6 @@ namespace parley::core {
 class daily_limits {
 public:
   daily_limits(inbox_state& state, inbox_io& io, presence& people);
-
-  void rule(const stranger_rules& x) noexcept {
-    rules_ = x;
-  }
 
   /// Counts what a room asks for the user, and sends it `answer` with the result.
   void count(const check_user& x, user_checked answer);
@@ -35,7 +30,6 @@ private:
   inbox_state& state_;
   inbox_io& io_;
   presence& people_;
-  stranger_rules rules_;
   std::unique_ptr<record::reports_made> reports_; ///< Once they are read.
 };
 

@@ -41,12 +41,29 @@ void privacy::decide(const waiting_request& x, const wire::set_privacy& body) {
     case wire::privacy_change::receipts:
       now.receipts = body.receipts;
       break;
+    case wire::privacy_change::listed:
+      if (auto wrong = list_publicly(body.listed); wrong != ec::none)
+        return io_.refuse(x, wrong);
+      break;
   }
   if (now == before)
     return io_.answer_from_memory(x, now);
   if (now.receipts != before.receipts)
     receipts_.add_all();
   io_.commit_for(x, state_.account_row(), [this, x, now = now] { io_.answer(x, now); });
+}
+
+complaint privacy::list_publicly(bool yes) {
+  auto& account = *state_.account;
+  if (yes == account.privacy.listed)
+    return ec::none;
+  if (yes && !state_.strangers.directory)
+    return {ec::forbidden, "there is no public directory: the node runs without --directory"};
+  if (yes && !account.directory.empty())
+    return {ec::forbidden, "a backend has listed this user in another directory"};
+  account.directory = yes ? public_directory : "";
+  account.privacy.listed = yes;
+  return ec::none;
 }
 
 void privacy::decide(const waiting_request& x, const wire::ask_privacy&) {

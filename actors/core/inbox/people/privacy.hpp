@@ -21,6 +21,7 @@ public:
   void on(const invitation_news& x);
 
 private:
+  complaint list_publicly(bool yes);
   std::vector<record::invitation> standing(const std::vector<row>& found, effect& change) const;
 
   inbox_state& state_;

@@ -1,7 +1,8 @@
 #include "actors/core/inbox/people/profile.hpp"
 
-#include "actors/core/inbox/people/app_users.hpp"
+#include "actors/core/inbox/people/finder.hpp"
 #include "actors/core/mail/before_send.hpp"
+#include "actors/core/timeline/shown_rows.hpp"
 #include "schema/avatar.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
@@ -28,13 +29,9 @@ void profile::decide(const waiting_request& x, const wire::set_profile& body) {
 void profile::decide(const waiting_request& x, const wire::ask_profile&) {
   if (!is_shown(x))
     return;
-  auto& account = *state_.account;
-  io_.answer_from_memory(x,
-                         wire::user_profile{state_.id,
-                                            account.name,
-                                            {account.profile.display_name, account.profile.avatar},
-                                            account.role == record::role::service,
-                                            x.from->is_service() ? app_id_of(account) : ""});
+  auto shown = profile_of(state_.id, *state_.account, x.from->is_service());
+  shown.data = state_.account->data;
+  io_.answer_from_memory(x, shown);
 }
 
 void profile::decide(const waiting_request& x, const wire::get_avatar& body) {
@@ -59,12 +56,11 @@ void profile::decide(const waiting_request& x, const wire::get_avatar& body) {
 
 /// Who tries many names gets one answer for all strangers, whether there is such a user or not.
 bool profile::is_shown(const waiting_request& x) {
-  constexpr std::chrono::milliseconds wait = limits::name_miss_every;
   auto known = people_.find(x.from->user);
   auto chats = state_.list.find(direct_conversation(state_.id, x.from->user)) != state_.list.end();
   auto stranger = x.from->user != state_.id && !chats && (known == nullptr || !known->contact);
   if (x.what.probing && stranger) {
-    io_.answer(x, wire::error{ec::too_fast, too_many_misses, true, wait.count()});
+    refuse_probing(x, io_);
     return false;
   }
   if (!state_.is_open())

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/people/user_contacts.hpp"
 
+#include "actors/core/base/farewell.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
@@ -55,6 +56,9 @@ void user_contacts::take(const contact_news& x, std::function<void(bool)> change
     if (news.state == wire::contact_state::contact && before != news.state
         && before != wire::contact_state::asking && state_.is_open())
       io_.tell_webhooks(event_type::contact_accepted, {{"contact", news.name}});
+    if (was_blocked != news.blocked && state_.is_open() && !is_farewell(news))
+      io_.tell_webhooks(news.blocked ? event_type::user_blocked : event_type::user_unblocked,
+                        {{"other", news.name}});
     auto who = book_.make_place_for(news.user, state_.now.trusted());
     who.push_back(news.user);
     effect change;
@@ -92,6 +96,20 @@ void user_contacts::decide(const waiting_request& x, const wire::change_contact&
 
 void user_contacts::decide(const waiting_request& x, const wire::list_contacts& body) {
   when_known([this, x, body] { io_.answer_from_memory(x, book_.page(body)); });
+}
+
+/// A service learns whom the user has blocked, and nothing else about the two.
+void user_contacts::decide(const waiting_request& x, const wire::list_blocks& body) {
+  if (!x.from->is_service())
+    return io_.refuse(x, ec::forbidden);
+  if (!state_.is_open())
+    return io_.refuse(x, ec::unknown_user);
+  when_known([this, x, body] {
+    auto page = book_.page({body.after, body.limit, wire::contact_list::blocked});
+    for (auto& one : page.contacts)
+      one = {.user = one.user, .name = one.name, .blocked = true};
+    io_.answer_from_memory(x, std::move(page));
+  });
 }
 
 void user_contacts::forget_remarks(std::function<void()> then) {

@@ -22,6 +22,7 @@ public:
 
   void decide(const waiting_request& x, const wire::change_contact& body);
   void decide(const waiting_request& x, const wire::list_contacts& body);
+  void decide(const waiting_request& x, const wire::list_blocks& body);
 
   /// Deletes all of the user's remarks; `then` follows when that is durable.
   void forget_remarks(std::function<void()> then);

@@ -40,7 +40,7 @@ void put_view(room_state& room, room_log& log, user_id user, const record::membe
   log.put_outbox({{room.id,
                    room.relation.next_version(),
                    wire::conversation_kind::direct,
-                   {{user, title, x.joined, x.left, x.before, x.earlier}}},
+                   {{user, title, x.joined, x.left, x.before, x.earlier, false, x.headstart}}},
                   {},
                   0});
   log.put_conversation();

@@ -11,7 +11,10 @@ namespace parley::core {
 
 void refuse_probe(const waiting_request& x, room_log& log) {
   constexpr std::chrono::microseconds until_next_miss = limits::name_miss_every;
-  log.postpone(x, until_next_miss.count(), too_many_misses);
+  if (x.from->confined)
+    log.refuse(x, ec::forbidden, reaches_no_strangers);
+  else
+    log.postpone(x, until_next_miss.count(), too_many_misses);
 }
 
 bool inbox_checks::know_user(user_id user, user_id host) {
@@ -48,6 +51,13 @@ bool inbox_checks::admits(const waiting_request& x, room_log& log) const {
   return !x.what.probing && wait == 0;
 }
 
+bool inbox_checks::may_reach(const waiting_request& x, const person& whom, room_log& log) const {
+  if (!of(whom.first).confined || x.from->is_trusted())
+    return true;
+  log.refuse(x, ec::forbidden, "only the app reaches " + whom.second);
+  return false;
+}
+
 bool inbox_checks::may_name_users(const waiting_request& x, room_log& log) const {
   auto is_full = [](const auto& y) { return y.second.unlisted_full; };
   if (x.from->is_service() || std::ranges::none_of(users_, is_full))
@@ -63,6 +73,16 @@ bool inbox_checks::know_users(const std::vector<std::string_view>& names, user_i
   for (auto given : names)
     if (auto name = normalize_name(given))
       all = know_user(user_of(*name), host) && all;
+  return all;
+}
+
+bool inbox_checks::know_blocks_among(const std::vector<std::string_view>& names, user_id host) {
+  check_user question{room_.id, host};
+  for (auto given : names)
+    question.among.push_back(user_of(*normalize_name(given)));
+  auto all = true;
+  for (auto user : question.among)
+    all = know(user, question) && all;
   return all;
 }
 

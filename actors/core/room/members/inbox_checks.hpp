@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/room/members/people.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
 
 #include <map>
@@ -10,7 +11,7 @@
 
 namespace parley::core {
 
-/// For a request that names a user, from somebody who has tried too many names.
+/// For a request that names a user, from somebody who has tried too many names or is confined.
 void refuse_probe(const waiting_request& x, room_log& log);
 
 /// What inboxes say of the users and files that the request at the front of a room names. Each
@@ -25,6 +26,9 @@ public:
   bool know_user(user_id user, user_id host);
   bool know_users(const std::vector<std::string_view>& names, user_id host);
 
+  /// The same, and each also says whether they have blocked one of the others.
+  bool know_blocks_among(const std::vector<std::string_view>& names, user_id host);
+
   /// The same for who asks, whose inbox counts the people whom the request reaches, or its report.
   /// Comes before all other questions.
   bool know_host(user_id host, const std::vector<std::string_view>& reaches,
@@ -32,6 +36,9 @@ public:
 
   /// Whether a request that names other users is within the limits of who asks. Refuses it if not.
   bool admits(const waiting_request& x, room_log& log) const;
+
+  /// Whether the request may add this user, or begin a relation. Refuses it if not.
+  bool may_reach(const waiting_request& x, const person& whom, room_log& log) const;
 
   /// Whether each user whose inbox was asked can be named in another conversation. Refuses the
   /// request if not.

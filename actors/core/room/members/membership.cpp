@@ -58,6 +58,7 @@ void change_members(room_state& room, room_log& log, const waiting_request& x,
     member.since = now;
     member.removed = !enters && kind != event::left;
     member.admin = false;
+    member.data.clear();
     member.owner = kind == event::created && user == x.from->user;
     room.members.put(user, member, log.rows());
     news.row.members.push_back(listed_as(room, user, room.conversation->title));
@@ -162,6 +163,29 @@ void change_conversation(room_state& room, room_log& log, const waiting_request&
   log.answer(x, wire::change{room.id, seq, false});
 }
 
+bool can_tell_all_lists(const room_state& room, room_log& log, const waiting_request& x,
+                        std::string_view change) {
+  if (room.members.size() <= limits::renamed_members)
+    return true;
+  log.refuse(x, ec::too_many_members,
+             std::string{change} + " while it has at most "
+               + std::to_string(limits::renamed_members) + " members");
+  return false;
+}
+
+void change_in_all_lists(room_state& room, room_log& log, const waiting_request& x,
+                         wire::event what) {
+  log.put_conversation();
+  auto seq = log.store(*x.from, 0, std::move(what)).seq;
+  outbox_added news{{room.id, seq, room.conversation->kind, {}}, x.from->session, x.what.number};
+  for (auto& [user, member] : room.members.members())
+    if (member.left == 0)
+      news.row.members.push_back(listed_as(room, user, room.conversation->title));
+  if (news.row.members.empty()) // A backend asks, and no list would confirm the row.
+    return log.answer(x, wire::change{room.id, seq, false});
+  log.put_outbox(std::move(news));
+}
+
 void mark_dissolved(room_state& room, room_log& log) {
   log.flush();
   room.conversation->dissolved = true;
@@ -172,7 +196,7 @@ record::membership listed_as(const room_state& room, user_id user, const std::st
   auto& member = *room.members.find(user);
   auto is_counted = room.is_direct() || member.since != 0; // Rooms of format 9 have neither.
   auto before = is_counted ? member.before : room.ordinal;
-  return {user, title, member.joined, member.left, before, member.earlier};
+  return {user, title, member.joined, member.left, before, member.earlier, false, member.headstart};
 }
 
 } // namespace parley::core

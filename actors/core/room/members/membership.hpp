@@ -51,6 +51,15 @@ bool may_have_titled(const record::conversation& x, user_id user);
 void change_conversation(room_state& room, room_log& log, const waiting_request& x,
                          wire::event what);
 
+/// Whether the room is small enough to change what each member's list has a copy of. Refuses the
+/// request if not; `change` names it.
+bool can_tell_all_lists(const room_state& room, room_log& log, const waiting_request& x,
+                        std::string_view change);
+
+/// Like change_conversation(), for such a change. Answers when the lists have it.
+void change_in_all_lists(room_state& room, room_log& log, const waiting_request& x,
+                         wire::event what);
+
 /// Call before the event is stored. The last row of a conversation never leaves the disk, so it
 /// must have no messages.
 void mark_dissolved(room_state& room, room_log& log);

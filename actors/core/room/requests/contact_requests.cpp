@@ -38,6 +38,8 @@ void contact_requests::decide(const waiting_request& x, const wire::change_conta
     return;
   if (!checks_.of(other.first).exists && (strangers || makes_ties(body.what)))
     return log_.refuse(x, ec::unknown_user);
+  if (body.what == wire::contact_change::request && !checks_.may_reach(x, other, log_))
+    return;
   if (!checks_.of(other.first).exists) // A block must not bring the name back.
     other.second = deleted_name;
   auto mine = contact_relation::side_of(x.from->user, other.first);

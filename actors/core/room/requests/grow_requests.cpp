@@ -24,6 +24,19 @@ wire::send as_send(const wire::grow& x, wire::content what) {
   return {x.conversation, x.user, x.counter, 0, std::move(what)};
 }
 
+/// The content of a message that was not finished, without its text.
+wire::content unfinished(bool stopped, seq_t reply_to = 0) {
+  wire::content_extra extra{.reply_to = reply_to, .interrupted = true, .stopped = stopped};
+  return {{}, {}, std::make_shared<const wire::content_extra>(std::move(extra))};
+}
+
+/// A request that the room makes in the name of a writer, who gets no answer.
+waiting_request in_name_of(const origin& writer, wire::client_body body = {}) {
+  auto from = writer;
+  from.session = {};
+  return {std::make_shared<const origin>(std::move(from)), {0, std::move(body), {}}};
+}
+
 /// From unfinished_messages.
 bool says_writer_is_gone(const waiting_request& x) {
   return x.what.number == 0 && x.from->session;
@@ -59,6 +72,11 @@ void grow_requests::decide(const waiting_request& x, const wire::grow& body) {
     auto known = find(x.from->user, body.counter);
     if (known != nullptr && known->from->session == x.from->session && known->ends_at != never)
       known->ends_at = std::min(known->ends_at, room_.now.steady + limits::growing_grace);
+  } else if (room_.conversation && find(x.from->user, body.counter) == nullptr
+             && results_.has_digest(x.from->user, body.counter, digest_of(unfinished(true)))) {
+    log_.answer(x, wire::error{.code = ec::conflict,
+                               .text = "a reader has stopped the message",
+                               .stopped = true});
   } else if (is_screened(*x.from)) {
     if (results_.has_no_result(with_name(x), body.counter, 0, digest_of(body.content)))
       log_.refuse(x, ec::forbidden, "only services grow messages where a before-send hook applies");
@@ -116,7 +134,8 @@ grow_requests::growing* grow_requests::begin(const waiting_request& x, const wir
   else if (all_.size() >= limits::growing_per_room)
     log_.postpone(x, time{limits::growing_beat}.count(), "too many messages grow here");
   else if (pace_.lets_send(x))
-    return &all_.emplace_back(growing{x.from, body.counter, reply_to, room_.now.steady});
+    return &all_.emplace_back(
+      growing{x.from, body.counter, reply_to, room_.now.steady, body.stoppable});
   return nullptr;
 }
 
@@ -134,18 +153,18 @@ void grow_requests::interrupt(const waiting_request& x, const wire::grow& body) 
   if (is_own
       && (known == nullptr || (known->ends_at != never && known->ends_at > room_.now.steady)))
     return; // Its end or a piece stood before it in the backlog.
-  wire::content_extra extra{.interrupted = true};
-  if (known != nullptr && room_.may_refer_to(*x.from, known->reply_to))
-    extra.reply_to = known->reply_to;
-  wire::content what{{}, {}, std::make_shared<const wire::content_extra>(std::move(extra))};
-  if (known == nullptr) {
-    if (results_.is_new(x, body.counter, 0, digest_of(what)))
-      log_.refuse(x, ec::unknown_message);
-    return;
-  }
-  what.body = known->text;
-  sends_.decide(x, as_send(body, std::move(what)), true);
-  remove(x.from->user, body.counter);
+  if (known != nullptr)
+    store_interrupted(x, *known, false);
+  else if (results_.is_new(x, body.counter, 0, digest_of(unfinished(false))))
+    log_.refuse(x, ec::unknown_message);
+}
+
+void grow_requests::store_interrupted(const waiting_request& x, const growing& what, bool stopped) {
+  auto content =
+    unfinished(stopped, room_.may_refer_to(*x.from, what.reply_to) ? what.reply_to : 0);
+  content.body = what.text;
+  sends_.decide(x, {room_.id, {}, what.counter, 0, std::move(content)}, true);
+  remove(x.from->user, what.counter);
 }
 
 void grow_requests::remove(user_id writer, uint64_t counter) {
@@ -176,10 +195,8 @@ void grow_requests::tick(fifo<waiting_request>& backlog) {
   for (auto& x : all_) {
     if (now >= x.ends_at) {
       x.ends_at = never;
-      auto from = *x.from;
-      from.session = {};
-      wire::grow last{room_.id, {}, x.counter, wire::grow_step::interrupt};
-      backlog.push_back({std::make_shared<const origin>(std::move(from)), {0, last, {}}});
+      backlog.push_back(
+        in_name_of(*x.from, wire::grow{room_.id, {}, x.counter, wire::grow_step::interrupt}));
     }
     if (now < tell_at(x))
       continue;
@@ -219,6 +236,29 @@ void grow_requests::decide(const waiting_request& x, const wire::read_growing& b
   log_.answer(x, piece_of(*known, 0, known->told));
 }
 
+ec grow_requests::may_stop(const origin& from, const growing* what) const {
+  if (room_.participant(from.user) == nullptr)
+    return ec::not_member;
+  if (what == nullptr || !may_read(from.user, *what) || !may_write(*what))
+    return ec::unknown_message;
+  return what->stoppable ? room_.allows(from, permission::write) : ec::forbidden;
+}
+
+bool grow_requests::ready(const waiting_request& x, const wire::stop_growing& body) {
+  auto known = find(body.sender, body.counter);
+  return may_stop(*x.from, known) != ec::none
+         || sends_.ready(in_name_of(*known->from), wire::send{room_.id, {}, body.counter, 0, {}});
+}
+
+/// The digest of the result tells the writer, at its next step, that the message was stopped.
+void grow_requests::decide(const waiting_request& x, const wire::stop_growing& body) {
+  auto known = find(body.sender, body.counter);
+  if (auto code = may_stop(*x.from, known); code != ec::none)
+    return log_.refuse(x, code);
+  store_interrupted(in_name_of(*known->from), *known, true);
+  log_.answer(x, wire::done{});
+}
+
 /// Whether the before-send hook is asked about this writer's texts. Pieces would get past it.
 bool grow_requests::is_screened(const origin& from) const {
   auto hook = room_.hooks ? room_.hooks->before_send() : nullptr;
@@ -244,7 +284,9 @@ wire::piece grow_requests::piece_of(const growing& x, size_t from, size_t to) co
           x.counter,
           static_cast<uint32_t>(from),
           std::string_view{x.text}.substr(from, to - from),
-          x.reply_to};
+          x.reply_to,
+          false,
+          x.stoppable};
 }
 
 void grow_requests::tell_news(growing& x) {

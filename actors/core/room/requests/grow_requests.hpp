@@ -14,7 +14,7 @@ namespace parley::core {
 ///   piece --> text so far --> members who may read, now and then
 ///                 |
 ///                 +-- end --------------------------------------> stored
-///                 +-- interrupt; the writer is silent or gone --> stored, marked `interrupted`
+///                 +-- interrupt, stop, a silent or gone writer -> stored, marked `interrupted`
 ///                 +-- the writer may not write, or is wiped ----> dropped
 ///
 /// Pieces and answers wait for the log, like all that a room says: a room that another leader has
@@ -28,9 +28,11 @@ public:
                 room_pace& pace, send_requests& sends);
 
   bool ready(const waiting_request& x, const wire::grow& body);
+  bool ready(const waiting_request& x, const wire::stop_growing& body);
 
   void decide(const waiting_request& x, const wire::grow& body);
   void decide(const waiting_request& x, const wire::read_growing& body);
+  void decide(const waiting_request& x, const wire::stop_growing& body);
 
   /// Tells readers what is due. An interruption may need rows or answers of inboxes, so it becomes
   /// a request in `backlog`, without a session.
@@ -57,6 +59,7 @@ private:
     uint64_t counter = 0;
     seq_t reply_to = 0;
     time began_at{};
+    bool stoppable = false;
     std::string text{};
     time ends_at{};  ///< Unless a piece comes; never while its interruption is in the backlog.
     size_t told = 0; ///< Bytes that readers were sent.
@@ -69,6 +72,8 @@ private:
   growing* begin(const waiting_request& x, const wire::grow& body);
   void end(const waiting_request& x, const wire::grow& body);
   void interrupt(const waiting_request& x, const wire::grow& body);
+  void store_interrupted(const waiting_request& x, const growing& what, bool stopped);
+  ec may_stop(const origin& from, const growing* what) const;
   void remove(user_id writer, uint64_t counter);
 
   bool is_screened(const origin& from) const;

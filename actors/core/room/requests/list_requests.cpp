@@ -2,6 +2,7 @@
 
 #include "actors/core/base/page.hpp"
 #include "actors/core/room/members/membership.hpp"
+#include "actors/core/timeline/shown_rows.hpp"
 #include "schema/codec.hpp"
 
 #include <algorithm>
@@ -18,10 +19,9 @@ void list_requests::decide(const waiting_request& x, const wire::get_room&) {
     return log_.refuse(x, ec::forbidden, "this is a direct chat");
   if (!room_.participant(x.from->user) && !room_.is_managed_by(*x.from))
     return log_.refuse(x, ec::not_member);
-  auto& now = *room_.conversation;
-  log_.answer(x, wire::room{room_.id, now.title, now.created, now.access, room_.is_live(),
-                            now.dissolved, now.managed, now.history(),
-                            x.from->is_service() ? now.key : std::string_view{}});
+  auto shown = room_of(room_.id, *room_.conversation, x.from->is_service());
+  shown.data = room_.conversation->data;
+  log_.answer(x, std::move(shown));
 }
 
 void list_requests::decide(const waiting_request& x, const wire::list_members& body) {
@@ -47,7 +47,8 @@ void list_requests::decide(const waiting_request& x, const wire::list_members& b
                           now.newcomers,
                           now.history(),
                           now.managed};
-  auto limit = rows_of_page(body.limit);
+  auto with_data = wire::has_extra(body.with, wire::with_data);
+  auto limit = std::min(rows_of_page(body.limit), with_data ? limits::members_with_data : SIZE_MAX);
   auto users = newest ? newest_after(body.after, limit + 1) : by_id_after(body.after, limit + 1);
   page.more = users.size() > limit;
   users.resize(std::min(users.size(), limit));
@@ -58,6 +59,8 @@ void list_requests::decide(const waiting_request& x, const wire::list_members& b
     page.members.push_back({user, member.name, member.owner, reach.delivered, reach.read,
                             member.role(), is_admin || user == asker ? member.muted_until : 0,
                             is_admin ? member.since : 0});
+    if (with_data)
+      page.members.back().data = member.data;
   }
   log_.answer(x, std::move(page));
 }

@@ -1,9 +1,11 @@
 #include "actors/core/room/requests/member_requests.hpp"
 
 #include "actors/core/room/members/membership.hpp"
+#include "actors/core/room/requests/app_settings.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/client/body_digest.hpp"
 #include "schema/identity.hpp"
+#include "schema/json/app_data.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>
@@ -22,6 +24,8 @@ bool member_requests::ready(const waiting_request& x, const wire::create_room& b
   if (room_.conversation)
     return true;
   auto known = checks_.know_host(x.from->user, body.members);
+  if (body.unless_blocked)
+    return checks_.know_blocks_among(body.members, x.from->user) && known;
   return checks_.know_users(body.members, x.from->user) && known;
 }
 
@@ -39,8 +43,18 @@ void member_requests::decide(const waiting_request& x, const wire::create_room& 
   auto managed = is_asked_for || checks_.of(x.from->user).full;
   if (is_asked_for && !is_backend)
     return log_.refuse(x, ec::forbidden, only_backends_manage);
+  if (body.has_app_fields() && !is_backend)
+    return log_.refuse(x, ec::forbidden, only_backends_describe);
   if (managed && !is_backend)
     return log_.refuse(x, ec::too_many_conversations);
+  auto data = wire::patch_data({}, body.data, limits::data_bytes);
+  if (!data)
+    return refuse_data(x, log_, limits::data_bytes);
+  auto blocks_one = [this](auto name) {
+    return checks_.of(user_of(*normalize_name(name))).blocks_one;
+  };
+  if (body.unless_blocked && std::ranges::any_of(body.members, blocks_one))
+    return log_.answer(x, wire::make_error(ec::blocked, "one of the members has blocked another"));
   guests who;
   if (!managed)
     who.added.emplace_back(x.from->user, x.from->name);
@@ -54,6 +68,9 @@ void member_requests::decide(const waiting_request& x, const wire::create_room& 
   room_.conversation->noted = !room_.rules.upgrading;
   room_.conversation->managed = managed;
   room_.conversation->key = body.key;
+  room_.conversation->data = *std::move(data);
+  room_.conversation->tags.assign(body.tags.begin(), body.tags.end());
+  room_.conversation->directory = body.directory;
   if (is_asked_for)
     room_.conversation->inviters = wire::room_role::owner;
   if (body.history != wire::history_access::joined)
@@ -74,8 +91,10 @@ bool member_requests::ready(const waiting_request& x, const wire::invite& body) 
 }
 
 void member_requests::decide(const waiting_request& x, const wire::invite& body) {
-  if (auto code = room_.allows(*x.from, permission::invite); code != ec::none)
-    return log_.refuse(x, code);
+  if (auto code = room_.allows(*x.from, permission::invite); code != ec::none) {
+    auto is_for_app = code == ec::forbidden && room_.conversation->managed;
+    return log_.refuse(x, code, is_for_app ? "the app decides who is in this room" : "");
+  }
   guests who;
   if (!sort_guests(x, body.members, who))
     return;
@@ -107,6 +126,8 @@ bool member_requests::sort_guests(const waiting_request& x,
     auto outside = room_.members.list_of(one.first, room_.now.trusted());
     if (!checked.exists)
       return refuse(ec::unknown_user, one.second);
+    if (!checks_.may_reach(x, one, log_))
+      return false;
     if (outside == wire::member_list::banned)
       return refuse(ec::banned, one.second);
     auto objects = checked.refuses || (checked.invited_only && !x.from->is_service());

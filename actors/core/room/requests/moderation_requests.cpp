@@ -2,6 +2,7 @@
 
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/moderation/wipes.hpp"
+#include "actors/core/room/requests/app_settings.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
@@ -15,6 +16,7 @@ permission permission_for(wire::member_change x) {
     case wire::member_change::unban:
       return permission::ban;
     case wire::member_change::role:
+    case wire::member_change::data:
       return permission::appoint;
     case wire::member_change::mute:
       return permission::mute;
@@ -65,6 +67,8 @@ void moderation_requests::decide(const waiting_request& x, const wire::change_me
   switch (body.what) {
     case wire::member_change::ban:
       return ban(x, who, {});
+    case wire::member_change::data:
+      return change_member_data(room_, log_, x, body);
     case wire::member_change::approve:
       return approve(x, who);
     case wire::member_change::refuse:

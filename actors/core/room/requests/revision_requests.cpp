@@ -416,9 +416,7 @@ ec revision_requests::react(const origin& from, wire::revision& what, subject& o
       counted = all.insert(all.end(), {std::string{what.reaction}, 0});
     with.emplace_back(what.reaction);
     mine.now.records.push_back(room_.head + 1);
-    counted->records.push_back(room_.head + 1);
-    if (counted->records.size() > limits::reaction_records)
-      counted->records.erase(counted->records.begin() + 1); // The first one says who saw it.
+    counted->add_record(room_.head + 1);
     what.count = ++counted->count;
   } else {
     auto record = mine.now.records.begin() + (had - with.begin());

@@ -43,7 +43,9 @@ search_requests::search_requests(room_state& room, room_log& log, lookups& reads
 void search_requests::decide(const waiting_request& x, const wire::search& body) {
   if (!room_.rules.search)
     return log_.refuse(x, ec::unsupported);
-  search_query wanted{body.text};
+  if (body.prefix && !room_.rules.search_prefixes)
+    return log_.refuse(x, ec::unsupported, "'prefix' needs --search-prefixes");
+  search_query wanted{body.text, body.prefix};
   if (wanted.terms().empty()) {
     room_.out->count(ec::bad_text);
     return log_.answer(x, wire::make_error(ec::bad_text, "'text' has no word to search for"));

@@ -3,7 +3,7 @@
 #include "actors/core/room/lookups.hpp"
 #include "actors/core/room/timeline/posting_list.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
-#include "actors/core/room/timeline/search_terms.hpp"
+#include "actors/core/timeline/search_terms.hpp"
 
 #include <vector>
 

@@ -84,6 +84,8 @@ bool send_requests::create_direct(const waiting_request& x, const wire::send& bo
     return false;
   if (!checks_.of(to.first).exists)
     return refuse(ec::unknown_user);
+  if (!checks_.may_reach(x, to, log_))
+    return false;
   if (auto code = room_.may_write(from, to.first); code != ec::none)
     return refuse(code);
   for (auto& [id, called] : {to, own})

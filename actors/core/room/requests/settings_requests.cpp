@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/settings_requests.hpp"
 
 #include "actors/core/room/members/membership.hpp"
+#include "actors/core/room/requests/app_settings.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
@@ -25,6 +26,9 @@ permission permission_for(const wire::change_room& x) {
     case wire::room_change::transfer:
     case wire::room_change::claim:
     case wire::room_change::managed:
+    case wire::room_change::data:
+    case wire::room_change::tags:
+    case wire::room_change::directory:
       return permission::transfer;
     case wire::room_change::history:
       return permission::share;
@@ -51,6 +55,8 @@ settings_requests::settings_requests(room_state& room, room_log& log, retention_
 void settings_requests::decide(const waiting_request& x, const wire::change_room& body) {
   if (body.what == wire::room_change::claim)
     return claim(x);
+  if (body.what >= wire::room_change::data)
+    return change_app_setting(room_, log_, x, body);
   auto needed = permission_for(body);
   if (auto code = room_.allows(*x.from, needed); code != ec::none)
     return log_.refuse(x, code);
@@ -96,6 +102,9 @@ void settings_requests::decide(const waiting_request& x, const wire::change_room
     case wire::room_change::managed:
       return manage(x);
     case wire::room_change::claim:
+    case wire::room_change::data:
+    case wire::room_change::tags:
+    case wire::room_change::directory:
       break;
   }
   log_.refuse(x, ec::unsupported);
@@ -103,22 +112,11 @@ void settings_requests::decide(const waiting_request& x, const wire::change_room
 
 /// Each member has the title in their list.
 void settings_requests::rename(const waiting_request& x, std::string_view title) {
-  if (room_.members.size() > limits::renamed_members)
-    return log_.refuse(x, ec::too_many_members,
-                       "a room is renamed while it has at most "
-                         + std::to_string(limits::renamed_members) + " members");
-  auto& now = *room_.conversation;
-  now.title = title;
-  give_title(now, x.from->user, room_.now.wall);
-  log_.put_conversation();
-  auto seq = log_.store(*x.from, 0, wire::event{wire::event_kind::renamed, {}, title}).seq;
-  outbox_added news{{room_.id, seq, now.kind, {}}, x.from->session, x.what.number};
-  for (auto& [user, member] : room_.members.members())
-    if (member.left == 0)
-      news.row.members.push_back(listed_as(room_, user, now.title));
-  if (news.row.members.empty()) // A backend asks, and no list would confirm the row.
-    return log_.answer(x, wire::change{room_.id, seq, false});
-  log_.put_outbox(std::move(news));
+  if (!can_tell_all_lists(room_, log_, x, "a room is renamed"))
+    return;
+  room_.conversation->title = title;
+  give_title(*room_.conversation, x.from->user, room_.now.wall);
+  change_in_all_lists(room_, log_, x, {wire::event_kind::renamed, {}, title});
 }
 
 void settings_requests::share(const waiting_request& x, wire::history_access how) {

@@ -86,6 +86,11 @@ bool exactly_once::has_no_result(const waiting_request& x, uint64_t counter, uin
   return false;
 }
 
+bool exactly_once::has_digest(user_id user, uint64_t name, uint64_t digest) {
+  auto [verdict, found] = named_.check(user, name, digest);
+  return verdict == client_ids::verdict::duplicate && found.digest == digest;
+}
+
 void exactly_once::store(const waiting_request& x, uint64_t counter, uint64_t digest,
                          decltype(wire::message::body) body, bool seen) {
   auto& now = room_.now;

@@ -36,6 +36,9 @@ public:
   bool has_no_result(const waiting_request& x, uint64_t counter, uint64_t previous,
                      uint64_t digest);
 
+  /// Whether the result of the request with this name has that digest.
+  bool has_digest(user_id user, uint64_t name, uint64_t digest);
+
   /// Stores it as the result of this request, and answers; with seq 0 unless it is `seen` by who
   /// sends it.
   void store(const waiting_request& x, uint64_t counter, uint64_t digest,

@@ -22,8 +22,8 @@ void retention_line::go_on() {
 // -- what is out of view ------------------------------------------------------------------
 
 wire::retention retention_line::keeps() const {
-  if (room_.is_vacant())
-    return {}; // Broadcasts may be on their way.
+  if (room_.is_vacant() || room_.is_importing())
+    return {}; // Broadcasts or batches may be on their way.
   return stricter(room_.conversation->keep, room_.rules.keep);
 }
 

@@ -25,10 +25,10 @@ pending_append& room_log::building() {
 }
 
 stored_message& room_log::store(const origin& from, uint64_t counter,
-                                decltype(wire::message::body) body) {
+                                decltype(wire::message::body) body, time_us at) {
   auto& pending = building();
   room_.ordinal += std::holds_alternative<wire::content>(body);
-  room_.last_time = std::max(room_.last_time, room_.now.wall);
+  room_.last_time = std::max(room_.last_time, at != 0 ? at : room_.now.wall);
   if (room_.conversation->first_time == nothing_left) {
     room_.conversation->first_time = room_.last_time;
     put_conversation();
@@ -56,10 +56,13 @@ void room_log::put_conversation() {
   row.pair = room_.relation.state();
   row.due = room_.due;
   room_.row_written = true;
+  room_.listed.follow(room_.id, row, rows());
   rows().put(keys::conversation(room_.id), record::encode(row));
 }
 
 void room_log::put_outbox(outbox_added news) {
+  if (!news.row.members.empty() && room_.conversation)
+    news.row.tags = room_.conversation->tags;
   rows().put(keys::outbox(room_.id, news.row.version), record::encode(news.row));
   building().outbox.push_back(std::move(news));
 }

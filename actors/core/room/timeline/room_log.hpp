@@ -59,13 +59,14 @@ public:
     return building_.has_value();
   }
 
-  /// Numbers a message or event and adds it.
-  stored_message& store(const origin& from, uint64_t counter, decltype(wire::message::body) body);
+  /// Numbers a message or event and adds it. `at` is the time of one that is imported.
+  stored_message& store(const origin& from, uint64_t counter, decltype(wire::message::body) body,
+                        time_us at = 0);
 
   /// Puts a row that the append may have already; only the last value is written.
   void put_again(const key& at, frame value);
 
-  /// The conversation's own row.
+  /// The conversation's own row, and those in its directory.
   void put_conversation();
 
   /// News for the shards of users, which the outbox relay delivers.

@@ -1,6 +1,6 @@
 #include "actors/core/room/timeline/search_index.hpp"
 
-#include "actors/core/room/timeline/search_terms.hpp"
+#include "actors/core/timeline/search_terms.hpp"
 
 #include <set>
 
@@ -32,7 +32,8 @@ std::string searched_text(const wire::message& x) {
 void put_terms(const room_state& room, room_log& log, seq_t seq, const wire::content& x) {
   if (!room.rules.search)
     return;
-  for (size_t count = 0; auto& term : terms_of(text_of(x), limits::terms_per_message)) {
+  for (size_t count = 0;
+       auto& term : terms_of(text_of(x), limits::terms_per_message, room.rules.search_prefixes)) {
     if (++count % limits::terms_per_append == 0)
       log.flush();
     log.rows().put(keys::posting(room.id, number_of_term(term), seq),
@@ -44,7 +45,8 @@ void erase_terms(const room_state& room, room_log& log, seq_t seq,
                  const std::vector<std::string>& texts) {
   std::set<uint64_t> numbers;
   for (auto& text : texts)
-    for (auto& term : terms_of(text, limits::terms_per_message))
+    for (auto& term :
+         terms_of(text, limits::terms_per_message, true)) // The option may be off by now.
       numbers.insert(number_of_term(term));
   for (auto number : numbers) {
     log.rows().erase(keys::posting(room.id, number, seq));

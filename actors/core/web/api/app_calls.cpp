@@ -35,7 +35,8 @@ void put_user(http_call& x) {
   auto& asked = x.arguments();
   auto changes = nlohmann::json::object();
   for (auto& field : fields_in(x.way().body))
-    changes[field.name] = asked.contains(field.name);
+    if (field.name != "data") // A patch says itself what it changes.
+      changes[field.name] = asked.contains(field.name);
   asked["changes"] = std::move(changes);
   add_app_id(x);
   x.ask("put_user", asked, [&x](const wire::server_body& said) {
@@ -43,7 +44,7 @@ void put_user(http_call& x) {
   });
 }
 
-void import_account(http_call& x) {
+void ask_about_user(http_call& x) {
   add_app_id(x);
   ask_request(x);
 }

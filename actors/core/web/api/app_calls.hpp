@@ -7,7 +7,10 @@ namespace parley::core {
 class http_call;
 
 void put_user(http_call& x);
-void import_account(http_call& x);
+
+/// Makes the request of the route, with the app's id if the path has one.
+void ask_about_user(http_call& x);
+
 void put_room(http_call& x);
 
 } // namespace parley::core

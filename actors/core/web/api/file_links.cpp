@@ -35,8 +35,9 @@ void file_links::add_to(nlohmann::json& x) const {
     return add_to_message(x);
   if (x.contains("avatar") && x["avatar"].is_string())
     return add_to_profile(x);
-  for (auto& inner : x)
-    add_to(inner);
+  for (auto& [name, inner] : x.items())
+    if (name != "data" && name != "member_data") // The app's own JSON may look like anything.
+      add_to(inner);
 }
 
 void file_links::add_to_message(nlohmann::json& x) const {

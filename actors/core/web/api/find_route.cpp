@@ -30,9 +30,9 @@ std::string_view misfit(std::string_view parameter, std::string_view part) {
   if (parameter == "sha256")
     return unless(from_hex(part).value_or("").size() == limits::file_hash_bytes,
                   "64 hexadecimal digits");
-  if (parameter == "seq")
+  if (parameter == "seq" || parameter == "feed")
     return unless(part.find_first_not_of("0123456789") == std::string_view::npos,
-                  "the number of a message");
+                  parameter == "seq" ? "the number of a message" : "the id of a webhook");
   return {};
 }
 

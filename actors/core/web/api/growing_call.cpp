@@ -14,6 +14,7 @@ namespace {
 
 struct growing_body {
   std::string text{};     ///< All that has arrived. A new leader needs it again.
+  size_t checked = 0;     ///< How much of it is known to be whole characters.
   size_t held = 0;        ///< How much of it the room has.
   bool has_ended = false; ///< A message with this Idempotency-Key is stored already.
 };
@@ -60,6 +61,8 @@ void send_piece(http_call& x, const growing_ptr& body, size_t end) {
       body->held = std::get<wire::grown>(said).held;
       return send_piece(x, body, end);
     }
+    if (refused->stopped)
+      return x.refuse(*refused);
     body->has_ended = refused->code == ec::conflict; // The end tells whether this is a repeat.
     if (body->has_ended || refused->retryable)
       await_chunk(x, body);
@@ -71,14 +74,16 @@ void send_piece(http_call& x, const growing_ptr& body, size_t end) {
 void await_chunk(http_call& x, const growing_ptr& body) {
   x.next_part([&x, body](const body_part& part) {
     body->text += part.bytes;
-    auto whole = whole_characters(body->text);
+    auto rest = std::string_view{body->text}.substr(body->checked);
+    auto whole = whole_characters(rest);
+    body->checked += whole.value_or("").size();
     if (body->text.size() > limits::text_bytes)
       interrupt_growing(x, ec::too_large,
                         "at most " + std::to_string(limits::text_bytes) + " bytes in a text");
-    else if (!whole || (part.last && *whole != body->text))
+    else if (!whole || (part.last && *whole != rest))
       interrupt_growing(x, ec::bad_text, "the body must be UTF-8");
     else if (!part.last)
-      send_piece(x, body, whole->size());
+      send_piece(x, body, body->checked);
     else
       x.try_to("grow", step_with_text(x, "end", body->text),
                [&x](const wire::server_body& said) { x.reply(said); });

@@ -1,4 +1,4 @@
-#include "actors/core/room/timeline/search_terms.hpp"
+#include "actors/core/timeline/search_terms.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,4 +1,4 @@
-#include "actors/core/room/timeline/search_terms.hpp"
+#include "actors/core/timeline/search_terms.hpp"
 
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
@@ -170,11 +170,27 @@ std::optional<search_term> term_at(const run& x, size_t at) {
   return search_term{utf8(std::u32string_view{x.letters}.substr(at, 2)), {}};
 }
 
+/// The mark is no part of any word. DO NOT CHANGE: it is on disk, in keys.
+std::string prefix_term(std::u32string_view letters) {
+  return "^" + utf8(letters);
+}
+
+/// Returns the terms of the beginnings of a run.
+std::vector<std::string> prefix_terms(const run& x) {
+  std::vector<std::string> result;
+  if (x.unspaced)
+    for (auto& letter : x.letters)
+      result.push_back(prefix_term({&letter, 1}));
+  else if (auto plain = without_accents(x.letters); plain.size() >= limits::prefix_letters)
+    result.push_back(prefix_term(plain.substr(0, limits::prefix_letters)));
+  return result;
+}
+
 /// Different words of a text, at most so many.
-std::vector<search_term> words_of(std::string_view text, size_t most) {
+std::vector<search_term> words_of(const std::vector<run>& runs, size_t most) {
   std::vector<search_term> result;
   std::set<std::pair<std::string, std::string>> known;
-  for (auto& x : runs_of(text))
+  for (auto& x : runs)
     for (size_t at = 0; at < x.letters.size() && result.size() < most; ++at)
       if (auto term = term_at(x, at); term && known.emplace(term->plain, term->accented).second)
         result.push_back(*std::move(term));
@@ -183,13 +199,28 @@ std::vector<search_term> words_of(std::string_view text, size_t most) {
 
 } // namespace
 
-std::vector<std::string> terms_of(std::string_view text, size_t most) {
+std::vector<std::string> terms_of(std::string_view text, size_t most, bool prefixes) {
   std::vector<std::string> result;
   std::unordered_set<std::string> known;
-  for (auto& x : words_of(text, most))
-    for (auto& form : {x.plain, x.accented})
-      if (!form.empty() && known.insert(form).second)
-        result.push_back(form);
+  auto add = [&](const std::string& term) {
+    if (!term.empty() && known.insert(term).second)
+      result.push_back(term);
+  };
+  auto runs = runs_of(text);
+  for (auto& x : words_of(runs, most)) {
+    add(x.plain);
+    add(x.accented);
+  }
+  if (prefixes)
+    for (auto& x : runs)
+      std::ranges::for_each(prefix_terms(x), add);
+  return result;
+}
+
+std::vector<std::string> plain_words(std::string_view text) {
+  std::vector<std::string> result;
+  for (auto& x : runs_of(text))
+    result.push_back(word_of(without_accents(x.letters)));
   return result;
 }
 
@@ -197,12 +228,31 @@ uint64_t number_of_term(std::string_view term) {
   return digest_of({}, term);
 }
 
-search_query::search_query(std::string_view text) : terms_(words_of(text, limits::search_terms)) {
-  for (auto& x : runs_of(text))
+/// Messages from before --search-prefixes are found by the whole word, which is the other form. A
+/// beginning that is too short for a term is only compared, unless it is all there is.
+search_query::search_query(std::string_view text, bool prefix) {
+  auto runs = runs_of(text);
+  for (auto& x : runs)
     if (x.unspaced)
       unspaced_.push_back(utf8(x.letters));
     else
       words_.push_back(word_of(without_accents(x.letters)));
+  if (!prefix || runs.empty() || (runs.back().unspaced && runs.back().letters.size() > 1)) {
+    terms_ = words_of(runs, limits::search_terms);
+    return;
+  }
+  auto last = std::move(runs.back());
+  runs.pop_back();
+  terms_ = words_of(runs, limits::search_terms - 1);
+  auto whole = *term_at(last, 0);
+  if (auto beginnings = prefix_terms(last); !beginnings.empty())
+    terms_.push_back({beginnings.front(), whole.plain});
+  else if (terms_.empty())
+    terms_.push_back(whole);
+  if (!last.unspaced) {
+    beginning_ = whole.plain;
+    words_.pop_back();
+  }
 }
 
 bool search_query::matches(std::string_view text) const {
@@ -218,8 +268,10 @@ bool search_query::matches(std::string_view text) const {
       return x.find(wanted) != std::string::npos;
     });
   };
-  return std::all_of(words_.begin(), words_.end(),
-                     [&words](const std::string& x) { return words.contains(x); })
+  auto begins = [this](const std::string& x) { return x.starts_with(beginning_); };
+  return (beginning_.empty() || std::ranges::any_of(words, begins))
+         && std::all_of(words_.begin(), words_.end(),
+                        [&words](const std::string& x) { return words.contains(x); })
          && std::all_of(unspaced_.begin(), unspaced_.end(), stands);
 }
 

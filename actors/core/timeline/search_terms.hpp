@@ -19,11 +19,15 @@ namespace parley::core {
 /// A word of a question.
 struct search_term {
   std::string plain;
-  std::string accented; ///< Empty if it is the same.
+  std::string accented; ///< The other form; empty if there is none.
 };
 
-/// What a text stands under: different terms of so many words at most.
-std::vector<std::string> terms_of(std::string_view text, size_t most);
+/// What a text stands under: different terms of so many words at most. With `prefixes` also the
+/// first limits::prefix_letters of each word, and each letter of a script without spaces.
+std::vector<std::string> terms_of(std::string_view text, size_t most, bool prefixes = false);
+
+/// Returns the runs of a text, folded and without accents.
+std::vector<std::string> plain_words(std::string_view text);
 
 /// DO NOT CHANGE: it is on disk, in keys.
 uint64_t number_of_term(std::string_view term);
@@ -31,7 +35,8 @@ uint64_t number_of_term(std::string_view term);
 /// What somebody looks for.
 class search_query {
 public:
-  explicit search_query(std::string_view text);
+  /// With `prefix` the last word may be the beginning of one.
+  explicit search_query(std::string_view text, bool prefix = false);
 
   /// Under all of these, each in either form, a message must stand; none if there is nothing
   /// to look for.
@@ -46,6 +51,7 @@ private:
   std::vector<search_term> terms_;
   std::vector<std::string> words_;
   std::vector<std::string> unspaced_;
+  std::string beginning_; ///< Of a word; empty: none is looked for.
 };
 
 } // namespace parley::core

@@ -1,0 +1,53 @@
+#include "actors/core/inbox/logins/short_tokens.hpp"
+
+#include "schema/identity.hpp"
+#include "schema/keys.hpp"
+#include "schema/limits.hpp"
+
+namespace parley::core {
+
+namespace {
+
+constexpr time_us token_second = 1'000'000;
+constexpr size_t device_bytes = 8;
+constexpr size_t expiry_bytes = 4;
+
+uint64_t big_endian(std::string_view bytes) {
+  uint64_t result = 0;
+  for (auto byte : bytes)
+    result = result << 8 | static_cast<uint8_t>(byte);
+  return result;
+}
+
+} // namespace
+
+short_token_claim short_token_claim::of(device_id device, time_us expires) noexcept {
+  return {device, (expires + token_second - 1) / token_second * token_second};
+}
+
+std::string sign_short_token(const record::account& account, const short_token_claim& claim) {
+  key numbers;
+  numbers.number(claim.device.value)
+    .number(static_cast<uint64_t>(claim.expires / token_second) << 32);
+  std::string signed_part{numbers.bytes().substr(0, device_bytes + expiry_bytes)};
+  return (signed_part + derive_secret(account.token_key, signed_part))
+    .substr(0, limits::token_bytes);
+}
+
+std::optional<short_token_claim> read_short_token(const record::account& account,
+                                                  std::string_view token) {
+  if (account.token_key.empty() || token.size() != limits::token_bytes)
+    return std::nullopt;
+  short_token_claim claim{{big_endian(token.substr(0, device_bytes))},
+                          static_cast<time_us>(big_endian(token.substr(device_bytes, expiry_bytes)))
+                            * token_second};
+  return same_secret(token, sign_short_token(account, claim)) ? std::optional{claim} : std::nullopt;
+}
+
+std::string short_ticket_key(const record::account& account, device_id device) {
+  if (account.token_key.empty())
+    return {};
+  return derive_secret(account.token_key, "tickets of device " + std::to_string(device.value));
+}
+
+} // namespace parley::core

@@ -1,0 +1,39 @@
+#pragma once
+
+#include "schema/record.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace parley::core {
+
+// A short token is not stored. It is as long as the token of a device:
+//
+//   device (8 bytes), expiry in seconds since 1970 (4), MAC under the account's key (20)
+
+struct short_token_claim {
+  device_id device;
+  time_us expires = 0;
+
+  /// Rounds the expiry up to a whole second.
+  static short_token_claim of(device_id device, time_us expires) noexcept;
+};
+
+/// The account has a key.
+std::string sign_short_token(const record::account& account, const short_token_claim& claim);
+
+/// Returns nothing unless the account's key has signed the token. It may have expired.
+std::optional<short_token_claim> read_short_token(const record::account& account,
+                                                  std::string_view token);
+
+/// Returns the key of tickets for files, for a device that came with a short token. Returns an
+/// empty text if the account has no key.
+std::string short_ticket_key(const record::account& account, device_id device);
+
+/// Ends all short tokens and their tickets, once the account is written.
+inline void end_short_tokens(record::account& account) noexcept {
+  account.token_key.clear();
+}
+
+} // namespace parley::core

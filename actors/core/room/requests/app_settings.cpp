@@ -1,0 +1,92 @@
+#include "actors/core/room/requests/app_settings.hpp"
+
+#include "actors/core/room/members/membership.hpp"
+#include "schema/json/app_data.hpp"
+#include "schema/limits.hpp"
+
+namespace parley::core {
+
+namespace {
+
+/// Refuses the request if not.
+bool is_of_backend(const room_state& room, room_log& log, const waiting_request& x) {
+  if (!room.is_managed_by(*x.from))
+    log.refuse(x, ec::forbidden, only_backends_describe);
+  else if (room.conversation->dissolved)
+    log.refuse(x, ec::dissolved);
+  return room.is_managed_by(*x.from) && !room.conversation->dissolved;
+}
+
+void answer_unchanged(const room_state& room, room_log& log, const waiting_request& x) {
+  log.answer(x, wire::change{room.id, room.head, false});
+}
+
+void set_text(room_state& room, room_log& log, const waiting_request& x, std::string& setting,
+              std::string_view value, wire::event_kind event) {
+  if (std::exchange(setting, value) == value)
+    return answer_unchanged(room, log, x);
+  change_conversation(room, log, x, {event, {}});
+}
+
+void set_tags(room_state& room, room_log& log, const waiting_request& x,
+              const std::vector<std::string_view>& tags) {
+  if (std::ranges::equal(room.conversation->tags, tags))
+    return answer_unchanged(room, log, x);
+  if (!can_tell_all_lists(room, log, x, "the tags of a room change"))
+    return;
+  room.conversation->tags.assign(tags.begin(), tags.end());
+  change_in_all_lists(room, log, x, {wire::event_kind::tags_changed, {}});
+}
+
+} // namespace
+
+void refuse_data(const waiting_request& x, room_log& log, size_t most) {
+  log.refuse(x, ec::too_large, "at most " + std::to_string(most) + " bytes in 'data'");
+}
+
+void change_app_setting(room_state& room, room_log& log, const waiting_request& x,
+                        const wire::change_room& body) {
+  if (!is_of_backend(room, log, x))
+    return;
+  auto& now = *room.conversation;
+  if (body.what == wire::room_change::tags)
+    set_tags(room, log, x, body.tags);
+  else if (body.what == wire::room_change::directory)
+    set_text(room, log, x, now.directory, body.text, wire::event_kind::directory_changed);
+  else if (auto data = wire::patch_data(now.data, body.text, limits::data_bytes))
+    set_text(room, log, x, now.data, *data, wire::event_kind::data_changed);
+  else
+    refuse_data(x, log, limits::data_bytes);
+}
+
+void change_member_data(room_state& room, room_log& log, const waiting_request& x,
+                        const wire::change_members& body) {
+  if (!is_of_backend(room, log, x))
+    return;
+  if (body.members.size() > limits::members_with_data) // They share one append.
+    return log.refuse(x, ec::too_large,
+                      "the data of at most " + std::to_string(limits::members_with_data)
+                        + " members changes at once");
+  std::map<user_id, record::member> changed;
+  for (auto given : body.members) {
+    auto user = user_of(*normalize_name(given));
+    auto member = room.members.current(user);
+    if (member == nullptr)
+      return log.refuse(x, ec::not_member, given);
+    auto data = wire::patch_data(member->data, body.data, limits::member_data_bytes);
+    if (!data)
+      return refuse_data(x, log, limits::member_data_bytes);
+    if (*data != member->data)
+      changed.emplace(user, *member).first->second.data = *std::move(data);
+  }
+  if (changed.empty())
+    return answer_unchanged(room, log, x);
+  wire::event what{wire::event_kind::data_changed, {}};
+  for (auto& [user, member] : changed) {
+    room.members.put(user, member, log.rows());
+    what.members.emplace_back(member.name);
+  }
+  change_conversation(room, log, x, std::move(what));
+}
+
+} // namespace parley::core

@@ -1,0 +1,25 @@
+#pragma once
+
+#include "actors/core/room/room_state.hpp"
+#include "actors/core/room/timeline/room_log.hpp"
+
+namespace parley::core {
+
+// What only backends write: the data of a room and of its memberships, its tags and its directory.
+// So clients can trust it, and it needs no moderation. The events have no contents.
+
+inline constexpr std::string_view only_backends_describe =
+  "only an API key with the scope 'rooms' gives data, tags, a directory or 'unless_blocked'";
+
+/// Refuses a request whose data would have more than `most` bytes.
+void refuse_data(const waiting_request& x, room_log& log, size_t most);
+
+/// Changes the data, the tags or the directory, and answers.
+void change_app_setting(room_state& room, room_log& log, const waiting_request& x,
+                        const wire::change_room& body);
+
+/// Changes the data of memberships, and answers.
+void change_member_data(room_state& room, room_log& log, const waiting_request& x,
+                        const wire::change_members& body);
+
+} // namespace parley::core

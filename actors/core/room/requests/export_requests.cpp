@@ -1,0 +1,64 @@
+#include "actors/core/room/requests/export_requests.hpp"
+
+#include "actors/core/timeline/shown_rows.hpp"
+#include "actors/core/timeline/visibility.hpp"
+#include "schema/limits.hpp"
+
+namespace parley::core {
+
+void export_requests::decide(const waiting_request& x, const wire::export_page& body) {
+  if (!room_.is_read_by(*x.from))
+    return log_.refuse(x, ec::forbidden, only_backends_read);
+  std::vector<user_id> users;
+  std::vector<query> hidden;
+  auto& all = room_.members.members();
+  for (auto at = all.upper_bound(body.after);
+       at != all.end() && users.size() < limits::exported_members; ++at) {
+    users.push_back(at->first);
+    hidden.push_back(
+      {keys::hidden(room_.id, at->first, room_.first(), room_.head), limits::hidden_per_member});
+  }
+  if (users.empty())
+    return show(x, {}, {});
+  reads_.load_for(x, std::move(hidden),
+                  [this, x, users](const rows& found) { show(x, users, found); });
+}
+
+void export_requests::show(const waiting_request& x, const std::vector<user_id>& users,
+                           const rows& hidden) {
+  auto& now = *room_.conversation;
+  wire::exported page{room_.id,
+                      now.key,
+                      room_.is_direct(),
+                      now.dissolved,
+                      {now.created, now.title, now.announcement, now.access, room_.is_live(),
+                       now.shared_from, now.keep, views_of(now.tags), now.data, now.directory}};
+  for (size_t i = 0, seqs = 0; i < users.size() && seqs < limits::hidden_per_member; ++i) {
+    page.next = users[i];
+    auto member = room_.members.find(users[i]);
+    if (member == nullptr)
+      continue;
+    auto& state = page.members.emplace_back(state_of(*member));
+    for (auto& row : hidden.results[i])
+      state.hidden.push_back(keys::seq_at_end(row.key.bytes()));
+    seqs += state.hidden.size();
+  }
+  if (auto& all = room_.members.members(); all.upper_bound(page.next) == all.end())
+    page.next = {};
+  log_.answer(x, std::move(page));
+}
+
+/// A member of a direct chat who has seen nothing gets a stay behind the head: none would mean all.
+wire::member_state export_requests::state_of(const record::member& x) const {
+  wire::member_state result{
+    .user = x.name, .role = x.role(), .muted_until = x.muted_until, .data = x.data};
+  for (auto& stay : x.earlier)
+    result.stays.push_back({stay.first, stay.last});
+  result.stays.push_back(has_stay(x) ? wire::stay{x.joined, x.left}
+                                     : wire::stay{room_.head + 1, 0});
+  if (x.truly.read < visible_end(x, room_.head))
+    result.unread_from = x.truly.read + 1;
+  return result;
+}
+
+} // namespace parley::core

@@ -1,0 +1,447 @@
+#include "actors/core/room/requests/import_requests.hpp"
+
+#include "actors/core/base/page.hpp"
+#include "actors/core/room/members/membership.hpp"
+#include "actors/core/room/timeline/file_names.hpp"
+#include "actors/core/room/timeline/forwards.hpp"
+#include "actors/core/room/timeline/search_index.hpp"
+#include "actors/core/timeline/visibility.hpp"
+#include "schema/codec.hpp"
+#include "schema/identity.hpp"
+#include "schema/json/app_data.hpp"
+#include "schema/limits.hpp"
+
+#include <algorithm>
+
+namespace parley::core {
+
+namespace {
+
+constexpr std::chrono::microseconds import_patience = limits::import_given_up_after;
+
+/// The session has checked the name.
+person person_of(std::string_view given) {
+  auto name = *normalize_name(given);
+  return {user_of(name), name};
+}
+
+origin author_of(const person& x, bool is_closed) {
+  return {.user = x.first, .name = is_closed ? std::string{deleted_name} : x.second};
+}
+
+seq_t first_of_last_stay(const wire::member_state& x) {
+  return x.stays.empty() ? 1 : x.stays.back().first;
+}
+
+/// Returns the seq up to which the member has read, if the conversation ends at `head`.
+seq_t read_by(const wire::member_state& x, seq_t head) {
+  auto read = x.unread_from == 0 ? head : std::min(x.unread_from - 1, head);
+  return std::max(read, first_of_last_stay(x) - 1);
+}
+
+std::string stored_data(std::string_view x) {
+  return wire::patch_data({}, x, SIZE_MAX).value_or("");
+}
+
+} // namespace
+
+import_requests::import_requests(room_state& room, room_log& log, lookups& reads,
+                                 inbox_checks& checks, retention_line& kept)
+    : room_(room), log_(log), reads_(reads), checks_(checks), kept_(kept) {
+  // nop
+}
+
+// -- what a batch needs ---------------------------------------------------------------------
+
+/// Returns the `start` that the next batch must have. A room begins with an event.
+seq_t import_requests::next_of(const wire::import_batch& body) const {
+  if (!room_.conversation)
+    return body.users.empty() ? 2 : 1;
+  return room_.conversation->imported != 0 ? room_.conversation->imported : room_.head + 1;
+}
+
+bool import_requests::goes_on(const origin& from, const wire::import_batch& body) const {
+  if (!from.is_service() || body.start != next_of(body))
+    return false;
+  if (!room_.conversation)
+    return body.head != nullptr;
+  return room_.is_importing() && room_.conversation->import_fingerprint == body.fingerprint;
+}
+
+/// Returns those whose inboxes have to be asked. The lists of members must have a place.
+people import_requests::named_in(const wire::import_batch& body) const {
+  std::set<std::string_view> others;
+  for (auto& message : body.messages) {
+    others.insert(message.sender);
+    for (auto& reaction : message.reactions)
+      others.insert(reaction.user);
+    if (auto& extra = message.content.extra)
+      others.insert(extra->mentions.begin(), extra->mentions.end());
+  }
+  for (auto& ban : body.bans)
+    others.insert(ban.user);
+  std::map<user_id, std::string> all;
+  for (auto name : others)
+    if (auto one = person_of(name); !noted_.contains(one.first))
+      all.insert(std::move(one));
+  for (auto& member : body.members)
+    all.insert(person_of(member.user));
+  if (!room_.conversation)
+    for (auto name : body.users)
+      all.insert(person_of(name));
+  return {all.begin(), all.end()};
+}
+
+bool import_requests::ready(const waiting_request& x, const wire::import_batch& body) {
+  if (!goes_on(*x.from, body))
+    return true;
+  auto known = know_ordinals(body.members);
+  for (auto& [user, name] : named_in(body))
+    known = checks_.know_user(user, user) && known;
+  for (auto& message : body.messages)
+    if (message.content.extra)
+      known = checks_.know_file(person_of(message.sender).first, message.content) && known;
+  return known;
+}
+
+/// Unread counts need the ordinals at which members began and stopped reading.
+bool import_requests::know_ordinals(const std::vector<wire::member_state>& members) {
+  if (ordinals_ || reads_.hold_up())
+    return !reads_.hold_up();
+  std::map<seq_t, ordinal_t> known{{0, 0}, {room_.head, room_.ordinal}};
+  std::vector<query> queries;
+  for (auto& member : members)
+    for (auto seq : {first_of_last_stay(member) - 1, read_by(member, room_.head)})
+      if (known.emplace(seq, 0).second && seq < room_.head)
+        queries.push_back({keys::messages(room_.id, seq, seq)});
+  if (queries.empty()) {
+    ordinals_ = std::move(known);
+    return true;
+  }
+  if (log_.is_settled())
+    reads_.load(std::move(queries), [this, known](const rows& found) mutable {
+      for (auto& one : found.results)
+        for (auto& row : one)
+          if (auto stored = wire::decode_server(row.value))
+            known[std::get<wire::message>(stored->body).seq] =
+              std::get<wire::message>(stored->body).ordinal;
+      ordinals_ = std::move(known);
+    });
+  return false;
+}
+
+bool import_requests::is_closed(user_id user) const {
+  return checks_.of(user).closed;
+}
+
+complaint import_requests::check(const wire::import_batch& body) const {
+  auto is_live = room_.conversation ? room_.is_live() : body.head->live;
+  if (!body.messages.empty()
+      && (is_live || (room_.conversation && room_.conversation->imported != 0)))
+    return {ec::conflict, "messages come before members, and a live room has none"};
+  auto before =
+    room_.conversation ? std::max(room_.last_time, room_.conversation->created) : body.head->time;
+  for (auto& message : body.messages)
+    if (message.time < std::exchange(before, message.time))
+      return {ec::malformed, "a message is older than the one before it, or than its conversation"};
+  if (before > room_.now.wall)
+    return {ec::malformed, "a time lies in the future"};
+  auto seq = body.start;
+  for (auto& message : body.messages) {
+    if (message.content.extra && message.content.extra->reply_to >= seq)
+      return {ec::unknown_message, "'reply_to' must be the seq of an earlier message"};
+    seq += 1 + message.reactions.size();
+  }
+  return check_users(body);
+}
+
+/// A mention may name anybody, as in a send.
+complaint import_requests::check_users(const wire::import_batch& body) const {
+  std::vector<std::string_view> names;
+  for (auto& message : body.messages) {
+    names.push_back(message.sender);
+    for (auto& reaction : message.reactions)
+      names.push_back(reaction.user);
+    auto sender = person_of(message.sender);
+    if (auto code = checks_.may_name(sender.first, message.content);
+        code != ec::none && !is_closed(sender.first))
+      return {code, sender.second + " has not uploaded the file of a message"};
+  }
+  for (auto& ban : body.bans)
+    names.push_back(ban.user);
+  for (auto& member : body.members) {
+    auto [user, name] = person_of(member.user);
+    auto is_party = [user = user](auto x) { return person_of(x).first == user; };
+    if (!body.users.empty() && std::ranges::none_of(body.users, is_party))
+      return {ec::not_member, name + " is not one of the two 'users'"};
+    if (body.users.empty() && checks_.of(user).full
+        && (member.stays.empty() || member.stays.back().last == 0))
+      return {ec::too_many_conversations, "the list of " + name + " is full"};
+    names.push_back(member.user);
+  }
+  for (auto name : room_.conversation ? std::vector<std::string_view>{} : body.users) {
+    if (checks_.of(person_of(name).first).chats_full)
+      return {ec::too_many_conversations, "the list of " + std::string{name} + " is full"};
+    names.push_back(name);
+  }
+  for (auto name : names)
+    if (auto user = person_of(name).first;
+        !noted_.contains(user) && !checks_.of(user).exists && !is_closed(user))
+      return {ec::unknown_user, "no account has the name " + std::string{name}};
+  if (room_.members.size() + body.members.size() > limits::members_per_room
+      || room_.members.outsiders().size() + body.bans.size() > limits::outsiders_per_room)
+    return ec::too_many_members;
+  return ec::none;
+}
+
+// -- decisions ------------------------------------------------------------------------------
+
+void import_requests::decide(const waiting_request& x, const wire::import_batch& body) {
+  complaint wrong{ec::none};
+  auto& known = room_.conversation;
+  if (!x.from->is_service())
+    wrong = ec::forbidden;
+  else if (goes_on(*x.from, body))
+    wrong = check(body);
+  else if (!known && body.start == next_of(body))
+    wrong = {ec::malformed, "the first batch needs a 'head'"};
+  else if (room_.is_importing() && known->import_fingerprint != body.fingerprint)
+    wrong = {ec::conflict, "an import of other lines into this conversation is under way"};
+  else if (known && !room_.is_importing() && known->imported == 0)
+    wrong = {ec::conflict, "the conversation is in use, and times never go back"};
+  if (wrong == ec::none && goes_on(*x.from, body))
+    take(*x.from, body);
+  ordinals_.reset();
+  if (wrong != ec::none) {
+    room_.out->count(wrong.code);
+    return log_.answer(x, wire::make_error(wrong.code, wrong.text));
+  }
+  log_.answer(x, wire::imported{room_.id, next_of(body), known && !room_.is_importing()});
+}
+
+/// Erasing must find the conversation before it has a word or the name of a user.
+void import_requests::take(const origin& from, const wire::import_batch& body) {
+  auto named = named_in(body);
+  if (!room_.conversation)
+    begin(from, body);
+  room_.conversation->import_until = room_.now.trusted() + import_patience.count();
+  log_.expect(room_.conversation->import_until);
+  log_.put_conversation();
+  std::erase_if(named, [this](auto& y) {
+    return !checks_.of(y.first).exists || !noted_.insert(y.first).second;
+  });
+  for (auto some : parts_of(named, limits::page_rows))
+    note_strangers(room_, log_, {some.begin(), some.end()});
+  for (auto& message : body.messages)
+    put_message(message);
+  if (body.last || !body.members.empty() || !body.bans.empty())
+    end_messages();
+  for (auto& member : body.members)
+    put_member(member);
+  for (auto& ban : body.bans)
+    if (auto [user, name] = person_of(ban.user); !is_closed(user) && !room_.members.current(user)) {
+      room_.members.put_outsider(
+        user, {name, true, room_.last_time, ban.until, std::string{ban.reason}}, log_.rows());
+      log_.expect(ban.until);
+      log_.flush_if_complete();
+    }
+  if (body.last)
+    end(body.dissolved);
+}
+
+void import_requests::begin(const origin& from, const wire::import_batch& body) {
+  auto& head = *body.head;
+  auto& made = room_.conversation.emplace();
+  made.created = room_.last_time = head.time;
+  made.import_fingerprint = body.fingerprint;
+  for (auto name : body.users) {
+    auto party = person_of(name);
+    room_.members.put(party.first, {author_of(party, is_closed(party.first)).name, false, 1},
+                      log_.rows());
+  }
+  if (!body.users.empty())
+    return;
+  made.kind = head.live ? wire::conversation_kind::live : wire::conversation_kind::room;
+  made.title = head.title;
+  made.announcement = head.announcement;
+  made.access = head.access;
+  made.open = head.access == wire::room_access::open;
+  made.shared_from = head.shared_from;
+  made.keep = head.keep;
+  made.tags.assign(head.tags.begin(), head.tags.end());
+  made.data = stored_data(head.data);
+  made.directory = head.directory;
+  made.key = body.key;
+  made.creator = from.name;
+  made.managed = made.noted = true;
+  if (!body.key.empty())
+    made.inviters = wire::room_role::owner;
+  give_title(made, from.user, head.time);
+  log_.store(from, 0, wire::event{wire::event_kind::created, {}}, head.time);
+}
+
+/// A message and its reactions are in one append, so the head never stands between them.
+void import_requests::put_message(const wire::imported_message& x) {
+  if (x.reactions.size() > limits::reactions_per_member)
+    log_.flush();
+  auto sender = person_of(x.sender);
+  auto from = author_of(sender, is_closed(sender.first));
+  auto seq = room_.head + 1;
+  if (is_closed(from.user)) {
+    ++room_.ordinal; // A tombstone counts as its message did.
+    log_.store(from, 0, wire::tombstone{}, x.time);
+  } else {
+    put_terms(room_, log_, seq, x.content);
+    put_naming(room_, log_, from.user, x.content);
+    log_.store(from, 0, put_mentions(from.user, with_checked_author(from, x.content)), x.time);
+  }
+  put_reactions(seq, x);
+  log_.flush_if_complete();
+}
+
+/// Returns the content without the names of closed accounts.
+wire::content import_requests::put_mentions(user_id sender, wire::content x) {
+  if (!x.extra || x.extra->mentions.empty())
+    return x;
+  auto extra = *x.extra;
+  for (auto& name : extra.mentions)
+    if (auto user = person_of(name).first; is_closed(user))
+      name = deleted_name;
+    else if (user != sender && noted_.contains(user))
+      log_.rows().put(keys::mention(room_.id, user, room_.head + 1),
+                      record::encode(record::mention{sender}));
+  x.extra = std::make_shared<const wire::content_extra>(std::move(extra));
+  return x;
+}
+
+/// Each reaction is a record, because erasing finds reactions only in the timeline.
+void import_requests::put_reactions(seq_t target, const wire::imported_message& x) {
+  record::revised now;
+  std::map<user_id, record::reacted> by_user;
+  for (auto& one : x.reactions) {
+    auto user = person_of(one.user);
+    auto from = author_of(user, is_closed(user.first));
+    if (is_closed(from.user) || is_closed(person_of(x.sender).first)) {
+      log_.store(from, 0, wire::tombstone{}, x.time);
+      continue;
+    }
+    auto counted = std::ranges::find(now.reactions, one.reaction, &record::revised::reaction::what);
+    if (counted == now.reactions.end())
+      counted = now.reactions.insert(counted, {std::string{one.reaction}});
+    wire::revision what{target, wire::revision_kind::react, {}, one.reaction, ++counted->count};
+    auto seq = log_.store(from, 0, std::move(what), x.time).seq;
+    counted->add_record(seq);
+    by_user[from.user].with.emplace_back(one.reaction);
+    by_user[from.user].records.push_back(seq);
+  }
+  if (!now.reactions.empty())
+    log_.rows().put(keys::revised(room_.id, target), record::encode(now));
+  for (auto& [user, reacted] : by_user)
+    log_.rows().put(keys::reacted(room_.id, target, user), record::encode(reacted));
+}
+
+/// The two of a direct chat have read everything, unless a batch says otherwise.
+void import_requests::end_messages() {
+  if (room_.conversation->imported != 0)
+    return;
+  room_.conversation->imported = room_.head + 1;
+  log_.put_conversation();
+  for (auto [user, member] : room_.members.members()) {
+    member.headstart = {room_.head, room_.head, room_.ordinal};
+    member.shown = member.truly = {room_.head, room_.head};
+    room_.members.put(user, member, log_.rows());
+  }
+}
+
+void import_requests::put_member(const wire::member_state& x) {
+  auto [user, name] = person_of(x.user);
+  if (is_closed(user))
+    return;
+  auto& conversation = *room_.conversation;
+  auto last = conversation.imported - 1;
+  auto read = read_by(x, last);
+  record::member member{name, false, 1};
+  member.since = room_.last_time;
+  member.before = (*ordinals_)[first_of_last_stay(x) - 1];
+  for (auto& stay : x.stays) {
+    if (&stay != &x.stays.front())
+      member.earlier.push_back({member.joined, member.left});
+    member.joined = stay.first;
+    member.left = stay.last;
+  }
+  member.headstart = {visible_end(member, last), read, (*ordinals_)[read]};
+  member.shown = member.truly = {visible_end(member, last), visible_end(member, read)};
+  if (room_.is_direct() && member.left != 0) { // Only a block would open it again.
+    begin_stay(member, last + 1);
+    member.before = room_.ordinal;
+  }
+  if (!room_.is_direct() && member.left == 0) {
+    auto known = room_.members.find(user);
+    auto may_own =
+      conversation.key.empty() && (conversation.managed || (known != nullptr && known->owner));
+    member.owner = x.role == wire::room_role::owner && may_own;
+    member.admin = x.role != wire::room_role::member && !member.owner;
+    member.vouched = true;
+    member.muted_until = x.muted_until;
+    member.data = stored_data(x.data);
+  }
+  if (member.owner && std::exchange(conversation.managed, false))
+    log_.put_conversation();
+  room_.members.put(user, member, log_.rows());
+  for (auto seq : x.hidden) {
+    log_.rows().put(keys::hidden(room_.id, user, seq), record::encode(record::counter{1}));
+    log_.flush_if_complete();
+  }
+  log_.flush_if_complete();
+}
+
+// -- the end --------------------------------------------------------------------------------
+
+void import_requests::end_if_given_up() {
+  if (!room_.is_importing() || room_.now.trusted() < room_.conversation->import_until)
+    return;
+  end_messages();
+  end(false);
+}
+
+/// The row that opens the conversation has an append without records, so webhooks get none.
+void import_requests::end(bool dissolves) {
+  auto& conversation = *room_.conversation;
+  tell_lists();
+  if (dissolves && !conversation.dissolved) {
+    mark_dissolved(room_, log_);
+    log_.put_conversation();
+    log_.store(on_behalf_of(conversation.creator), 0, wire::event{wire::event_kind::dissolved, {}},
+               room_.last_time);
+  }
+  log_.flush();
+  conversation.import_until = 0;
+  conversation.import_fingerprint = 0; // It is a hash of words that may be erased.
+  log_.put_conversation();
+  log_.flush();
+  noted_.clear();
+  kept_.look();
+}
+
+/// Each outbox row of a room needs a seq as its version, so all but the first get an event.
+void import_requests::tell_lists() {
+  std::vector<user_id> users;
+  for (auto& [user, member] : room_.members.members())
+    if (!room_.is_forgotten(user))
+      users.push_back(user);
+  auto& conversation = *room_.conversation;
+  for (auto some : parts_of(users, limits::page_rows)) {
+    if (some.data() != users.data())
+      log_.store(on_behalf_of(conversation.creator), 0, wire::event{wire::event_kind::added, {}},
+                 room_.last_time);
+    record::outbox row{room_.id, room_.is_direct() ? 1 : room_.head, conversation.kind, {}};
+    for (auto user : some)
+      row.members.push_back(listed_as(
+        room_, user,
+        room_.is_direct() ? room_.members.find(room_.other_than(user))->name : conversation.title));
+    log_.put_outbox({std::move(row), {}, 0});
+    log_.flush();
+  }
+}
+
+} // namespace parley::core

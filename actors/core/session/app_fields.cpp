@@ -1,0 +1,122 @@
+#include "actors/core/session/app_fields.hpp"
+
+#include "actors/core/session/requests.hpp"
+#include "schema/identity.hpp"
+#include "schema/json/app_data.hpp"
+#include "schema/limits.hpp"
+
+namespace parley::core {
+
+namespace {
+
+struct has_app_field {
+  bool operator()(const wire::create_room& x) const {
+    return x.managed || !x.key.empty() || x.history != wire::history_access::joined
+           || x.has_app_fields();
+  }
+
+  bool operator()(const wire::change_room& x) const {
+    return x.what >= wire::room_change::history;
+  }
+
+  bool operator()(const wire::change_members& x) const {
+    return x.what == wire::member_change::data;
+  }
+
+  bool operator()(const wire::import_account& x) const {
+    return x.temporary || !x.id.empty();
+  }
+
+  bool operator()(const wire::revise& x) const {
+    return x.what.content.has_data();
+  }
+
+  bool operator()(const wire::grow& x) const {
+    return x.stoppable || x.content.has_data();
+  }
+
+  bool operator()(const wire::list_conversations& x) const {
+    return !x.tag.empty() || x.unread;
+  }
+
+  bool operator()(const wire::search& x) const {
+    return x.prefix;
+  }
+
+  bool operator()(const wire::set_privacy& x) const {
+    return x.what == wire::privacy_change::listed;
+  }
+
+  template <class T>
+  bool operator()(const T& x) const {
+    if constexpr (requires { x.content; })
+      return x.content.has_data();
+    return false;
+  }
+};
+
+} // namespace
+
+uint16_t format_of(const wire::client_body& x) {
+  auto extras = extras_of(x);
+  auto is_new = (extras != nullptr && !extras->empty()) || std::visit(has_app_field{}, x);
+  return is_new ? record::format_with_apps : row_of(x).format;
+}
+
+const wire::extras* extras_of(const wire::client_body& x) {
+  return std::visit(
+    [](const auto& y) -> const wire::extras* {
+      if constexpr (requires { y.with; })
+        return &y.with;
+      return nullptr;
+    },
+    x);
+}
+
+complaint check_data(std::string_view x, size_t most) {
+  if (x.size() > most)
+    return over(most, "bytes in 'data'");
+  if (x.empty() || wire::is_app_data(x))
+    return ec::none;
+  return {ec::malformed, "'data' must be a JSON object of at most "
+                           + std::to_string(limits::data_nesting) + " levels"};
+}
+
+complaint check_patch(std::string_view x, size_t most) {
+  return x.size() > 2 * most ? over(most, "bytes in 'data'") : check_data(x, 2 * most);
+}
+
+complaint check_directory(std::string_view x) {
+  if (x.size() > limits::directory_bytes)
+    return over(limits::directory_bytes, "bytes in the name of a directory");
+  return is_utf8(x) ? ec::none : ec::bad_text;
+}
+
+complaint check_tags(const std::vector<std::string_view>& xs) {
+  if (xs.size() > limits::tags_per_room)
+    return over(limits::tags_per_room, "tags");
+  for (auto x : xs) {
+    if (x.size() > limits::tag_bytes)
+      return over(limits::tag_bytes, "bytes in a tag");
+    if (x.empty() || x.starts_with('@') || !is_utf8(x))
+      return {ec::bad_text, "a tag is UTF-8, is not empty, and does not begin with @"};
+  }
+  return ec::none;
+}
+
+complaint check_extras(const wire::extras& xs) {
+  for (auto x : xs)
+    if (x != wire::with_people && x != wire::with_data)
+      return {ec::malformed, "'with' may have people and data"};
+  return ec::none;
+}
+
+complaint check_lease(uint32_t seconds) {
+  if (std::chrono::seconds lease{seconds};
+      seconds == 0 || (lease >= limits::feed_lease_min && lease <= limits::feed_lease_max))
+    return ec::none;
+  return {ec::malformed, "a lease has " + std::to_string(limits::feed_lease_min.count()) + " to "
+                           + std::to_string(limits::feed_lease_max.count()) + " seconds"};
+}
+
+} // namespace parley::core

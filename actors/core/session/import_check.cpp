@@ -1,0 +1,117 @@
+#include "actors/core/session/import_check.hpp"
+
+#include "actors/core/session/app_fields.hpp"
+#include "actors/core/session/request_check.hpp"
+#include "schema/app_ids.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits.hpp"
+
+#include <map>
+#include <set>
+
+namespace parley::core {
+
+namespace {
+
+complaint check_head(const wire::conversation_head& x, bool is_direct) {
+  if (x.time <= 0)
+    return {ec::malformed, "the 'time' of a conversation must be after 1970"};
+  if (is_direct)
+    return ec::none;
+  wire::create_room room{.title = x.title,
+                         .members{},
+                         .access = x.access,
+                         .data = x.data,
+                         .tags = x.tags,
+                         .directory = x.directory};
+  if (auto wrong = check_request(room); wrong != ec::none)
+    return wrong;
+  return check_request(wire::change_room{
+    .room{}, .what = wire::room_change::announcement, .text = x.announcement, .keep = x.keep});
+}
+
+complaint check_reactions(const std::vector<wire::imported_reaction>& xs) {
+  std::map<std::string, std::set<std::string_view>> by_user;
+  std::set<std::string_view> kinds;
+  for (auto& x : xs) {
+    auto name = normalize_name(x.user);
+    if (!name)
+      return ec::bad_name;
+    wire::revise one{{}, 1, 0, {1, wire::revision_kind::react, {}, x.reaction}};
+    if (auto wrong = check_request(one); wrong != ec::none)
+      return wrong;
+    if (!by_user[*name].insert(x.reaction).second)
+      return {ec::malformed, "a user has the same reaction twice on one message"};
+    if (by_user[*name].size() > limits::reactions_per_member)
+      return over(limits::reactions_per_member, "reactions of a user on one message");
+    kinds.insert(x.reaction);
+  }
+  if (kinds.size() > limits::reactions_per_message)
+    return over(limits::reactions_per_message, "different reactions on one message");
+  return ec::none;
+}
+
+complaint check_message(const wire::imported_message& x) {
+  if (!normalize_name(x.sender))
+    return ec::bad_name;
+  auto wrong = check_request(wire::send{{}, {}, 1, 0, x.content});
+  return wrong != ec::none ? wrong : check_reactions(x.reactions);
+}
+
+/// `end` is the seq behind all messages.
+complaint check_member(const wire::member_state& x, seq_t end) {
+  if (!normalize_name(x.user))
+    return ec::bad_name;
+  if (x.role > wire::room_role::owner || x.muted_until < 0)
+    return ec::malformed;
+  if (x.stays.size() > limits::stays_per_member + 1)
+    return over(limits::stays_per_member + 1, "stays of a member");
+  if (x.hidden.size() > limits::hidden_per_member)
+    return over(limits::hidden_per_member, "hidden messages of a member");
+  for (seq_t before = 0; auto& stay : x.stays) {
+    auto fits = stay.last == 0 ? &stay == &x.stays.back() && stay.first <= end
+                               : stay.first <= stay.last && stay.last < end;
+    if (!fits || stay.first <= std::exchange(before, stay.last))
+      return {ec::malformed, "'stays' are ranges of imported seqs, in order and apart"};
+  }
+  if (std::ranges::any_of(x.hidden, [end](seq_t seq) { return seq == 0 || seq >= end; }))
+    return {ec::malformed, "'hidden' has the seqs of imported messages"};
+  return check_data(x.data, limits::member_data_bytes);
+}
+
+complaint check_outline(const wire::import_batch& x) {
+  if (int{bool{x.room}} + int{!x.key.empty()} + int{!x.users.empty()} != 1)
+    return {ec::malformed, "exactly one of 'room', 'key' and 'users' names the conversation"};
+  if (!x.key.empty() && !is_app_id(x.key))
+    return over(limits::app_id_bytes, "bytes of UTF-8 in a key");
+  if (!x.users.empty() && (x.users.size() != 2 || !x.bans.empty() || x.dissolved))
+    return {ec::malformed, "a direct chat has two 'users', no bans, and is not dissolved"};
+  if (!x.messages.empty() && (!x.members.empty() || !x.bans.empty()))
+    return {ec::malformed, "members and bans come in batches behind those of the messages"};
+  auto records = x.messages.size() + x.members.size() + x.bans.size();
+  for (auto& message : x.messages)
+    records += message.reactions.size();
+  if (records > limits::import_records)
+    return over(limits::import_records, "messages, reactions, members and bans in a batch");
+  return check_request(wire::invite{{}, x.users});
+}
+
+} // namespace
+
+complaint check_import(const wire::import_batch& x) {
+  auto result = check_outline(x);
+  auto check_each = [&result](auto& records, auto check) {
+    for (auto at = records.begin(); at != records.end() && result == ec::none; ++at)
+      result = check(*at);
+  };
+  if (x.head && result == ec::none)
+    result = check_head(*x.head, !x.users.empty());
+  check_each(x.messages, check_message);
+  check_each(x.members, [&x](auto& member) { return check_member(member, x.start); });
+  check_each(x.bans, [](auto& ban) {
+    return check_request(wire::expel{{}, {ban.user}, ban.until, ban.reason});
+  });
+  return result;
+}
+
+} // namespace parley::core
