@@ -39,6 +39,14 @@ struct both_sides {
 
 } // namespace
 
+BOOST_FIXTURE_TEST_CASE(writer_and_reader_pass_on_that_a_message_may_be_stopped, both_sides) {
+  writer.allow_stop();
+  BOOST_TEST((writer.append("a") == ec::none));
+  BOOST_TEST(writer.take(now)->stoppable);
+  wire::piece first{.conversation{}, .sender{}, .sender_name{}, .text = "a", .stoppable = true};
+  BOOST_TEST(reader.take(first, now).grown->stoppable);
+}
+
 BOOST_FIXTURE_TEST_CASE(a_character_waits_until_it_is_whole, both_sides) {
   BOOST_TEST((writer.append("a\xf0\x9f") == ec::none));
   BOOST_TEST(sends() == "0:a");

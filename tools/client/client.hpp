@@ -170,6 +170,12 @@ public:
     });
   }
 
+  /// Stops a message that is `stoppable`. After `unknown_message`, ask again if it still grows: its
+  /// room may have had a new leader.
+  void stop_growing(const growing_text& x, handler<wire::done> done) {
+    request<wire::done>(wire::stop_growing{{x.conversation, x.sender, x.counter}}, std::move(done));
+  }
+
   /// Puts a file, so that messages can name it (wire::file). Goes on after whatever
   /// breaks, also one that an earlier program began. `unsupported`: the node does not
   /// name wire::feature_files.

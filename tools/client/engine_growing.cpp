@@ -28,6 +28,11 @@ growing_message::~growing_message() {
   interrupt();
 }
 
+void growing_message::allow_stop() {
+  if (auto of = engine_.lock())
+    of->change_growing(counter_, [](growing_writer& x) { x.allow_stop(); });
+}
+
 ec growing_message::append(std::string_view bytes) {
   auto result = ec::too_late;
   if (auto of = engine_.lock())

@@ -24,6 +24,7 @@ struct growing_text {
   uint64_t counter = 0;
   seq_t reply_to = 0;
   std::string text{}; ///< All of it so far.
+  bool stoppable = false;
 };
 
 /// The longest pause that the client waits out when the node says `too_fast`.

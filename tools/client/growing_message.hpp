@@ -32,6 +32,10 @@ public:
   growing_message(const growing_message&) = delete;
   growing_message& operator=(const growing_message&) = delete;
 
+  /// Call it before the first `append`. If a reader stops the message, `on_send_refused` gets
+  /// `conflict` with `stopped`. Needs a node that names wire::feature_apps.
+  void allow_stop();
+
   /// `bytes` may end within a character. Nothing is appended if they are `too_large` for the
   /// message or `bad_text`, or if it is `too_late`: the message has ended, or was refused.
   ec append(std::string_view bytes);

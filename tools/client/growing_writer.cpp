@@ -77,6 +77,7 @@ std::optional<wire::grow> growing_writer::take(steady_time now) {
     result.content = content_of(text_, true);
   } else if (result.step == wire::grow_step::piece) {
     result.offset = static_cast<uint32_t>(held_);
+    result.stoppable = stoppable_;
     result.content = content_of(std::string_view{text_}.substr(held_), false);
   }
   return result;

@@ -17,6 +17,10 @@ public:
   /// To the user `peer` if there is one. `counter` is a random number other than 0.
   growing_writer(conversation_id to, std::string peer, uint64_t counter, seq_t reply_to = 0);
 
+  void allow_stop() noexcept {
+    stoppable_ = true;
+  }
+
   /// `bytes` may end within a character. Nothing is appended if the code is not `none`.
   ec append(std::string_view bytes);
 
@@ -62,6 +66,7 @@ private:
   std::string peer_;
   uint64_t counter_;
   seq_t reply_to_;
+  bool stoppable_ = false;
   std::vector<std::string> mentions_;
   std::string text_;                              ///< Whole characters ...
   std::string rest_;                              ///< ... and the beginning of the next one.
