@@ -15,8 +15,9 @@ parley_test(NAME room_test
           core/room/room_retention_test.cpp core/room/room_revisions_test.cpp
           core/room/room_growing_test.cpp core/room/room_safety_test.cpp
           core/room/room_search_test.cpp core/room/room_service_test.cpp core/room/room_test.cpp
-          core/room/members/roster_test.cpp core/room/timeline/search_terms_test.cpp
+          core/room/members/roster_test.cpp core/timeline/search_terms_test.cpp
           core/room/room_backend_test.cpp core/room/room_shared_history_test.cpp
+          core/room/room_app_settings_test.cpp core/room/room_import_test.cpp
   LIBS parley_core parley_persistence)
 target_compile_definitions(room_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 
@@ -87,6 +88,7 @@ parley_test(NAME webhook_actors_test SOURCES webhook_actors_test.cpp LIBS parley
 
 parley_test(NAME who_learns_test
   SOURCES who_learns_test.cpp closed_account_test.cpp erasing_format_9_test.cpp privacy_test.cpp
+          app_test.cpp
   LIBS parley_actors parley_json LABELS actors)
 target_compile_definitions(who_learns_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 

@@ -122,6 +122,27 @@ struct babbler : client_fixture {
     return static_cast<Enum>(below(static_cast<uint64_t>(last) + (chance(95) ? 1 : 3)));
   }
 
+  std::string_view data() {
+    return chance(80) ? R"({"a": {"b": null}})" : one_of(texts);
+  }
+
+  /// Few of them fit to the one before.
+  wire::import_batch batch() {
+    wire::import_batch result{.fingerprint = below(2), .start = 1 + below(4), .last = chance(50)};
+    if (chance(50))
+      result.users = {name(), name()};
+    else
+      result.key = name();
+    result.head =
+      std::make_shared<const wire::conversation_head>(wire::conversation_head{1, "title"});
+    if (chance(50))
+      result.messages = {{name(), 1 + static_cast<time_us>(below(2)), content(), {{name(), "+1"}}}};
+    else
+      result.members = {
+        {name(), any(wire::room_role::owner), {{1 + below(2), below(3)}}, number()}};
+    return result;
+  }
+
   wire::content content() {
     wire::content result{chance(90) ? "" : "kind", one_of(texts)};
     if (chance(80))
@@ -167,7 +188,7 @@ struct babbler : client_fixture {
   }
 
   wire::client_body body() {
-    switch (below(56)) {
+    switch (below(62)) {
       case 0:
         return wire::hello{chance(95) ? wire::protocol_version : 7, "babbler", name()};
       case 1:
@@ -330,7 +351,29 @@ struct babbler : client_fixture {
                               chance(50) ? "" : one_of(texts),
                               {one_of(texts)},
                               false,
-                              {chance(50), chance(50), chance(50)}};
+                              {chance(50), chance(50), chance(50), chance(5), chance(50)},
+                              chance(50),
+                              chance(80) ? "acme" : one_of(texts),
+                              data()};
+      case 55:
+        return wire::issue_token{name(), {}, static_cast<uint32_t>(number()), one_of(texts)};
+      case 56:
+        if (chance(50))
+          return wire::ask_people{some_names()};
+        return chance(50) ? wire::client_body{wire::find_people{{one_of(texts), "acme"}}}
+                          : wire::find_rooms{{one_of(texts), "acme"}};
+      case 57:
+        return wire::stop_growing{{conversation(), user_of(names[below(users)]), 1 + below(3)}};
+      case 58:
+        return batch();
+      case 59:
+        return chance(50) ? wire::client_body{wire::export_page{conversation()}}
+                          : wire::list_blocks{name()};
+      case 60:
+        return wire::change_room{.room = conversation(),
+                                 .what = any(wire::room_change::directory),
+                                 .text = data(),
+                                 .tags = some_names()};
       default:
         return wire::broadcast{number(), number(), content()};
     }

@@ -37,7 +37,7 @@ struct node_with_room : client_fixture {
 
   node_with_room() {
     dir->agreed_format = record::format_version;
-    dir->search = dir->notices = true;
+    dir->search = dir->notices = dir->strangers.directory = true;
     for (auto name : {"eve", "mia", "ada", "olga", "kit"})
       tokens[name] = import(name);
     tokens["service"] = import_service();
@@ -54,7 +54,7 @@ struct node_with_room : client_fixture {
     auto kit = log_in("kit", tokens["kit"]);
     at.message =
       std::get<wire::sent>(answer(kit, wire::send{at.room, {}, 1, 0, {{}, "words"}})).seq;
-    answer(kit, wire::grow{at.room, {}, 7, wire::grow_step::piece, 0, {{}, "half"}});
+    answer(kit, wire::grow{at.room, {}, 7, wire::grow_step::piece, 0, {{}, "half"}, true});
   }
 
   /// Logs in with an API key of the service that has only this scope.
@@ -116,6 +116,7 @@ using wire::member_change;
 using wire::room_change;
 
 const std::string hash(limits::file_hash_bytes, 'h');
+const std::string cursor = feed_cursor{{1, 2}, 3}.bytes();
 
 probe with_room(room_change x, permission what) {
   return {[x, what](const place& at) {
@@ -244,6 +245,17 @@ const std::vector<probe> probes{
   plain(wire::resolve{"id:7"}),
   {[](auto at) { return wire::get_room{at.room}; }},
   plain(wire::put_user{"new"}),
+  plain(wire::issue_token{"mia"}),
+  plain(wire::ask_people{{"kit"}}),
+  plain(wire::find_people{{"ki", "public"}}),
+  plain(wire::find_rooms{{"ro", "public"}}),
+  plain(wire::list_blocks{"kit"}),
+  {[](auto at) { return wire::stop_growing{{at.room, user_of("kit"), 7}}; }},
+  plain(wire::import_batch{.key = "order-1", .start = 2}),
+  {[](auto at) { return wire::export_page{at.room}; }},
+  plain(wire::list_chats{}),
+  plain(wire::pull{1}),
+  plain(wire::settle{1, cursor}),
 };
 
 bool may(standing who, const wire::client_body& what, const std::optional<permission>& in_room) {
@@ -261,8 +273,9 @@ bool may(standing who, const wire::client_body& what, const std::optional<permis
       if (who == standing::service)
         return in_room == permission::write;
       return who >= standing::member && (!in_room || core::may(role, *in_room));
-    case right::service: // These have logged in for pushes, too.
-      return who == standing::service && !std::holds_alternative<wire::act_for>(what);
+    case right::service: // These have logged in for pushes, too. Only API keys read.
+      return who == standing::service && !std::holds_alternative<wire::act_for>(what)
+             && row_of(what).scopes != scope::read;
   }
   return false;
 }
@@ -301,6 +314,8 @@ BOOST_AUTO_TEST_CASE(an_api_key_may_do_what_its_one_scope_names_in_a_room_that_i
       auto& row = row_of(what);
       if (row.whose <= right::stranger || wire::is_any<wire::act_for, wire::close_account>(what))
         continue;
+      if (row.scopes == 1 << bit && wire::is_any<wire::pull, wire::settle>(what))
+        continue; // This node has no dispatcher to answer.
       auto allowed = wire::is_any<wire::resolve>(what)
                      || (row.scopes == 1 << bit && x.what != permission::recall_others);
       auto body = node->answer(line, what);

@@ -54,6 +54,29 @@ wire::message sample_message() {
           wire::content{{}, "hello, world"}};
 }
 
+namespace {
+
+constexpr time_us then = 1'709'283'600'000'000;
+
+const auto head =
+  std::make_shared<const wire::conversation_head>(wire::conversation_head{then,
+                                                                          "the title",
+                                                                          "news",
+                                                                          wire::room_access::open,
+                                                                          false,
+                                                                          1,
+                                                                          {60, 5},
+                                                                          {"sale"},
+                                                                          R"({"a":1})",
+                                                                          "acme"});
+
+const wire::imported_message imported{"alice", then, {{}, "Sold?"}, {{"bob", "+1"}}};
+
+const wire::member_state member{"bob",       wire::room_role::admin, {{1, 3}, {5, 0}}, 6, {2}, then,
+                                R"({"a":1})"};
+
+} // namespace
+
 std::vector<wire::client_frame> client_samples() {
   std::vector<wire::client_body> bodies{
     wire::hello{1, "a test", "alice"},
@@ -169,6 +192,21 @@ std::vector<wire::client_frame> client_samples() {
     wire::resolve{"id:auth0|64f1"},
     wire::get_room{room},
     wire::put_user{{}, "auth0|64f1", {"Alice L.", "a picture"}, true, {true, true, true}},
+    wire::issue_token{{}, "auth0|64f1", 600, "phone"},
+    wire::ask_people{{"alice", "bob"}, {"data"}},
+    wire::find_people{{"lov", "acme"}},
+    wire::find_rooms{{"bik", "acme"}},
+    wire::list_blocks{"alice", alice, 10},
+    wire::stop_growing{{room, alice, 77}},
+    wire::import_batch{{}, "order-17", {}, 99, head, 2, {imported}, {}, {}, false, false},
+    wire::import_batch{room, {}, {}, 99, {}, 9, {}, {member}, {{"eve", then, "spam"}}, true, true},
+    wire::export_page{room, alice},
+    wire::list_chats{{room, 10}},
+    wire::pull{3, 5, 1000, 60, 4},
+    wire::settle{3, "a cursor", 60},
+    wire::change_room{.room = room, .what = wire::room_change::data, .text = R"({"price":80})"},
+    wire::change_room{.room = room, .what = wire::room_change::tags, .tags = {"sale", "bike"}},
+    wire::send{room, {}, 7, 0, with({{}, "priced"}, {.data = R"({"price":80})"})},
   };
   std::vector<wire::client_frame> result;
   result.reserve(bodies.size());
@@ -295,6 +333,12 @@ std::vector<wire::server_frame> server_samples() {
     wire::room{room, "the title", 1, wire::room_access::open, true, true, true,
                wire::history_access::shared, "order-17"},
     wire::app_user{"alice", "auth0|64f1", {"Alice L.", "a picture"}, true, true},
+    wire::short_token{"alice", "a token", then},
+    wire::profiles{
+      {{alice, "alice", {"Alice L.", "a picture"}, false, "7", R"({"verified":true})"}}},
+    wire::imported{room, 9, true},
+    wire::exported{room, "order-17", false, true, *head, {member}, alice},
+    wire::feed_batches{{{"a cursor", R"([{"id":"1"}])"}}, UINT64_MAX, 40},
   };
   std::vector<wire::server_frame> result;
   result.reserve(bodies.size());

@@ -150,8 +150,7 @@ void session::take(request&& x) {
   if (node_.agreed_format < record::format_version)
     if (auto code = node_.refusal_for(format_of(x.body)); code != ec::none)
       return refuse(x.number, code);
-  if (!std::holds_alternative<wire::send>(x.body) && !std::holds_alternative<wire::ack>(x.body)
-      && (enter_again(x) || (uses_app_ids(x.body) && !take_app_ids(x))))
+  if (enter_again(x) || (uses_app_ids(x.body) && !take_app_ids(x)))
     return;
   attempts_.watch(*who_, x);
   if (auto code = attempts_.admit(*who_, x.body, heard_at_); code != ec::none)

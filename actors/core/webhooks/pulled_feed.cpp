@@ -29,6 +29,7 @@ void pulled_feed::add(events_wait x) {
   if (is_stale || count_of(x) == 0)
     return;
   if (auto held = leases_.find(x.source); held != leases_.end()) {
+    held->second.again = !x.in;
     if (!x.in || !held->second.is_granted)
       return;
     leases_.erase(held);
@@ -149,7 +150,8 @@ void pulled_feed::offer(const serving_ptr& x, const std::vector<events_wait>& wa
 void pulled_feed::pass_over(const events_wait& x, const events_taken& taken) {
   if (!x.in && !taken.rows.empty())
     return erase_rows(x.source, [](bool) {});
-  leases_.erase(x.source);
+  if (leases_.extract(x.source).mapped().again)
+    add({.source = x.source, .place = {hook_.id}});
   if (x.in) {
     io_.order(x.source, {place_order::verb::told, taken.place});
     backlog_.settle(x.source); // An answer that is on its way would name what was just told.

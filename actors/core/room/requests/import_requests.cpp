@@ -95,7 +95,7 @@ people import_requests::named_in(const wire::import_batch& body) const {
 bool import_requests::ready(const waiting_request& x, const wire::import_batch& body) {
   if (!goes_on(*x.from, body))
     return true;
-  auto known = know_ordinals(body.members);
+  auto known = know_ordinals(body.members, body.start - 1);
   for (auto& [user, name] : named_in(body))
     known = checks_.know_user(user, user) && known;
   for (auto& message : body.messages)
@@ -105,14 +105,14 @@ bool import_requests::ready(const waiting_request& x, const wire::import_batch& 
 }
 
 /// Unread counts need the ordinals at which members began and stopped reading.
-bool import_requests::know_ordinals(const std::vector<wire::member_state>& members) {
+bool import_requests::know_ordinals(const std::vector<wire::member_state>& members, seq_t last) {
   if (ordinals_ || reads_.hold_up())
     return !reads_.hold_up();
-  std::map<seq_t, ordinal_t> known{{0, 0}, {room_.head, room_.ordinal}};
+  std::map<seq_t, ordinal_t> known{{0, 0}, {last, room_.ordinal}};
   std::vector<query> queries;
   for (auto& member : members)
-    for (auto seq : {first_of_last_stay(member) - 1, read_by(member, room_.head)})
-      if (known.emplace(seq, 0).second && seq < room_.head)
+    for (auto seq : {first_of_last_stay(member) - 1, read_by(member, last)})
+      if (known.emplace(seq, 0).second)
         queries.push_back({keys::messages(room_.id, seq, seq)});
   if (queries.empty()) {
     ordinals_ = std::move(known);
