@@ -97,10 +97,17 @@ private:
          i.increment(error)) {
       auto number = number_of_file(i->path());
       auto is_log = i->path().filename().string().find(".log") != std::string::npos;
-      if (number != 0 && (!is_log || number < logs_before_))
+      if (number != 0 && (!is_log || (number < logs_before_ && !is_empty(i->path()))))
         out.insert(number);
     }
     return error ? rocksdb::Status::IOError(error.message()) : rocksdb::Status{};
+  }
+
+  /// A log from before a start stays until the next flush with rows, also if it has none itself.
+  /// The size is that without the head of an encrypted file.
+  bool is_empty(const std::filesystem::path& log) const {
+    uint64_t bytes = 0;
+    return db_.GetEnv()->GetFileSize(log.string(), &bytes).ok() && bytes == 0;
   }
 
   rocksdb::Status list_live(file_numbers& out) const {
