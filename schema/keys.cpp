@@ -3,6 +3,7 @@
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 
+#include <algorithm>
 #include <string>
 
 namespace parley {
@@ -55,12 +56,14 @@ key_range behind(const key& prefix, wide_id<Tag> after) {
 
 constexpr size_t directory_word_bytes = 12;
 
+/// The store keeps the first and last keys of its files in a manifest that no purge rewrites. So a
+/// key has no letters, but a hash of each beginning of the word, which keeps prefixes together.
 template <class Id>
 key directory_start(shard_id shard, std::string_view directory, std::string_view word) {
   auto lists = std::is_same_v<Id, user_id> ? "people/" : "rooms/";
   auto result = shard_key(shard, 'D').id(user_of(lists + std::string{directory}));
-  for (auto letter : word.substr(0, directory_word_bytes))
-    result.byte(static_cast<uint8_t>(letter));
+  for (size_t size = 1; size <= std::min(word.size(), directory_word_bytes); ++size)
+    result.byte(static_cast<uint8_t>(1 + digest_of(directory, word.substr(0, size)) % UINT8_MAX));
   return result;
 }
 

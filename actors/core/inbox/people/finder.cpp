@@ -37,8 +37,8 @@ query row_of_entry(conversation_id x) {
   return query::of_row(keys::conversation(x));
 }
 
-/// Returns the queries for the first users or rooms among the entries of all shards, by their
-/// words.
+/// Returns the queries for the first users or rooms among the entries of all shards. Those
+/// with the whole word come first.
 template <class Id>
 std::vector<query> rows_of_entries(const rows& entries) {
   std::set<std::string_view> ends;
@@ -178,6 +178,7 @@ void finder::search(const waiting_request& x, const wire::directory_search& body
       return y.second.directory != directory || !has_beginnings(listed_text(y.second), words);
     });
     hits.resize(std::min(hits.size(), limits::directory_found));
+    std::ranges::sort(hits, {}, [](const auto& y) { return plain_words(listed_text(y.second)); });
     io_.answer(x, page_of(hits, *x.from));
   };
   read(x, std::move(shards),
