@@ -287,7 +287,7 @@ void fields::read(std::string_view name, const nlohmann::json& x,
   else
     refuse_value(name, "a list", x);
   for (auto& item : out)
-    if (item.starts_with('@'))
+    if (item.starts_with('@') && name != "tags") // Other lists are of names.
       item.remove_prefix(1);
 }
 

@@ -55,8 +55,6 @@ void listing::decide(const waiting_request& x, const wire::list_rooms& body) {
 }
 
 void listing::decide(const waiting_request& x, const wire::list_chats& body) {
-  if (!x.from->is_backend_with(scope::read))
-    return io_.refuse(x, {ec::forbidden, std::string{only_backends_read}});
   list_conversations(x, body, true);
 }
 

@@ -117,8 +117,6 @@ void webhook_book::decide(const waiting_request& x, const wire::settle& body) {
 
 void webhook_book::pass_on(const waiting_request& x, uint64_t feed,
                            decltype(worker_request::what) what) {
-  if (!x.from->is_backend_with(scope::read))
-    return io_.refuse(x, {ec::forbidden, std::string{only_backends_read}});
   state_.out->webhooks.emplace_back(worker_request{x.from, x.what.number, {feed}, what});
 }
 

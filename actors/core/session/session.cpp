@@ -202,6 +202,9 @@ complaint session::check(const request& x) const {
     return ec::forbidden;
   if (whose > right::stranger && !allows(x))
     return {ec::forbidden, missing_scope(*who_, x.body)};
+  if (whose == right::service && row_of(x.body).scopes == scope::read
+      && !who_->is_backend_with(scope::read))
+    return {ec::forbidden, std::string{only_backends_read}};
   if (std::holds_alternative<wire::register_account>(x.body) && !node_.registrations)
     return ec::forbidden;
   if (x.number == 0 && !std::holds_alternative<wire::ack>(x.body))

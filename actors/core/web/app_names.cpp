@@ -14,9 +14,10 @@ struct naming_field {
   std::string_view user_mark; ///< Stands before the name of a user.
 };
 
-constexpr naming_field naming_fields[]{
-  {"name", "@"},    {"conversation", "@"}, {"to", "@"},  {"room", ""},  {"members", ""},
-  {"mentions", ""}, {"owner", ""},         {"user", ""}, {"users", ""}, {"sender", ""}};
+constexpr naming_field naming_fields[]{{"name", "@"}, {"conversation", "@"}, {"to", "@"},
+                                       {"room", ""},  {"members", ""},       {"mentions", ""},
+                                       {"owner", ""}, {"user", ""},          {"users", ""},
+                                       {"names", ""}, {"sender", ""}};
 
 /// The lists of an import, whose objects have such fields too.
 constexpr const char* nesting_fields[]{"messages", "reactions", "members", "bans"};

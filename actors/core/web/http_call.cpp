@@ -72,6 +72,11 @@ void http_call::read_arguments() {
   std::string_view target = asked_.target;
   if (auto mark = target.find('?'); mark != std::string_view::npos)
     arguments_ = read_query(target.substr(mark + 1));
+  if (arguments_.contains("names")) { // Each of them may be an app's id.
+    wire::json_context context{by_};
+    arguments_["names"] =
+      wire::fields{arguments_, context}.get<std::vector<std::string_view>>("names");
+  }
   auto body = asked_.body.empty() ? nlohmann::json::object() : wire::parse_json(asked_.body);
   if (!body.is_object())
     wire::refuse_value("body", "an object in JSON", body);

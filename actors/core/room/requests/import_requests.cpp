@@ -84,6 +84,9 @@ people import_requests::named_in(const wire::import_batch& body) const {
   for (auto name : others)
     if (auto one = person_of(name); !noted_.contains(one.first))
       all.insert(std::move(one));
+  for (auto& message : body.messages)
+    if (file_in(message.content)) // An account that was closed meanwhile uploads nothing.
+      all.insert(person_of(message.sender));
   for (auto& member : body.members)
     all.insert(person_of(member.user));
   if (!room_.conversation)
