@@ -220,6 +220,25 @@ uint64_t random_number() {
   return x;
 }
 
+namespace {
+
+/// Most text is ASCII. Moves `at` behind so many words of it, if they are.
+template <size_t Words>
+bool skips_ascii(const unsigned char*& at, const unsigned char* end) noexcept {
+  std::array<uint64_t, Words> words{};
+  if (static_cast<size_t>(end - at) < sizeof words)
+    return false;
+  std::memcpy(words.data(), at, sizeof words);
+  uint64_t all = 0;
+  for (auto word : words)
+    all |= word;
+  auto is_ascii = (all & 0x8080808080808080ull) == 0;
+  at += is_ascii ? sizeof words : 0;
+  return is_ascii;
+}
+
+} // namespace
+
 bool is_utf8(std::string_view text) noexcept {
   auto at = reinterpret_cast<const unsigned char*>(text.data());
   auto end = at + text.size();
@@ -232,14 +251,8 @@ bool is_utf8(std::string_view text) noexcept {
     return true;
   };
   while (at != end) {
-    if (end - at >= 8) { // Most text is ASCII: eight bytes at a time.
-      uint64_t word;
-      std::memcpy(&word, at, sizeof word);
-      if ((word & 0x8080808080808080ull) == 0) {
-        at += 8;
-        continue;
-      }
-    }
+    if (skips_ascii<4>(at, end) || skips_ascii<1>(at, end))
+      continue;
     auto c = *at;
     if (c < 0x80) {
       at += 1;

@@ -5,8 +5,22 @@
 #include "schema/limits.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 namespace parley::core {
+
+namespace {
+
+/// Most steps release one append, whose vectors are then taken whole.
+template <class T>
+void move_behind(std::vector<T>& all, std::vector<T>& more) {
+  if (all.empty())
+    all.swap(more);
+  else
+    std::ranges::move(more, std::back_inserter(all));
+}
+
+} // namespace
 
 room::room(conversation_id id, writer_id writer, uint64_t epoch)
     : state_(id), reads_(state_), places_(state_, reads_), log_(state_, places_, writer, epoch),
@@ -327,8 +341,7 @@ bool room::may_be_repeat(const waiting_request& x) const {
 
 void room::release(pending_append& done, untold& news) {
   auto& out = *state_.out;
-  for (auto& parcel : done.answers)
-    out.parcels.push_back(std::move(parcel));
+  move_behind(out.parcels, done.answers);
   if (news.bytes + done.bytes_to_come > limits::append_bytes)
     publish(news);
   news.bytes += done.bytes_to_come;
@@ -339,8 +352,8 @@ void room::release(pending_append& done, untold& news) {
     if (out.traces())
       out.tracer->note({state_.now.wall, state_.id, x.seq, passed::durable, {}, x.device});
     cursors_.note_sent(x.sender, x.seq);
-    news.messages.push_back(std::move(x));
   }
+  move_behind(news.messages, done.messages);
   if (!done.removed.empty() || !done.shows.empty())
     publish(news);
   for (auto user : done.removed)
@@ -349,12 +362,9 @@ void room::release(pending_append& done, untold& news) {
     out.tell_relay(shard_of(state_.id), std::move(added));
   for (auto& x : done.confirmed)
     out.tell_relay(shard_of(x.conversation), x);
-  for (auto& x : done.shows)
-    out.tells.push_back(std::move(x));
-  for (auto& x : done.mails)
-    out.rooms.push_back(std::move(x));
-  for (auto& x : done.outcomes)
-    out.outcomes.push_back(std::move(x));
+  move_behind(out.tells, done.shows);
+  move_behind(out.rooms, done.mails);
+  move_behind(out.outcomes, done.outcomes);
 }
 
 void room::publish(untold& news) {

@@ -137,14 +137,17 @@ public:
   void forward(tell& x) {
     if (goes_elsewhere(x))
       return;
-    actions strangers;
+    std::vector<room_mail> strangers;
     for (auto user : x.to)
       if (auto inbox = inboxes_.find(user))
         give(inboxes_, *inbox, std::visit([](auto& y) { return inbox_event{y}; }, x.what));
       else
-        strangers.rooms.push_back({x.conversation, unsubscribe{user, route_.epoch()}});
-    if (!strangers.rooms.empty())
-      host_.carry(std::move(strangers));
+        strangers.push_back({x.conversation, unsubscribe{user, route_.epoch()}});
+    if (strangers.empty())
+      return;
+    actions out;
+    out.rooms = std::move(strangers);
+    host_.carry(std::move(out));
   }
 
   void forward(arrived_mails& x) {

@@ -78,8 +78,8 @@ private:
     uint64_t id = 0;
     time_us until = 0;
     bool is_granted = false;
-    bool again = false; ///< More events about the person were announced meanwhile.
-    serving_ptr asked_for{};                     ///< While the room decides ...
+    bool again = false;      ///< More events about the person were announced meanwhile.
+    serving_ptr asked_for{}; ///< While the room decides ...
     std::pair<std::string, std::string> batch{}; ///< ... about this.
     std::vector<key> rows{};                     ///< Of the events about a person.
   };

@@ -20,6 +20,8 @@ bool audience::has(user_id user) const {
 
 void audience::tell(conversation_id of, const std::variant<new_messages, show>& what,
                     actions& out) const {
+  if (out.tells.empty())
+    out.tells.reserve(std::min(users_.size(), shard_count));
   for (auto at = users_.begin(); at != users_.end();) {
     auto shard = shard_of(*at);
     auto end = std::find_if(at, users_.end(), [shard](user_id x) { return shard_of(x) != shard; });

@@ -9,6 +9,17 @@
 
 namespace parley::core {
 
+namespace {
+
+/// A second element is seldom the last one, and growing by doubling would copy four times.
+template <class T>
+void expect_burst(std::vector<T>& xs) {
+  if (xs.size() == 1)
+    xs.reserve(limits::usual_burst);
+}
+
+} // namespace
+
 room_log::room_log(room_state& room, webhook_places& places, writer_id writer, uint64_t epoch)
     : room_(room), places_(places), writer_(writer), epoch_(epoch) {
   // nop
@@ -38,6 +49,7 @@ stored_message& room_log::store(const origin& from, uint64_t counter,
     wire::encode_answer(0, wire::message{room_.id, seq, room_.ordinal, room_.last_time, from.user,
                                          from.name, from.sender(), counter, std::move(body)});
   pending.bytes_to_come += bytes.size_bytes();
+  expect_burst(pending.messages);
   return pending.messages.emplace_back(stored_message{
     seq, room_.ordinal, room_.last_time, from.user, from.sender(), counter, std::move(bytes)});
 }
@@ -97,6 +109,7 @@ void room_log::answer(const waiting_request& x, wire::server_body body) {
   auto& parcels = building().answers;
   if (parcels.empty() || parcels.back().to != x.from->session)
     parcels.push_back({x.from->session, {}, {}, ec::none});
+  expect_burst(parcels.back().frames);
   parcels.back().frames.push_back({x.what.number, std::move(bytes)});
 }
 
@@ -121,6 +134,8 @@ void room_log::postpone(const waiting_request& x, time_us wait, std::string_view
 void room_log::flush() {
   if (!building_)
     return;
+  if (!building_->messages.empty()) // With the row of their results.
+    building_->what.rows.reserve(building_->what.rows.size() + 2);
   put_messages(*building_);
   put_results(*building_);
   places_.cover(*building_);
@@ -143,7 +158,10 @@ void room_log::append_apart(const std::function<void()>& put) {
 }
 
 void room_log::put_messages(pending_append& x) const {
+  if (x.messages.size() == 1)
+    return x.what.put(keys::message(room_.id, x.messages[0].seq), x.messages[0].bytes);
   std::vector<frame> row;
+  row.reserve(x.messages.size());
   size_t bytes = 0;
   for (auto& message : x.messages) {
     row.push_back(message.bytes);
