@@ -269,7 +269,8 @@ void commands::add_keys(CLI::App& app) {
   });
   add_key_option(*made);
   made
-    ->add_option("--scope", said_.scopes, "What it allows: send, rooms, users, act, webhooks, read")
+    ->add_option("--scope", said_.scopes,
+                 "What it allows: " + CLI::detail::join(scope::names, ", "))
     ->required()
     ->check(CLI::IsMember(std::vector<std::string>{scope::names.begin(), scope::names.end()}));
   add_key_option(*add_to_user(*keys, "remove", "From now on it opens nothing any more",

@@ -40,6 +40,8 @@ change_webhook change_of(verb what, const CLI::App& line, const webhook_words& w
                            {"--room", change_webhook::rooms},
                            {"--user", change_webhook::users},
                            {"--kind", change_webhook::kinds},
+                           {"--tag", change_webhook::tags},
+                           {"--with", change_webhook::with},
                            {"--content", change_webhook::content},
                            {"--no-content", change_webhook::content},
                            {"--own-key", change_webhook::own_key},
@@ -50,6 +52,8 @@ change_webhook change_of(verb what, const CLI::App& line, const webhook_words& w
   x.events = filter_of(x.events);
   x.users = filter_of(x.users);
   x.kinds = filter_of(x.kinds);
+  x.tags = filter_of(x.tags);
+  std::erase(x.with, "none");
   for (auto& room : filter_of(words.rooms))
     x.rooms.push_back(*read_conversation(room));
   x.fails_open = words.fail == "open";
@@ -68,6 +72,11 @@ void add_filters(CLI::App& to, webhook_words& out) {
   });
   add("--user", out.values.users, "NAME", "Only of this user, and what they get");
   add("--kind", out.values.kinds, "KIND", "Only custom messages of this kind; `text`: all others");
+  add("--tag", out.values.tags, "TAG", "Only in rooms with this tag");
+  add("--with", out.values.with, "WHAT,..", "Adds profiles, or the room's key, tags and data")
+    ->delimiter(',')
+    ->check(
+      CLI::IsMember({std::string{wire::with_people}, std::string{with_room}, std::string{"none"}}));
   to.add_flag_callback(
     "--no-content", [&out] { out.values.content = false; }, "Only ids, no texts");
 }
@@ -97,11 +106,19 @@ public:
 
   void add_changes() {
     auto made = add("add", "Adds one for the whole cluster, and shows its secret this once",
-                    [](auto& line, auto& words) { return change_of(verb::add, line, words); });
-    made->add_option("URL", words_->values.url, "Where events are posted")->required();
+                    [](auto& line, auto& words) {
+                      if (line.count("URL") == 0 && !words.values.pull)
+                        throw CLI::RequiredError{"URL or --pull"};
+                      return change_of(verb::add, line, words);
+                    });
+    auto url = made->add_option("URL", words_->values.url, "Where events are posted");
     add_settings(*made, *words_);
-    made->add_flag("--before-send", words_->values.before_send,
-                   "It is asked before anything is stored, and gets no events");
+    auto asks = made->add_flag("--before-send", words_->values.before_send,
+                               "It is asked before anything is stored, and gets no events");
+    made
+      ->add_flag("--pull", words_->values.pull,
+                 "A feed: it has no URL, and workers pull its events")
+      ->excludes(url, asks);
     auto changed =
       add_for_one("change", "Sets what is named; `all` empties a filter",
                   [](auto& line, auto& x) { return change_of(verb::change, line, x); });
