@@ -15,6 +15,8 @@ parley_test(NAME parley_chat_test
     room_words_test.cpp text_test.cpp time_text_test.cpp trouble_test.cpp
   LIBS parley_chat)
 parley_test(NAME actors_lines_test SOURCES actors_lines_test.cpp LIBS parley_ctl)
+parley_test(NAME import_readers_test
+  SOURCES line_reader_test.cpp loose_time_test.cpp message_ids_test.cpp LIBS parley_ctl)
 parley_test(NAME peer_protocols_test SOURCES peer_protocols_test.cpp LIBS parley_peerload)
 
 add_test(NAME bench_sheets_test

@@ -12,6 +12,7 @@
 #include "tools/parleyctl/health.hpp"
 #include "tools/parleyctl/report_commands.hpp"
 #include "tools/parleyctl/store_commands.hpp"
+#include "tools/parleyctl/transfer/transfer_commands.hpp"
 #include "tools/parleyctl/webhook_commands.hpp"
 #include "tools/text/printable.hpp"
 #include "tools/text/suggestion.hpp"
@@ -109,6 +110,7 @@ options parse_options(int argc, char** argv) {
   add_report_commands(app, result);
   add_erase_commands(app, result);
   add_webhook_commands(app, result);
+  add_transfer_commands(app, result);
   add_backup_commands(app, result);
   add_store_commands(app, result);
   add_check_web(app, result);

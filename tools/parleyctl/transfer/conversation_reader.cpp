@@ -1,0 +1,176 @@
+#include "tools/parleyctl/transfer/conversation_reader.hpp"
+
+#include "schema/codec.hpp"
+#include "schema/identity.hpp"
+#include "schema/json/text.hpp"
+#include "schema/limits.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace parley::ctl::transfer {
+
+conversation_reader::conversation_reader(const head_line& head)
+    : is_direct_(!head.name.users.empty()), is_live_(head.head.live), parties_(head.name.users),
+      shared_(head.head.shared_from), shared_from_(head.shared_from),
+      shared_after_(head.shared_after), created_(head.head.time), last_time_(created_) {
+  mix({.head = std::make_shared<const wire::conversation_head>(head.head),
+       .dissolved = head.dissolved},
+      shared_from_.value_or("") + "\n" + shared_after_.value_or(""));
+}
+
+void conversation_reader::mix(wire::import_batch part, std::string_view more) {
+  part.fingerprint = fingerprint_;
+  fingerprint_ = digest_of(more, wire::encode(wire::client_frame{0, std::move(part)}).bytes());
+}
+
+seq_range conversation_reader::seqs_of(const char* field, const std::string& id) const {
+  auto found = ids_.find(id);
+  if (!found)
+    wire::refuse_value(field, "the id of an earlier message of this conversation", id);
+  return *found;
+}
+
+seq_t conversation_reader::shared_from() const {
+  auto id = shared_from_ ? shared_from_ : shared_after_;
+  if (!id)
+    return shared_;
+  auto found = ids_.find(*id);
+  if (!found)
+    wire::refuse_value(shared_from_ ? "shared_from" : "shared_after",
+                       "the id of a message of this room", *id);
+  return shared_from_ ? found->first : found->last + 1;
+}
+
+// -- messages -------------------------------------------------------------------------------
+
+/// One wrong time makes one wrong line, not all that follow.
+time_us conversation_reader::read_time(wire::fields& in) {
+  in.require("time");
+  auto time = get_time(in, "time");
+  if (auto before = std::exchange(last_time_, time); time < before)
+    throw wire::bad_json{"'time' is " + wire::to_timestamp(time) + ", but "
+                         + (end_ == start() ? "the conversation begins at "
+                                            : "messages come oldest first, and the one before has ")
+                         + wire::to_timestamp(before)};
+  if (created_ == 0)
+    created_ = time;
+  return time;
+}
+
+message_line conversation_reader::read_message(wire::fields& in) {
+  auto id = get_message_id(in, "id");
+  message_line result;
+  try {
+    if (is_live_)
+      throw wire::bad_json{"a live room stores no messages"};
+    if (!people_.empty())
+      throw wire::bad_json{"messages come before the members and bans of their conversation"};
+    auto time = read_time(in);
+    result = read_message_line(in);
+    result.time = time;
+    if (auto target = get_message_id(in, "reply_to"))
+      result.extra.reply_to = seqs_of("reply_to", *target).first;
+    in.end();
+  } catch (const wire::bad_json&) {
+    if (id) // Lines that refer to this one are not wrong.
+      ids_.add(*id, {end_, end_});
+    ++end_;
+    throw;
+  }
+  result.seq = std::exchange(end_, end_ + 1 + result.reactions.size());
+  if (id && !ids_.add(*id, {result.seq, end_ - 1}))
+    wire::refuse_value("id", "an id that no other message of this conversation has", *id);
+  mix({.messages = {result.for_batch()}}, result.path);
+  return result;
+}
+
+// -- members --------------------------------------------------------------------------------
+
+wire::stay conversation_reader::read_stay(wire::fields& in) const {
+  wire::stay result{1, 0};
+  if (in.has("first") && in.has("after"))
+    throw wire::bad_json{"'first' and 'after' do not go together"};
+  if (auto id = get_message_id(in, "first"))
+    result.first = seqs_of("first", *id).first;
+  if (auto id = get_message_id(in, "after"))
+    result.first = seqs_of("after", *id).last + 1;
+  if (auto id = get_message_id(in, "last"))
+    result.last = seqs_of("last", *id).last;
+  in.end();
+  return result;
+}
+
+void conversation_reader::read_stays(wire::fields& in, wire::member_state& out) const {
+  for (auto& one : in.list("stays")) {
+    auto stay = read_stay(one);
+    auto follows =
+      out.stays.empty() || (out.stays.back().last != 0 && out.stays.back().last < stay.first);
+    if (!follows || (stay.last != 0 && stay.last < stay.first))
+      throw wire::bad_json{"'stays' are in order and apart, and only the last one may lack 'last'"};
+    out.stays.push_back(stay);
+  }
+  check_limit("a member", out.stays.size(), limits::stays_per_member + 1, "stays");
+  if (out.stays.empty() && in.has("stays")) // To the node, no stays would mean all messages.
+    out.stays.push_back({end_, 0});
+}
+
+seq_t conversation_reader::read_unread_from(wire::fields& in) const {
+  if (!in.has("read") || in.value("read") == true)
+    return 0;
+  auto from =
+    in.value("read") == false ? start() : seqs_of("read", *get_message_id(in, "read")).last + 1;
+  return from == end_ ? 0 : from;
+}
+
+std::vector<seq_t> conversation_reader::read_hidden(wire::fields& in) const {
+  std::vector<seq_t> result;
+  if (!in.has("hidden"))
+    return result;
+  if (!in.value("hidden").is_array())
+    in.refuse("hidden", "a list of ids of messages");
+  check_limit("a member", in.value("hidden").size(), limits::hidden_per_member, "hidden messages");
+  for (auto& id : in.value("hidden"))
+    result.push_back(seqs_of("hidden", message_id("hidden", id)).first);
+  return result;
+}
+
+void conversation_reader::note_person(std::string_view user, bool is_ban, bool is_current) {
+  auto& known = people_[std::string{user}];
+  if (std::exchange(is_ban ? known.is_banned : known.has_member_line, true))
+    throw wire::bad_json{std::string{user} + " has such a line in this conversation already"};
+  known.is_current = known.is_current || is_current;
+  if (known.is_banned && known.is_current)
+    throw wire::bad_json{std::string{user} + " is banned, and so needs 'stays' that have ended"};
+}
+
+wire::member_state conversation_reader::read_member(wire::fields& in) {
+  wire::member_state result{.user = need_user(in, "user")};
+  if (is_direct_ && std::ranges::count(parties_, result.user) == 0)
+    in.refuse("user", "one of the two 'users' of the direct chat");
+  read_stays(in, result);
+  result.unread_from = read_unread_from(in);
+  result.hidden = read_hidden(in);
+  if (!is_direct_) {
+    result.role = in.get<wire::room_role>("role");
+    result.muted_until = get_end(in, "muted_until");
+    result.data = get_data(in, limits::member_data_bytes);
+  }
+  in.end();
+  note_person(result.user, false, result.stays.empty() || result.stays.back().last == 0);
+  check_limit("a room", ++members_, limits::members_per_room, "members");
+  mix({.members = {result}});
+  return result;
+}
+
+wire::imported_ban conversation_reader::read_ban(wire::fields& in) {
+  if (is_direct_)
+    throw wire::bad_json{"a direct chat has no bans; write a line of the type block"};
+  auto result = read_ban_line(in);
+  note_person(result.user, true, false);
+  check_limit("a room", ++bans_, limits::outsiders_per_room, "bans");
+  mix({.bans = {result}});
+  return result;
+}
+
+} // namespace parley::ctl::transfer

@@ -1,0 +1,115 @@
+#include "tools/parleyctl/transfer/export_accounts.hpp"
+
+#include "schema/app_ids.hpp"
+#include "schema/avatar.hpp"
+#include "tools/parleyctl/transfer/export_line.hpp"
+#include "tools/parleyctl/transfer/profile_lookup.hpp"
+#include "tools/parleyctl/transfer/shared_progress.hpp"
+
+#include <set>
+
+namespace parley::ctl::transfer {
+
+namespace {
+
+std::vector<std::string> blocked_by(node_session& node, std::string_view name) {
+  std::vector<std::string> result;
+  try {
+    for (wire::list_blocks request{name};;) {
+      auto page = node.ask<wire::contacts_page>(request);
+      for (auto& one : page.contacts)
+        result.emplace_back(one.name);
+      if (!page.more || page.contacts.empty())
+        return result;
+      request.after = page.contacts.back().user;
+    }
+  } catch (const refused& why) {
+    if (why.code != ec::unknown_user)
+      throw;
+    return {};
+  }
+}
+
+} // namespace
+
+export_accounts::export_accounts(session_pool& pool) {
+  list(pool.one());
+  std::vector<std::vector<std::string_view>> groups;
+  for (auto& [name, known] : by_name_) {
+    if (known.is_service)
+      continue;
+    if (groups.empty() || groups.back().size() == profiles_at_once)
+      groups.emplace_back();
+    groups.back().push_back(name);
+  }
+  shared_progress progress{"users", by_name_.size() - services_.size()};
+  pool.for_each(groups.size(), [&](node_session& node, size_t i) {
+    read_people(node, groups[i]);
+    progress.add(groups[i].size());
+  });
+  std::erase_if(by_name_, [](auto& x) { return !x.second.is_service && x.second.line.empty(); });
+}
+
+void export_accounts::list(node_session& node) {
+  wire::list_accounts request;
+  do {
+    auto page = node.ask<wire::accounts_page>(request);
+    for (auto& x : page.accounts) {
+      auto marked = x.id.empty() ? std::string{x.name} : std::string{app_id_mark}.append(x.id);
+      by_name_.emplace(x.name,
+                       account{marked, x.service, x.locked, x.confined, std::string{x.directory}});
+      if (x.service)
+        services_.emplace_back(x.name);
+    }
+    request.after = page.next;
+  } while (request.after);
+}
+
+void export_accounts::read_people(node_session& node, const std::vector<std::string_view>& names) {
+  auto take = [&](size_t i, const wire::user_profile& profile) {
+    auto& known = by_name_.find(names[i])->second;
+    export_line line{{"type", "user"}, {"user", known.marked}};
+    put_text(line, "display_name", profile.shown.display_name);
+    if (!avatar_file(profile.shown.avatar)) // The other deployment lacks that file.
+      put_text(line, "avatar", profile.shown.avatar);
+    put_flag(line, "locked", known.locked);
+    put_flag(line, "confined", known.confined);
+    put_text(line, "directory", known.directory);
+    put_data(line, profile.data);
+    known.line = text_of_line(line);
+    known.blocked = blocked_by(node, names[i]);
+  };
+  look_up_profiles(node, names, [](size_t) { return true; }, take);
+}
+
+const std::string* export_accounts::marked(std::string_view name) const {
+  auto at = by_name_.find(name);
+  return at != by_name_.end() ? &at->second.marked : nullptr;
+}
+
+std::vector<std::string_view> export_accounts::user_lines() const {
+  std::map<std::string_view, std::string_view> sorted;
+  for (auto& [name, known] : by_name_)
+    if (!known.is_service)
+      sorted.emplace(known.marked, known.line);
+  std::vector<std::string_view> result;
+  result.reserve(sorted.size());
+  for (auto& [user, line] : sorted)
+    result.push_back(line);
+  return result;
+}
+
+std::vector<std::string> export_accounts::block_lines() const {
+  std::set<std::pair<std::string_view, std::string_view>> sorted;
+  for (auto& [name, known] : by_name_)
+    for (auto& blocked : known.blocked)
+      if (auto other = marked(blocked))
+        sorted.emplace(known.marked, *other);
+  std::vector<std::string> result;
+  result.reserve(sorted.size());
+  for (auto& [user, other] : sorted)
+    result.push_back(text_of_line({{"type", "block"}, {"user", user}, {"other", other}}));
+  return result;
+}
+
+} // namespace parley::ctl::transfer

@@ -1,0 +1,183 @@
+#include "tools/parleyctl/transfer/export_messages.hpp"
+
+#include "schema/codec.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits.hpp"
+#include "tools/parleyctl/transfer/export_line.hpp"
+#include "tools/parleyctl/transfer/local_file.hpp"
+
+#include <functional>
+#include <map>
+
+namespace parley::ctl::transfer {
+
+namespace {
+
+/// Calls `take` with each record from the seq `from` on.
+void read_records(node_session& node, conversation_id id, seq_t from,
+                  const std::function<void(const wire::message&)>& take) {
+  for (wire::read_history request{.conversation = id, .from = from, .limit = limits::page_rows};;) {
+    auto page = node.ask<wire::history_page>(request);
+    for (auto bytes : page.records) {
+      frame record{bytes};
+      auto decoded = wire::decode_server(record);
+      auto message = decoded ? std::get_if<wire::message>(&decoded->body) : nullptr;
+      if (message == nullptr)
+        throw command_failed{failed, "the node sent a record that is no message"};
+      request.from = message->seq + 1;
+      take(*message);
+    }
+    if (page.records.empty() || request.from > page.head)
+      return;
+  }
+}
+
+export_line file_fields(const wire::file& x) {
+  export_line result{{"path", to_hex(x.hash)}, {"name", x.name}};
+  put_text(result, "type", x.type);
+  result["size"] = x.size;
+  result["sha256"] = to_hex(x.hash);
+  put_number(result, "width", x.width);
+  put_number(result, "height", x.height);
+  put_text(result, "preview", to_hex(x.preview));
+  return result;
+}
+
+void put_body(export_line& out, const wire::content& x) {
+  if (x.is_text()) {
+    out["text"] = x.body;
+  } else if (!x.extra || x.extra->thing.index() == 0) {
+    out["kind"] = x.kind;
+    out["body"] = to_hex(x.body);
+  } else if (auto file = std::get_if<wire::file>(&x.extra->thing)) {
+    out["file"] = file_fields(*file);
+  } else {
+    auto& place = std::get<wire::location>(x.extra->thing);
+    out["location"] = {{"latitude", place.latitude}, {"longitude", place.longitude}};
+    put_text(out["location"], "label", place.label);
+  }
+}
+
+class message_export {
+public:
+  message_export(node_session& node, conversation_id id, const export_accounts& accounts,
+                 const std::filesystem::path& files)
+      : node_(node), id_(id), accounts_(accounts), files_(files) {
+    // nop
+  }
+
+  exported_messages run() && {
+    read_records(node_, id_, 1, [this](const wire::message& x) {
+      if (auto content = std::get_if<wire::content>(&x.body))
+        take(x, {*content});
+      else if (auto revised = std::get_if<wire::revised>(&x.body))
+        take(x, *revised);
+    });
+    return std::move(out_);
+  }
+
+private:
+  struct reacted {
+    const std::string* user;
+    std::string reaction;
+
+    friend bool operator==(const reacted&, const reacted&) = default;
+  };
+
+  void take(const wire::message& x, const wire::revised& now) {
+    auto sender = accounts_.marked(x.sender_name);
+    if (sender == nullptr || (now.content.is_text() && now.content.body.empty())
+        || !save_file(now.edited != 0 ? now.edited : x.seq, now.content))
+      return;
+    last_time_ = std::max(last_time_, x.time);
+    export_line line{
+      {"type", "message"}, {"id", id_of_message(out_.seqs.size() + 1)}, {"sender", *sender}};
+    put_time(line, "time", last_time_);
+    put_body(line, now.content);
+    if (now.content.extra)
+      put_extra(line, *now.content.extra);
+    if (!now.reactions.empty())
+      put_reactions(line, x.seq, now.reactions);
+    out_.lines.append(text_of_line(line));
+    if (out_.seqs.empty())
+      out_.first_time = last_time_;
+    out_.seqs.push_back(x.seq);
+    if (now.edited != 0)
+      out_.edits.push_back({out_.seqs.size(), now.edited});
+  }
+
+  /// Returns false if the content names a file that the node has lost or erased.
+  bool save_file(seq_t seq, const wire::content& x) {
+    auto named = x.extra ? std::get_if<wire::file>(&x.extra->thing) : nullptr;
+    if (named == nullptr)
+      return true;
+    try {
+      if (auto file = file_ref::of(named->hash, named->size); file && !files_.empty())
+        download_file(node_, {id_, seq}, *file, files_ / to_hex(named->hash));
+    } catch (const refused& why) {
+      if (why.code != ec::unknown_file && why.code != ec::file_damaged
+          && why.code != ec::unknown_message)
+        throw;
+      ++out_.lost_files;
+      return false;
+    }
+    ++out_.files;
+    return true;
+  }
+
+  void put_extra(export_line& out, const wire::content_extra& x) const {
+    if (auto number = out_.number_of(x.reply_to))
+      out["reply_to"] = id_of_message(number);
+    for (auto name : x.mentions)
+      if (auto user = accounts_.marked(normalize_name(name).value_or("")))
+        out["mentions"].push_back(*user);
+    put_flag(out, "forwarded", !x.forwarded.empty());
+    put_data(out, x.data);
+  }
+
+  /// A message only counts its reactions. Their users are in later records, which are read once.
+  void put_reactions(export_line& out, seq_t seq, const std::vector<wire::reaction>& kinds) {
+    if (!reactions_) {
+      reactions_.emplace();
+      read_records(node_, id_, seq + 1, [this](const wire::message& x) { note_reaction(x); });
+    }
+    auto all = reactions_->extract(seq);
+    if (!all)
+      return;
+    size_t count = 0;
+    for (auto& [user, reaction] : all.mapped())
+      if (std::ranges::count(kinds, reaction, &wire::reaction::what) != 0
+          && ++count < limits::import_records)
+        out["reactions"].push_back({{"user", *user}, {"reaction", reaction}});
+  }
+
+  void note_reaction(const wire::message& x) {
+    auto change = std::get_if<wire::revision>(&x.body);
+    auto user = accounts_.marked(x.sender_name);
+    if (change == nullptr || change->reaction.empty() || user == nullptr)
+      return;
+    auto& all = (*reactions_)[change->target];
+    reacted one{user, std::string{change->reaction}};
+    std::erase(all, one);
+    if (change->kind == wire::revision_kind::react)
+      all.push_back(std::move(one));
+  }
+
+  node_session& node_;
+  conversation_id id_;
+  const export_accounts& accounts_;
+  const std::filesystem::path& files_;
+  exported_messages out_;
+  time_us last_time_ = 0;
+  std::optional<std::map<seq_t, std::vector<reacted>>> reactions_;
+};
+
+} // namespace
+
+exported_messages export_messages(node_session& node, conversation_id id,
+                                  const export_accounts& accounts,
+                                  const std::filesystem::path& files) {
+  return message_export{node, id, accounts, files}.run();
+}
+
+} // namespace parley::ctl::transfer

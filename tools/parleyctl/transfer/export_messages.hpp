@@ -1,0 +1,42 @@
+#pragma once
+
+#include "tools/parleyctl/transfer/export_accounts.hpp"
+#include "tools/parleyctl/transfer/spooled_text.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <vector>
+
+namespace parley::ctl::transfer {
+
+/// The `message` lines of a conversation. They are numbered from 1 on.
+struct exported_messages {
+  struct edit {
+    size_t number = 0; ///< Of the message.
+    seq_t seq = 0;     ///< Of its last edit.
+  };
+
+  spooled_text lines;
+  std::vector<seq_t> seqs; ///< On the node.
+  std::vector<edit> edits;
+  time_us first_time = 0;
+  uint64_t files = 0;
+  uint64_t lost_files = 0; ///< The node lacks them, so their messages are left out.
+
+  /// How many stand before `seq`.
+  size_t count_before(seq_t seq) const {
+    return static_cast<size_t>(std::ranges::lower_bound(seqs, seq) - seqs.begin());
+  }
+
+  /// Returns 0 if no line is that of `seq`.
+  size_t number_of(seq_t seq) const {
+    return std::ranges::binary_search(seqs, seq) ? count_before(seq) + 1 : 0;
+  }
+};
+
+/// Reads the history, and saves its files in the folder `files` unless that is empty.
+exported_messages export_messages(node_session& node, conversation_id id,
+                                  const export_accounts& accounts,
+                                  const std::filesystem::path& files);
+
+} // namespace parley::ctl::transfer

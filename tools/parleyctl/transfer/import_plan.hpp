@@ -1,0 +1,74 @@
+#pragma once
+
+#include "tools/parleyctl/transfer/line_kinds.hpp"
+#include "tools/parleyctl/transfer/line_reader.hpp"
+#include "tools/parleyctl/transfer/wrong_lines.hpp"
+
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace parley::ctl::transfer {
+
+/// A user whom the file names. The numbers are those of lines, and 0 if there is none.
+struct planned_user {
+  std::unique_ptr<user_line> fields; ///< If a `user` line defines the user.
+  uint64_t defined_at = 0;
+  uint64_t needed_at = 0;   ///< The first line that needs the account. Mentions do not.
+  uint64_t file_at = 0;     ///< The first message with a file.
+  uint64_t block_at = 0;    ///< The first block that the user made.
+  uint64_t outsider_at = 0; ///< The first message or reaction in a direct chat of two others.
+  size_t rooms = 0;
+  size_t chats = 0;
+  size_t blocks = 0;
+
+  // What the node says.
+  std::string name;
+  bool is_service = false;
+
+  /// Whether requests must be made in the user's name.
+  bool acts() const noexcept {
+    return file_at != 0 || block_at != 0;
+  }
+};
+
+struct planned_conversation {
+  line_place place; ///< Of its first line.
+  conversation_name name;
+  uint64_t lines = 1; ///< Without those of users and blocks.
+  time_us created = 0;
+  seq_t shared_from = 0;
+  seq_t end = 0; ///< The seq behind all messages.
+  uint64_t fingerprint = 0;
+
+  // What the node says.
+  seq_t next = 0;
+  bool ended = false;
+};
+
+struct planned_block {
+  uint64_t line = 0;
+  const planned_user* user = nullptr;
+  const planned_user* other = nullptr;
+};
+
+/// What a file holds, but for its messages, members and bans: those are read again when it is their
+/// turn.
+struct import_plan {
+  std::filesystem::path file;
+  std::filesystem::path files;                            ///< The folder of the files of messages.
+  std::map<std::string, planned_user, std::less<>> users; ///< As marked_user() has them.
+  std::vector<planned_conversation> conversations;
+  std::vector<planned_block> blocks;
+  uint64_t defined_users = 0;
+  uint64_t messages = 0;
+  uint64_t file_count = 0;
+};
+
+/// Reads and checks the whole file, without the node. Nothing may be later than `now`.
+import_plan plan_import(const std::filesystem::path& file, const std::filesystem::path& files,
+                        time_us now, wrong_lines& wrong);
+
+} // namespace parley::ctl::transfer

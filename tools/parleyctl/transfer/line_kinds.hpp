@@ -1,0 +1,67 @@
+#pragma once
+
+#include "schema/wire.hpp"
+#include "tools/parleyctl/transfer/json_line.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+// The lines that mean the same wherever they stand. Users are written as marked_user() has them.
+
+namespace parley::ctl::transfer {
+
+/// What is not given stays as it is on the node.
+struct user_line {
+  std::optional<std::string> display_name;
+  std::optional<std::string> avatar;
+  std::optional<std::string> directory;
+  std::optional<bool> locked;
+  std::optional<bool> confined;
+  std::string data;
+};
+
+/// One of the three is set.
+struct conversation_name {
+  conversation_id room{};
+  std::string key{};
+  std::vector<std::string> users{}; ///< Sorted.
+
+  friend bool operator==(const conversation_name&, const conversation_name&) = default;
+};
+
+/// A `room` or `direct` line. The views of `head` point into it.
+struct head_line {
+  conversation_name name;
+  wire::conversation_head head; ///< Its `time` may be 0, and its `shared_from` is 0 or 1.
+  std::optional<std::string> shared_from;
+  std::optional<std::string> shared_after;
+  bool dissolved = false;
+};
+
+/// Its views point into the line.
+struct message_line {
+  std::string_view sender;
+  time_us time = 0;
+  std::string_view kind;
+  std::string_view body;
+  wire::content_extra extra; ///< The size and hash of a file are those that the line claims.
+  std::vector<wire::imported_reaction> reactions;
+  std::string_view path; ///< Of its file.
+  seq_t seq = 0;
+
+  wire::imported_message for_batch() const;
+};
+
+/// Reads all but `user`.
+user_line read_user_line(wire::fields& in);
+
+head_line read_head_line(json_line& line);
+
+/// Reads all but `id`, `time` and `reply_to`, which depend on the lines before.
+message_line read_message_line(wire::fields& in);
+
+wire::imported_ban read_ban_line(wire::fields& in);
+
+} // namespace parley::ctl::transfer

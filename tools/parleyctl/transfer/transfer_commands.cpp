@@ -1,0 +1,70 @@
+#include "tools/parleyctl/transfer/transfer_commands.hpp"
+
+#include "tools/parleyctl/arguments.hpp"
+#include "tools/parleyctl/transfer/export_job.hpp"
+#include "tools/parleyctl/transfer/import_job.hpp"
+
+#include <memory>
+
+namespace parley::ctl {
+
+namespace {
+
+/// Admin frames are too small for messages, so both commands use the client port.
+CLI::Option* add_client_access(CLI::App& to, transfer::access_options& out, const char* scopes) {
+  out.connect.add_to(to);
+  add_time(to, "--retry-for", out.retry_for,
+           "Gives up when a request has failed for this time, by default 60s");
+  return to
+    .add_option("--api-key-file", out.api_key_file,
+                std::string{"Has an API key with the scopes "} + scopes + "; or set "
+                  + transfer::api_key_variable)
+    ->type_name("FILE")
+    ->check([](const std::string& name) { // The text may be the key itself.
+      std::error_code ignored;
+      return std::filesystem::exists(name, ignored) ? "" : "there is no such file";
+    });
+}
+
+void add_import(CLI::App& to, options& out) {
+  auto given = std::make_shared<transfer::import_options>();
+  auto command = to.add_subcommand("import", "Brings users and conversations from JSON Lines");
+  command->fallthrough()->callback([given, &out] {
+    out.job = [given](const options& how) { return transfer::run_import(how, *given); };
+  });
+  command->add_option("FILE", given->file, "It is checked first; a second run resumes")
+    ->required()
+    ->check(CLI::ExistingFile);
+  command
+    ->add_option("--files", given->files, "Has the files of messages; by default FILE's folder")
+    ->type_name("DIR")
+    ->check(CLI::ExistingDirectory);
+  command->add_flag("--check", given->only_check, "Only checks, and writes nothing");
+  auto key = add_client_access(*command, given->access, "import, users and act");
+  command
+    ->add_option("--service-token", given->access.service_token_file,
+                 "In place of an API key; by default the one beside --key-file")
+    ->type_name("FILE")
+    ->excludes(key);
+}
+
+void add_export(CLI::App& to, options& out) {
+  auto given = std::make_shared<transfer::export_options>();
+  auto command =
+    to.add_subcommand("export", "Prints users and conversations as `import` reads them");
+  command->fallthrough()->callback([given, &out] {
+    out.job = [given](const options& how) { return transfer::run_export(how, *given); };
+  });
+  command->add_option("--files", given->files, "Saves the files of messages there")
+    ->type_name("DIR");
+  add_client_access(*command, given->access, "users, rooms and read");
+}
+
+} // namespace
+
+void add_transfer_commands(CLI::App& to, options& out) {
+  add_import(to, out);
+  add_export(to, out);
+}
+
+} // namespace parley::ctl

@@ -1,0 +1,12 @@
+#pragma once
+
+#include "tools/parleyctl/options.hpp"
+
+#include <CLI/CLI.hpp>
+
+namespace parley::ctl {
+
+/// `import` and `export`, which move conversations as JSON Lines (docs/build/import.md).
+void add_transfer_commands(CLI::App& to, options& out);
+
+} // namespace parley::ctl
