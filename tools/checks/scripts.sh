@@ -7,7 +7,8 @@ cd "$(dirname "$0")/../.."
 status=0
 
 flake8 --config tools/setup.cfg || status=1
-mypy --config-file tools/setup.cfg --no-error-summary packaging tools web/examples/webhooks || status=1
+mypy --config-file tools/setup.cfg --no-error-summary packaging tools web/examples/slack \
+  web/examples/webhooks || status=1
 web/openapi/test/generate.sh || status=1 # The tours in web/openapi import generated clients.
 web/openapi/test/mypy.sh || status=1
 web/test/check.sh || status=1
