@@ -44,13 +44,17 @@ export class Node {
     throw new Error(`parleyd ${this.options.join(" ")} did not start`);
   }
 
+  /** Returns the output. */
+  async parleyctl(...command: string[]): Promise<string> {
+    const options = ["--node", this.admin, "--key-file", `${this.dataDir}/admin.key`, "--timeout", "120"];
+    return (await promisify(execFile)(program("parleyctl"), [...options, ...command])).stdout;
+  }
+
   /** Returns a new API key of this service. */
   async addKey(service: string, ...scopes: string[]): Promise<string> {
-    const { stdout } = await promisify(execFile)(program("parleyctl"), [
-      "--node", this.admin, "--key-file", `${this.dataDir}/admin.key`, "--timeout", "120", "--json",
-      "key", "add", service, "test", ...scopes.flatMap(scope => ["--scope", scope]),
-    ]);
-    return (JSON.parse(stdout) as { key: string }).key;
+    const options = scopes.flatMap(scope => ["--scope", scope]);
+    const output = await this.parleyctl("--json", "key", "add", service, "test", ...options);
+    return (JSON.parse(output) as { key: string }).key;
   }
 
   /** Makes the node load its keys and certificates again. */

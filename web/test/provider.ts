@@ -10,7 +10,6 @@ import OidcProvider, { type JWK } from "oidc-provider";
 
 /** Both the id of the client and the audience of its access tokens. */
 export const audience = "my-chat";
-const callback = "http://127.0.0.1/callback"; // It is never called.
 
 const keyMakers = {
   RS256: () => generateKeyPairSync("rsa", { modulusLength: 2048 }),
@@ -41,6 +40,9 @@ export class Provider {
     response.writeHead(503).end();
   });
 
+  /** `callback` is where browsers return to. `logIn` does not call it. */
+  constructor(readonly callback = "http://127.0.0.1/callback") {}
+
   async start(algorithm: Algorithm = "RS256"): Promise<this> {
     await once(this.#server.listen(0, "127.0.0.1"), "listening");
     this.url = `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
@@ -64,7 +66,8 @@ export class Provider {
     const serve = new OidcProvider(this.url, {
       jwks: { keys: this.#keys },
       clients: [{
-        client_id: audience, client_secret: "secret", redirect_uris: [callback], id_token_signed_response_alg: alg,
+        client_id: audience, client_secret: "secret", redirect_uris: [this.callback],
+        id_token_signed_response_alg: alg,
       }],
       cookies: { keys: ["secret"] },
       ttl: { Interaction: 3600, Session: 3600, Grant: 3600, AccessToken: 3600, IdToken: 3600 },
@@ -95,7 +98,7 @@ export class Provider {
       const text = await response.text();
       return response.headers.get("location") ?? assert.fail(text);
     };
-    const client = { client_id: audience, redirect_uri: callback };
+    const client = { client_id: audience, redirect_uri: this.callback };
     const query = new URLSearchParams({ ...client, response_type: "code", scope: "openid chat" });
     let url = await visit(`/auth?${query.toString()}`);
     for (const prompt of ["login", "consent"])

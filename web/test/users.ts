@@ -19,14 +19,18 @@ export function startJwtNode(...options: string[]): Promise<Node> {
   return node.start();
 }
 
+export function jwtOf(sub: string): string {
+  const claims = [{ alg: "HS256", typ: "JWT" }, { sub, exp: Math.floor(Date.now() / 1000) + 86_400 }]
+    .map(part => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
+  return `${claims}.${createHmac("sha256", secret).update(claims).digest("base64url")}`;
+}
+
 export class User {
   readonly jwt: string;
   #token = "";
 
   private constructor(readonly node: Node, readonly name: string) {
-    const claims = [{ alg: "HS256", typ: "JWT" }, { sub: name, exp: Math.floor(Date.now() / 1000) + 86_400 }]
-      .map(part => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
-    this.jwt = `${claims}.${createHmac("sha256", secret).update(claims).digest("base64url")}`;
+    this.jwt = jwtOf(name);
   }
 
   /** With a password, for a node without JSON Web Tokens. */

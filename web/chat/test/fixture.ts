@@ -1,14 +1,12 @@
 // A node and a browser for one file of tests. The other side of a chat is mostly the library, which is faster.
 
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import { promisify } from "node:util";
 
 import type { Browser, BrowserContextOptions } from "playwright-core";
 
 import { connect, type Chat } from "../../client/src/node.js";
 import { openBrowser } from "../../test/browser.js";
-import { Node, program } from "../../test/node.js";
+import { Node } from "../../test/node.js";
 import { defer } from "../../test/suite.js";
 import { until } from "../../test/wait.js";
 import { password, Visitor } from "./visitor.js";
@@ -85,9 +83,7 @@ export class Fixture {
   }
 
   async parleyctl(...command: string[]): Promise<void> {
-    const { admin, dataDir } = this.node;
-    await promisify(execFile)(program("parleyctl"),
-      ["--node", admin, "--key-file", `${dataDir}/admin.key`, "--timeout", "120", ...command]);
+    await this.node.parleyctl(...command);
   }
 
   private async register(name: string): Promise<void> {

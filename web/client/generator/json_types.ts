@@ -73,7 +73,8 @@ function typeOf(x: Schema): string {
   if (x.items)
     return `${typeOf(x.items).replace(/.* \| .*/, "($&)")}[]`;
   if (x.type === "object" && !Object.keys(x.properties ?? {}).length)
-    return typeof x.additionalProperties === "object" ? `Record<string, ${typeOf(x.additionalProperties)}>` : "object";
+    return !x.additionalProperties ? "object"
+      : `Record<string, ${x.additionalProperties === true ? "unknown" : typeOf(x.additionalProperties)}>`;
   const plain = plainTypes[x.type!];
   if (!plain)
     throw new Error(`the generator has no type for ${JSON.stringify(x)}`);

@@ -1,9 +1,9 @@
-export { Chat, type ListOptions } from "./api/chat.js";
-export { connect } from "./api/connect.js";
+export { Chat, type ListFilter, type ListOptions, type ListTotals } from "./api/chat.js";
+export { connect, signIn } from "./api/connect.js";
 export { Conversation } from "./api/conversation.js";
 export type { Shown } from "./api/timeline.js";
-export { View } from "./api/view.js";
-export type { Credentials, Options } from "./device/contract.js";
+export { View, type ViewOptions } from "./api/view.js";
+export type { Credentials, Login, Options, SignInOptions } from "./device/contract.js";
 export type { State } from "./device/state.js";
 export type { UploadOptions } from "./files/upload.js";
 export { indexedDb } from "./store/indexed_db.js";
@@ -12,8 +12,10 @@ export type { Change, Entry, Rows, Store, Table } from "./store/store.js";
 export type { OpenSocket, Socket } from "./wire/connection.js";
 export { ParleyError, type ErrorCode } from "./wire/errors.js";
 export { directId, userId } from "./wire/ids.js";
+export { isSilent } from "./wire/messages.js";
 export type {
-  Access, Audience, Ban, Contact, Content, ConversationInfo, Device, EventKind, Fields, FileRef, Frame, Gone, Happened,
-  HistoryAccess, HistoryPage, Invitation, ListPage, Member, MembersPage, Message, Picture, Place, Presence, Privacy,
-  Profile, Readers, Reason, Receipt, Report, Retention, Revision, Role, RoomLink, Said, Stored, Unknown, Visibility,
+  Access, Audience, Ban, Contact, Content, ConversationInfo, Data, Device, EventKind, Extras, Fields, FileRef, Frame,
+  Gone, Happened, HistoryAccess, HistoryPage, Invitation, ListPage, Member, MembersPage, Message, Picture, Place,
+  Presence, Privacy, Profile, Readers, Reason, Receipt, Report, Retention, Revision, Role, RoomInfo, RoomLink, Said,
+  Stored, Unknown, Visibility,
 } from "./wire/types.js";

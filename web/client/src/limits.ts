@@ -16,6 +16,8 @@ export const probeTimeout = 10_000;
 export const socketPenaltyLasts = 70_000;
 /** After a failed attempt to connect, `list` waits this long for the next one before it answers from the store. */
 export const listPatience = 2000;
+/** `signIn` asks so often for the name, which takes 6 to 11 seconds if the node is away. */
+export const maxNameAttempts = 8;
 export const logoutTimeout = 5000;
 /** React's StrictMode closes and connects again at once. */
 export const closeDelay = 1000;
@@ -57,6 +59,8 @@ export const growingKeepalive = 5000;
 /** A node sends a piece each second while a message grows. */
 export const growingForgottenAfter = 10_000;
 export const growingAskAgainAfter = 1000;
+/** After a change of leader the room lacks the text until the writer has sent it again. */
+export const stopAgainAfter = 250;
 export const maxGrowing = 1024;
 
 // -- tabs and the store ---------------------------------------------------------------------------

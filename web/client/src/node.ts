@@ -1,18 +1,25 @@
 // The entry point for Node, which has TCP, and may have no WebSocket of its own.
 
+import { userOf } from "./api/user_of.js";
 import { openTcp } from "./capnp/tcp.js";
-import { Chat, type Options } from "./index.js";
+import { Chat, type Options, type SignInOptions } from "./index.js";
 import { openSocket } from "./wire/node_socket.js";
 
 export * from "./index.js";
 
 const defaultPort = 7710;
 
-/** Never shares a chat: on a server, one visitor would get another's. */
-export function connect(url: string, options: Options): Chat {
+const isTcp = (url: string) => /^parleys?:$/.test(new URL(url).protocol);
+
+/** Files travel over HTTP, which the same port takes. */
+function overHttp(url: string): string {
   const { protocol, hostname, port } = new URL(url);
-  const tcp = /^parleys?:$/.test(protocol);
-  if (tcp) // Files travel over HTTP, which the same port takes.
-    url = `${protocol.replace("parley", "http")}//${hostname}:${port || defaultPort}`;
-  return new Chat(url, { kind: "bot", ...options, socket: options.socket ?? (tcp ? openTcp : openSocket) });
+  return isTcp(url) ? `${protocol.replace("parley", "http")}//${hostname}:${port || defaultPort}` : url;
 }
+
+/** Never shares a chat: on a server, one visitor would get another's. */
+export const connect = (url: string, options: Options): Chat =>
+  new Chat(overHttp(url), { kind: "bot", ...options, socket: options.socket ?? (isTcp(url) ? openTcp : openSocket) });
+
+export const signIn = async (url: string, options: SignInOptions): Promise<Chat> =>
+  connect(url, { ...options, user: await userOf(overHttp(url), options) });

@@ -21,15 +21,16 @@ import { connect } from "../src/node.js";
 import { openSocket } from "../src/wire/node_socket.js";
 import { everyRequest, password } from "./support/every_request.js";
 
-const start = () =>
-  new Node(["--search", "--notices", "--user-rate", "0", "--web-origin", "*", "--advertise-web", "none"]).start();
+const start = () => new Node(["--search", "--search-prefixes", "--notices", "--user-rate", "0", "--web-origin", "*",
+  "--advertise-web", "none"]).start();
 const [node, twin] = await Promise.all([start(), start()]);
 
 /** Hides secrets and times, and drops the fields that only JSON has. */
 function comparable(this: object, key: string, value: unknown): unknown {
   if (key === "ticket_key" || ("event_kind" in this && ["event", "access"].includes(key)))
     return undefined;
-  if (["token", "bytes", "deployment", "days", "last_seen"].includes(key) || (key === "seconds" && "start" in this))
+  if (["token", "bytes", "deployment", "days", "last_seen", "waited_ms"].includes(key)
+    || (key === "seconds" && "start" in this))
     return typeof value;
   if (key === "device" && "user_id" in this) // Those of services are random.
     return (value as string).length;

@@ -6,8 +6,9 @@ import { it } from "node:test";
 
 import { defer, suite } from "../../test/suite.js";
 import { startJwtNode } from "../../test/users.js";
-import { becomes } from "../../test/wait.js";
-import { grow, Growing } from "../src/growing.js";
+import { becomes, until } from "../../test/wait.js";
+import { grow, Growing, type GrowOptions } from "../src/growing.js";
+import type { Said } from "../src/index.js";
 import { Client, pair } from "./support/clients.js";
 
 const node = await startJwtNode();
@@ -17,6 +18,20 @@ function reader({ chat }: Client): () => string[] {
   const growing = new Growing(chat);
   defer(() => growing.close());
   return () => growing.get().map(x => x.text);
+}
+
+/** A message that ada has begun to write, and that bob reads. */
+async function begun(options: GrowOptions) {
+  const [ada, bob] = await pair(node);
+  const [growing, pieces] = [new Growing(bob.chat), source()];
+  defer(() => growing.close());
+  const stored = grow(ada.chat, ada.chat.with(bob.name), pieces, options);
+  stored.catch(() => undefined);
+  pieces.write("so far");
+  await until(() => growing.get()[0]);
+  const history = async () =>
+    (await bob.user.history(`@${ada.name}`) as Said[]).map(x => [x.text, x.interrupted, x.data]);
+  return { ada, bob, growing, pieces, stored, history, text: growing.get()[0]! };
 }
 
 suite("growing messages", () => node.remove(), () => {
@@ -49,6 +64,41 @@ suite("growing messages", () => node.remove(), () => {
     await assert.rejects(grow(ada.chat, ada.chat.with("nobody"), ["a"]), { code: "unknown_user" });
     const all = await bob.user.history(`@${ada.name}`);
     assert.deepEqual(all.map(x => [x.text, "interrupted" in x]), [["half", true], ["long", true]]);
+  });
+
+  it("a reader stops a message, and the writer learns of it while its source is silent", async () => {
+    const { growing, stored, history, text } = await begun({ stoppable: true });
+    assert.equal(text.stoppable, true);
+    await growing.stop(text);
+    await assert.rejects(stored, { code: "conflict", stopped: true });
+    assert.deepEqual(await history(), [["so far", true, undefined]]);
+    await growing.stop(text);
+  });
+
+  it("a message that is not stoppable goes on, and ends with its data", async () => {
+    const { growing, pieces, stored, history, text } = await begun({ data: { model: "small" } });
+    await assert.rejects(growing.stop(text), { code: "forbidden" });
+    pieces.end(", so good");
+    await stored;
+    assert.deepEqual(await history(), [["so far, so good", undefined, { model: "small" }]]);
+  });
+
+  it("a stop is repeated until the room has the text again", async () => {
+    const { ada, bob, growing, stored, history, text } = await begun({ stoppable: true });
+    ada.proxy.down = true;
+    await node.kill();
+    await node.start();
+    bob.chat.reconnect();
+    await bob.is("online");
+    const { conversation, sender_id, counter } = text;
+    const stopped = growing.stop(text);
+    await assert.rejects(bob.chat.request("stop_growing", { conversation, sender_id, counter }),
+      { code: "unknown_message" });
+    ada.proxy.down = false;
+    ada.chat.reconnect();
+    await stopped;
+    await assert.rejects(stored, { stopped: true });
+    assert.deepEqual(await history(), [["so far", true, undefined]]);
   });
 
   it("after a crash of the node the writer begins again, and the message is stored once", async () => {

@@ -8,7 +8,7 @@ import { Node } from "../../test/node.js";
 import { Provider } from "../../test/provider.js";
 import { defer, suite } from "../../test/suite.js";
 import { becomes, eventually, until } from "../../test/wait.js";
-import { connect } from "../src/node.js";
+import { connect, signIn } from "../src/node.js";
 import { transport } from "./support/transports.js";
 
 async function startProvider(): Promise<Provider> {
@@ -59,9 +59,10 @@ suite("an identity provider", () => undefined, () => {
     assert.match(name, /^u-\w{26}$/);
     assert.notEqual(await nameOf((await provider.logIn("auth0|64F1")).access_token), name);
     assert.match(await logIn(node, "ada", jwt), /^wrong_credentials/);
-    const chat = connect(node.url, { user: name, socket: transport, login: () => ({ jwt }) });
+    const chat = await signIn(node.url, { socket: transport, login: () => ({ jwt }) });
     defer(() => chat.close());
-    assert.deepEqual(await chat.list(), []);
+    assert.deepEqual([chat.user, await chat.list()], [name, []]);
+    await assert.rejects(signIn(node.url, { login: () => ({ jwt: `${jwt}x` }) }), { code: "wrong_credentials" });
     const backend = await addBackend(node, "app", "users");
     assert.equal((await backend<{ name: string }>("PUT", "users/id:auth0%7C64f1", {})).name, name);
   });

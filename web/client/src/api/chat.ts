@@ -20,8 +20,8 @@ import { toError, type ParleyError, type Problem } from "../wire/errors.js";
 import { directId, normalize, userId } from "../wire/ids.js";
 import type { ContactChange, ContactList } from "../wire/json.js";
 import type {
-  Access, Contact, ConversationInfo, Device, Fields, FileRef, Frame, Happened, HistoryAccess, Invitation, ListPage,
-  Message, OneOf, Presence, Privacy, Profile, Reason, Receipt, Report, Requests, Said, Unknown,
+  Access, Contact, ConversationInfo, Device, Extras, Fields, FileRef, Frame, Happened, HistoryAccess, Invitation,
+  ListPage, Message, OneOf, Presence, Privacy, Profile, Reason, Receipt, Report, Requests, RoomInfo, Said, Unknown,
 } from "../wire/types.js";
 import { Conversation } from "./conversation.js";
 import { Outbox } from "./outbox.js";
@@ -52,7 +52,16 @@ interface Events {
   push: Frame;
 }
 
-export interface ListOptions {
+export interface ListFilter {
+  /** Only rooms with this tag. */
+  tag?: string;
+  /** Only conversations with unread messages. */
+  unread?: boolean;
+}
+
+export type ListTotals = Required<Pick<ListPage, "total" | "unread" | "muted_unread" | "mentions">>;
+
+export interface ListOptions extends ListFilter, Extras {
   limit?: number;
   which?: "shown" | "hidden" | "all";
   /** The `next` of the page before. */
@@ -69,6 +78,8 @@ export class Chat extends Emitter<Events> {
   declare readonly user: string;
   declare readonly userId: string;
   declare readonly url: string;
+  /** By name: the people that answers to this tab have had. Nodes do not push changes of profiles. */
+  readonly profiles = new Map<string, Profile>();
   /** @internal */
   declare readonly store: FallbackStore;
   /** @internal */
@@ -132,7 +143,7 @@ export class Chat extends Emitter<Events> {
 
   /** A page of the user's conversations. Without a connection, the first page comes from the store. */
   async list(options: ListOptions = {}): Promise<Conversation[] & { next?: string }> {
-    const { which = "shown" } = options;
+    const { which = "shown", tag, unread } = options;
     const online = await (this.#wasOffline ? within(listPatience, this.settled()) : this.settled());
     const answer = (online || options.page || this.state.name === "refused")
       && await this.request<ListPage>("conversations", options).catch((error: ParleyError) => {
@@ -141,9 +152,24 @@ export class Chat extends Emitter<Events> {
       });
     const { conversations, next }: ListPage = answer || {
       conversations: (await this.#loadList()).filter(x => which !== (x.hidden ? "shown" : "hidden"))
+        .filter(x => (!tag || x.tags?.includes(tag)) && (!unread || x.unread))
         .sort((a, b) => +b.pinned - +a.pinned || b.active - a.active).slice(0, options.limit),
     };
+    if (answer && options.with?.includes("data"))
+      conversations.forEach(row => this.conversation(row.conversation).takeData(row));
     return Object.assign(conversations.map(x => this.conversation(x.conversation)), next && { next });
+  }
+
+  /** For a badge: the number of shown conversations that pass a filter, and of their unread messages. */
+  async totals(filter?: ListFilter): Promise<ListTotals> {
+    const { total, unread, muted_unread, mentions } =
+      await this.request<ListTotals>("conversations", { ...filter, limit: 1 });
+    return { total, unread, muted_unread, mentions };
+  }
+
+  /** The rooms in the user's directory in whose titles each word of `prefix` begins a word. */
+  async findRooms(prefix: string): Promise<RoomInfo[]> {
+    return (await this.request<{ rooms: RoomInfo[] }>("find_rooms", { prefix })).rooms;
   }
 
   /** The direct chat with a user. It need not exist before the first message. */
@@ -179,7 +205,11 @@ export class Chat extends Emitter<Events> {
     return upload(file, async (path, init) => {
       if (!await this.settled())
         throw toError({ code: "offline", ...this.state, retryable: this.state.name !== "refused" });
-      return this.#fetch(path, init, await this.store.read("identity"));
+      const identity = await this.store.read("identity");
+      const response = await this.#fetch(path, init, identity);
+      if (response.status === 401)
+        await this.request("doubt", { token: identity[0]?.token }).catch(ignore);
+      return response;
     }, options);
   }
 
@@ -201,6 +231,16 @@ export class Chat extends Emitter<Events> {
 
   profile(name = this.user): Promise<Profile> {
     return this.request("profile", { name });
+  }
+
+  /** Up to 256 profiles. Unknown names are left out. */
+  async people(names: string[], extras?: Extras): Promise<Profile[]> {
+    return (await this.request<{ people: Profile[] }>("people", { names: names.map(normalize), ...extras })).people;
+  }
+
+  /** The users in the user's directory in whose display names each word of `prefix` begins a word. */
+  async findPeople(prefix: string): Promise<Profile[]> {
+    return (await this.request<{ people: Profile[] }>("find_people", { prefix })).people;
   }
 
   /** What is left out stays as it is. */
@@ -250,8 +290,13 @@ export class Chat extends Emitter<Events> {
   // -- any request -------------------------------------------------------------------------------
 
   /** A request of docs/build/protocol.md, with the names of JSON. It waits up to 30 s, and is not repeated. */
-  request<T = Fields>(member: string, fields: object = {}): Promise<T> {
-    return this.#tabs.request(member, fields);
+  async request<T = Fields>(member: string, fields: object = {}): Promise<T> {
+    const answer = await this.#tabs.request<T & { people?: Profile[] }>(member, fields);
+    for (const profile of answer?.people ?? []) {
+      const data = !(fields as Extras).with?.includes("data") && this.profiles.get(profile.name)?.data;
+      this.profiles.set(profile.name, { ...data && { data }, ...profile });
+    }
+    return answer;
   }
 
   /** The rows in `field` of all pages of a list. */
@@ -327,7 +372,7 @@ export class Chat extends Emitter<Events> {
       void this.outbox.load();
       void this.#feed.load();
       void this.#loadList();
-      this.#conversations.forEach(x => x.views().forEach(view => void view.load()));
+      this.#conversations.forEach(x => x.reconnected());
     }
     if (state.code !== "closed")
       this.emit("state", state);

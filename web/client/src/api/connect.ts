@@ -1,8 +1,9 @@
-import type { Options } from "../device/contract.js";
+import type { Options, SignInOptions } from "../device/contract.js";
 import { closeDelay } from "../limits.js";
 import { delay } from "../util/basics.js";
 import { inPage } from "../util/page.js";
 import { Chat, storeName } from "./chat.js";
+import { userOf } from "./user_of.js";
 
 const shared = new Map<string, SharedChat>();
 
@@ -32,3 +33,7 @@ export function connect(url: string, options: Options): Chat {
   ++chat.users;
   return chat;
 }
+
+/** Connects as the user whose JSON Web Token or short token `login` gives. */
+export const signIn = async (url: string, options: SignInOptions): Promise<Chat> =>
+  connect(url, { ...options, user: await userOf(url, options) });

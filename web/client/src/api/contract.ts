@@ -4,7 +4,7 @@ import type { State } from "../device/state.js";
 import type { NamedBlob, UploadOptions } from "../files/upload.js";
 import type { FallbackStore } from "../store/fallback.js";
 import type { Answers } from "../wire/json.js";
-import type { FileRef, Requests } from "../wire/types.js";
+import type { FileRef, Profile, Requests } from "../wire/types.js";
 import type { Outbox } from "./outbox.js";
 
 /** `Chat` implements it, and documents the members. */
@@ -14,6 +14,7 @@ export interface ChatServices {
   readonly state: State;
   readonly store: FallbackStore;
   readonly outbox: Outbox;
+  readonly profiles: ReadonlyMap<string, Profile>;
   settled(): Promise<boolean>;
   request<M extends keyof Answers>(member: M, fields: Requests[M]): Promise<Answers[M]>;
   pages<T>(member: string, field: string, fields: object, page?: string): Promise<T[]>;

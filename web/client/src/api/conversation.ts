@@ -9,11 +9,12 @@ import { normalize, userId } from "../wire/ids.js";
 import type { Answers, MemberList } from "../wire/json.js";
 import { bodyOf, changesPast, clientId, referencesOf } from "../wire/messages.js";
 import type {
-  Ban, Content, ConversationInfo, Happened, Invitation, Member, Message, OneOf, Readers, Reason, Receipt, Requests,
-  Role, RoomLink, Said, Stored, Unknown,
+  Ban, Content, ConversationInfo, Data, Extras, Happened, Invitation, ListRow, Member, Message, OneOf, Profile, Readers,
+  Reason, Receipt, Requests, Role, RoomLink, Said, Stored, Unknown,
 } from "../wire/types.js";
 import type { ChatServices } from "./contract.js";
-import { View } from "./view.js";
+import { RoomData } from "./room_data.js";
+import { View, type ViewOptions } from "./view.js";
 
 interface ConversationEvents {
   /** The name of a member who is writing. */
@@ -45,12 +46,14 @@ export class Conversation extends Emitter<ConversationEvents> {
   declare readonly id: string;
   #chat: Owner;
   #views: WeakRef<View>[] = [];
+  #data: RoomData;
 
   /** @internal */
   constructor(chat: Owner, id: string) {
     super();
     this.#chat = chat;
     this.id = id;
+    this.#data = new RoomData(chat, id, () => this.#announce());
   }
 
   get title(): string {
@@ -65,14 +68,32 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.info?.last;
   }
 
+  get tags(): string[] {
+    return this.info?.tags ?? [];
+  }
+
+  /** What backends have stored on the room. It stays current once `list` with `data`, or `loadData`, has loaded it. */
+  get data(): Data | undefined {
+    return this.#data.now.data;
+  }
+
+  /** The same for the user's membership. */
+  get memberData(): Data | undefined {
+    return this.#data.now.member_data;
+  }
+
+  loadData(): Promise<void> {
+    return this.#data.load();
+  }
+
   /** The name for a user id; empty if it is not known. */
   nameOf(user: string): string {
     return this.names.get(user) ?? [this.peer, this.#chat.user].find(name => name && userId(name) === user) ?? "";
   }
 
   /** The last messages, and all that follow. It reaches back into the history that a room shares. */
-  view({ last = 50 } = {}): View {
-    const view = new View(this.#chat, this, last);
+  view(options: ViewOptions = {}): View {
+    const view = new View(this.#chat, this, options);
     this.#views.push(new WeakRef(view));
     return view;
   }
@@ -90,18 +111,18 @@ export class Conversation extends Emitter<ConversationEvents> {
   }
 
   async sendFile(file: NamedBlob,
-    options: UploadOptions & Pick<Content, "reply_to" | "mentions" | "forwarded"> = {}): Promise<Stored> {
+    options: UploadOptions & Pick<Content, "reply_to" | "mentions" | "forwarded" | "data"> = {}): Promise<Stored> {
     return this.send({ ...referencesOf(options), file: await this.#chat.upload(file, options) });
   }
 
-  /** Sends a message of this conversation to another one. `forwarded` marks it with this user's name. */
+  /** Sends a message to another conversation, without its `data`. `forwarded` marks it with this user's name. */
   async forward(message: Said, to: Conversation): Promise<Stored> {
     if (message.file)
       await this.#request("keep_file", { seq: message.edited ?? message.seq });
     return to.send({ ...bodyOf(message), forwarded: this.#chat.user });
   }
 
-  /** Keeps `reply_to`, `mentions` and `forwarded` of a message that is in a view, unless `what` has them. */
+  /** Keeps `reply_to`, `mentions`, `forwarded` and `data` of a message that is in a view, unless `what` has them. */
   edit(seq: number, what: string | Content): Promise<Stored> {
     const original = [...this.views().flatMap(view => view.get()), this.last].find(x => x?.seq === seq);
     return this.#enqueue("revise",
@@ -150,9 +171,10 @@ export class Conversation extends Emitter<ConversationEvents> {
       await this.#request("typing", {}).catch(ignore);
   }
 
-  /** Newest first. `next` is the `before` of the next page. */
-  search(text: string, before = 0): Promise<{ messages: Message[]; next?: number }> {
-    return this.#request("search", { text, before });
+  /** Newest first. `next` is the `before` of the next page. With `prefix` the last word may be the beginning of one. */
+  search(text: string, before = 0,
+    options?: Extras & { prefix?: boolean }): Promise<{ messages: Message[]; next?: number; people?: Profile[] }> {
+    return this.#request("search", { text, before, ...options });
   }
 
   /** The message as it was sent, then its edits. */
@@ -174,8 +196,8 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   // -- rooms -------------------------------------------------------------------------------------
 
-  members(which: MemberList = "members"): Promise<Member[]> {
-    return this.#chat.pages("members", "members", { room: this.id, which });
+  members(which: MemberList = "members", extras?: Extras): Promise<Member[]> {
+    return this.#chat.pages("members", "members", { room: this.id, which, ...extras });
   }
 
   /**
@@ -260,8 +282,18 @@ export class Conversation extends Emitter<ConversationEvents> {
     this.info = info;
     if (info.kind === "direct")
       this.peer = info.title;
-    this.emit("change", this);
-    this.#chat.emit("change", this);
+    this.#announce();
+  }
+
+  /** @internal */
+  takeData(row: ListRow): void {
+    this.#data.take(row);
+  }
+
+  /** @internal */
+  reconnected(): void {
+    this.views().forEach(view => void view.load());
+    this.#data.refresh();
   }
 
   /** @internal */
@@ -270,6 +302,7 @@ export class Conversation extends Emitter<ConversationEvents> {
     this.names.set(user_id, message.sender);
     if (seq) {
       this.views().forEach(view => view.add(message));
+      this.#data.add(message);
       if (changesPast(message, this.#chat.user))
         this.views().forEach(view => view.reset());
       if (message.type !== "event") // Writing counts as reading.
@@ -318,6 +351,11 @@ export class Conversation extends Emitter<ConversationEvents> {
   /** @internal One message as it is now. */
   async load(seq: number): Promise<Message | undefined> {
     return (await this.#request("history", { from: seq, to: seq, shared: true })).messages[0];
+  }
+
+  #announce(): void {
+    this.emit("change", this);
+    this.#chat.emit("change", this);
   }
 
   #links(fields: object): Promise<RoomLink[]> {

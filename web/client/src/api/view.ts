@@ -7,12 +7,18 @@ import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { rethrowRetryable, toError, type Problem } from "../wire/errors.js";
 import { clientId, tombstone } from "../wire/messages.js";
-import type { ConversationInfo, Gone, HistoryPage, Message, Receipt } from "../wire/types.js";
+import type { ConversationInfo, Extras, Gone, HistoryPage, Message, Receipt } from "../wire/types.js";
 import type { ChatServices } from "./contract.js";
 import { currentMessages, type Shown } from "./timeline.js";
 
 /** As many records as a node gives at once. */
 const maxPage = 256;
+
+/** With `people`, the chat's `profiles` get everybody whom the messages name, and the view reports that as a change. */
+export interface ViewOptions extends Extras {
+  /** Messages on a page; by default 50. */
+  last?: number;
+}
 
 /** The parts of a `Conversation` that its views use. */
 interface ViewedConversation {
@@ -43,6 +49,9 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   #chat: ChatServices;
   #conversation: ViewedConversation;
   #pageSize: number;
+  #with: Extras["with"];
+  /** The names whose profiles were asked for since the last login. */
+  #asked = new Set<string>();
   #records = new Map<number, Message>();
   /** For the records of history: the seq up to which they include their revisions. */
   #asOf = new WeakMap<Message, number>();
@@ -62,11 +71,12 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   #notifying = false;
 
   /** @internal */
-  constructor(chat: ChatServices, conversation: ViewedConversation, pageSize: number) {
+  constructor(chat: ChatServices, conversation: ViewedConversation, options: ViewOptions) {
     super();
     this.#chat = chat;
     this.#conversation = conversation;
-    this.#pageSize = pageSize;
+    this.#pageSize = options.last ?? 50;
+    this.#with = options.with;
     this.#loading = this.#showCachedEnd();
     this.loaded = this.load();
   }
@@ -161,6 +171,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
 
   /** @internal Runs again at each login, so a failure needs no other remedy. */
   load(): Promise<void> {
+    this.#asked.clear();
     return this.#inTurn(async online => {
       if (online)
         await Promise.all([this.atEnd ? this.#readEnd() : this.#readAgain(), this.#conversation.loadMembers()]);
@@ -182,11 +193,8 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   add(message: Message): void {
     if (!this.#loads && !this.#concerns(message)) // A load may be about to move the window.
       return;
-    if (!this.#records.has(message.seq))
-      this.#records.set(message.seq, message);
-    if (message.type === "revision" && this.#records.has(message.message!))
-      this.#reload(message.message!).catch(ignore);
-    this.changed();
+    this.#keep(message);
+    this.#loadPeople(message);
   }
 
   /** @internal */
@@ -217,6 +225,14 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     });
   }
 
+  #keep(message: Message): void {
+    if (!this.#records.has(message.seq))
+      this.#records.set(message.seq, message);
+    if (message.type === "revision" && this.#records.has(message.message!))
+      this.#reload(message.message!).catch(ignore);
+    this.changed();
+  }
+
   /** Of the records behind the window, only revisions of its messages matter. */
   #concerns(x: Message): boolean {
     return x.seq <= this.#to || (x.type === "revision" && (x.message ?? x.target) <= this.#to
@@ -227,6 +243,18 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     for (const [seq, record] of this.#records)
       if (!this.#concerns(record))
         this.#records.delete(seq);
+  }
+
+  /** A push has no profiles. Its page of history has, also those that a confined user cannot ask for by name. */
+  #loadPeople(x: Message): void {
+    if (!this.#with?.includes("people"))
+      return;
+    const lacking = [x.sender, ...x.type === "event" ? x.members : []]
+      .filter(name => name && !this.#chat.profiles.has(name) && !this.#asked.has(name));
+    lacking.forEach(name => this.#asked.add(name));
+    if (lacking[0])
+      this.#chat.request("history", { conversation: x.conversation, from: x.seq, to: x.seq, with: this.#with })
+        .then(() => this.changed(), ignore);
   }
 
   /** Without a connection, the next `load` does it. */
@@ -244,7 +272,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     if (!this.atEnd)
       this.#records.clear();
     this.#to = Infinity;
-    cached.forEach(message => this.add(message));
+    cached.forEach(message => this.#keep(message));
     this.#showCached(Infinity);
   }
 
@@ -319,9 +347,9 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     const { from = 0, to, back, limit } = fields;
     const known = [...this.#records.keys()];
     const head = this.#conversation.info?.head ?? 0;
-    const { messages = [], more }: Partial<HistoryPage> = await this.#chat.request("history",
-      { conversation: this.#conversation.id, ...fields, limit: Math.min(limit, maxPage), shared: true })
-      .catch(rethrowRetryable) ?? {};
+    const { messages = [], more }: Partial<HistoryPage> = await this.#chat.request("history", {
+      conversation: this.#conversation.id, ...fields, limit: Math.min(limit, maxPage), shared: true, with: this.#with,
+    }).catch(rethrowRetryable) ?? {};
     if (this.#chat.state.name === "refused")
       return;
     const first = (back && more && messages[0]?.seq) || from;

@@ -4,7 +4,7 @@
 import { decode } from "../codec/decode.js";
 import { forever } from "./fields.js";
 import { hex64, idToHex } from "./hex.js";
-import { messageBody, optional, type Output } from "./messages.js";
+import { messageBody, optional, parseJson, type Output } from "./messages.js";
 import * as schema from "./schema.js";
 
 /** Each record is the frame in which its message was stored. */
@@ -17,6 +17,9 @@ export const forms: Record<string, (x: never, out: Output) => unknown> = {
   end_of_mute: (time: bigint) => time === forever ? "forever" : time,
   day: (time: bigint) => new Date(Number(time) / 1000).toJSON()?.slice(0, 10),
   error_code: (code: string) => code,
+  json: parseJson,
+  events: parseJson,
+  name: (name: string) => name,
   names: (people: { name: string }[]) => people.map(x => x.name),
   message: (x: Uint8Array | Uint8Array[], out) =>
     Array.isArray(x) ? storedMessages(x, out) : storedMessages([x], out)[0],

@@ -9,8 +9,9 @@ import type { Links } from "./links.js";
 import { optional, type Output } from "./messages.js";
 import { Id, ServerFrame } from "./schema.js";
 
-/** An enum is empty with its first word. */
-const isEmpty = (type: Type, x: unknown) => type === Id ? !(x as Id).high && !(x as Id).low
+/** An enum is empty with its first word, and a struct if all its fields are. */
+const isEmpty = (type: Type, x: unknown): boolean => isStruct(type)
+  ? type.fields().every(([name, fieldType]) => isEmpty(fieldType, (x as Record<string, unknown> | undefined)?.[name]))
   : typeof type === "object" && "names" in type ? x === type.names[0] : !optional(x);
 
 class Writer implements Output {

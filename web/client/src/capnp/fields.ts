@@ -110,6 +110,13 @@ export class FieldReader {
     return this.time(name) + (isDay ? 86_400_000_000n - 1n : 0n);
   }
 
+  /** An object of the app, as a text. */
+  json(name: string): string {
+    const value = this.#take(name);
+    return value == null ? ""
+      : typeof value === "object" && !Array.isArray(value) ? JSON.stringify(value) : fail(`'${name}' is an object`);
+  }
+
   bytes(name: string): Uint8Array {
     return fromHex(this.matching(name, /^(?:[\da-f]{2})*$/i, "in hexadecimal digits"));
   }

@@ -23,13 +23,14 @@ function hmac(key: Uint8Array, text: string): string {
 }
 
 export class Links {
-  /** As `ticket_key_of` in schema/identity.cpp. A node sends it only after a quiet login. */
+  /** As `ticket_key_of` in schema/identity.cpp. A node sends it only after a quiet login, or one with a short token. */
   #key: Uint8Array;
   #holder: string;
   #until: bigint;
 
-  constructor(user: string, token: Uint8Array, { device, time }: ServerFrame_Session) {
-    this.#key = blake2b([...keyBlock(blake2b([...token], 32), 128), ...utf8("tickets")], 32, 32);
+  constructor(user: string, token: Uint8Array, { device, time, ticket_key }: ServerFrame_Session) {
+    this.#key = ticket_key.length ? ticket_key
+      : blake2b([...keyBlock(blake2b([...token], 32), 128), ...utf8("tickets")], 32, 32);
     this.#holder = `${user}~${hex64(device)}`;
     this.#until = (time / 1_000_000n / halfDay + 2n) * halfDay; // The end of the next half day.
   }

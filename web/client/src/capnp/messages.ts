@@ -20,14 +20,24 @@ const unknown = { type: "unknown" };
 /** Undefined, which JSON leaves out, for zero, false and what is empty. */
 export const optional = <T>(x: T): T | undefined => x && (x as { length?: number }).length !== 0 ? x : undefined;
 
+/** Nodes check what they store. Like them, this gives an empty object for a text that is no JSON. */
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return {};
+  }
+}
+
 /** `message` decides the address of the file. */
 function content(x: Content, message: Message, out: Output): object {
   const { text, custom, file, location, composed, interrupted } = x;
   if (composed) {
-    const { reply_to, mentions, forwarded } = composed;
+    const { reply_to, mentions, forwarded, data } = composed;
     return {
       ...content(composed.content, message, out),
       reply_to: optional(reply_to), mentions: optional(mentions), forwarded: optional(forwarded),
+      data: data ? parseJson(data) : undefined,
     };
   }
   if (file)

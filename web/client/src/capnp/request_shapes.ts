@@ -18,6 +18,8 @@ export const forms: Record<string, (x: FieldReader, name: string) => unknown> = 
   short_id: (x, name) => x.shortId(name),
   end_time: (x, name) => x.endTime(name),
   exact_time: (x, name) => x.time(name),
+  end_of_mute: (x, name) => x.time(name),
+  json: (x, name) => x.json(name),
   feed: (x, name) => x.uint32(name),
   page: (x, name) => x.id(name),
 };
@@ -40,9 +42,11 @@ function content(x: FieldReader, read: Read): Init<schema.Content> {
     file: name => ({ file: x.object(name, y => read(y, schema.Content_File)) }),
     location: name => ({ location: x.object(name, y => read(y, schema.Content_Location)) }),
   });
-  const composed =
-    { content, reply_to: x.uint64("reply_to"), mentions: x.users("mentions"), forwarded: x.user("forwarded") };
-  return composed.reply_to || composed.mentions.length || composed.forwarded ? { composed } : content;
+  const composed = {
+    content, reply_to: x.uint64("reply_to"), mentions: x.users("mentions"), forwarded: x.user("forwarded"),
+    data: x.json("data"),
+  };
+  return composed.reply_to || composed.mentions.length || composed.forwarded || composed.data ? { composed } : content;
 }
 
 /** Each returns further fields of its struct. */

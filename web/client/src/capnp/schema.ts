@@ -34,7 +34,11 @@ export interface ClientFrame {
   expel?: ClientFrame_Expel; enter?: ClientFrame_Enter; links?: ClientFrame_LinksRequest;
   room_log?: ClientFrame_RoomLogRequest; invitations?: ClientFrame_Page; report?: ClientFrame_Report; reports?: null;
   grow?: ClientFrame_Grow; growing?: ClientFrame_GrowingRequest; resolve?: string; get_room?: Id;
-  put_user?: ClientFrame_PutUser;
+  put_user?: ClientFrame_PutUser; issue_token?: ClientFrame_IssueToken; people?: ClientFrame_PeopleRequest;
+  find_people?: ClientFrame_DirectoryRequest; find_rooms?: ClientFrame_DirectoryRequest;
+  blocks?: ClientFrame_BlocksRequest; stop_growing?: ClientFrame_GrowingRequest; import_batch?: ClientFrame_ImportBatch;
+  export_page?: ClientFrame_ExportRequest; chats?: ClientFrame_Page; pull?: ClientFrame_Pull;
+  settle?: ClientFrame_Settle;
 }
 export const ClientFrame: Struct<ClientFrame> =
   struct(2, 1, 4, () => [
@@ -65,7 +69,12 @@ export const ClientFrame: Struct<ClientFrame> =
     ["room_log", ClientFrame_RoomLogRequest, 0, 57], ["invitations", ClientFrame_Page, 0, 58],
     ["report", ClientFrame_Report, 0, 59], ["reports", "Void", 0, 60], ["grow", ClientFrame_Grow, 0, 61],
     ["growing", ClientFrame_GrowingRequest, 0, 62], ["resolve", "Text", 0, 63], ["get_room", Id, 0, 64],
-    ["put_user", ClientFrame_PutUser, 0, 65],
+    ["put_user", ClientFrame_PutUser, 0, 65], ["issue_token", ClientFrame_IssueToken, 0, 66],
+    ["people", ClientFrame_PeopleRequest, 0, 67], ["find_people", ClientFrame_DirectoryRequest, 0, 68],
+    ["find_rooms", ClientFrame_DirectoryRequest, 0, 69], ["blocks", ClientFrame_BlocksRequest, 0, 70],
+    ["stop_growing", ClientFrame_GrowingRequest, 0, 71], ["import_batch", ClientFrame_ImportBatch, 0, 72],
+    ["export_page", ClientFrame_ExportRequest, 0, 73], ["chats", ClientFrame_Page, 0, 74],
+    ["pull", ClientFrame_Pull, 0, 75], ["settle", ClientFrame_Settle, 0, 76],
   ], {
     request_id: { member: "request", json: "id" }, none: { json: "" }, login: { shape: "Resume" },
     read: { member: "to" }, join: { member: "room" }, leave: { member: "room" }, typing: { member: "conversation" },
@@ -81,6 +90,16 @@ export const ClientFrame_Ack: Struct<ClientFrame_Ack> =
   struct(0, 1, 0, () => [
     ["cursors", { list: Cursor }, 0],
   ]);
+
+export interface ClientFrame_BlocksRequest {
+  name: string; after: Id; limit: number;
+}
+export const ClientFrame_BlocksRequest: Struct<ClientFrame_BlocksRequest> =
+  struct(1, 2, 0, () => [
+    ["name", "Text", 0], ["after", Id, 1], ["limit", "Uint32", 0],
+  ], {
+    name: { required: true, form: "name" }, after: { json: "page", optional: true, form: "page" },
+  });
 
 export interface ClientFrame_Broadcast {
   counter: bigint; previous: bigint; content: Content;
@@ -117,13 +136,15 @@ export const ClientFrame_ChangeConversation: Struct<ClientFrame_ChangeConversati
 
 export interface ClientFrame_ChangeMembers {
   room: Id; members: string[]; ban?: null; unban?: null; role?: Role; mute?: bigint; approve?: null; refuse?: null;
+  data?: string;
 }
 export const ClientFrame_ChangeMembers: Struct<ClientFrame_ChangeMembers> =
-  struct(2, 2, 0, () => [
+  struct(2, 3, 0, () => [
     ["room", Id, 0], ["members", { list: "Text" }, 1], ["ban", "Void", 0, 0], ["unban", "Void", 0, 1],
     ["role", Role, 1, 2], ["mute", "BigInt64", 1, 3], ["approve", "Void", 0, 4], ["refuse", "Void", 0, 5],
+    ["data", "Text", 2, 6],
   ], {
-    $: { words: "change" }, members: { required: true }, mute: { json: "muted_until" },
+    $: { words: "change" }, members: { required: true }, mute: { json: "muted_until" }, data: { form: "json" },
   });
 
 export interface ClientFrame_ChangePassword {
@@ -139,16 +160,17 @@ export const ClientFrame_ChangePassword: Struct<ClientFrame_ChangePassword> =
 export interface ClientFrame_ChangeRoom {
   room: Id; title?: string; announcement?: string; access?: Access; quiet?: boolean; transfer?: string; dissolve?: null;
   keep?: Retention; claim?: null; inviters?: Role; slow?: number; newcomers?: number; history?: HistoryAccess;
-  managed?: null;
+  managed?: null; data?: string; tags?: string[]; directory?: string;
 }
 export const ClientFrame_ChangeRoom: Struct<ClientFrame_ChangeRoom> =
   struct(1, 2, 0, () => [
     ["room", Id, 0], ["title", "Text", 1, 0], ["announcement", "Text", 1, 1], ["access", Access, 1, 2],
     ["quiet", "Bool", 16, 3], ["transfer", "Text", 1, 4], ["dissolve", "Void", 0, 5], ["keep", Retention, 1, 6],
     ["claim", "Void", 0, 7], ["inviters", Role, 1, 8], ["slow", "Uint32", 1, 9], ["newcomers", "Uint32", 1, 10],
-    ["history", HistoryAccess, 1, 11], ["managed", "Void", 0, 12],
+    ["history", HistoryAccess, 1, 11], ["managed", "Void", 0, 12], ["data", "Text", 1, 13],
+    ["tags", { list: "Text" }, 1, 14], ["directory", "Text", 1, 15],
   ], {
-    transfer: { json: "owner", form: "name" },
+    transfer: { json: "owner", form: "name" }, data: { form: "json" },
   });
 
 export interface ClientFrame_ConfirmNotices {
@@ -188,13 +210,16 @@ export const ClientFrame_ContactsRequest_Which = { names: [
 
 export interface ClientFrame_ConversationsRequest {
   after: Id; limit: number; which: ClientFrame_ConversationsRequest_Which; active: bigint; pinned: boolean;
+  with: string[]; tag: string; unread: boolean;
 }
 export const ClientFrame_ConversationsRequest: Struct<ClientFrame_ConversationsRequest> =
-  struct(2, 1, 0, () => [
+  struct(2, 3, 0, () => [
     ["after", Id, 0], ["limit", "Uint32", 0], ["which", ClientFrame_ConversationsRequest_Which, 2],
-    ["active", "BigInt64", 1], ["pinned", "Bool", 48],
+    ["active", "BigInt64", 1], ["pinned", "Bool", 48], ["with", { list: "Text" }, 1], ["tag", "Text", 2],
+    ["unread", "Bool", 49],
   ], {
     $: { shape: "ListPlace" }, after: { json: "" }, which: { json: "" }, active: { json: "" }, pinned: { json: "" },
+    with: { optional: true }, tag: { optional: true }, unread: { optional: true },
   });
 
 export type ClientFrame_ConversationsRequest_Which =
@@ -205,16 +230,29 @@ export const ClientFrame_ConversationsRequest_Which = { names: [
 
 export interface ClientFrame_CreateRoom {
   nonce: bigint; title: string; members: string[]; open: boolean; access: Access; live: boolean; managed: boolean;
-  history: HistoryAccess; key: string;
+  history: HistoryAccess; key: string; data: string; tags: string[]; directory: string; unless_blocked: boolean;
 }
 export const ClientFrame_CreateRoom: Struct<ClientFrame_CreateRoom> =
-  struct(2, 3, 0, () => [
+  struct(2, 6, 0, () => [
     ["nonce", "BigUint64", 0], ["title", "Text", 0], ["members", { list: "Text" }, 1], ["open", "Bool", 64],
     ["access", Access, 5], ["live", "Bool", 65], ["managed", "Bool", 66], ["history", HistoryAccess, 6],
-    ["key", "Text", 2],
+    ["key", "Text", 2], ["data", "Text", 3], ["tags", { list: "Text" }, 4], ["directory", "Text", 5],
+    ["unless_blocked", "Bool", 67],
   ], {
     $: { shape: "Entrance" }, nonce: { form: "own_counter" }, title: { required: true }, open: { json: "" },
     access: { json: "" }, managed: { optional: true }, history: { optional: true }, key: { optional: true },
+    data: { optional: true, form: "json" }, tags: { optional: true }, directory: { optional: true },
+    unless_blocked: { optional: true },
+  });
+
+export interface ClientFrame_DirectoryRequest {
+  prefix: string; directory: string;
+}
+export const ClientFrame_DirectoryRequest: Struct<ClientFrame_DirectoryRequest> =
+  struct(0, 2, 0, () => [
+    ["prefix", "Text", 0], ["directory", "Text", 1],
+  ], {
+    prefix: { required: true }, directory: { optional: true },
   });
 
 export interface ClientFrame_Enter {
@@ -234,6 +272,16 @@ export const ClientFrame_Expel: Struct<ClientFrame_Expel> =
     ["wipe", "Uint32", 2],
   ], {
     members: { required: true },
+  });
+
+export interface ClientFrame_ExportRequest {
+  conversation: Id; after: Id;
+}
+export const ClientFrame_ExportRequest: Struct<ClientFrame_ExportRequest> =
+  struct(0, 2, 0, () => [
+    ["conversation", Id, 0], ["after", Id, 1],
+  ], {
+    after: { json: "page", optional: true, form: "page" },
   });
 
 export interface ClientFrame_GetAvatar {
@@ -258,13 +306,15 @@ export const ClientFrame_GetFile: Struct<ClientFrame_GetFile> =
 
 export interface ClientFrame_Grow {
   to: ClientFrame_Grow_to; counter: bigint; step: ClientFrame_Grow_Step; offset: number; content: Content;
+  stoppable: boolean;
 }
 export const ClientFrame_Grow: Struct<ClientFrame_Grow> =
-  struct(2, 2, 0, () => [
+  struct(3, 2, 0, () => [
     ["to", { group: ClientFrame_Grow_to }, 0], ["counter", "BigUint64", 1], ["step", ClientFrame_Grow_Step, 1],
-    ["offset", "Uint32", 1], ["content", Content, 1],
+    ["offset", "Uint32", 1], ["content", Content, 1], ["stoppable", "Bool", 128],
   ], {
     $: { shape: "GrowingText" }, to: { json: "" }, counter: { required: true, form: "decimal" }, content: { json: "" },
+    stoppable: { optional: true },
   });
 
 export type ClientFrame_Grow_Step =
@@ -277,7 +327,7 @@ export interface ClientFrame_Grow_to {
   conversation?: Id; user?: string;
 }
 export const ClientFrame_Grow_to: Struct<ClientFrame_Grow_to> =
-  struct(2, 2, 0, () => [
+  struct(3, 2, 0, () => [
     ["conversation", Id, 0, 0], ["user", "Text", 0, 1],
   ]);
 
@@ -313,14 +363,15 @@ export const ClientFrame_Hide: Struct<ClientFrame_Hide> =
 
 export interface ClientFrame_HistoryRequest {
   conversation: Id; from: bigint; to: bigint; limit: number; back: boolean; since: bigint; until: bigint;
-  shared: boolean;
+  shared: boolean; with: string[];
 }
 export const ClientFrame_HistoryRequest: Struct<ClientFrame_HistoryRequest> =
-  struct(5, 1, 0, () => [
+  struct(5, 2, 0, () => [
     ["conversation", Id, 0], ["from", "BigUint64", 0], ["to", "BigUint64", 1], ["limit", "Uint32", 4],
     ["back", "Bool", 160], ["since", "BigInt64", 3], ["until", "BigInt64", 4], ["shared", "Bool", 161],
+    ["with", { list: "Text" }, 1],
   ], {
-    until: { form: "end_time" }, shared: { optional: true },
+    until: { form: "end_time" }, shared: { optional: true }, with: { optional: true },
   });
 
 export interface ClientFrame_ImportAccount {
@@ -331,6 +382,66 @@ export const ClientFrame_ImportAccount: Struct<ClientFrame_ImportAccount> =
     ["name", "Text", 0], ["temporary", "Bool", 0], ["id", "Text", 1],
   ], {
     name: { form: "name" }, temporary: { optional: true }, id: { optional: true },
+  });
+
+export interface ClientFrame_ImportBatch {
+  room: Id; key: string; users: string[]; fingerprint: bigint; head: ConversationHead; start: bigint;
+  messages: ClientFrame_ImportBatch_Entry[]; members: MemberState[]; bans: ClientFrame_ImportBatch_Ban[]; last: boolean;
+  dissolved: boolean;
+}
+export const ClientFrame_ImportBatch: Struct<ClientFrame_ImportBatch> =
+  struct(3, 7, 0, () => [
+    ["room", Id, 0], ["key", "Text", 1], ["users", { list: "Text" }, 2], ["fingerprint", "BigUint64", 0],
+    ["head", ConversationHead, 3], ["start", "BigUint64", 1], ["messages", { list: ClientFrame_ImportBatch_Entry }, 4],
+    ["members", { list: MemberState }, 5], ["bans", { list: ClientFrame_ImportBatch_Ban }, 6], ["last", "Bool", 128],
+    ["dissolved", "Bool", 129],
+  ], {
+    room: { optional: true }, key: { optional: true }, users: { optional: true },
+    fingerprint: { required: true, form: "decimal" }, head: { optional: true }, start: { required: true },
+    messages: { optional: true }, members: { optional: true }, bans: { optional: true }, last: { optional: true },
+    dissolved: { optional: true },
+  });
+
+export interface ClientFrame_ImportBatch_Ban {
+  user: string; until: bigint; reason: string;
+}
+export const ClientFrame_ImportBatch_Ban: Struct<ClientFrame_ImportBatch_Ban> =
+  struct(1, 2, 0, () => [
+    ["user", "Text", 0], ["until", "BigInt64", 0], ["reason", "Text", 1],
+  ], {
+    user: { required: true, form: "name" }, until: { optional: true }, reason: { optional: true },
+  });
+
+export interface ClientFrame_ImportBatch_Entry {
+  sender: string; time: bigint; content: Content; reactions: ClientFrame_ImportBatch_Reacted[];
+}
+export const ClientFrame_ImportBatch_Entry: Struct<ClientFrame_ImportBatch_Entry> =
+  struct(1, 3, 0, () => [
+    ["sender", "Text", 0], ["time", "BigInt64", 0], ["content", Content, 1],
+    ["reactions", { list: ClientFrame_ImportBatch_Reacted }, 2],
+  ], {
+    sender: { required: true, form: "name" }, time: { required: true }, content: { flat: true },
+    reactions: { optional: true },
+  });
+
+export interface ClientFrame_ImportBatch_Reacted {
+  user: string; reaction: string;
+}
+export const ClientFrame_ImportBatch_Reacted: Struct<ClientFrame_ImportBatch_Reacted> =
+  struct(0, 2, 0, () => [
+    ["user", "Text", 0], ["reaction", "Text", 1],
+  ], {
+    user: { required: true, form: "name" }, reaction: { required: true },
+  });
+
+export interface ClientFrame_IssueToken {
+  name: string; id: string; seconds: number; device: string;
+}
+export const ClientFrame_IssueToken: Struct<ClientFrame_IssueToken> =
+  struct(1, 3, 0, () => [
+    ["name", "Text", 0], ["id", "Text", 1], ["seconds", "Uint32", 0], ["device", "Text", 2],
+  ], {
+    name: { form: "name", optional: true }, id: { optional: true }, device: { optional: true },
   });
 
 export interface ClientFrame_LinksRequest {
@@ -368,13 +479,14 @@ export const ClientFrame_MemberChange: Struct<ClientFrame_MemberChange> =
   });
 
 export interface ClientFrame_MembersRequest {
-  room: Id; after: Id; limit: number; which: ClientFrame_MembersRequest_Which;
+  room: Id; after: Id; limit: number; which: ClientFrame_MembersRequest_Which; with: string[];
 }
 export const ClientFrame_MembersRequest: Struct<ClientFrame_MembersRequest> =
-  struct(1, 2, 0, () => [
+  struct(1, 3, 0, () => [
     ["room", Id, 0], ["after", Id, 1], ["limit", "Uint32", 0], ["which", ClientFrame_MembersRequest_Which, 2],
+    ["with", { list: "Text" }, 2],
   ], {
-    after: { json: "page", optional: true, form: "page" },
+    after: { json: "page", optional: true, form: "page" }, with: { optional: true },
   });
 
 export type ClientFrame_MembersRequest_Which =
@@ -413,6 +525,16 @@ export const ClientFrame_Page: Struct<ClientFrame_Page> =
     after: { json: "page", optional: true, form: "page" },
   });
 
+export interface ClientFrame_PeopleRequest {
+  names: string[]; with: string[];
+}
+export const ClientFrame_PeopleRequest: Struct<ClientFrame_PeopleRequest> =
+  struct(0, 2, 0, () => [
+    ["names", { list: "Text" }, 0], ["with", { list: "Text" }, 1],
+  ], {
+    names: { required: true }, with: { optional: true },
+  });
+
 export interface ClientFrame_PresenceRequest {
   names: string[]; wish: ClientFrame_PresenceRequest_Wish;
 }
@@ -439,6 +561,17 @@ export const ClientFrame_Prove: Struct<ClientFrame_Prove> =
     name: { required: true }, token: { json: "token_name", required: true, form: "decimal" },
   });
 
+export interface ClientFrame_Pull {
+  feed: bigint; shard: number; wait_ms: number; lease: number; limit: number;
+}
+export const ClientFrame_Pull: Struct<ClientFrame_Pull> =
+  struct(3, 0, 0, () => [
+    ["feed", "BigUint64", 0], ["shard", "Uint8", 8], ["wait_ms", "Uint32", 3], ["lease", "Uint32", 4],
+    ["limit", "Uint32", 5],
+  ], {
+    feed: { required: true }, shard: { form: "feed" },
+  });
+
 export interface ClientFrame_PutFile {
   hash: Uint8Array; size: bigint; offset: bigint; data: Uint8Array; unnamed: boolean; found: Uint8Array;
 }
@@ -451,23 +584,28 @@ export const ClientFrame_PutFile: Struct<ClientFrame_PutFile> =
   });
 
 export interface ClientFrame_PutUser {
-  name: string; id: string; profile: Profile; locked: boolean; changes: ClientFrame_PutUser_Changes;
+  name: string; id: string; profile: Profile; locked: boolean; changes: ClientFrame_PutUser_Changes; confined: boolean;
+  directory: string; data: string;
 }
 export const ClientFrame_PutUser: Struct<ClientFrame_PutUser> =
-  struct(1, 4, 0, () => [
+  struct(1, 6, 0, () => [
     ["name", "Text", 0], ["id", "Text", 1], ["profile", Profile, 2], ["locked", "Bool", 0],
-    ["changes", ClientFrame_PutUser_Changes, 3],
+    ["changes", ClientFrame_PutUser_Changes, 3], ["confined", "Bool", 1], ["directory", "Text", 4], ["data", "Text", 5],
   ], {
     name: { form: "name", optional: true }, id: { optional: true }, profile: { flat: true },
+    confined: { optional: true }, directory: { optional: true }, data: { optional: true, form: "json" },
   });
 
 export interface ClientFrame_PutUser_Changes {
-  display_name: boolean; avatar: boolean; locked: boolean;
+  display_name: boolean; avatar: boolean; locked: boolean; confined: boolean; directory: boolean;
 }
 export const ClientFrame_PutUser_Changes: Struct<ClientFrame_PutUser_Changes> =
   struct(1, 0, 0, () => [
-    ["display_name", "Bool", 0], ["avatar", "Bool", 1], ["locked", "Bool", 2],
-  ]);
+    ["display_name", "Bool", 0], ["avatar", "Bool", 1], ["locked", "Bool", 2], ["confined", "Bool", 3],
+    ["directory", "Bool", 4],
+  ], {
+    confined: { optional: true }, directory: { optional: true },
+  });
 
 export interface ClientFrame_ReadersRequest {
   conversation: Id; seq: bigint; after: Id; limit: number;
@@ -531,13 +669,14 @@ export const ClientFrame_RoomLogRequest: Struct<ClientFrame_RoomLogRequest> =
   });
 
 export interface ClientFrame_SearchRequest {
-  conversation: Id; text: string; before: bigint; limit: number;
+  conversation: Id; text: string; before: bigint; limit: number; with: string[]; prefix: boolean;
 }
 export const ClientFrame_SearchRequest: Struct<ClientFrame_SearchRequest> =
-  struct(2, 2, 0, () => [
+  struct(2, 3, 0, () => [
     ["conversation", Id, 0], ["text", "Text", 1], ["before", "BigUint64", 0], ["limit", "Uint32", 2],
+    ["with", { list: "Text" }, 2], ["prefix", "Bool", 96],
   ], {
-    $: { shape: "PageBefore" }, text: { required: true },
+    $: { shape: "PageBefore" }, text: { required: true }, with: { optional: true }, prefix: { optional: true },
   });
 
 export interface ClientFrame_Send {
@@ -571,12 +710,23 @@ export const ClientFrame_SetPresence: Struct<ClientFrame_SetPresence> =
   });
 
 export interface ClientFrame_SetPrivacy {
-  write?: Audience; add?: Audience; mention?: Audience; receipts?: boolean;
+  write?: Audience; add?: Audience; mention?: Audience; receipts?: boolean; listed?: boolean;
 }
 export const ClientFrame_SetPrivacy: Struct<ClientFrame_SetPrivacy> =
   struct(1, 0, 1, () => [
     ["write", Audience, 0, 0], ["add", Audience, 0, 1], ["mention", Audience, 0, 2], ["receipts", "Bool", 0, 3],
+    ["listed", "Bool", 0, 4],
   ]);
+
+export interface ClientFrame_Settle {
+  feed: bigint; cursor: Uint8Array; keep: number;
+}
+export const ClientFrame_Settle: Struct<ClientFrame_Settle> =
+  struct(2, 1, 0, () => [
+    ["feed", "BigUint64", 0], ["cursor", "Data", 0], ["keep", "Uint32", 2],
+  ], {
+    feed: { required: true }, cursor: { required: true },
+  });
 
 export interface ClientFrame_Ticket {
   name: string; device: bigint; file: Cursor; until: bigint; proof: Uint8Array;
@@ -600,11 +750,12 @@ export const Content: Struct<Content> =
   });
 
 export interface Content_Composed {
-  content: Content; reply_to: bigint; mentions: string[]; forwarded: string;
+  content: Content; reply_to: bigint; mentions: string[]; forwarded: string; data: string;
 }
 export const Content_Composed: Struct<Content_Composed> =
-  struct(1, 3, 0, () => [
+  struct(1, 4, 0, () => [
     ["content", Content, 0], ["reply_to", "BigUint64", 0], ["mentions", { list: "Text" }, 1], ["forwarded", "Text", 2],
+    ["data", "Text", 3],
   ]);
 
 export interface Content_Custom {
@@ -637,6 +788,21 @@ export const Content_Location: Struct<Content_Location> =
     latitude: { required: true }, longitude: { required: true },
   });
 
+export interface ConversationHead {
+  time: bigint; title: string; announcement: string; access: Access; live: boolean; shared_from: bigint;
+  keep: Retention; tags: string[]; data: string; directory: string;
+}
+export const ConversationHead: Struct<ConversationHead> =
+  struct(3, 6, 0, () => [
+    ["time", "BigInt64", 0], ["title", "Text", 0], ["announcement", "Text", 1], ["access", Access, 4],
+    ["live", "Bool", 80], ["shared_from", "BigUint64", 2], ["keep", Retention, 2], ["tags", { list: "Text" }, 3],
+    ["data", "Text", 4], ["directory", "Text", 5],
+  ], {
+    time: { required: true }, title: { optional: true }, announcement: { optional: true }, access: { optional: true },
+    live: { optional: true }, shared_from: { optional: true }, keep: { optional: true }, tags: { optional: true },
+    data: { optional: true, form: "json" }, directory: { optional: true },
+  });
+
 export interface Cursor {
   conversation: Id; seq: bigint;
 }
@@ -654,14 +820,15 @@ export const DeviceKind = { names: [
 ] } as const;
 
 export interface Error {
-  code: ErrorCode; text: string; retryable: boolean; retry_after_ms: number; elsewhere: string[];
+  code: ErrorCode; text: string; retryable: boolean; retry_after_ms: number; elsewhere: string[]; stopped: boolean;
 }
 export const Error: Struct<Error> =
   struct(1, 2, 0, () => [
     ["code", ErrorCode, 0], ["text", "Text", 0], ["retryable", "Bool", 16], ["retry_after_ms", "Uint32", 1],
-    ["elsewhere", { list: "Text" }, 1],
+    ["elsewhere", { list: "Text" }, 1], ["stopped", "Bool", 17],
   ], {
     $: { shape: "RetryAdvice" }, code: { form: "error_code" }, retry_after_ms: { json: "" }, elsewhere: { json: "" },
+    stopped: { optional: true },
   });
 
 export type ErrorCode =
@@ -696,7 +863,7 @@ export const Event_Kind = { names: [
   "created", "added", "joined", "left", "removed", "banned", "unbanned", "asked", "refused", "appointed", "muted",
   "quieted", "unquieted", "renamed", "announced", "access_changed", "dissolved", "keep_changed", "offered",
   "inviters_changed", "slow_changed", "newcomers_changed", "invited", "recalled", "link_made", "link_revoked",
-  "history_shared", "past_shared", "history_closed", "managed",
+  "history_shared", "past_shared", "history_closed", "managed", "data_changed", "tags_changed", "directory_changed",
 ] } as const;
 
 export type HistoryAccess =
@@ -712,6 +879,30 @@ export const Id: Struct<Id> =
   struct(2, 0, 0, () => [
     ["high", "BigUint64", 0], ["low", "BigUint64", 1],
   ]);
+
+export interface MemberState {
+  user: string; role: Role; stays: MemberState_Stay[]; unread_from: bigint; hidden: bigint[]; muted_until: bigint;
+  data: string;
+}
+export const MemberState: Struct<MemberState> =
+  struct(3, 4, 0, () => [
+    ["user", "Text", 0], ["role", Role, 0], ["stays", { list: MemberState_Stay }, 1], ["unread_from", "BigUint64", 1],
+    ["hidden", { list: "BigUint64" }, 2], ["muted_until", "BigInt64", 2], ["data", "Text", 3],
+  ], {
+    user: { required: true, form: "name" }, role: { optional: true }, stays: { optional: true },
+    unread_from: { optional: true }, hidden: { optional: true }, muted_until: { optional: true, form: "end_of_mute" },
+    data: { optional: true, form: "json" },
+  });
+
+export interface MemberState_Stay {
+  first: bigint; last: bigint;
+}
+export const MemberState_Stay: Struct<MemberState_Stay> =
+  struct(2, 0, 0, () => [
+    ["first", "BigUint64", 0], ["last", "BigUint64", 1],
+  ], {
+    first: { required: true }, last: { optional: true },
+  });
 
 export interface Message {
   conversation: Id; seq: bigint; ordinal: bigint; time: bigint; sender: Id; sender_name: string; device: bigint;
@@ -796,7 +987,8 @@ export interface ServerFrame {
   invitations?: ServerFrame_InvitationsPage; links?: ServerFrame_Links; room_log?: ServerFrame_RoomLogPage;
   logged?: Message; device_added?: ServerFrame_Device; reports?: ServerFrame_Reports; grown?: number;
   piece?: ServerFrame_Piece; resolved?: ServerFrame_Resolved; room?: ServerFrame_RoomsPage_Room;
-  user?: ServerFrame_User;
+  user?: ServerFrame_User; token?: ServerFrame_Token; people?: ServerFrame_People; imported?: ServerFrame_Imported;
+  exported?: ServerFrame_Exported; batches?: ServerFrame_Batches;
 }
 export const ServerFrame: Struct<ServerFrame> =
   struct(2, 1, 4, () => [
@@ -822,7 +1014,9 @@ export const ServerFrame: Struct<ServerFrame> =
     ["room_log", ServerFrame_RoomLogPage, 0, 41], ["logged", Message, 0, 42],
     ["device_added", ServerFrame_Device, 0, 43], ["reports", ServerFrame_Reports, 0, 44], ["grown", "Uint32", 3, 45],
     ["piece", ServerFrame_Piece, 0, 46], ["resolved", ServerFrame_Resolved, 0, 47],
-    ["room", ServerFrame_RoomsPage_Room, 0, 48], ["user", ServerFrame_User, 0, 49],
+    ["room", ServerFrame_RoomsPage_Room, 0, 48], ["user", ServerFrame_User, 0, 49], ["token", ServerFrame_Token, 0, 50],
+    ["people", ServerFrame_People, 0, 51], ["imported", ServerFrame_Imported, 0, 52],
+    ["exported", ServerFrame_Exported, 0, 53], ["batches", ServerFrame_Batches, 0, 54],
   ], {
     request_id: { member: "request", json: "id", optional: true }, none: { json: "" },
     closing: { member: "why", shape: "Elsewhere" }, live: { member: "what" }, proof: { member: "bytes" },
@@ -841,13 +1035,36 @@ export const ServerFrame_AccountsPage: Struct<ServerFrame_AccountsPage> =
 
 export interface ServerFrame_AccountsPage_Account {
   user: Id; name: string; service: boolean; created: bigint; last_seen: bigint; locked: boolean; id: string;
+  confined: boolean; directory: string;
 }
 export const ServerFrame_AccountsPage_Account: Struct<ServerFrame_AccountsPage_Account> =
-  struct(3, 3, 0, () => [
+  struct(3, 4, 0, () => [
     ["user", Id, 0], ["name", "Text", 1], ["service", "Bool", 0], ["created", "BigInt64", 1],
-    ["last_seen", "BigInt64", 2], ["locked", "Bool", 1], ["id", "Text", 2],
+    ["last_seen", "BigInt64", 2], ["locked", "Bool", 1], ["id", "Text", 2], ["confined", "Bool", 2],
+    ["directory", "Text", 3],
   ], {
-    $: { shape: "IdOfName" }, user: { json: "" }, id: { optional: true },
+    $: { shape: "IdOfName" }, user: { json: "" }, id: { optional: true }, confined: { optional: true },
+    directory: { optional: true },
+  });
+
+export interface ServerFrame_Batches {
+  batches: ServerFrame_Batches_Batch[]; shards: bigint; waited_ms: number;
+}
+export const ServerFrame_Batches: Struct<ServerFrame_Batches> =
+  struct(2, 1, 0, () => [
+    ["batches", { list: ServerFrame_Batches_Batch }, 0], ["shards", "BigUint64", 0], ["waited_ms", "Uint32", 2],
+  ], {
+    shards: { form: "decimal" },
+  });
+
+export interface ServerFrame_Batches_Batch {
+  cursor: Uint8Array; events: string;
+}
+export const ServerFrame_Batches_Batch: Struct<ServerFrame_Batches_Batch> =
+  struct(0, 2, 0, () => [
+    ["cursor", "Data", 0], ["events", "Text", 1],
+  ], {
+    events: { form: "events" },
   });
 
 export interface ServerFrame_Change {
@@ -891,17 +1108,20 @@ export const ServerFrame_ContactsPage: Struct<ServerFrame_ContactsPage> =
 export interface ServerFrame_Conversation {
   id: Id; kind: ServerFrame_Conversation_Kind; title: string; head: bigint; read: bigint; unread: bigint;
   first_seq: bigint; last_seq: bigint; last: Uint8Array; mentions: number; active: bigint; pinned: boolean;
-  muted_until: bigint; hidden: boolean; trimmed: boolean; next: bigint;
+  muted_until: bigint; hidden: boolean; trimmed: boolean; next: bigint; tags: string[]; data: string;
+  member_data: string;
 }
 export const ServerFrame_Conversation: Struct<ServerFrame_Conversation> =
-  struct(9, 3, 0, () => [
+  struct(9, 6, 0, () => [
     ["id", Id, 0], ["kind", ServerFrame_Conversation_Kind, 0], ["title", "Text", 1], ["head", "BigUint64", 1],
     ["read", "BigUint64", 2], ["unread", "BigUint64", 3], ["first_seq", "BigUint64", 4], ["last_seq", "BigUint64", 5],
     ["last", "Data", 2], ["mentions", "Uint32", 1], ["active", "BigInt64", 6], ["pinned", "Bool", 16],
     ["muted_until", "BigInt64", 7], ["hidden", "Bool", 17], ["trimmed", "Bool", 18], ["next", "BigUint64", 8],
+    ["tags", { list: "Text" }, 3], ["data", "Text", 4], ["member_data", "Text", 5],
   ], {
     id: { json: "conversation" }, last: { optional: true, form: "message" }, muted_until: { form: "end_of_mute" },
-    trimmed: { optional: true }, next: { optional: true },
+    trimmed: { optional: true }, next: { optional: true }, tags: { optional: true },
+    data: { optional: true, form: "json" }, member_data: { optional: true, form: "json" },
   });
 
 export type ServerFrame_Conversation_Kind =
@@ -912,14 +1132,15 @@ export const ServerFrame_Conversation_Kind = { names: [
 
 export interface ServerFrame_ConversationsPage {
   conversations: ServerFrame_Conversation[]; more: boolean; total: number; unread: bigint; muted_unread: bigint;
-  mentions: number;
+  mentions: number; people: ServerFrame_UserProfile[];
 }
 export const ServerFrame_ConversationsPage: Struct<ServerFrame_ConversationsPage> =
-  struct(4, 1, 0, () => [
+  struct(4, 2, 0, () => [
     ["conversations", { list: ServerFrame_Conversation }, 0], ["more", "Bool", 0], ["total", "Uint32", 1],
     ["unread", "BigUint64", 1], ["muted_unread", "BigUint64", 2], ["mentions", "Uint32", 6],
+    ["people", { list: ServerFrame_UserProfile }, 1],
   ], {
-    $: { shape: "NextPage" }, more: { json: "" },
+    $: { shape: "NextPage" }, more: { json: "" }, people: { optional: true },
   });
 
 export interface ServerFrame_Device {
@@ -951,6 +1172,18 @@ export const ServerFrame_Dropped: Struct<ServerFrame_Dropped> =
     ["conversation", Id, 0], ["count", "BigUint64", 0],
   ]);
 
+export interface ServerFrame_Exported {
+  conversation: Id; key: string; direct: boolean; dissolved: boolean; head: ConversationHead; members: MemberState[];
+  next: Id;
+}
+export const ServerFrame_Exported: Struct<ServerFrame_Exported> =
+  struct(1, 5, 0, () => [
+    ["conversation", Id, 0], ["key", "Text", 1], ["direct", "Bool", 0], ["dissolved", "Bool", 1],
+    ["head", ConversationHead, 2], ["members", { list: MemberState }, 3], ["next", Id, 4],
+  ], {
+    key: { optional: true }, next: { optional: true },
+  });
+
 export interface ServerFrame_FilePiece {
   size: bigint; offset: bigint; data: Uint8Array; file: Content_File;
 }
@@ -970,13 +1203,14 @@ export const ServerFrame_FileState: Struct<ServerFrame_FileState> =
   ]);
 
 export interface ServerFrame_Found {
-  conversation: Id; records: Uint8Array[]; next: bigint;
+  conversation: Id; records: Uint8Array[]; next: bigint; people: ServerFrame_UserProfile[];
 }
 export const ServerFrame_Found: Struct<ServerFrame_Found> =
-  struct(1, 2, 0, () => [
+  struct(1, 3, 0, () => [
     ["conversation", Id, 0], ["records", { list: "Data" }, 1], ["next", "BigUint64", 0],
+    ["people", { list: ServerFrame_UserProfile }, 2],
   ], {
-    records: { json: "messages", form: "message" }, next: { optional: true },
+    records: { json: "messages", form: "message" }, next: { optional: true }, people: { optional: true },
   });
 
 export interface ServerFrame_Hidden {
@@ -989,14 +1223,23 @@ export const ServerFrame_Hidden: Struct<ServerFrame_Hidden> =
 
 export interface ServerFrame_HistoryPage {
   conversation: Id; head: bigint; records: Uint8Array[]; more: boolean; first: bigint;
+  people: ServerFrame_UserProfile[];
 }
 export const ServerFrame_HistoryPage: Struct<ServerFrame_HistoryPage> =
-  struct(3, 2, 0, () => [
+  struct(3, 3, 0, () => [
     ["conversation", Id, 0], ["head", "BigUint64", 0], ["records", { list: "Data" }, 1], ["more", "Bool", 64],
-    ["first", "BigUint64", 2],
+    ["first", "BigUint64", 2], ["people", { list: ServerFrame_UserProfile }, 2],
   ], {
-    records: { json: "messages", form: "message" },
+    records: { json: "messages", form: "message" }, people: { optional: true },
   });
+
+export interface ServerFrame_Imported {
+  conversation: Id; next: bigint; ended: boolean;
+}
+export const ServerFrame_Imported: Struct<ServerFrame_Imported> =
+  struct(2, 1, 0, () => [
+    ["conversation", Id, 0], ["next", "BigUint64", 0], ["ended", "Bool", 64],
+  ]);
 
 export interface ServerFrame_Invitation {
   room: Id; title: string; by: string; until: bigint; members: number;
@@ -1037,31 +1280,33 @@ export const ServerFrame_Links_Link: Struct<ServerFrame_Links_Link> =
 
 export interface ServerFrame_Member {
   user: Id; name: string; owner: boolean; delivered: bigint; read: bigint; role: Role; muted_until: bigint;
-  since: bigint; until: bigint; reason: string;
+  since: bigint; until: bigint; reason: string; data: string;
 }
 export const ServerFrame_Member: Struct<ServerFrame_Member> =
-  struct(6, 3, 0, () => [
+  struct(6, 4, 0, () => [
     ["user", Id, 0], ["name", "Text", 1], ["owner", "Bool", 0], ["delivered", "BigUint64", 1], ["read", "BigUint64", 2],
     ["role", Role, 1], ["muted_until", "BigInt64", 3], ["since", "BigInt64", 4], ["until", "BigInt64", 5],
-    ["reason", "Text", 2],
+    ["reason", "Text", 2], ["data", "Text", 3],
   ], {
     $: { shape: "OwnerOfRole" }, user: { json: "user_id" }, owner: { json: "" }, muted_until: { form: "end_of_mute" },
     since: { optional: true }, until: { optional: true }, reason: { optional: true },
+    data: { optional: true, form: "json" },
   });
 
 export interface ServerFrame_MembersPage {
   members: ServerFrame_Member[]; total: number; more: boolean; access: Access; quiet: boolean; announcement: string;
   keep: Retention; creator: string; offered_to: string; inviters: Role; slow: number; newcomers: number;
-  history: HistoryAccess; managed: boolean;
+  history: HistoryAccess; managed: boolean; people: ServerFrame_UserProfile[];
 }
 export const ServerFrame_MembersPage: Struct<ServerFrame_MembersPage> =
-  struct(3, 5, 0, () => [
+  struct(3, 6, 0, () => [
     ["members", { list: ServerFrame_Member }, 0], ["total", "Uint32", 0], ["more", "Bool", 32], ["access", Access, 3],
     ["quiet", "Bool", 33], ["announcement", "Text", 1], ["keep", Retention, 2], ["creator", "Text", 3],
     ["offered_to", "Text", 4], ["inviters", Role, 4], ["slow", "Uint32", 3], ["newcomers", "Uint32", 4],
-    ["history", HistoryAccess, 5], ["managed", "Bool", 34],
+    ["history", HistoryAccess, 5], ["managed", "Bool", 34], ["people", { list: ServerFrame_UserProfile }, 5],
   ], {
     $: { shape: "NextPage" }, more: { json: "" }, history: { optional: true }, managed: { optional: true },
+    people: { optional: true },
   });
 
 export interface ServerFrame_NoticesPage {
@@ -1113,17 +1358,26 @@ export const ServerFrame_OnlineTimes_Session: Struct<ServerFrame_OnlineTimes_Ses
     $: { shape: "SessionLength" }, device: { form: "short_id" },
   });
 
+export interface ServerFrame_People {
+  people: ServerFrame_UserProfile[];
+}
+export const ServerFrame_People: Struct<ServerFrame_People> =
+  struct(0, 1, 0, () => [
+    ["people", { list: ServerFrame_UserProfile }, 0],
+  ]);
+
 export interface ServerFrame_Piece {
   conversation: Id; sender: Id; sender_name: string; counter: bigint; offset: number; text: string; reply_to: bigint;
-  over: boolean;
+  over: boolean; stoppable: boolean;
 }
 export const ServerFrame_Piece: Struct<ServerFrame_Piece> =
   struct(3, 4, 0, () => [
     ["conversation", Id, 0], ["sender", Id, 1], ["sender_name", "Text", 2], ["counter", "BigUint64", 0],
     ["offset", "Uint32", 2], ["text", "Text", 3], ["reply_to", "BigUint64", 2], ["over", "Bool", 96],
+    ["stoppable", "Bool", 97],
   ], {
     sender: { json: "sender_id" }, sender_name: { json: "sender" }, counter: { form: "decimal" },
-    reply_to: { optional: true }, over: { optional: true },
+    reply_to: { optional: true }, over: { optional: true }, stoppable: { optional: true },
   });
 
 export interface ServerFrame_Presence {
@@ -1151,12 +1405,15 @@ export const ServerFrame_Presences: Struct<ServerFrame_Presences> =
   ]);
 
 export interface ServerFrame_Privacy {
-  write: Audience; add: Audience; mention: Audience; receipts: boolean;
+  write: Audience; add: Audience; mention: Audience; receipts: boolean; listed: boolean;
 }
 export const ServerFrame_Privacy: Struct<ServerFrame_Privacy> =
   struct(1, 0, 0, () => [
     ["write", Audience, 0], ["add", Audience, 1], ["mention", Audience, 2], ["receipts", "Bool", 48],
-  ]);
+    ["listed", "Bool", 49],
+  ], {
+    listed: { optional: true },
+  });
 
 export interface ServerFrame_ReadersPage {
   conversation: Id; seq: bigint; members: number; delivered: number; read: number;
@@ -1239,14 +1496,16 @@ export const ServerFrame_RoomsPage: Struct<ServerFrame_RoomsPage> =
 
 export interface ServerFrame_RoomsPage_Room {
   room: Id; title: string; created: bigint; access: Access; live: boolean; dissolved: boolean; managed: boolean;
-  history: HistoryAccess; key: string;
+  history: HistoryAccess; key: string; tags: string[]; directory: string; data: string;
 }
 export const ServerFrame_RoomsPage_Room: Struct<ServerFrame_RoomsPage_Room> =
-  struct(2, 3, 0, () => [
+  struct(2, 6, 0, () => [
     ["room", Id, 0], ["title", "Text", 1], ["created", "BigInt64", 0], ["access", Access, 4], ["live", "Bool", 80],
     ["dissolved", "Bool", 81], ["managed", "Bool", 82], ["history", HistoryAccess, 6], ["key", "Text", 2],
+    ["tags", { list: "Text" }, 3], ["directory", "Text", 4], ["data", "Text", 5],
   ], {
-    managed: { optional: true }, history: { optional: true }, key: { optional: true },
+    managed: { optional: true }, history: { optional: true }, key: { optional: true }, tags: { optional: true },
+    directory: { optional: true }, data: { optional: true, form: "json" },
   });
 
 export interface ServerFrame_Sent {
@@ -1271,6 +1530,14 @@ export const ServerFrame_Session: Struct<ServerFrame_Session> =
     name: { optional: true },
   });
 
+export interface ServerFrame_Token {
+  name: string; token: Uint8Array; expires: bigint;
+}
+export const ServerFrame_Token: Struct<ServerFrame_Token> =
+  struct(1, 2, 0, () => [
+    ["name", "Text", 0], ["token", "Data", 1], ["expires", "BigInt64", 0],
+  ]);
+
 export interface ServerFrame_Typing {
   conversation: Id; user: Id;
 }
@@ -1282,23 +1549,28 @@ export const ServerFrame_Typing: Struct<ServerFrame_Typing> =
   });
 
 export interface ServerFrame_User {
-  name: string; id: string; profile: Profile; locked: boolean; repeated: boolean;
+  name: string; id: string; profile: Profile; locked: boolean; repeated: boolean; confined: boolean; directory: string;
+  data: string;
 }
 export const ServerFrame_User: Struct<ServerFrame_User> =
-  struct(1, 3, 0, () => [
+  struct(1, 5, 0, () => [
     ["name", "Text", 0], ["id", "Text", 1], ["profile", Profile, 2], ["locked", "Bool", 0], ["repeated", "Bool", 1],
+    ["confined", "Bool", 2], ["directory", "Text", 3], ["data", "Text", 4],
   ], {
-    id: { optional: true }, profile: { flat: true }, repeated: { optional: true },
+    id: { optional: true }, profile: { flat: true }, repeated: { optional: true }, confined: { optional: true },
+    directory: { optional: true }, data: { optional: true, form: "json" },
   });
 
 export interface ServerFrame_UserProfile {
-  user: Id; name: string; profile: Profile; service: boolean; id: string;
+  user: Id; name: string; profile: Profile; service: boolean; id: string; data: string;
 }
 export const ServerFrame_UserProfile: Struct<ServerFrame_UserProfile> =
-  struct(1, 4, 0, () => [
+  struct(1, 5, 0, () => [
     ["user", Id, 0], ["name", "Text", 1], ["profile", Profile, 2], ["service", "Bool", 0], ["id", "Text", 3],
+    ["data", "Text", 4],
   ], {
     $: { shape: "AvatarAddress" }, user: { json: "user_id" }, profile: { flat: true }, id: { optional: true },
+    data: { optional: true, form: "json" },
   });
 
 export interface ServerFrame_VersionsPage {

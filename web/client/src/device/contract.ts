@@ -5,13 +5,17 @@ import type { OpenSocket } from "../wire/connection.js";
 import type { ConversationInfo, Frame, Message } from "../wire/types.js";
 import type { State } from "./state.js";
 
-export type Credentials = { password: string } | { jwt: string };
+/** A `token` is one that the app's backend has fetched, such as the answer to `POST /v1/users/{name}/tokens`. */
+export type Credentials = { password: string } | { jwt: string } | { name: string; token: string };
+
+/** A backend passes `device` on when it fetches a short token. Then each new token is for the same device. */
+export type Login = (about: { device?: string }) => Credentials | Promise<Credentials>;
 
 export interface Options {
-  /** The user's name. An app's id has a derived name, which the answer to `POST /v1/sessions` tells. */
+  /** The user's name. An app's id has a derived name, which `signIn` finds out. */
   user: string;
   /** Called when no token is stored, or the node refused it. */
-  login?: () => Credentials | Promise<Credentials>;
+  login?: Login;
   /** Keeps the token, the outbox and the last messages. By default IndexedDB in a page, else memory. */
   store?: Store;
   /** The name of this device in the user's list of devices. */
@@ -25,6 +29,8 @@ export interface Options {
   anew?: boolean;
   socket?: OpenSocket;
 }
+
+export type SignInOptions = Omit<Options, "user"> & { login: Login };
 
 /** Plain data, because other tabs get it too. */
 export interface DeviceEvents {

@@ -2,8 +2,8 @@
 // Where the count is in doubt, the row is requested.
 
 import { ignore } from "../util/basics.js";
-import { revised, tombstone } from "../wire/messages.js";
-import type { ConversationInfo, Gone, Message } from "../wire/types.js";
+import { isSilent, revised, tombstone } from "../wire/messages.js";
+import type { ConversationInfo, Gone, ListRow, Message } from "../wire/types.js";
 import type { Session } from "./session.js";
 
 export class ConversationList {
@@ -22,8 +22,10 @@ export class ConversationList {
     this.#rows = new Map(rows.map(row => [row.conversation, row]));
   }
 
-  /** Takes a row from the node. Messages may have overtaken it. */
-  update(row: ConversationInfo, isPush?: boolean): void {
+  /** Takes a row from the node. Messages may have overtaken it. Few rows come with data, so none keeps it. */
+  update({ ...row }: ListRow, isPush?: boolean): void {
+    delete row.data;
+    delete row.member_data;
     const id = row.conversation;
     const known = this.#rows.get(id) ?? row;
     const { head, read, unread, mentions, active, last = this.#early.get(id) } = known;
@@ -35,7 +37,8 @@ export class ConversationList {
       this.#stale.add(id);
       this.#set({ ...row, head, read, unread, mentions, active, last });
     } else {
-      this.#set({ ...row, last: row.last?.type === "revision" ? last ?? row.last : row.last ?? last });
+      const keepsLast = row.last?.type === "revision" || isSilent(row.last);
+      this.#set({ ...row, last: keepsLast ? last ?? row.last : row.last ?? last });
     }
   }
 
@@ -53,7 +56,7 @@ export class ConversationList {
     const written = message.type === "message" || message.type === "revision";
     if (message.type === "revision")
       row.last &&= revised(row.last, message);
-    else if (seq > (row.last?.seq ?? 0))
+    else if (seq > (row.last?.seq ?? 0) && !(row.last && isSilent(message)))
       row.last = message;
     if (seq > row.head ? !written || seq > row.head + 1 : own && seq > row.read)
       this.#stale.add(id);

@@ -9,10 +9,10 @@ import { MessageCache } from "../store/message_cache.js";
 import { clearing, type Rows, type Store } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { ignore, randomId } from "../util/basics.js";
-import { ParleyError } from "../wire/errors.js";
 import { userId } from "../wire/ids.js";
 import type { Answers } from "../wire/json.js";
 import { beginsStay } from "../wire/messages.js";
+import { forNode } from "../wire/older_nodes.js";
 import type { Fields, Frame, Gone, HistoryPage, Message } from "../wire/types.js";
 import type { Emit, Options } from "./contract.js";
 import { ConversationList } from "./conversation_list.js";
@@ -67,9 +67,11 @@ export class Device {
       const [messages, end] = await this.#receiver.read(...fields as unknown as Parameters<Receiver["read"]>);
       return [messages.map(message => [message, this.#isOwn(message)]), end];
     }
+    if (member === "doubt") // From a tab whose upload was refused.
+      return this.session.doubt(fields.token);
     if (member === "set_presence" && fields.state)
       this.#away = fields.state === "away";
-    const answer = await this.session.request(member as keyof Answers, this.#forNode(member, fields));
+    const answer = await this.session.request(member as keyof Answers, forNode(this.session.features, member, fields));
     if (member === "history" && fields.back && !fields.to && !fields.until)
       this.#cacheEnd((answer as HistoryPage).messages);
     if (member === "hide")
@@ -84,15 +86,6 @@ export class Device {
   close(): void {
     clearInterval(this.#ticker);
     this.session.close();
-  }
-
-  /** An older node refuses fields that it lacks, or in Cap'n Proto ignores them. None of its rooms shares history. */
-  #forNode(member: string, fields: Fields): Fields {
-    if (this.session.features.includes("apps"))
-      return fields;
-    if (/^(create|change)_room/.test(member) && (fields.history || fields.managed || fields.key))
-      throw new ParleyError("unsupported", "the node lacks the feature apps");
-    return member === "history" ? { ...fields, shared: undefined } : fields;
   }
 
   /** Leaves out what precedes the user's stay, so the cache stays right when a room stops sharing that. */

@@ -7,6 +7,7 @@ import type { Writer } from "../store/writer.js";
 import { getOrAdd, steadyTime } from "../util/basics.js";
 import { interrupted, rethrowRetryable, toProblem, type ParleyError } from "../wire/errors.js";
 import { storedOf } from "../wire/messages.js";
+import { forNode } from "../wire/older_nodes.js";
 import type { HistoryPage, Message, Stored } from "../wire/types.js";
 import type { Emit } from "./contract.js";
 import { findSent } from "./find_sent.js";
@@ -100,7 +101,7 @@ export class Sender {
   }
 
   async #send(entry: Entry, previous: number): Promise<Message> {
-    const { online, identity } = this.#session;
+    const { online, identity, features } = this.#session;
     const { conversation, member, fields, peer } = entry;
     const device = entry.device = identity.devices[0]!;
     entry.tried = this.#session.now();
@@ -112,7 +113,8 @@ export class Sender {
     if (!await this.#writer.write())
       throw interrupted();
     const address = member === "send" ? { to: peer ? `@${peer}` : conversation } : { conversation };
-    const { seq, time } = await online!.request<Stored>(member, { ...fields, ...address, counter, previous });
+    const { seq, time } = await online!.request<Stored>(member,
+      forNode(features, member, { ...fields, ...address, counter, previous }));
     // Only the node has the link to a file, the count of a reaction, and the message of a recalled reaction.
     const page = seq && (fields.file || fields.reaction || fields.change === "recall")
       ? await online!.request<HistoryPage>("history", { conversation, from: seq, to: seq }).catch(rethrowRetryable)

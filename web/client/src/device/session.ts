@@ -81,6 +81,14 @@ export class Session {
       this.#ping(pingTimeoutOnWake);
   }
 
+  /** HTTP has refused this token. Ending a short token leaves its connection open, so a new login must show that. */
+  doubt(token: unknown): void {
+    if (this.online && this.identity.lent && token === this.identity.token) {
+      this.#skipBackoff = true;
+      this.online.close();
+    }
+  }
+
   tick(): void {
     const before = this.#wallClock;
     this.#wallClock = Date.now() - steadyTime();
@@ -97,10 +105,10 @@ export class Session {
   }
 
   async #open(): Promise<void> {
-    const { user, label, kind = "web", temporary,
+    const { user, login, label, kind = "web", temporary,
       socket = (url, protocol) => new WebSocket(url, protocol) as Socket } = this.#options;
     const { token, word } = this.identity;
-    if ((this.#options.anew || !token) && !(this.#credentials ??= await this.#options.login?.()))
+    if ((this.#options.anew || !token) && !(this.#credentials ??= await login?.(temporary ? {} : { device: word })))
       throw new ParleyError("login_first", "log in first");
     const url = this.#untried.shift() ?? this.#url;
     if (url === this.#url)
@@ -120,8 +128,9 @@ export class Session {
         this.#reachability.record(url, connection.opened);
         this.#lost(cause);
       });
-    const proof = this.#credentials ? { ...this.#credentials, ...temporary ? { temporary } : { device: word } }
-      : { token, resume: this.#owner.resume() };
+    const given = this.#credentials ?? { token };
+    const proof = "token" in given ? { token: given.token, resume: this.#owner.resume() }
+      : { ...given, ...temporary ? { temporary } : { device: word } };
     connection.request("hello", { agent: "parley-chat", user } satisfies Requests["hello"]).catch(ignore);
     connection.request("login", { name: user, label, kind, ...proof }).catch(ignore);
   }
@@ -136,12 +145,15 @@ export class Session {
       this.update({ deployment: value.deployment });
     } else if (member === "session" && !this.online) {
       this.#nodeClock = value.time - steadyTime() * 1000;
+      const given = (this.#credentials as { token?: string } | undefined)?.token;
+      const lent = this.#credentials ? !!given : this.identity.lent;
       this.update({
-        token: value.token ?? token,
+        token: value.token ?? given ?? token,
+        lent,
         devices: [...new Set([value.device, ...devices])].slice(0, 16),
         since: since || value.time,
         // A device that was logged out starts at the end of each conversation, even if it gets its old id.
-        behind: behind || !!(since && value.token),
+        behind: behind || !!(since && (value.token || lent)),
       });
       this.#failures = 0;
       this.#credentials = this.#options.anew = undefined;
@@ -171,10 +183,11 @@ export class Session {
     else if (["revoked", "wrong_credentials", "token_expired"].includes(code) && !this.#credentials) {
       this.update({ token: "" });
       problem.retryable = this.#skipBackoff = code !== "revoked" && !!this.#options.login;
-    } else if (this.online && !["displaced", "locked"].includes(code))
+    } else if (this.online ? !["displaced", "locked"].includes(code)
+      : code === "token_expired" && "token" in this.#credentials!)
       problem.retryable = true;
-    // A JSON Web Token may expire while the node is away.
-    if (this.#credentials && "jwt" in this.#credentials)
+    // A JSON Web Token or a short token may expire while the node is away.
+    if (this.#credentials && !("password" in this.#credentials))
       this.#credentials = undefined;
     this.#expectsLateLogin = code !== "replaced";
     this.online = this.#connection = undefined;

@@ -1,9 +1,10 @@
 // Puts the pieces of growing messages together (docs/build/clients.md, "Growing messages").
 
 import type { Chat } from "../api/chat.js";
-import { growingAskAgainAfter, growingForgottenAfter, maxGrowing } from "../limits.js";
-import { ignore, steadyTime, type Timer } from "../util/basics.js";
+import { growingAskAgainAfter, growingForgottenAfter, maxGrowing, stopAgainAfter } from "../limits.js";
+import { delay, ignore, steadyTime, type Timer } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
+import type { ParleyError } from "../wire/errors.js";
 import type { Piece } from "../wire/types.js";
 
 export interface GrowingText extends Omit<Piece, "offset" | "over"> {
@@ -49,6 +50,19 @@ export class Growing extends Emitter<{ change: readonly GrowingText[] }> {
     listener(this.#shown);
     return this.on("change", listener);
   };
+
+  /** Stops a text that is `stoppable`: it is stored as interrupted. Resolves also if it has ended otherwise. */
+  async stop({ key, conversation, sender_id, counter }: GrowingText): Promise<void> {
+    while (this.#stops[0] && this.#entries.get(key)?.shown)
+      try {
+        return void await this.#chat.request("stop_growing", { conversation, sender_id, counter });
+      } catch (thrown) {
+        const { code, retryable, retryAfterMs } = thrown as ParleyError;
+        if (!retryable && code !== "unknown_message")
+          throw thrown;
+        await delay(Math.max(retryAfterMs, stopAgainAfter));
+      }
+  }
 
   close(): void {
     this.#stops.splice(0).forEach(stop => stop());

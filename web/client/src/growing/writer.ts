@@ -7,7 +7,11 @@ import { delay, ignore } from "../util/basics.js";
 import type { ParleyError } from "../wire/errors.js";
 import type { Content, Stored } from "../wire/types.js";
 
-export type GrowOptions = Pick<Content, "reply_to" | "mentions">;
+/** `mentions` and `data` come with the end, so an interrupted message lacks them. */
+export interface GrowOptions extends Pick<Content, "reply_to" | "mentions" | "data"> {
+  /** Readers may stop the message. */
+  stoppable?: boolean;
+}
 
 type Step = "piece" | "end" | "interrupt";
 
@@ -15,11 +19,16 @@ const encode = (text: string) => new TextEncoder().encode(text);
 
 /**
  * Sends each text of `pieces` as it comes, and resolves when the whole message is stored. If `pieces` throws, or gives
- * more than a message holds, the text so far is stored as interrupted, and this rejects with that error.
+ * more than a message holds, the text so far is stored as interrupted, and this rejects with that error. If a
+ * reader stops it, this rejects at once with `stopped`, and leaves `pieces` at its next text.
  */
 export async function grow(chat: Chat, conversation: Conversation,
   pieces: AsyncIterable<string> | Iterable<string>, options: GrowOptions = {}): Promise<Stored> {
   const writer = new Writer(chat, conversation, options);
+  return Promise.race([feed(writer, pieces), writer.stopped]);
+}
+
+async function feed(writer: Writer, pieces: AsyncIterable<string> | Iterable<string>): Promise<Stored> {
   try {
     for await (const piece of pieces)
       if (!writer.append(piece))
@@ -32,6 +41,8 @@ export async function grow(chat: Chat, conversation: Conversation,
 }
 
 class Writer {
+  /** Rejects if a reader stops the message. It never resolves. */
+  declare readonly stopped: Promise<never>;
   #chat: Chat;
   #name: { to: string; counter: string };
   #options: GrowOptions;
@@ -49,12 +60,17 @@ class Writer {
     this.#options = options;
     // Unique among the user's messages of a day, but no secret.
     this.#name = { to: peer ? `@${peer}` : id, counter: `${1 + Math.floor(Math.random() * 2 ** 52)}` };
-    const stop = chat.on("state", () => this.#wake()); // The room gives a writer little time to come back.
+    const stops = [
+      chat.on("state", () => this.#wake()), // The room gives a writer little time to come back.
+      chat.on("push", ({ member, value }) => // The answer to the next step has the reason.
+        member === "piece" && value.over && value.counter === this.#name.counter && this.#wake()),
+    ];
     this.#outcome = this.#run().finally(() => {
       this.#over = true;
-      stop();
+      stops.forEach(stop => stop());
     });
-    this.#outcome.catch(ignore); // `end` reports it.
+    this.stopped = new Promise((_, reject) => // `end` reports other errors.
+      void this.#outcome.catch((error: ParleyError) => error.stopped && reject(error)));
   }
 
   /** False if the message has an outcome already. */
@@ -107,9 +123,9 @@ class Writer {
       return { held: 0 };
     if (step === "interrupt" && !this.#held)
       throw new RangeError("nothing was written");
-    const { reply_to, mentions } = this.#options;
-    const content = step === "end" ? { text: this.#text, reply_to, mentions }
-      : step === "piece" && { offset: this.#held, text, reply_to };
+    const { reply_to, mentions, data, stoppable } = this.#options;
+    const content = step === "end" ? { text: this.#text, reply_to, mentions, data }
+      : step === "piece" && { offset: this.#held, text, reply_to, stoppable };
     try {
       return await this.#chat.request("grow", { ...this.#name, step, ...content });
     } catch (thrown) {

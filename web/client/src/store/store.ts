@@ -8,6 +8,8 @@ export interface Identity {
   /** A login with the same word is the same device. */
   word: string;
   token?: string;
+  /** The token came from the app's backend. It may outlive the device, which a login then makes anew. */
+  lent?: boolean;
   deployment?: string;
   /** The ids that the device had, the current one first. */
   devices: string[];

@@ -22,7 +22,8 @@ export type OpenSocket = (url: string, protocol: string) => Socket;
 export type OnFrame = (frame: Frame, isPush: boolean) => void;
 
 /** These requests take 64 KiB of credit for their answers. */
-const paged = /^(history|conversations|members|search|versions|readers|contacts|room_log|invitations|links|reports)/;
+const paged = new RegExp("^(history|conversations|members|search|versions|readers|contacts|room_log|invitations|links"
+  + "|reports|people|find_)");
 
 /** A text may be cut within an emoji. A node cannot parse that, and would answer no request of the batch. */
 const wellFormed = (_: string, x: unknown) => typeof x === "string" ? x.replace(/\p{Cs}/gu, "\ufffd") : x;

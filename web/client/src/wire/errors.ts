@@ -18,15 +18,20 @@ export class ParleyError extends Error {
     /** Whether the same request may succeed later. */
     readonly retryable = false,
     readonly retryAfterMs = 0,
+    /** With `conflict`: a reader has stopped the growing message. */
+    readonly stopped = false,
   ) {
     super(text);
   }
 }
 
-export const toError = (x: Problem): ParleyError => new ParleyError(x.code, x.text, x.retryable, x.retry_after_ms);
+export const toError = (x: Problem): ParleyError =>
+  new ParleyError(x.code, x.text, x.retryable, x.retry_after_ms, x.stopped);
 
-export const toProblem = (x: ParleyError): Problem =>
-  ({ code: x.code, text: x.message, retryable: x.retryable, retry_after_ms: x.retryAfterMs });
+export const toProblem = (x: ParleyError): Problem => ({
+  code: x.code, text: x.message, retryable: x.retryable, retry_after_ms: x.retryAfterMs,
+  ...x.stopped && { stopped: true },
+});
 
 /** The request may or may not have been carried out. */
 export const interrupted = (cause?: Error): ParleyError =>

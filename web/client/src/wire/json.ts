@@ -1,5 +1,30 @@
 // Generated from openapi.json by `npm run generate`. Do not edit.
 
+/** A message for a user who was away. */
+export type AbsenceData = {
+  /** The name of the user. */
+  user: string;
+  /** With `people`: the users whom the event is about. */
+  people?: Profile[];
+  conversation: Id;
+  kind: ConversationKind;
+  /** As in the user's list. */
+  title?: string;
+  /** The name of the sender. */
+  sender: string;
+  /** The seq of the message. */
+  seq: number;
+  time: Time;
+  /** The unread messages of the conversation at that time, with this one. */
+  unread: number;
+  /** How many of them mention the user. */
+  mentions: number;
+  /** This message mentions the user. */
+  mentioned: boolean;
+  /** The kinds of the user's devices. */
+  device_kinds: DeviceKind[];
+};
+
 /**
  * How users enter a room.
  * - `closed`: By invitation only.
@@ -20,6 +45,8 @@ export type Account = {
   locked: boolean;
   /** The app's id of the user. */
   id?: string;
+  confined?: boolean;
+  directory?: string;
 };
 
 /** Some accounts. */
@@ -58,6 +85,33 @@ export type AskPresenceRequest = {
 /** Who may do something to a user. */
 export type Audience = "everybody" | "contacts" | "nobody";
 
+/** Events of a feed, which are leased to the worker that asked. */
+export type Batches = {
+  batches: FeedBatch[];
+  /** The shards for which this answer holds, a bit for each. Other nodes have the events of the others. */
+  shards: Counter;
+  waited_ms: number;
+};
+
+/** A block, which the other user is not told of. */
+export type BlockData = {
+  /** The name of the user. */
+  user: string;
+  /** With `people`: the users whom the event is about. */
+  people?: Profile[];
+  /** The name of the user who is blocked, or was. */
+  other: string;
+};
+
+/** Lists whom a user has blocked, ordered by id. */
+export type BlocksRequest = {
+  name: string;
+  /** Where the page before ended; none: the first page. */
+  page?: string;
+  /** At most so many, up to 256. */
+  limit?: number;
+};
+
 /**
  * Writes to everybody who has an account, each in the direct chat with the service. The content is a text, a location
  * or a custom body, without a reply or mentions.
@@ -83,6 +137,8 @@ export type BroadcastRequest = {
   forwarded?: string;
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
+  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  data?: Record<string, unknown>;
 };
 
 /** Bytes in hexadecimal digits. */
@@ -136,6 +192,8 @@ export type ChangeMembersRequest = {
   role?: Role;
   /** The end of the mute; 0 lifts it. */
   muted_until?: TimeInput;
+  /** For API keys: a merge patch (RFC 7396) for the data of their memberships, up to 512 bytes. */
+  data?: Record<string, unknown>;
 };
 
 /** Changes the password, and logs all other devices out. */
@@ -172,6 +230,20 @@ export type ChangeRoomRequest = {
   history?: HistoryAccess;
   /** For API keys: the room has no owner any more. The key's own account leaves; another owner becomes an admin. */
   managed?: true;
+  /** For API keys: a merge patch (RFC 7396) for the room's data. */
+  data?: Record<string, unknown>;
+  /** For API keys: all tags of the room. */
+  tags?: string[];
+  /** For API keys: the directory in which the room is listed unless it is closed; empty: none. */
+  directory?: string;
+};
+
+/** Lists all direct chats, ordered by id. They have no titles. */
+export type ChatsRequest = {
+  /** The `next` of the answer before; none: the first page. */
+  page?: string;
+  /** At most so many, up to 256. */
+  limit?: number;
 };
 
 /** What a client sends: a request id and exactly one request. */
@@ -317,6 +389,30 @@ export type ClientFrame = {
   get_room?: GetRoomRequest;
   /** Creates an account without a password or a device, if there is none, and changes it. */
   put_user?: PutUserRequest;
+  /** Makes a short token for a user, and the account if there is none. The node does not store the token. */
+  issue_token?: IssueTokenRequest;
+  /** Reads the profiles of several users. Unknown names are left out. */
+  people?: PeopleRequest;
+  /** Finds users in a directory by the beginnings of the words of their display names. */
+  find_people?: FindPeopleRequest;
+  /** Finds rooms in a directory by the beginnings of the words of their titles. */
+  find_rooms?: FindRoomsRequest;
+  /** Lists whom a user has blocked, ordered by id. */
+  blocks?: BlocksRequest;
+  /** Stops a growing message whose writer allows that. The text so far is stored as interrupted. */
+  stop_growing?: StopGrowingRequest;
+  /**
+   * Brings a part of a conversation from another system. Until its last batch the conversation takes no other request.
+   */
+  import_batch?: ImportBatchRequest;
+  /** Shows the settings and the current and past members of a conversation, as `import_batch` takes them. */
+  export_page?: ExportPageRequest;
+  /** Lists all direct chats, ordered by id. They have no titles. */
+  chats?: ChatsRequest;
+  /** Leases events of a feed from the node that leads a shard. */
+  pull?: PullRequest;
+  /** Confirms a batch of a feed, or extends its lease. If the lease is over, the answer is `conflict`. */
+  settle?: SettleRequest;
 };
 
 /** The id that the sender gave a message. */
@@ -339,6 +435,8 @@ export type Closing = {
   text: string;
   /** Whether the same request, with the same client message id, may succeed later. */
   retryable: boolean;
+  /** With `conflict`, to the writer of a growing message: a reader has stopped it. */
+  stopped?: boolean;
   /** If the request may be repeated: after so many milliseconds. */
   retry_after_ms?: number;
   /** Where other nodes listen for clients, best first. Go there at once. */
@@ -366,6 +464,16 @@ export type Contact = {
   blocked: boolean;
 };
 
+/** Two users have become contacts. */
+export type ContactAcceptedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "contact.accepted";
+  data: ContactData;
+};
+
 /**
  * What the user does about another user.
  * - `request`: Asks to be contacts. If the other user has asked, they are contacts from now on.
@@ -375,6 +483,16 @@ export type Contact = {
  */
 export type ContactChange =
   | "request" | "withdraw" | "accept" | "reject" | "remove" | "block" | "unblock" | "remark";
+
+/** Two users who are contacts now. */
+export type ContactData = {
+  /** The user who has accepted. */
+  user: string;
+  /** The user who had asked. */
+  contact: string;
+  /** With `people`: both users. */
+  people?: Profile[];
+};
 
 /**
  * Which people are listed.
@@ -442,6 +560,8 @@ export type ContentMessage = {
   forwarded?: string;
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
+  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  data?: Record<string, unknown>;
   /** In history: the seq of the last edit. */
   edited?: number;
   /** In history: how many members react in each way. */
@@ -480,6 +600,43 @@ export type Conversation = {
   trimmed?: boolean;
   /** In a push: the seq with which this device goes on, unless it holds more already. */
   next?: number;
+  tags?: string[];
+  /** The data of the room, if it was asked for. Only current members get it. */
+  data?: Record<string, unknown>;
+  /** The same of the user's membership. */
+  member_data?: Record<string, unknown>;
+};
+
+/** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
+export type ConversationHead = {
+  /** When it was created. No message is older. */
+  time: Time;
+  title?: string;
+  announcement?: string;
+  access?: Access;
+  live?: boolean;
+  /** Current members may read everything from this seq on. */
+  shared_from?: number;
+  keep?: Retention;
+  tags?: string[];
+  data?: Record<string, unknown>;
+  directory?: string;
+};
+
+/** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
+export type ConversationHeadInput = {
+  /** When it was created. No message is older. */
+  time: TimeInput;
+  title?: string;
+  announcement?: string;
+  access?: Access;
+  live?: boolean;
+  /** Current members may read everything from this seq on. */
+  shared_from?: number;
+  keep?: RetentionInput;
+  tags?: string[];
+  data?: Record<string, unknown>;
+  directory?: string;
 };
 
 /** The id of a conversation, or @bob for the direct chat with bob. */
@@ -510,6 +667,8 @@ export type ConversationsPage = {
   muted_unread: number;
   /** The mentions in all conversations that are shown. They are counted only when those are asked for. */
   mentions: number;
+  /** The profiles of the users whom this page names, if they were asked for. */
+  people?: Profile[];
   /** The `page` of the next request; none: that was all. */
   next?: string;
 };
@@ -518,6 +677,12 @@ export type ConversationsPage = {
 export type ConversationsRequest = {
   /** At most so many, up to 256. */
   limit?: number;
+  /** `people` adds the profiles of the users whom the page names. `data` adds all data. */
+  with?: string[];
+  /** Only rooms with this tag. The totals follow the filters. */
+  tag?: string;
+  /** Only conversations with unread messages. */
+  unread?: boolean;
   /** By default those that are shown. */
   which?: ConversationList;
   /** The `next` of the answer before. */
@@ -547,6 +712,14 @@ export type CreateRoomRequest = {
   history?: HistoryAccess;
   /** For API keys: the app's key of a managed room, up to 256 bytes. If a room has that key, nothing changes. */
   key?: string;
+  /** For API keys: a JSON object of up to 2 KiB, which current members read. */
+  data?: Record<string, unknown>;
+  /** For API keys: up to 8 words of 32 bytes, by which members filter their lists. */
+  tags?: string[];
+  /** For API keys: the directory in which the room is listed unless it is closed. */
+  directory?: string;
+  /** For API keys: the answer is `blocked` if one of the members, of whom there are up to 8, has blocked another. */
+  unless_blocked?: boolean;
   access?: Access;
 };
 
@@ -555,6 +728,16 @@ export type CursorInput = {
   conversation: ConversationInput;
   /** The number of a message. */
   seq: number;
+};
+
+/** A closed account. */
+export type DeletionData = {
+  /** The name of the user. */
+  user: string;
+  /** With `people`: the users whom the event is about. */
+  people?: Profile[];
+  /** The app's id of the user. */
+  id?: string;
 };
 
 /** A device of the user. */
@@ -576,6 +759,27 @@ export type Device = {
   address: string;
 };
 
+/** A device logged in for the first time. Temporary devices cause no event. */
+export type DeviceAddedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "device.added";
+  data: DeviceData;
+};
+
+/** A device of a user. */
+export type DeviceData = {
+  /** The name of the user. */
+  user: string;
+  /** With `people`: the users whom the event is about. */
+  people?: Profile[];
+  device: ShortId;
+  kind: DeviceKind;
+  label?: string;
+};
+
 /** What a device is. The deployment decides how many of a kind may be online. */
 export type DeviceKind =
   | "other" | "mobile" | "desktop" | "web" | "bot";
@@ -584,6 +788,16 @@ export type DeviceKind =
 export type DeviceList = {
   /** The one that was used last comes first. */
   devices: Device[];
+};
+
+/** A device was logged out for good. */
+export type DeviceRevokedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "device.revoked";
+  data: DeviceData;
 };
 
 /** Lists the user's devices. */
@@ -615,6 +829,8 @@ export type Error = {
   text: string;
   /** Whether the same request, with the same client message id, may succeed later. */
   retryable: boolean;
+  /** With `conflict`, to the writer of a growing message: a reader has stopped it. */
+  stopped?: boolean;
   /** If the request may be repeated: after so many milliseconds. */
   retry_after_ms?: number;
 };
@@ -723,12 +939,14 @@ export type ErrorCode =
  * - `past_shared`: Members may read all that was ever written.
  * - `history_closed`: Members may read only what was written while they were members.
  * - `managed`: Backends manage the room from now on, and it has no owner.
+ * - `data_changed`: A backend has changed the data of the room, or of the named members.
  */
 export type EventKind =
   | "created" | "added" | "joined" | "left" | "removed" | "banned" | "unbanned" | "asked" | "refused" | "appointed"
   | "muted" | "quieted" | "unquieted" | "renamed" | "announced" | "access_changed" | "dissolved" | "keep_changed"
   | "offered" | "inviters_changed" | "slow_changed" | "newcomers_changed" | "invited" | "recalled" | "link_made"
-  | "link_revoked" | "history_shared" | "past_shared" | "history_closed" | "managed";
+  | "link_revoked" | "history_shared" | "past_shared" | "history_closed" | "managed" | "data_changed" | "tags_changed"
+  | "directory_changed";
 
 /** A change of a room, in its timeline or in its log. */
 export type EventMessage = {
@@ -767,6 +985,16 @@ export type EventMessage = {
   keep?: Retention;
 };
 
+/** Retention has deleted messages before their turn. It passes every filter of event types. */
+export type EventsLostEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "events.lost";
+  data: LossData;
+};
+
 /** Bans users for a time and with a reason, and recalls what they wrote. They need not be members. */
 export type ExpelRequest = {
   room: Id;
@@ -778,6 +1006,33 @@ export type ExpelRequest = {
   reason?: string;
   /** What they wrote in the last so many seconds is recalled, soon after the answer. */
   wipe?: number;
+};
+
+/** Shows the settings and the current and past members of a conversation, as `import_batch` takes them. */
+export type ExportPageRequest = {
+  conversation: ConversationInput;
+  /** Where the page before ended; none: the first page. */
+  page?: string;
+};
+
+/** The settings of a conversation, and some of its current and past members. */
+export type Exported = {
+  conversation: Id;
+  key?: string;
+  direct: boolean;
+  dissolved: boolean;
+  head: ConversationHead;
+  members: MemberState[];
+  /** Where the next page begins; none: that was all. */
+  next?: Id;
+};
+
+/** Up to 100 events of one conversation or user, in their order. */
+export type FeedBatch = {
+  /** Confirms the batch, or extends its lease. */
+  cursor: Bytes;
+  /** In Cap'n Proto: a JSON array. */
+  events: WebhookEvent[];
 };
 
 /** Refers to a file that the sender has uploaded or keeps. */
@@ -833,6 +1088,22 @@ export type FileState = {
   stored: boolean;
 };
 
+/** Finds users in a directory by the beginnings of the words of their display names. */
+export type FindPeopleRequest = {
+  /** The beginnings of words. One has at least 2 characters. */
+  prefix: string;
+  /** Services name the directory. Users search their own. */
+  directory?: string;
+};
+
+/** Finds rooms in a directory by the beginnings of the words of their titles. */
+export type FindRoomsRequest = {
+  /** The beginnings of words. One has at least 2 characters. */
+  prefix: string;
+  /** Services name the directory. Users search their own. */
+  directory?: string;
+};
+
 /** Some results of a search. */
 export type Found = {
   conversation: Id;
@@ -840,6 +1111,8 @@ export type Found = {
   messages: Message[];
   /** The `before` of the next request; none: that was all. There may be more though this page is empty. */
   next?: number;
+  /** The profiles of the users whom this page names, if they were asked for. */
+  people?: Profile[];
 };
 
 /** Downloads a piece of the file that a user's profile names. */
@@ -874,6 +1147,8 @@ export type GrowRequest = {
   step?: GrowStep;
   /** Of a piece: how many bytes of the text stand before it. */
   offset?: number;
+  /** Readers may stop the message. The first piece decides. */
+  stoppable?: boolean;
   /** A conversation. The first message to @bob creates the direct chat. */
   to: ConversationInput;
   /** Content has exactly one of `text`, `file`, `location` and `kind`. */
@@ -892,6 +1167,8 @@ export type GrowRequest = {
   forwarded?: string;
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
+  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  data?: Record<string, unknown>;
 };
 
 /**
@@ -958,6 +1235,8 @@ export type HistoryPage = {
   more: boolean;
   /** Messages before this seq were deleted because of their age; 0: none were. */
   first: number;
+  /** The profiles of the users whom this page names, if they were asked for. */
+  people?: Profile[];
 };
 
 /** Reads messages by number or time, oldest first. */
@@ -977,6 +1256,8 @@ export type HistoryRequest = {
   until?: TimeInput;
   /** Also the messages that the room shares with members who joined later. */
   shared?: boolean;
+  /** `people` adds the profiles of the users whom the page names. `data` adds their data. */
+  with?: string[];
 };
 
 /** The id of a user or a conversation: 32 hexadecimal digits. */
@@ -992,6 +1273,84 @@ export type ImportAccountRequest = {
   temporary?: boolean;
   /** The app's id of the user, up to 256 bytes. It takes the place of `name`. */
   id?: string;
+};
+
+/**
+ * Brings a part of a conversation from another system. Until its last batch the conversation takes no other request. A
+ * batch has messages or members, and members come after all messages. A repeat changes nothing.
+ */
+export type ImportBatchRequest = {
+  /** Exactly one of `room`, `key` and `users` names the conversation. */
+  room?: Id;
+  /** The app's key of a room. */
+  key?: string;
+  /** The two users of a direct chat. */
+  users?: string[];
+  /** A hash of all that the conversation is to get. A batch with another one is a `conflict`. */
+  fingerprint: CounterInput;
+  /** The first batch needs it. */
+  head?: ConversationHeadInput;
+  /**
+   * The seq of the first message of this batch, or the one behind all messages. Messages begin at 2 in a room and at 1
+   * in a direct chat, and each reaction takes a seq behind its message. A batch that does not start at the `next` of
+   * the conversation is ignored.
+   */
+  start: number;
+  /** Oldest first. With their reactions they are at most 256. */
+  messages?: ImportedMessageInput[];
+  members?: MemberStateInput[];
+  bans?: ImportedBanInput[];
+  /** The import ends with this batch, and the members' lists get the conversation. */
+  last?: boolean;
+  /** With `last`: the room can only be read. */
+  dissolved?: boolean;
+};
+
+/** How far the import of a conversation has come. */
+export type Imported = {
+  conversation: Id;
+  /** The `start` of the next batch. */
+  next: number;
+  ended: boolean;
+};
+
+/** A ban from another system. */
+export type ImportedBanInput = {
+  user: string;
+  /** The end of the ban; 0: for ever. */
+  until?: TimeInput;
+  reason?: string;
+};
+
+/** A message from another system. */
+export type ImportedMessageInput = {
+  sender: string;
+  time: TimeInput;
+  /** Content has exactly one of `text`, `file`, `location` and `kind`. */
+  text?: string;
+  file?: FileInput;
+  location?: LocationInput;
+  /** The kind of a custom message, which the app chooses. */
+  kind?: string;
+  /** The body of a custom message. The node does not look into it. */
+  body?: Bytes;
+  /** The seq of the message that this one answers. */
+  reply_to?: number;
+  /** The names of the members who are mentioned. */
+  mentions?: string[];
+  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  forwarded?: string;
+  /** The text grew and was not finished. Only the node sets it. */
+  interrupted?: boolean;
+  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  data?: Record<string, unknown>;
+  reactions?: ImportedReactionInput[];
+};
+
+/** A reaction from another system. It gets the time of its message. */
+export type ImportedReactionInput = {
+  user: string;
+  reaction: string;
 };
 
 /** An invitation to a room, or what a link leads to. */
@@ -1026,6 +1385,17 @@ export type InviteRequest = {
   room: Id;
   /** Names of users. */
   members: string[];
+};
+
+/** Makes a short token for a user, and the account if there is none. The node does not store the token. */
+export type IssueTokenRequest = {
+  name?: string;
+  /** The app's id of the user. It takes the place of `name`. */
+  id?: string;
+  /** How long the token holds, up to a day; 0: an hour. */
+  seconds?: number;
+  /** The app's word for the device. Without it the device is temporary. */
+  device?: string;
 };
 
 /** Enters a room, accepts an invitation, or asks to be let in. */
@@ -1107,6 +1477,15 @@ export type LocationInput = {
   label?: string;
 };
 
+/** A locked account. */
+export type LockData = {
+  /** The name of the user. */
+  user: string;
+  /** With `people`: the users whom the event is about. */
+  people?: Profile[];
+  until: TimeOrForever;
+};
+
 /**
  * Logs a device in, or creates a new one. A password or a JSON Web Token creates a device, and the answer has its
  * token. With that token the device comes back.
@@ -1143,6 +1522,15 @@ export type LoginRequest = {
 /** Removes this device. Then the connection ends. */
 export type LogoutRequest = object;
 
+/** Messages whose events are lost. */
+export type LossData = {
+  conversation: Id;
+  /** The first seq. */
+  from: number;
+  /** The last seq. */
+  to: number;
+};
+
 /** A member of a room, or a user who asks to be let in, is invited or is banned. */
 export type Member = {
   user_id: Id;
@@ -1160,6 +1548,68 @@ export type Member = {
   until?: Time;
   /** The reason of a ban. */
   reason?: string;
+  /** The data of the membership, if it was asked for. */
+  data?: Record<string, unknown>;
+};
+
+/** Users were added to a room. */
+export type MemberAddedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "member.added";
+  data: RoomData;
+};
+
+/** A user asks to be let into a room. */
+export type MemberAskedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "member.asked";
+  data: RoomLogData;
+};
+
+/** Users were banned from a room. */
+export type MemberBannedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "member.banned";
+  data: RoomLogData;
+};
+
+/** Users were invited to a room. */
+export type MemberInvitedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "member.invited";
+  data: RoomLogData;
+};
+
+/** A user entered a room. */
+export type MemberJoinedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "member.joined";
+  data: RoomData;
+};
+
+/** A member left a room. */
+export type MemberLeftEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "member.left";
+  data: RoomData;
 };
 
 /**
@@ -1169,6 +1619,84 @@ export type Member = {
  */
 export type MemberList =
   | "members" | "asking" | "banned" | "newest" | "invited";
+
+/** Members were muted, or their mute was lifted. */
+export type MemberMutedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "member.muted";
+  data: RoomLogData;
+};
+
+/** Users who asked were not let in. */
+export type MemberRefusedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "member.refused";
+  data: RoomLogData;
+};
+
+/** Members were removed from a room. */
+export type MemberRemovedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "member.removed";
+  data: RoomData;
+};
+
+/** Members have another role. */
+export type MemberRoleEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "member.role";
+  data: RoomData;
+};
+
+/** A current or past member, as imported or exported. By default a member sees and has read everything. */
+export type MemberState = {
+  user: string;
+  role?: Role;
+  /** The messages that the member sees, oldest first. */
+  stays?: Stay[];
+  /** The seq of the first message that the member has not read. */
+  unread_from?: number;
+  /** Messages that the member has hidden, up to 4,096. */
+  hidden?: number[];
+  muted_until?: TimeOrForever;
+  data?: Record<string, unknown>;
+};
+
+/** A current or past member, as imported or exported. By default a member sees and has read everything. */
+export type MemberStateInput = {
+  user: string;
+  role?: Role;
+  /** The messages that the member sees, oldest first. */
+  stays?: StayInput[];
+  /** The seq of the first message that the member has not read. */
+  unread_from?: number;
+  /** Messages that the member has hidden, up to 4,096. */
+  hidden?: number[];
+  muted_until?: TimeOrForever;
+  data?: Record<string, unknown>;
+};
+
+/** A ban was lifted. */
+export type MemberUnbannedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "member.unbanned";
+  data: RoomLogData;
+};
 
 /** Some members of a room, and its settings. */
 export type MembersPage = {
@@ -1194,6 +1722,8 @@ export type MembersPage = {
   history?: HistoryAccess;
   /** The room has no owner: backends manage it. */
   managed?: boolean;
+  /** The profiles of the users whom this page names, if they were asked for. */
+  people?: Profile[];
   /** The `page` of the next request; none: that was all. */
   next?: string;
 };
@@ -1206,11 +1736,88 @@ export type MembersRequest = {
   /** At most so many, up to 256. */
   limit?: number;
   which?: MemberList;
+  /** `people` adds the profiles of the users whom the page names. `data` adds all data. */
+  with?: string[];
 };
 
 /** An entry in the timeline of a conversation. */
 export type Message =
   | ContentMessage | EventMessage | RevisionMessage | TombstoneMessage | UnknownMessage;
+
+/** A message was stored. */
+export type MessageCreatedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "message.created";
+  data: MessageData;
+};
+
+/** A message, as in history. */
+export type MessageData = {
+  conversation: Id;
+  /** 1, 2, 3 ... without a gap in each conversation. */
+  seq: number;
+  /**
+   * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+   */
+  ordinal: number;
+  /** When it was stored. */
+  time: Time;
+  sender_id: Id;
+  /** The name of the sender. */
+  sender: string;
+  client_id?: ClientId;
+  /** As in history: message, revision, tombstone or event. */
+  type: string;
+  conversation_kind: ConversationKind;
+  /** In a direct chat: the name of the other user, unless that is a service. */
+  to?: string;
+  /** That user does not get the message, because of a block or a setting. */
+  held?: boolean;
+  /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+  people?: Profile[];
+  room?: RoomContext;
+  /** Content has exactly one of `text`, `file`, `location` and `kind`. */
+  text?: string;
+  file?: File;
+  location?: Location;
+  /** The kind of a custom message, which the app chooses. */
+  kind?: string;
+  /** The body of a custom message. The node does not look into it. */
+  body?: Bytes;
+  /** The seq of the message that this one answers. */
+  reply_to?: number;
+  /** The names of the members who are mentioned. */
+  mentions?: string[];
+  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  forwarded?: string;
+  /** The text grew and was not finished. Only the node sets it. */
+  interrupted?: boolean;
+  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  data?: Record<string, unknown>;
+};
+
+/** A message was edited. */
+export type MessageEditedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "message.edited";
+  data: RevisionData;
+};
+
+/** A message was recalled. One that was recalled before its turn comes only as this, without its text. */
+export type MessageRecalledEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "message.recalled";
+  data: RecallData;
+};
 
 /** A user was away when a message was written. It has what a push service needs. */
 export type Notice = {
@@ -1293,6 +1900,19 @@ export type OnlineTimesRequest = {
   until?: TimeInput;
 };
 
+/** The profiles of some users. */
+export type People = {
+  people: Profile[];
+};
+
+/** Reads the profiles of several users. Unknown names are left out. */
+export type PeopleRequest = {
+  /** Names of users. */
+  names: string[];
+  /** `data` adds the data of the users. */
+  with?: string[];
+};
+
 /** A part of a growing message. */
 export type Piece = {
   conversation: Id;
@@ -1308,6 +1928,8 @@ export type Piece = {
   reply_to?: number;
   /** It grows no more: it was stored, or its writer may not write any more. */
   over?: boolean;
+  /** Readers may stop it. */
+  stoppable?: boolean;
 };
 
 /** Push: the node asks for a `pong`. */
@@ -1366,6 +1988,8 @@ export type Privacy = {
   mention: Audience;
   /** Whether others see what the user read, and the user what they read. */
   receipts: boolean;
+  /** Others find the user in the public directory. */
+  listed?: boolean;
 };
 
 /** Shows the user's privacy settings. */
@@ -1383,6 +2007,8 @@ export type Profile = {
   service: boolean;
   /** The app's id of the user. Only services get it. */
   id?: string;
+  /** What backends have stored about the user. */
+  data?: Record<string, unknown>;
   /** Where the node serves a picture that the user has uploaded. */
   avatar_url?: string;
 };
@@ -1405,6 +2031,20 @@ export type ProveRequest = {
   token_name: CounterInput;
   /** Random bytes. */
   challenge?: Bytes;
+};
+
+/** Leases events of a feed from the node that leads a shard. */
+export type PullRequest = {
+  /** The id of a webhook with `pull`. */
+  feed: number;
+  /** 0 to 63. The node that leads this shard answers for all that it leads. */
+  shard?: number;
+  /** How long the node may wait for events. It waits less if other nodes lead shards too. */
+  wait_ms?: number;
+  /** Seconds for which no other worker gets these conversations, 5 to 600; 0: 60. */
+  lease?: number;
+  /** At most so many batches, up to 16; 0: 8. */
+  limit?: number;
 };
 
 /**
@@ -1433,6 +2073,12 @@ export type PutUserRequest = {
   /** The user cannot log in. A lock of an operator is not changed by this. */
   locked?: boolean;
   changes?: UserChangesInput;
+  /** The user takes part in the conversations that a backend opens, and reaches nobody else. */
+  confined?: boolean;
+  /** The directory in which the user is listed and searches, up to 64 bytes; empty: none. */
+  directory?: string;
+  /** A merge patch (RFC 7396) for the user's data. */
+  data?: Record<string, unknown>;
 };
 
 /**
@@ -1464,6 +2110,26 @@ export type QuietLoginRequest = {
    * is none.
    */
   jwt?: string;
+};
+
+/** A member reacted to a message. */
+export type ReactionAddedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "reaction.added";
+  data: RevisionData;
+};
+
+/** A reaction was taken back. If an admin has recalled it, `message` stands in the place of `reaction` and `count`. */
+export type ReactionRemovedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "reaction.removed";
+  data: RevisionData;
 };
 
 /** Marks all messages up to this one as read. */
@@ -1503,6 +2169,37 @@ export type ReadersRequest = {
 export type Reason =
   | "spam" | "abuse" | "threat" | "sexual" | "minor" | "illegal" | "other";
 
+/** The recall of a message, or the tombstone of the message. */
+export type RecallData = {
+  conversation: Id;
+  /** 1, 2, 3 ... without a gap in each conversation. */
+  seq: number;
+  /**
+   * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+   */
+  ordinal: number;
+  /** When it was stored. */
+  time: Time;
+  sender_id: Id;
+  /** The name of the sender. */
+  sender: string;
+  client_id?: ClientId;
+  /** As in history: message, revision, tombstone or event. */
+  type: string;
+  conversation_kind: ConversationKind;
+  /** In a direct chat: the name of the other user, unless that is a service. */
+  to?: string;
+  /** That user does not get the message, because of a block or a setting. */
+  held?: boolean;
+  /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+  people?: Profile[];
+  room?: RoomContext;
+  /** The seq of the message that was recalled. */
+  target: number;
+  change?: RevisionKind;
+  why?: TombstoneWhy;
+};
+
 /** How far a member has come in a conversation. */
 export type Receipt = {
   conversation: Id;
@@ -1520,6 +2217,18 @@ export type RegisterRequest = {
   /** 8 to 256 bytes. */
   password: string;
 };
+
+/** A new account. */
+export type RegistrationData = {
+  /** The name of the user. */
+  user: string;
+  /** With `people`: the users whom the event is about. */
+  people?: Profile[];
+  by: RegistrationMeans;
+};
+
+/** How an account was created. */
+export type RegistrationMeans = "password" | "jwt" | "service";
 
 /** A report that the user made. */
 export type Report = {
@@ -1612,8 +2321,63 @@ export type ReviseRequest = {
   forwarded?: string;
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
+  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  data?: Record<string, unknown>;
   /** An emoji or a word. */
   reaction?: string;
+};
+
+/** A change of a message, as in history. */
+export type RevisionData = {
+  conversation: Id;
+  /** 1, 2, 3 ... without a gap in each conversation. */
+  seq: number;
+  /**
+   * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+   */
+  ordinal: number;
+  /** When it was stored. */
+  time: Time;
+  sender_id: Id;
+  /** The name of the sender. */
+  sender: string;
+  client_id?: ClientId;
+  /** As in history: message, revision, tombstone or event. */
+  type: string;
+  conversation_kind: ConversationKind;
+  /** In a direct chat: the name of the other user, unless that is a service. */
+  to?: string;
+  /** That user does not get the message, because of a block or a setting. */
+  held?: boolean;
+  /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+  people?: Profile[];
+  room?: RoomContext;
+  /** The seq of the message that is changed. */
+  target: number;
+  change: RevisionKind;
+  /** Content has exactly one of `text`, `file`, `location` and `kind`. */
+  text?: string;
+  file?: File;
+  location?: Location;
+  /** The kind of a custom message, which the app chooses. */
+  kind?: string;
+  /** The body of a custom message. The node does not look into it. */
+  body?: Bytes;
+  /** The seq of the message that this one answers. */
+  reply_to?: number;
+  /** The names of the members who are mentioned. */
+  mentions?: string[];
+  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  forwarded?: string;
+  /** The text grew and was not finished. Only the node sets it. */
+  interrupted?: boolean;
+  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  data?: Record<string, unknown>;
+  reaction?: string;
+  /** How many members react in this way now. */
+  count?: number;
+  /** Of the recall of a reaction: the seq of the message that has lost it. */
+  message?: number;
 };
 
 /**
@@ -1659,6 +2423,8 @@ export type RevisionMessage = {
   forwarded?: string;
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
+  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  data?: Record<string, unknown>;
   reaction?: string;
   /** How many members react in this way now. */
   count?: number;
@@ -1692,6 +2458,135 @@ export type Room = {
   history?: HistoryAccess;
   /** The app's key of the room. Only services get it. */
   key?: string;
+  tags?: string[];
+  directory?: string;
+  /** Lists of rooms leave it out. */
+  data?: Record<string, unknown>;
+};
+
+/** A setting of a room has changed. `event_kind` says which. */
+export type RoomChangedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "room.changed";
+  data: RoomData;
+};
+
+/** What a webhook with `room` gets of the room, as it is when the event leaves. */
+export type RoomContext = {
+  key?: string;
+  tags: string[];
+  data?: Record<string, unknown>;
+};
+
+/** A room was created. */
+export type RoomCreatedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "room.created";
+  data: RoomData;
+};
+
+/** An event in the timeline of a room. */
+export type RoomData = {
+  conversation: Id;
+  /** 1, 2, 3 ... without a gap in each conversation. */
+  seq: number;
+  /**
+   * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+   */
+  ordinal: number;
+  /** When it was stored. */
+  time: Time;
+  sender_id: Id;
+  /** The name of the sender. */
+  sender: string;
+  client_id?: ClientId;
+  /** As in history: message, revision, tombstone or event. */
+  type: string;
+  conversation_kind: ConversationKind;
+  /** In a direct chat: the name of the other user, unless that is a service. */
+  to?: string;
+  /** That user does not get the message, because of a block or a setting. */
+  held?: boolean;
+  /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+  people?: Profile[];
+  room?: RoomContext;
+  event_kind: EventKind;
+  /** The names of the users whom it concerns. */
+  members: string[];
+  /** The new title or announcement, or the reason of a ban. */
+  text?: string;
+  /** The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link. */
+  until?: Time;
+  /** The new value of `slow_changed` and `newcomers_changed`. Of `banned`: how far back messages were recalled. */
+  seconds?: number;
+  /** The kind in English words, for people. */
+  event: string;
+  /** Of `appointed` and `inviters_changed`. */
+  role?: Role;
+  /** Of `access_changed`. */
+  access_kind?: Access;
+  /** The same in English words. */
+  access?: string;
+  /** Of `keep_changed`. */
+  keep?: Retention;
+};
+
+/** A room was dissolved. */
+export type RoomDissolvedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "room.dissolved";
+  data: RoomData;
+};
+
+/** An entry of the log of a room. Such events are not replayed, and do not pass a filter of users. */
+export type RoomLogData = {
+  conversation: Id;
+  /** Only if version 0.1.0 wrote the event into the timeline. */
+  seq?: number;
+  ordinal?: number;
+  time: Time;
+  sender_id: Id;
+  /** The name of the user who did it. */
+  sender: string;
+  client_id?: ClientId;
+  /** As in history: message, revision, tombstone or event. */
+  type: string;
+  conversation_kind: ConversationKind;
+  /** In a direct chat: the name of the other user, unless that is a service. */
+  to?: string;
+  /** That user does not get the message, because of a block or a setting. */
+  held?: boolean;
+  /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+  people?: Profile[];
+  room?: RoomContext;
+  event_kind: EventKind;
+  /** The names of the users whom it concerns. */
+  members: string[];
+  /** The new title or announcement, or the reason of a ban. */
+  text?: string;
+  /** The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link. */
+  until?: Time;
+  /** The new value of `slow_changed` and `newcomers_changed`. Of `banned`: how far back messages were recalled. */
+  seconds?: number;
+  /** The kind in English words, for people. */
+  event: string;
+  /** Of `appointed` and `inviters_changed`. */
+  role?: Role;
+  /** Of `access_changed`. */
+  access_kind?: Access;
+  /** The same in English words. */
+  access?: string;
+  /** Of `keep_changed`. */
+  keep?: Retention;
 };
 
 /** Some entries of the log of a room, newest first. */
@@ -1738,6 +2633,10 @@ export type SearchRequest = {
   before?: number;
   /** At most so many. */
   limit?: number;
+  /** `people` adds the profiles of the users whom the page names. `data` adds their data. */
+  with?: string[];
+  /** The last word may be the beginning of one. The node needs --search-prefixes. */
+  prefix?: boolean;
   /** The `next` of the answer before. It takes the place of `before`. */
   page?: number;
 };
@@ -1767,6 +2666,8 @@ export type SendRequest = {
   forwarded?: string;
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
+  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  data?: Record<string, unknown>;
   /** A conversation. The first message to @bob creates the direct chat. */
   to: ConversationInput;
 };
@@ -1860,6 +2761,11 @@ export type ServerFrame = {
   resolved?: Resolved;
   room?: Room;
   user?: User;
+  token?: ShortToken;
+  people?: People;
+  imported?: Imported;
+  exported?: Exported;
+  batches?: Batches;
 };
 
 /** A device is logged in. */
@@ -1897,6 +2803,8 @@ export type SetPrivacyRequest = {
   mention?: Audience;
   /** Whether others see what the user read, and the user what they read. */
   receipts?: boolean;
+  /** Whether others find the user in the public directory. */
+  listed?: boolean;
 };
 
 /** Sets the user's display name and picture. */
@@ -1907,8 +2815,52 @@ export type SetProfileRequest = {
   avatar?: string;
 };
 
+/** Confirms a batch of a feed, or extends its lease. If the lease is over, the answer is `conflict`. */
+export type SettleRequest = {
+  feed: number;
+  /** The cursor of the batch. */
+  cursor: Bytes;
+  /** Seconds for which the lease holds from now on, 5 to 600. 0 confirms the batch. */
+  keep?: number;
+};
+
 /** The id of a device or a link: 16 hexadecimal digits. */
 export type ShortId = string;
+
+/** A short token. It works where the token of a device does. */
+export type ShortToken = {
+  name: string;
+  token: Bytes;
+  expires: Time;
+};
+
+/** A range of seqs. */
+export type Stay = {
+  first: number;
+  /** The last stay of a current member has none. */
+  last?: number;
+};
+
+/** A range of seqs. */
+export type StayInput = {
+  first: number;
+  /** The last stay of a current member has none. */
+  last?: number;
+};
+
+/** Stops a growing message whose writer allows that. The text so far is stored as interrupted. */
+export type StopGrowingRequest = {
+  conversation: ConversationInput;
+  sender_id: Id;
+  /** As in the pieces. */
+  counter: CounterInput;
+};
+
+/** A test of a webhook. */
+export type TestData = {
+  /** The id of the webhook. */
+  webhook: number;
+};
 
 /** Microseconds since 1970. */
 export type Time = number;
@@ -1986,6 +2938,29 @@ export type User = {
   locked: boolean;
   /** The account existed before. */
   repeated?: boolean;
+  confined?: boolean;
+  directory?: string;
+  data?: Record<string, unknown>;
+};
+
+/** A user was away when a message was written. It is meant for push services, and needs no --notices. */
+export type UserAwayEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "user.away";
+  data: AbsenceData;
+};
+
+/** A user has blocked another one. */
+export type UserBlockedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "user.blocked";
+  data: BlockData;
 };
 
 /** Which of the fields count. The others stay as they are. */
@@ -1993,6 +2968,66 @@ export type UserChangesInput = {
   display_name?: boolean;
   avatar?: boolean;
   locked?: boolean;
+  confined?: boolean;
+  directory?: boolean;
+};
+
+/** A user. */
+export type UserData = {
+  /** The name of the user. */
+  user: string;
+  /** With `people`: the users whom the event is about. */
+  people?: Profile[];
+};
+
+/** An account was closed. */
+export type UserDeletedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "user.deleted";
+  data: DeletionData;
+};
+
+/** An account was locked. */
+export type UserLockedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "user.locked";
+  data: LockData;
+};
+
+/** An account was created. */
+export type UserRegisteredEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "user.registered";
+  data: RegistrationData;
+};
+
+/** A user has ended a block. */
+export type UserUnblockedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "user.unblocked";
+  data: BlockData;
+};
+
+/** An account was unlocked. A lock that runs out is no event. */
+export type UserUnlockedEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "user.unlocked";
+  data: UserData;
 };
 
 /** The versions of a message. */
@@ -2012,6 +3047,28 @@ export type VersionsRequest = {
 
 /** Who may see a user's presence. */
 export type Visibility = "contacts" | "everyone" | "nobody";
+
+/**
+ * Something that happened. A webhook without content gets no text, body, file, location, reaction, data, title or
+ * label.
+ */
+export type WebhookEvent =
+  | MessageCreatedEvent | MessageEditedEvent | MessageRecalledEvent | ReactionAddedEvent | ReactionRemovedEvent
+  | RoomCreatedEvent | RoomChangedEvent | RoomDissolvedEvent | MemberAddedEvent | MemberJoinedEvent | MemberLeftEvent
+  | MemberRemovedEvent | MemberRoleEvent | MemberAskedEvent | MemberRefusedEvent | MemberInvitedEvent
+  | MemberBannedEvent | MemberUnbannedEvent | MemberMutedEvent | UserRegisteredEvent | UserDeletedEvent
+  | UserLockedEvent | UserUnlockedEvent | UserAwayEvent | DeviceAddedEvent | DeviceRevokedEvent | ContactAcceptedEvent
+  | EventsLostEvent | WebhookTestEvent | UserBlockedEvent | UserUnblockedEvent;
+
+/** An operator tests the webhook. */
+export type WebhookTestEvent = {
+  /** A repeat of the event has the same id. */
+  id: string;
+  /** When it happened. */
+  time: Time;
+  type: "webhook.test";
+  data: TestData;
+};
 
 /** The node's limits and features. */
 export type Welcome = {
@@ -2101,11 +3158,22 @@ export type Answers = {
   resolve: Resolved;
   get_room: Room;
   put_user: User;
+  issue_token: ShortToken;
+  people: People;
+  find_people: People;
+  find_rooms: RoomsPage;
+  blocks: ContactsPage;
+  stop_growing: Done;
+  import_batch: Imported;
+  export_page: Exported;
+  chats: RoomsPage;
+  pull: Batches;
+  settle: Done;
 };
 
 export const eventKinds: readonly EventKind[] = [
   "created", "added", "joined", "left", "removed", "banned", "unbanned", "asked", "refused", "appointed", "muted",
   "quieted", "unquieted", "renamed", "announced", "access_changed", "dissolved", "keep_changed", "offered",
   "inviters_changed", "slow_changed", "newcomers_changed", "invited", "recalled", "link_made", "link_revoked",
-  "history_shared", "past_shared", "history_closed", "managed",
+  "history_shared", "past_shared", "history_closed", "managed", "data_changed", "tags_changed", "directory_changed",
 ];

@@ -21,7 +21,8 @@ export const storedOf = (x: Stored): Stored => pick(x, ["conversation", "seq", "
 
 export const bodyOf = (x: Content): Content => pick(x, ["text", "file", "location", "kind", "body"]);
 
-export const referencesOf = (x: Content): Content => pick(x, ["reply_to", "mentions", "forwarded"]);
+/** What a message has beside its body. */
+export const referencesOf = (x: Content): Content => pick(x, ["reply_to", "mentions", "forwarded", "data"]);
 
 export const tombstone = (x: Message, why: Gone["why"]): Gone => ({ ...headerOf(x), type: "tombstone", why });
 
@@ -35,6 +36,10 @@ export const beginsStay = (x: Message, user: string): boolean =>
 export const changesPast = (x: Message, user: string): boolean => beginsStay(x, user)
   || x.type === "event" && (["past_shared", "history_closed"].includes(x.event_kind)
     || ["left", "removed"].includes(x.event_kind) && x.members.includes(user));
+
+/** Whether this is an event that concerns programs, and tells people nothing. */
+export const isSilent = (x?: Message): boolean =>
+  x?.type === "event" && ["data_changed", "tags_changed", "directory_changed"].includes(x.event_kind);
 
 /** The message after a revision. Applying a revision again changes nothing. */
 export function revised(target: Message, x: Revision): Message {

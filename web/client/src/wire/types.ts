@@ -6,7 +6,7 @@ import type * as json from "./json.js";
 export type {
   Access, Audience, Contact, ContentMessage as Said, EventKind, File as FileRef, HistoryAccess, Invitation,
   Link as RoomLink, Location as Place, Member, MembersPage, Piece, Presence, Privacy, Profile, Reason, Receipt, Report,
-  Retention, RevisionMessage as Revision, Role, Visibility,
+  Retention, RevisionMessage as Revision, Role, Room as RoomInfo, Visibility,
 } from "./json.js";
 
 /** Only the fields `K` are required, so that a program that builds such an object need not give the others. */
@@ -14,6 +14,14 @@ type Requiring<T, K extends keyof T> = Pick<T, K> & Partial<T>;
 
 /** An object with one of the fields of `T`. */
 export type OneOf<T> = { [K in keyof T]-?: Required<Pick<T, K>> }[keyof T];
+
+/** The app's own JSON object on a message, a user, a room or a membership. */
+export type Data = Record<string, unknown>;
+
+/** What a page may have besides its rows. `people` are the profiles of the users whom it names. */
+export interface Extras {
+  with?: ("people" | "data")[];
+}
 
 /** Lets a page lay out a picture before it is loaded. */
 export type Picture = Pick<json.File, "width" | "height" | "preview">;
@@ -41,7 +49,7 @@ export interface Unknown extends json.UnknownMessage {
 export type Message = json.ContentMessage | Happened | json.RevisionMessage | Gone | Unknown;
 
 /** A conversation in the user's list. */
-export interface ConversationInfo extends Omit<json.Conversation, "last"> {
+export interface ConversationInfo extends Omit<json.Conversation, "last" | "data" | "member_data"> {
   last?: Message;
 }
 
@@ -64,8 +72,11 @@ export interface HistoryPage extends Requiring<Omit<json.HistoryPage, "messages"
   messages: Message[];
 }
 
+/** Only a page that was asked for data has it. */
+export type ListRow = ConversationInfo & Pick<json.Conversation, "data" | "member_data">;
+
 export interface ListPage extends Partial<Omit<json.ConversationsPage, "conversations">> {
-  conversations: ConversationInfo[];
+  conversations: ListRow[];
 }
 
 /** An answer whose type the caller did not name. */

@@ -211,6 +211,59 @@ async function apps(backend: Caller, ada: Caller): Promise<void> {
   backend.hide(name as string, keyed as string); // They follow from a secret of the node.
 }
 
+async function appData(backend: Caller, ada: Caller): Promise<void> {
+  const data = { price: 1.5, parts: [{ high: 1 }, null], é: "\"" };
+  const both = ["people", "data"];
+  await backend.ask("put_user", { name: "ada", directory: "acme", data, changes: { directory: true } },
+    { name: "lin", confined: true, changes: { confined: true } });
+  await backend.ask("issue_token", { name: "lin", device: "phone" });
+  await backend.ask("blocks", { name: "ada" });
+  const { room } = await backend.ask("create_room", { nonce: 4, title: "Blue bike", members: ["ada"], managed: true,
+    access: "open", data, tags: ["sale"], directory: "acme", unless_blocked: true });
+  await backend.ask("change_room", ...each({ room }, { data: { price: null } }, { tags: ["sale", "new"] }));
+  await backend.ask("change_members", { room, members: ["ada"], data: { seat: 1 } });
+  const { seq: target } = await ada.ask("send", { to: room, text: "bicycle", data });
+  const { seq } = await ada.ask("revise", { conversation: room, target, change: "edit", text: "bicycle", data: {} });
+  await ada.refused("send", ...each({ to: room, text: "x" }, { data: [] }, { data: "{}" }));
+  await ada.ask("get_room", { room });
+  await ada.ask("history", { conversation: room, with: both });
+  await ada.ask("members", { room, with: both });
+  await ada.askUntil("search", { conversation: room, text: "bicy", prefix: true, with: both }, /bicycle/);
+  await ada.askUntil("conversations", { tag: "new", with: both }, RegExp(`"read":${seq as number}`));
+  await ada.ask("people", { names: ["bob", "ada"], with: ["data"] });
+  await ada.ask("find_people", { prefix: "ad" });
+  await ada.ask("find_rooms", { prefix: "bl" });
+  await ada.refused("set_privacy", { listed: true });
+  await ada.ask("grow", { to: room, counter: 9, text: "a", stoppable: true });
+  await ada.ask("stop_growing", { conversation: room, sender_id: userId("ada"), counter: 9 });
+  await ada.refused("grow", { to: room, counter: 9, offset: 1, text: "b" });
+}
+
+async function imports(backend: Caller): Promise<void> {
+  const [time, room] = ["2024-03-01T09:00:00Z", "7".repeat(32)];
+  const messages = [{ sender: "ada", time, text: "old", data: { a: 1 }, reactions: [{ user: "bob", reaction: "x" }] }];
+  const members = [{ user: "ada", role: "owner" },
+    { user: "bob", stays: [{ first: 2 }], unread_from: 2, hidden: [2], muted_until: "forever", data: { seat: 2 } }];
+  await backend.ask("import_batch", ...each({ room, fingerprint: "18446744073709551615" },
+    { start: 2, head: { time, title: "old", tags: ["a"], data: { b: 2 } }, messages },
+    { start: 4, members, bans: [{ user: "eve", reason: "rude" }], last: true }));
+  await backend.ask("export_page", { conversation: room });
+  await backend.ask("chats", {});
+}
+
+async function feeds(node: Node, backend: Caller, ada: Caller): Promise<void> {
+  const added = await node.parleyctl("--json", "webhook", "add", "--pull", "--tag", "fed", "--events", "message.*");
+  const { id: feed } = JSON.parse(added) as { id: number };
+  const { room } = await backend.ask("create_room", { nonce: 5, title: "fed", members: ["ada"], tags: ["fed"] });
+  await ada.ask("send", { to: room, text: "question" });
+  const cursor = await eventually(async () => {
+    const { batches } = await backend.ask("pull", { feed, wait_ms: 3000, lease: 600 }) as { batches: Fields[] };
+    return batches[0]?.cursor as string | undefined ?? assert.fail(JSON.stringify(backend.transcript.pop()));
+  });
+  await backend.ask("settle", { feed, cursor, keep: 600 }, { feed, cursor });
+  backend.hide(cursor, room as string);
+}
+
 async function mistakes(ada: Caller): Promise<void> {
   await ada.refused("toString", {});
   await ada.refused("send", { to: "bob", text: "x" }, ...each({ to: "@bob" }, {}, { text: 1 }, { text: "" },
@@ -242,11 +295,14 @@ export async function everyRequest(node: Node, open: OpenSocket): Promise<Transc
   for (const part of [people, messages, growing, rooms, contacts, safety, mistakes])
     await part(ada, bob);
   await services(service);
-  const key = await node.addKey("app", "users", "act", "rooms", "read");
+  const key = await node.addKey("app", "users", "act", "rooms", "read", "import");
   const [name, token] = key.replace("parley_sk_", "").split("~");
   const backend = await greeted();
   await backend.ask("quiet_login", { name, token });
   await apps(backend, ada);
+  await appData(backend, ada);
+  await imports(backend);
+  await feeds(node, backend, ada);
   await ada.ask("ping", {});
   await ada.ask("online_times", { name: "ada" });
   await (await greeted()).ask("login", { name: "ada", password, device: "phone", label: "B" });

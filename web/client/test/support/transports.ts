@@ -7,7 +7,7 @@ import { capnp } from "../../src/capnp_node.js";
 import type { OpenSocket } from "../../src/index.js";
 import { openSocket } from "../../src/wire/node_socket.js";
 
-const transports: Record<string, OpenSocket> = { json: openSocket, capnp, tcp: openTcp };
+export const transports: Record<string, OpenSocket> = { json: openSocket, capnp, tcp: openTcp };
 
 export const transport = transports[process.env.PARLEY_TRANSPORT ?? "json"] ?? assert.fail("no such transport");
 
