@@ -4,8 +4,9 @@ import { createConnection } from "node:net";
 import { test } from "node:test";
 
 import { databasesOf, tablesWith } from "../../test/browser.js";
+import { addBackend } from "../../test/backend.js";
 import { defer, suite } from "../../test/suite.js";
-import { startJwtNode, User } from "../../test/users.js";
+import { jwtOf, startJwtNode, User } from "../../test/users.js";
 import { becomes } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
 import { paintPicture } from "./picture.js";
@@ -176,6 +177,19 @@ suite("the account", fixture.stop, () => {
     await ada.go(`#jwt/${(await User.create(node, "ada")).jwt}`);
     await ada.sees(".sidebar", "@ada");
     assert.equal(ada.page.url(), `${node.url}/`);
+  });
+
+  test("with --jwt-ids, a sign-in link leads to the account of the app's id", async () => {
+    const node = await startJwtNode("--jwt-ids");
+    defer(() => node.remove());
+    const backend = await addBackend(node, "app", "users");
+    const { name } = await backend<{ name: string }>("PUT", "users/id:auth0%7C64f1", { display_name: "Lin" });
+    const visitor = await fixture.visit({}, `${node.url}/#jwt/${jwtOf("auth0|64f1")}`);
+    await visitor.sees(".sidebar", `@${name}`);
+    await visitor.page.goto(`${node.url}/#jwt/${jwtOf("auth0|other")}`);
+    await visitor.sees(".toast", visitor.text("otherAccount"));
+    await visitor.page.reload();
+    await visitor.sees(".sidebar", "Lin");
   });
 
   test("a sign-in link replaces no user who is signed in, only one whose token is refused", async () => {

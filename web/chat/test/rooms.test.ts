@@ -10,6 +10,21 @@ import { Fixture, times } from "./fixture.js";
 const fixture = await Fixture.start();
 
 suite("rooms", fixture.stop, () => {
+  test("changes of a room's data, tags and directory are not in the timeline", async () => {
+    const [lin, backend] = [await fixture.signedIn("lin"), await addBackend(fixture.node, "shop", "rooms", "send")];
+    const { room } = await backend<{ room: string }>("PUT", "rooms/key:17", { title: "Order", members: ["lin"] });
+    await lin.go(`#chat/${room}`);
+    await lin.sees(".event", "created the room");
+    const events = () => lin.page.locator(".timeline .event").allTextContents();
+    await backend("POST", "conversations/key:17/messages", { text: "paid" });
+    await lin.sees(".message", "paid");
+    const before = await events();
+    await backend("PATCH", "rooms/key:17", { data: { paid: true }, tags: ["sale"], directory: "acme" });
+    await backend("POST", "conversations/key:17/messages", { text: "shipped" });
+    await lin.sees(".message", "shipped");
+    assert.deepEqual(await events(), before);
+  });
+
   test("an owner manages members and rules, and dissolves the room by typing its title", async () => {
     const [ada, eve] = await Promise.all([fixture.signedIn("ada"), fixture.client("eve"), fixture.client("bob")]);
     const act = (name: string, key: TextKey) => ada.click("actionsFor", name).then(() => ada.choose(key));

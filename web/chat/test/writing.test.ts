@@ -97,6 +97,24 @@ suite("writing", fixture.stop, () => {
     await becomes(announced, [`${bob.user}: Let me think.`, `${bob.user}: Or (interrupted)`]);
   });
 
+  test("a message that grows has a Stop button only if its writer allows that", async () => {
+    const { ada, bob, toAda } = await fixture.pair();
+    const [firm, loose] = [new PassThrough({ objectMode: true }), new PassThrough({ objectMode: true })];
+    const stored = grow(bob, toAda, firm);
+    firm.write("Hear me out");
+    await ada.sees(".growing", "Hear me out");
+    await ada.seesNo(".growing button");
+    firm.end();
+    await stored;
+
+    const stopped = assert.rejects(grow(bob, toAda, loose, { stoppable: true }), { stopped: true });
+    loose.write("Once upon");
+    await ada.button("stopGrowing").click();
+    await stopped;
+    await ada.sees(".message:not(.growing)", /Once upon\s*interrupted/);
+    await ada.seesNo(".growing");
+  });
+
   test("an Office file keeps its long type", async () => {
     const { ada, toAda } = await fixture.pair();
     const mimeType = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";

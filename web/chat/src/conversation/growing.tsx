@@ -1,23 +1,31 @@
 import { Fragment, h } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 
-import type { Conversation } from "../client.js";
+import type { Conversation, GrowingText } from "../client.js";
+import { focusComposer } from "../composer/composer.js";
 import { RichText } from "../message/rich_text.js";
 import { Author } from "../message/row.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
+import { Button } from "../ui/controls.js";
+import { attempt } from "../ui/overlays.js";
 
 /** Messages that grow, at the end of the timeline. No live region has them: the stored message is announced, once. */
-export function GrowingRows({ conversation }: { conversation: Conversation }) {
+export function GrowingRows({ conversation, writable }: { conversation: Conversation; writable: boolean }) {
   const { chat, people, growing } = useSession();
   const [all, setAll] = useState(growing.get);
   useLayoutEffect(() => growing.subscribe(setAll), []);
   const shown = all.filter(item => item.conversation === conversation.id && !people.isBlocked(item.sender));
-  return <>{shown.map(({ key, sender, text }) => (
+  const stop = (item: GrowingText) => {
+    attempt(growing.stop(item));
+    focusComposer(); // The button goes.
+  };
+  return <>{shown.map(({ key, sender, text, stoppable }, at) => (
     <li key={key} class={`message growing${sender === chat.user ? " own" : ""}`}
       aria-label={t("typing", 1, people.nameOf(sender))}>
       {sender !== chat.user && !conversation.peer && <Author user={sender} />}
       <div class="bubble-line"><div class="bubble"><RichText text={text} tabIndex={-1} /></div></div>
+      {stoppable && writable && <Button label={t("stopGrowing")} action={() => stop(shown[at]!)} />}
     </li>
   ))}</>;
 }

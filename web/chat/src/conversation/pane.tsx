@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 
-import type { Conversation, Shown } from "../client.js";
+import { isSilent, type Conversation, type Shown } from "../client.js";
 import { Composer, focusComposer, type Task } from "../composer/composer.js";
 import { deletedName } from "../people/names.js";
 import { inBackground, throttle } from "../state/background.js";
@@ -16,13 +16,15 @@ import { Typing } from "./typing.js";
 
 const mutedPollMs = 15_000;
 
+const isForPeople = (item: Shown) => item.type === "tombstone" ? item.why === "recalled" : !isSilent(item);
+
 export function ConversationPane({ conversation }: { conversation: Conversation }) {
   const session = useSession();
   const { chat, people } = session;
   const view = useMemo(() => conversation.view(), []);
   const [all, setAll] = useState(view.get);
   useLayoutEffect(() => view.subscribe(setAll), []);
-  const messages = useMemo(() => all.filter(item => item.type !== "tombstone" || item.why === "recalled"), [all]);
+  const messages = useMemo(() => all.filter(isForPeople), [all]);
   const room = useRoom(conversation, messages);
   const [task, setTask] = useState<Task>();
   const [sends, setSends] = useState(0);

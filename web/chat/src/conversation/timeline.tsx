@@ -65,7 +65,7 @@ export function Timeline({ room, begin, ...contents }: Props) {
         {!moving && messages.length === 0 && <Empty text={t("noMessages")} />}
         <ol aria-label={t("messages")} aria-busy={moving} class={conversation.peer ? "" : "with-authors"}
           onKeyDown={event => event.key === "Escape" ? focusComposer() : moveFocus(event, "[data-seq]")}>
-          {rows}{contents.view.atEnd && <GrowingRows conversation={conversation} />}
+          {rows}{contents.view.atEnd && <GrowingRows conversation={conversation} writable={!!begin} />}
         </ol>
       </div>
       {!atEnd && <button class="button to-end" onClick={() => { go("end"); focusComposer(); }}>

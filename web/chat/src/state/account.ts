@@ -5,7 +5,7 @@ import { errorCode, t } from "../texts/index.js";
 import { closeOverlays, toast } from "../ui/overlays.js";
 import { redraw } from "./redraw.js";
 import { navigate } from "./route.js";
-import { loadLimits } from "./server.js";
+import { loadLimits, userOfJwt } from "./server.js";
 import { Session } from "./session.js";
 import { storage } from "./storage.js";
 
@@ -77,10 +77,10 @@ class Account {
     this.#resume(); // Another tab may have signed in.
     await this.session?.chat.settled(); // A refused token ends the session.
     try {
-      const user = subjectOf(jwt);
+      const user = await userOfJwt(jwt);
       if (!this.session)
         await this.signIn(user, { jwt });
-      else if (user.toLowerCase() !== this.session.chat.user)
+      else if (user !== this.session.chat.user)
         toast(t("otherAccount"));
     } catch (error) {
       this.endedBy = ["", "wrong_credentials"].includes(errorCode(error)) ? "bad_link" : errorCode(error);
@@ -127,11 +127,6 @@ function open(options: Options): Chat {
 function deviceLabel(): string {
   return [["Firefox", "Edg", "Chrome", "Safari"], ["Android", "iPhone", "iPad", "Windows", "Mac", "Linux"]]
     .flatMap(names => names.find(name => navigator.userAgent.includes(name)) ?? []).join(", ").replace("Edg", "Edge");
-}
-
-function subjectOf(jwt: string): string {
-  const claims = atob(jwt.split(".")[1]!.replaceAll("-", "+").replaceAll("_", "/"));
-  return (JSON.parse(claims) as { sub: string }).sub;
 }
 
 export const account = new Account();

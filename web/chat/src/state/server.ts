@@ -10,6 +10,7 @@ interface Limits {
 }
 
 const retryMs = 2000;
+const derivedName = /^u-[a-z2-7]{26}$/;
 
 /** What the node offers. */
 export const server: Limits & { loaded: boolean } = { loaded: false, features: [], max_text_bytes: 16 << 10 };
@@ -33,8 +34,21 @@ export async function loadLimits(): Promise<void> {
   }
 }
 
+const post = (path: string, body: object) =>
+  call(path, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
+
 export async function register(name: string, password: string): Promise<void> {
-  await call("/v1/users", {
-    method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ name, password }),
-  });
+  await post("/v1/users", { name, password });
+}
+
+/**
+ * Only the node knows which claim of a token counts, and which name it derives from an app's id. Asking makes a
+ * temporary device. That of an app's user is left to expire, because a logout would end the user's short tokens.
+ */
+export async function userOfJwt(jwt: string): Promise<string> {
+  const answer = await post("/v1/sessions", { jwt, temporary: true, label: "sign-in" });
+  const { name, token } = await answer.json() as { name: string; token: string };
+  if (!derivedName.test(name))
+    await call("/v1/sessions/current", { method: "DELETE", headers: { Authorization: `Bearer ${name}~${token}` } });
+  return name;
 }
