@@ -10,7 +10,7 @@ import { toJson } from "../src/capnp/answers.js";
 import { ClientFrame, Content, Id, ServerFrame, ServerFrame_Devices } from "../src/capnp/schema.js";
 import { decode } from "../src/codec/decode.js";
 import { encode } from "../src/codec/encode.js";
-import { concat, Splitter } from "../src/codec/framing.js";
+import { concat, maxSegments, Splitter } from "../src/codec/framing.js";
 import { CodecError, struct, type Struct } from "../src/codec/layout.js";
 import { Frame } from "./schemas/im.js";
 import * as v1 from "./schemas/v1.js";
@@ -55,9 +55,13 @@ for (const [schema, type] of Object.entries(roots)) {
   });
 
   test(`every member of ${schema} is read through far pointers`, () => {
-    const frames = framesOf(schema, texts, "--segment-size=1");
+    // Each struct, list and text may take a segment here, and a frame has only so many.
+    const fitting = samples.filter(([, text]) => text.match(/[([]|".*?"/g)!.length < maxSegments);
+    const members = (all: typeof samples) => new Set(all.flatMap(([value]) => Object.keys(value as object)));
+    assert.deepEqual(members(fitting), members(samples));
+    const frames = framesOf(schema, fitting.map(([, text]) => text), "--segment-size=1");
     assert.ok(frames.every(frame => frame[0]! > 0));
-    assert.deepEqual(frames.map(frame => decode(type, frame)), samples.map(([value]) => value));
+    assert.deepEqual(frames.map(frame => decode(type, frame)), fitting.map(([value]) => value));
   });
 }
 

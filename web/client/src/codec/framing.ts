@@ -3,7 +3,7 @@
 import { fail, padded, viewOf } from "./layout.js";
 
 const maxFrameBytes = 1 << 20;
-const maxSegments = 64;
+export const maxSegments = 64;
 
 /** Where each segment of the first frame begins, and where the last one ends. Undefined if the frame is incomplete. */
 export function segmentBounds(bytes: Uint8Array): number[] | undefined {
