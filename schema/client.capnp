@@ -1451,7 +1451,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     expires @2 :Int64;
   }
 
-  struct People {
+  struct People $json("PeoplePage") {
     # The profiles of some users.
     people @0 :List(UserProfile);
   }
@@ -1476,7 +1476,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # Where the next page begins; none: that was all.
   }
 
-  struct Batches {
+  struct Batches $json("BatchesPage") {
     # Events of a feed, which are leased to the worker that asked.
     batches @0 :List(Batch);
     shards @1 :UInt64 $form("decimal");

@@ -25,6 +25,8 @@ constexpr auto leaf_schemas = R"({
     "description": "A 64-bit number in a string, because JavaScript would round it."},
   "CounterInput": {"anyOf": [{"type": "integer", "minimum": 0}, {"type": "string"}],
     "description": "A 64-bit number, which may stand in a string."},
+  "AppData": {"type": "object", "additionalProperties": true,
+    "description": "The app's own JSON object."},
   "Time": {"type": "integer", "format": "int64", "description": "Microseconds since 1970."},
   "TimeOrForever": {"anyOf": [{"type": "integer", "format": "int64"}, {"const": "forever", "type": "string"}],
     "description": "Microseconds since 1970, or \"forever\"."},
@@ -39,7 +41,7 @@ constexpr auto form_schemas = R"({
   "end_of_mute": "TimeOrForever", "message": "Message", "page": {"type": "string"},
   "names": {"type": "string"}, "day": {"type": "string", "format": "date"},
   "feed": {"type": "integer", "minimum": 0, "maximum": 63},
-  "json": {"type": "object", "additionalProperties": true},
+  "json": "AppData",
   "events": {"type": "array", "items": {"$ref": "#/components/schemas/WebhookEvent"}},
   "numbers_by_text": {"type": "object", "additionalProperties": {"type": "integer", "minimum": 0}}
 })";
