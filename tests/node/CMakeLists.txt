@@ -102,9 +102,17 @@ set_tests_properties(api_document_test PROPERTIES LABELS pure TIMEOUT 60)
 # By a real Prometheus, on a real terminal, and by other implementations of WebSocket. Their
 # modules are Debian's, and so is their Python.
 foreach(NAME monitoring_test top_test browser_test http_api_test http_files_test proxies_test
-    moderation_http_test webhooks_test http_requests_test http_walk_test app_ids_test
-    app_cluster_test backend_rooms_test backend_reading_test http_growing_test)
+    moderation_http_test webhooks_test http_requests_test http_walk_test)
   add_test(NAME ${NAME} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${NAME}.py)
   set_tests_properties(${NAME} PROPERTIES LABELS process TIMEOUT 240 ${BESIDE}
     ENVIRONMENT PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 endforeach()
+
+# Parley inside an app. These tests import the helpers of this folder.
+foreach(NAME app_ids_test app_cluster_test backend_rooms_test backend_reading_test
+    http_growing_test)
+  add_test(NAME ${NAME} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/apps/${NAME}.py)
+  set_tests_properties(${NAME} PROPERTIES LABELS process TIMEOUT 240 ${BESIDE} ENVIRONMENT
+    "PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
+endforeach()
+include(apps/import_tests.cmake OPTIONAL)
