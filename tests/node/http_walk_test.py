@@ -6,6 +6,7 @@ import unittest
 from typing import Any
 
 from api_document import DOCUMENT, operation_of
+from apps.app_backend import Stream
 from http_node import PATIENCE, Lenient, Node
 
 PASSWORD = "correct horse"
@@ -19,7 +20,7 @@ class Walk(unittest.TestCase):
         self.node = self.enterContext(Node("--search", "--notices", "--user-rate", "0"))
         self.service = f"service~{self.node.secret('service.token')}"
         self.walked: set[str] = set()
-        self.ada = self.bob = self.eve = ""
+        self.ada = self.bob = self.eve = self.key = ""
 
     def go(self, token: str, route: str, body: Any = None, **values: Any) -> Any:
         """Asks for a route as the document names it. Values that its path lacks are the query."""
@@ -35,7 +36,8 @@ class Walk(unittest.TestCase):
     def test_every_route_works_with_the_ids_of_real_answers(self) -> None:
         paths = self.go("", "GET /v1/openapi.json")["paths"]
         for part in (self.node_itself, self.accounts, self.messages, self.files, self.rooms,
-                     self.links, self.backends, self.apps, self.ends):
+                     self.links, self.backends, self.apps, self.imports, self.feeds, self.stops,
+                     self.ends):
             part()
         self.assertEqual(self.walked, {f"{y.upper()} {x}" for x in paths for y in paths[x]})
 
@@ -144,12 +146,40 @@ class Walk(unittest.TestCase):
         self.go(self.service, "DELETE /v1/users/{name}", name="@kit")
 
     def apps(self) -> None:
-        key = self.node.ctl("key", "add", "shop", "web", "--scope", "users",
-                            "--scope", "rooms")["key"]
-        name = self.go(key, "PUT /v1/users/{name}", {"display_name": "Zoe"}, name="id:7")["name"]
-        room = self.go(key, f"PUT {ROOM}", {"title": "bike", "members": [name, "ada"]},
-                       room="key:order-17")["room"]
+        key = self.key = self.node.ctl("key", "add", "shop", "web", "--scope", "users", "rooms",
+                                       "act", "read", "import")["key"]
+        name = self.go(key, "PUT /v1/users/{name}", {"display_name": "Zoe", "directory": "shop"},
+                       name="id:7")["name"]
+        self.go(key, f"PUT {ROOM}", {"title": "bike", "members": [name, "ada"], "access": "open",
+                                     "directory": "shop"}, room="key:order-17")
+        zoe = f"{name}~" + self.go(key, "POST /v1/users/{name}/tokens", name=f"@{name}")["token"]
+        room = self.go(zoe, "GET /v1/directory/rooms", prefix="bi")["rooms"][0]["room"]
         self.go(self.ada, f"GET {ROOM}", room=room)
+        found = self.go(zoe, "GET /v1/directory/people", prefix="zo")["people"][0]["name"]
+        self.go(self.ada, "GET /v1/people", names=found)
+        self.go(key, "GET /v1/users/{name}/blocks", name=f"@{found}")
+
+    def imports(self) -> None:
+        made = self.go(self.key, "POST /v1/imports", {
+            "users": ["bob", "id:7"], "fingerprint": "1", "start": 1,
+            "head": {"time": "2024-03-01"}, "last": True,
+            "messages": [{"sender": "bob", "time": "2024-03-02", "text": "Sold?"}]})
+        chats = [x["room"] for x in self.go(self.key, "GET /v1/chats")["rooms"]]
+        self.assertIn(made["conversation"], chats)
+        self.go(self.key, "GET /v1/conversations/{conversation}/export", conversation=chats[0])
+
+    def feeds(self) -> None:
+        feed = self.node.operate("POST", "webhooks", {"pull": True}).json["id"]
+        self.go(self.ada, f"POST {MESSAGES}", {"text": "well?"}, conversation="@bob")
+        batch = self.go(self.key, "POST /v1/feeds/{feed}/pull", {"wait": 25}, feed=feed)["batches"]
+        self.go(self.key, "POST /v1/feeds/{feed}/settle", {"done": [batch[0]["cursor"]]}, feed=feed)
+
+    def stops(self) -> None:
+        with Stream(self.node) as writer:
+            ada = writer.ask("quiet_login", name="ada", token=self.ada.split("~")[1])["session"]
+            writer.ask("grow", to="@bob", counter="7", text="Let me", stoppable=True)
+            self.go(self.bob, "POST /v1/conversations/{conversation}/growing/stop",
+                    {"sender_id": ada["user_id"], "counter": "7"}, conversation="@ada")
 
     def ends(self) -> None:
         other = self.log_in()["device"]

@@ -231,6 +231,8 @@ class EveryType(Town):
         self.does(self.ada, "POST", "contacts/@max/request")
         self.does(token, "POST", "contacts/@ada/accept")
         self.send("there?", "@max")
+        for change in ("block", "unblock"):
+            self.does(self.bob, "POST", f"contacts/@max/{change}")
         self.node.ctl("lock", "max")
         self.node.ctl("unlock", "max")
         self.does(token, "DELETE", "me")
