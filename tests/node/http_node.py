@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 import api_document
 
 BIN = os.environ["PARLEY_BIN"]
+PARLEYD = os.path.join(BIN, "parleyd")
 PATIENCE = 60  # Seconds.
 
 
@@ -36,8 +37,9 @@ class Lenient(str):
 class Node:
     """One that is there while it is used, and can be killed and started again in between."""
 
-    def __init__(self, *options: str) -> None:
+    def __init__(self, *options: str, program: str = PARLEYD) -> None:
         self.place = tempfile.TemporaryDirectory(prefix="parley-http-")
+        self.program = program
         self.options = options
         self.port = 0
         self.process: subprocess.Popen[str]
@@ -45,7 +47,7 @@ class Node:
 
     def start(self) -> None:
         self.process = subprocess.Popen(
-            [os.path.join(BIN, "parleyd"), "--data-dir", f"{self.place.name}/data",
+            [self.program, "--data-dir", f"{self.place.name}/data",
              "--listen", f"127.0.0.1:{self.port}",
              "--admin-listen", "127.0.0.1:0", "--http-listen", "127.0.0.1:0", *self.options],
             stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
@@ -142,20 +144,20 @@ class Node:
 
 
 class Cluster:
-    """Three nodes that have agreed on the newest format."""
+    """Nodes that have agreed on the newest format."""
 
-    def __init__(self) -> None:
+    def __init__(self, *options: str, size: int = 3) -> None:
         self.place = tempfile.TemporaryDirectory(prefix="parley-http-")
         key = f"{self.place.name}/cluster.key"
         with open(key, "w", encoding="utf-8") as file:
             file.write(secrets.token_hex(32))
-        sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(3)]
+        sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(size)]
         all_of_them = ",".join(f"{i}=127.0.0.1:{x.getsockname()[1]}"
                                for i, x in enumerate(sockets, 1))
         for x in sockets:
             x.close()
         self.nodes = [Node("--node", str(i), "--nodes", all_of_them, "--cluster-key", key,
-                           "--user-rate", "0") for i in (1, 2, 3)]
+                           "--user-rate", "0", *options) for i in range(1, size + 1)]
         for node in self.nodes:
             while node.operate("GET", "webhooks").status != 200:
                 time.sleep(0.02)

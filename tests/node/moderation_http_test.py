@@ -8,6 +8,7 @@ import unittest
 from typing import Any
 
 from http_node import Answer, Node
+from webhook_receiver import wait_for
 
 
 class Moderation(unittest.TestCase):
@@ -127,6 +128,15 @@ class Moderation(unittest.TestCase):
             self.assertLess(time.monotonic(), until)
         self.assertFalse(self.is_on_disk(text))
         self.assertEqual(self.call("GET", "erasures").json, {"state": "hidden"})
+
+    def test_a_purge_ends_after_a_restart(self) -> None:
+        for _ in range(2):
+            order = wait_for(lambda: self.call("POST", "erasures", {"user": "eve"})
+                             .json.get("erasure"))
+            wait_for(lambda x=order: self.call("POST", f"erasures/{x}/purge")
+                     .json.get("state") == "erased")
+            self.node.kill()
+            self.node.start()
 
 
 if __name__ == "__main__":

@@ -43,6 +43,11 @@ processes() {
     tools/bench/promises.sh 10 100 5 $way
   done
   PARLEY_LONG=yes ctest --test-dir build --output-on-failure -R '^library_test$'
+  for test in full_list_test agents_cluster_test; do
+    echo "campaign: $test at its full size"
+    PARLEY_LONG=yes PARLEY_BIN=build/bin PYTHONPATH=tests/node \
+      /usr/bin/python3 tests/node/apps/$test.py
+  done
   campaign $rounds power_loss_test
   campaign $rounds kill_points_test
   echo "campaign: $kills kills under webhooks"

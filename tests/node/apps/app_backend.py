@@ -1,20 +1,27 @@
 """What the tests of an app's backend have in common."""
 import asyncio
+import contextlib
+import http.client
 import itertools
 import json
+import os
+import subprocess
 import unittest
 import urllib.parse
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from websockets.legacy.client import connect  # The same in Debian 12 and 13.
 
 import api_document
-from http_node import PATIENCE, Answer, Node
-from webhook_receiver import Receiver
+from http_node import PATIENCE, Answer, Cluster, Node
+from webhook_receiver import Receiver, wait_for
 
+T = TypeVar("T")
 DERIVED_NAME = r"^u-[a-z2-7]{26}$"
 SCOPES = ("send", "rooms", "users", "act", "read", "webhooks")
+BACKEND = ("send", "rooms", "users", "act", "read")
+LONG = "PARLEY_LONG" in os.environ  # The full sizes of campaigns instead of samples.
 numbers = itertools.count(1)
 
 
@@ -47,7 +54,7 @@ class Stream:
     def __init__(self, node: Node) -> None:
         async def opening() -> Any:
             return await connect(f"ws://127.0.0.1:{node.port}/v1/stream",
-                                 subprotocols=["parley.json.1"])
+                                 subprotocols=["parley.json.1"], close_timeout=0.02)
         self.loop = asyncio.new_event_loop()
         self.socket = self.loop.run_until_complete(opening())
         self.frames: list[Any] = []  # All that have come.
@@ -91,6 +98,35 @@ class Stream:
         return [x["message"] for x in self.frames if "message" in x]
 
 
+class Writer:
+    """An HTTP request whose chunks make a message grow."""
+
+    def __init__(self, node: Node, token: str, to: str, query: str = "") -> None:
+        self.path = f"/v1/conversations/{to}/growing{query}"
+        self.connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=PATIENCE)
+        self.connection.putrequest("POST", self.path)
+        self.connection.putheader("Authorization", f"Bearer {token}")
+        self.connection.putheader("Transfer-Encoding", "chunked")
+        self.connection.endheaders()
+
+    def __enter__(self) -> "Writer":
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.connection.close()
+
+    def write(self, text: str) -> None:
+        """An empty text ends the body."""
+        self.connection.send(b"%x\r\n%s\r\n" % (len(text.encode()), text.encode()))
+
+    def answer(self) -> Answer:
+        said = self.connection.getresponse()
+        result = Answer(said.status, dict(said.getheaders()), said.read())
+        api_document.check_answer("POST", self.path, said.status, result.fields["Content-Type"],
+                                  result.bytes)
+        return result
+
+
 class Requests(unittest.TestCase):
     """Requests to `node`. Paths are behind /v1/."""
 
@@ -113,8 +149,10 @@ class Requests(unittest.TestCase):
         self.assertEqual(said.json["code"], code, (route, said.bytes))
         return said.json["title"]
 
-    def user(self, app_id: str = "") -> User:
+    def user(self, app_id: str = "", **fields: Any) -> User:
         marked = in_path(f"id:{app_id or unique('user')}")
+        if fields:
+            self.does(self.key, f"PUT users/{marked}", fields)
         made = self.does(self.key, f"POST users/{marked}/sessions", {})
         return User(marked, made["name"], f"{made['name']}~{made['token']}")
 
@@ -182,6 +220,27 @@ class Requests(unittest.TestCase):
         self.addCleanup(self.node.ctl, "webhook", "remove", str(made["id"]))
         return receiver
 
+    def operate(self, route: str, body: Any = None) -> Any:
+        """At the operator's port, until the answer is one for good."""
+        method, path = route.split()
+        said, = wait_for(lambda: (x := self.node.operate(method, path, body)).status != 503 and [x])
+        self.assertLess(said.status, 300, (route, said.bytes))
+        return said.json if said.bytes else None
+
+    def feed(self, fields: Any) -> str:
+        """Adds a feed, and returns its path."""
+        number = self.operate("POST webhooks", {"pull": True, **fields})["id"]
+        self.addCleanup(self.operate, f"DELETE webhooks/{number}")
+        return f"feeds/{number}"
+
+    def pull(self, feed: str, **fields: Any) -> list[Any]:
+        """Returns the next batches, once there are some. Their cursors are not settled."""
+        return wait_for(lambda: self.does(self.key, f"POST {feed}/pull",
+                                          {"wait": 1, **fields})["batches"])
+
+    def settle(self, feed: str, **fields: Any) -> list[str]:
+        return self.does(self.key, f"POST {feed}/settle", fields)["conflicts"]
+
     def stream(self, token: str, login: str = "login") -> Stream:
         stream = self.enterContext(Stream(self.node))
         name, secret = token.removeprefix("parley_sk_").split("~")
@@ -198,5 +257,41 @@ class App(Requests):
     @classmethod
     def setUpClass(cls) -> None:
         cls.node = cls.enterClassContext(Node("--search", "--user-rate", "0", *cls.options))
-        cls.key = add_key(cls.node, "send", "rooms", "users", "act", "read")
+        cls.key = add_key(cls.node, *BACKEND)
         cls.service = f"service~{cls.node.secret('service.token')}"
+
+
+class ClusterApp(Requests):
+    """The same with a cluster. A test that kills a node starts it again."""
+
+    options: tuple[str, ...] = ()
+    size = 3
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.nodes = cls.enterClassContext(Cluster(*cls.options, size=cls.size)).nodes
+        cls.node = cls.nodes[0]
+        for node in cls.nodes:
+            wait_for(lambda x=node: "apps" in x.insist("GET", "/v1/limits").json["features"])
+        cls.key = cls.add_key("shop", *BACKEND)
+
+    @classmethod
+    def at_leader(cls, command: Callable[[Node], T]) -> T:
+        """Runs a command of parleyctl that only the leader of a shard accepts."""
+        def attempt() -> list[T]:
+            for node in cls.nodes:
+                with contextlib.suppress(subprocess.CalledProcessError):
+                    return [command(node)]
+            return []
+        return wait_for(attempt)[0]
+
+    @classmethod
+    def add_key(cls, service: str, *scopes: str, name: str = "") -> str:
+        return cls.at_leader(lambda x: add_key(x, *scopes, service=service, name=name))
+
+    def kill(self, node: Node) -> None:
+        node.kill()
+        self.addCleanup(node.start)
+
+    def leader_of(self, room: str) -> Node:
+        return self.at_leader(lambda x: x.ctl("inspect", "room", room) and x)

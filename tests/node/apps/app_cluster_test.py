@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 """An app's ids and keys mean the same on every node, and whatever happens to the nodes."""
-import contextlib
 import http.client
 import os
 import pathlib
@@ -12,18 +11,16 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from app_backend import Requests, add_key
-from http_node import BIN, Answer, Cluster, Node
+from app_backend import BACKEND, ClusterApp, Requests, add_key
+from http_node import BIN, Answer, Node
 from ports import free_port
 from webhook_receiver import wait_for
-
-SCOPES = ("send", "rooms", "users", "act", "read")
 
 
 class OneNode(Requests):
     def setUp(self) -> None:
         self.node = self.enterContext(Node())
-        self.key = add_key(self.node, *SCOPES)
+        self.key = add_key(self.node, *BACKEND)
         self.does(self.key, "PUT users/id:ada", {"display_name": "Ada", "locked": True})
         self.does(self.key, "PUT rooms/key:order", {"title": "bike", "history": "shared"})
         self.send(self.key, "key:order", "early")
@@ -80,23 +77,7 @@ class OneNode(Requests):
             self.assert_nothing_is_lost()
 
 
-class ThreeNodes(Requests):
-    def setUp(self) -> None:
-        self.nodes = self.enterContext(Cluster()).nodes
-        self.node = self.nodes[0]
-        for node in self.nodes:
-            wait_for(lambda x=node: "apps" in x.insist("GET", "/v1/limits").json["features"])
-        self.key = self.add_key("shop", *SCOPES)
-
-    def add_key(self, service: str, *scopes: str) -> str:
-        """Only the node that leads the service's shard adds a key."""
-        def attempt() -> str:
-            for node in self.nodes:
-                with contextlib.suppress(subprocess.CalledProcessError):
-                    return add_key(node, *scopes, service=service)
-            return ""
-        return wait_for(attempt)
-
+class FirstIds(ClusterApp):
     def test_nodes_that_need_the_secret_at_once_get_the_same(self) -> None:
         def put(node: Node) -> list[Answer]:
             start.wait()
@@ -115,6 +96,8 @@ class ThreeNodes(Requests):
             self.assertEqual(self.events(self.key, "key:7"), ["created"])
         self.assertEqual(rooms, [rooms[0]] * 3)
 
+
+class RacingKeys(ClusterApp):
     def test_eight_api_keys_create_each_room_once_while_a_node_dies(self) -> None:
         """There are many rooms, so that the dying node leads some."""
         count, together = 24, threading.Barrier(8, timeout=60)

@@ -1,12 +1,9 @@
 #!/usr/bin/env python3
 """A backend creates and manages rooms without being a member."""
-import http.client
 import time
 import unittest
-from concurrent.futures import ThreadPoolExecutor
 
 from app_backend import App, add_key, unique
-from http_node import exchange
 from webhook_receiver import wait_for
 
 
@@ -344,27 +341,6 @@ class DeletedRooms(App):
         wait_for(is_deleted)
         self.refused("unknown_conversation", self.key, "GET rooms/key:old")
         self.assertNotIn("old", [x.get("key") for x in self.all_of(self.key, "rooms", "rooms")])
-
-
-class FullList(App):
-    def test_the_next_room_of_a_backend_with_a_full_list_is_managed(self) -> None:
-        def create(count: int) -> None:
-            connection = http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=30)
-            for _ in range(count):
-                said = exchange(connection, "POST", "/v1/rooms", {"title": "t"}, self.key)
-                self.assertEqual(said.status, 201, said.bytes)
-            connection.close()
-
-        def next_if_managed() -> str:
-            room = self.owned_room(ada)
-            return room if self.does(self.key, f"GET rooms/{room}").get("managed") else ""
-        ada, bob = self.user(), self.user()
-        self.assertFalse(next_if_managed())
-        with ThreadPoolExecutor(16) as pool:
-            list(pool.map(create, [10_000 // 16] * 16))
-        room = wait_for(next_if_managed)
-        self.does(ada.token, f"POST rooms/{room}/members", {"members": [bob.name]})
-        self.assertEqual(self.roles(room), {ada.name: "member", bob.name: "member"})
 
 
 if __name__ == "__main__":

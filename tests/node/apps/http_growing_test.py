@@ -3,11 +3,15 @@
 import asyncio
 import http.client
 import json
+import threading
 import unittest
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
 
 from websockets.legacy.client import connect  # The same in Debian 12 and 13.
 
-from http_node import PATIENCE, Node
+from app_backend import App, Writer
+from http_node import PATIENCE, Answer, Node
 
 PATH = "/v1/conversations/@bob/growing"
 
@@ -110,6 +114,86 @@ class Growing(unittest.IsolatedAsyncioTestCase):
             self.assertEqual(self.node.ask("POST", PATH, body, self.ada).json["code"], code)
         nobody = self.node.ask("POST", "/v1/conversations/@eve/growing", b"a", self.ada)
         self.assertEqual(nobody.json["code"], "unknown_user")
+
+
+class Stop(App):
+    def setUp(self) -> None:
+        self.ada, self.bob = self.user(), self.user()
+        self.room = self.managed_room(self.ada, self.bob)
+        self.stop = f"POST conversations/{self.room}/growing/stop"
+        self.reader = self.stream(self.bob.token)
+        self.reader.frame(lambda x: x.get("message", {}).get("conversation") == self.room)
+
+    def begin(self, query: str) -> tuple[Writer, Any]:
+        """Returns the writer, and the piece that the reader got."""
+        writer = self.enterContext(Writer(self.node, self.key, self.room, query))
+        writer.write("Let me")
+        return writer, self.reader.frame(lambda x: "piece" in x)["piece"]
+
+    def named(self, piece: Any) -> Any:
+        return {x: piece[x] for x in ("sender_id", "counter")}
+
+    def stored(self) -> list[tuple[str, bool]]:
+        return [(x["text"], x.get("interrupted", False))
+                for x in self.history(self.key, self.room) if x["type"] == "message"]
+
+    def test_a_stop_stores_the_text_so_far_and_refuses_the_next_chunk(self) -> None:
+        writer, piece = self.begin("?stoppable=true")
+        self.assertTrue(piece["stoppable"])
+        self.does(self.bob.token, self.stop, self.named(piece), 204)
+        self.assertTrue(self.reader.pushed("Let me")[-1]["interrupted"])
+        writer.write(" think")
+        self.assertEqual([(x := writer.answer().json)["code"], x["stopped"]], ["conflict", True])
+        self.refused("unknown_message", self.ada.token, self.stop, self.named(piece))
+        self.assertEqual(self.stored(), [("Let me", True)])
+
+    def test_a_stop_over_the_websocket_refuses_the_end(self) -> None:
+        writer, piece = self.begin("?stoppable=true")
+        self.assertIn("done", self.reader.ask("stop_growing", conversation=self.room,
+                                              **self.named(piece)))
+        writer.write("")
+        self.assertTrue(writer.answer().json["stopped"])
+        self.assertEqual(self.stored(), [("Let me", True)])
+
+    def test_a_message_is_not_stoppable_by_default(self) -> None:
+        writer, piece = self.begin("")
+        self.assertNotIn("stoppable", piece)
+        self.refused("forbidden", self.bob.token, self.stop, self.named(piece))
+        writer.write("")
+        self.assertEqual((writer.answer().status, self.stored()), (201, [("Let me", False)]))
+
+    def test_only_a_member_who_may_write_stops_a_message(self) -> None:
+        writer, piece = self.begin("?stoppable=true")
+        body = self.named(piece)
+        self.does(self.key, f"PATCH rooms/{self.room}/members/{self.ada.id}",
+                  {"muted_until": "forever"})
+        self.refused("muted", self.ada.token, self.stop, body)
+        self.refused("unknown_conversation", self.user().token, self.stop, body)
+        self.refused("unknown_message", self.bob.token, self.stop, body | {"counter": "1"})
+        self.refused("malformed", self.bob.token, self.stop, {"counter": piece["counter"]})
+        writer.write("")
+        self.assertEqual((writer.answer().status, self.stored()), (201, [("Let me", False)]))
+
+    def test_a_stop_that_races_with_the_end_stores_one_message(self) -> None:
+        def stop(counter: str) -> Answer:
+            together.wait()
+            return self.ask(self.bob.token, self.stop, {"sender_id": sender, "counter": counter})
+        sender = self.does(self.ada.token, "GET me")["user_id"]
+        writer, together = self.stream(self.ada.token), threading.Barrier(2, timeout=PATIENCE)
+        expected = []
+        with ThreadPoolExecutor(1) as pool:
+            for number in range(1, 41):
+                step = {"to": self.room, "counter": str(number)}
+                self.assertIn("grown", writer.ask("grow", **step, text="half", stoppable=True))
+                stopped = pool.submit(stop, str(number))
+                together.wait()
+                for _ in range(number % 4):  # The stop needs a connection first.
+                    writer.ask("get_room", room=self.room)
+                ended = writer.ask("grow", **step, step="end", text="half and more")
+                is_stopped = stopped.result().status == 204
+                self.assertEqual(ended.get("error", {}).get("stopped", False), is_stopped, ended)
+                expected.append(("half", True) if is_stopped else ("half and more", False))
+        self.assertEqual(self.stored(), expected)
 
 
 if __name__ == "__main__":
