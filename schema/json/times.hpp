@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-// Times in requests. A part of the JSON codec; nobody else includes this.
+// Times as requests and imported files write them.
 
 namespace parley::wire {
 

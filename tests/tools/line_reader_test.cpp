@@ -1,4 +1,4 @@
-#include "tools/parleyctl/transfer/line_reader.hpp"
+#include "tools/parleyctl/transfer/import/line_reader.hpp"
 
 #include "schema/json/request.hpp"
 #include "tests/support/temp_dir.hpp"

@@ -1,4 +1,4 @@
-#include "tools/parleyctl/transfer/loose_time.hpp"
+#include "tools/parleyctl/transfer/import/loose_time.hpp"
 
 #include <boost/test/unit_test.hpp>
 

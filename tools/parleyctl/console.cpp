@@ -67,9 +67,12 @@ void progress_line::show(uint64_t so_far, uint64_t of) {
       || std::chrono::steady_clock::now() < began_ + std::chrono::seconds{1})
     return;
   shown_ = percent;
-  std::fprintf(stderr, terminal_ ? "\r\033[K%s: %s of %s, %u%%" : "%s: %s of %s, %u%%\n",
-               what_.c_str(), words_(so_far).c_str(), words_(of).c_str(),
-               static_cast<unsigned>(percent));
+  constexpr uint64_t percent_per_cell = 5;
+  std::string bar(percent / percent_per_cell, '#');
+  if (terminal_)
+    std::fprintf(stderr, "\r\033[K[%-20s] ", bar.c_str());
+  std::fprintf(stderr, "%s: %s of %s, %u%%%s", what_.c_str(), words_(so_far).c_str(),
+               words_(of).c_str(), static_cast<unsigned>(percent), terminal_ ? "" : "\n");
   std::fflush(stderr);
 }
 

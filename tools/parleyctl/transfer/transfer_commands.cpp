@@ -1,8 +1,8 @@
 #include "tools/parleyctl/transfer/transfer_commands.hpp"
 
 #include "tools/parleyctl/arguments.hpp"
-#include "tools/parleyctl/transfer/export_job.hpp"
-#include "tools/parleyctl/transfer/import_job.hpp"
+#include "tools/parleyctl/transfer/export/export_job.hpp"
+#include "tools/parleyctl/transfer/import/import_job.hpp"
 
 #include <memory>
 

@@ -1,8 +1,8 @@
-#include "tools/parleyctl/transfer/import_plan.hpp"
+#include "tools/parleyctl/transfer/import/import_plan.hpp"
 
 #include "schema/json/text.hpp"
 #include "schema/limits.hpp"
-#include "tools/parleyctl/transfer/conversation_reader.hpp"
+#include "tools/parleyctl/transfer/import/conversation_reader.hpp"
 #include "tools/parleyctl/transfer/local_file.hpp"
 
 #include <algorithm>

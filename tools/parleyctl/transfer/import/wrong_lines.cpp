@@ -1,4 +1,4 @@
-#include "tools/parleyctl/transfer/wrong_lines.hpp"
+#include "tools/parleyctl/transfer/import/wrong_lines.hpp"
 
 #include "tools/parleyctl/transfer/shared_progress.hpp"
 #include "tools/text/printable.hpp"

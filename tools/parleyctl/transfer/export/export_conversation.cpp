@@ -1,10 +1,10 @@
-#include "tools/parleyctl/transfer/export_conversation.hpp"
+#include "tools/parleyctl/transfer/export/export_conversation.hpp"
 
 #include "schema/app_ids.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/words.hpp"
-#include "tools/parleyctl/transfer/export_member.hpp"
+#include "tools/parleyctl/transfer/export/export_member.hpp"
 #include "tools/parleyctl/transfer/shared_progress.hpp"
 
 #include <map>

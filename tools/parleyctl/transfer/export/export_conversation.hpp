@@ -1,6 +1,6 @@
 #pragma once
 
-#include "tools/parleyctl/transfer/export_messages.hpp"
+#include "tools/parleyctl/transfer/export/export_messages.hpp"
 
 #include <optional>
 #include <string>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "tools/parleyctl/transfer/export_line.hpp"
-#include "tools/parleyctl/transfer/export_messages.hpp"
+#include "tools/parleyctl/transfer/export/export_line.hpp"
+#include "tools/parleyctl/transfer/export/export_messages.hpp"
 
 #include <optional>
 #include <string_view>

@@ -1,4 +1,4 @@
-#include "tools/parleyctl/transfer/export_member.hpp"
+#include "tools/parleyctl/transfer/export/export_member.hpp"
 
 #include "schema/json/words.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "tools/parleyctl/transfer/import_plan.hpp"
+#include "tools/parleyctl/transfer/import/import_plan.hpp"
 #include "tools/parleyctl/transfer/node_session.hpp"
 #include "tools/parleyctl/transfer/shared_progress.hpp"
 

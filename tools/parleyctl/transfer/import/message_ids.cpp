@@ -1,4 +1,4 @@
-#include "tools/parleyctl/transfer/message_ids.hpp"
+#include "tools/parleyctl/transfer/import/message_ids.hpp"
 
 #include "schema/identity.hpp"
 

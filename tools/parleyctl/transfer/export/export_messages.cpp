@@ -1,9 +1,9 @@
-#include "tools/parleyctl/transfer/export_messages.hpp"
+#include "tools/parleyctl/transfer/export/export_messages.hpp"
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-#include "tools/parleyctl/transfer/export_line.hpp"
+#include "tools/parleyctl/transfer/export/export_line.hpp"
 #include "tools/parleyctl/transfer/local_file.hpp"
 
 #include <functional>

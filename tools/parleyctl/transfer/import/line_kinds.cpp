@@ -1,4 +1,4 @@
-#include "tools/parleyctl/transfer/line_kinds.hpp"
+#include "tools/parleyctl/transfer/import/line_kinds.hpp"
 
 #include "schema/app_ids.hpp"
 #include "schema/id_text.hpp"

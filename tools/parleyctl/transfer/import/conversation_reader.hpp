@@ -1,7 +1,7 @@
 #pragma once
 
-#include "tools/parleyctl/transfer/line_kinds.hpp"
-#include "tools/parleyctl/transfer/message_ids.hpp"
+#include "tools/parleyctl/transfer/import/line_kinds.hpp"
+#include "tools/parleyctl/transfer/import/message_ids.hpp"
 
 #include <map>
 #include <string>

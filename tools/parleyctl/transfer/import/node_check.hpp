@@ -1,6 +1,6 @@
 #pragma once
 
-#include "tools/parleyctl/transfer/import_plan.hpp"
+#include "tools/parleyctl/transfer/import/import_plan.hpp"
 #include "tools/parleyctl/transfer/session_pool.hpp"
 
 // What the node says about a plan. These requests write nothing.

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "schema/wire.hpp"
-#include "tools/parleyctl/transfer/json_line.hpp"
+#include "tools/parleyctl/transfer/import/json_line.hpp"
 
 #include <optional>
 #include <string>

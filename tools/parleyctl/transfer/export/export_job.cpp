@@ -1,6 +1,6 @@
-#include "tools/parleyctl/transfer/export_job.hpp"
+#include "tools/parleyctl/transfer/export/export_job.hpp"
 
-#include "tools/parleyctl/transfer/export_conversation.hpp"
+#include "tools/parleyctl/transfer/export/export_conversation.hpp"
 #include "tools/parleyctl/transfer/scope_check.hpp"
 #include "tools/parleyctl/transfer/shared_progress.hpp"
 

@@ -1,10 +1,10 @@
-#include "tools/parleyctl/transfer/json_line.hpp"
+#include "tools/parleyctl/transfer/import/json_line.hpp"
 
 #include "schema/app_ids.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/app_data.hpp"
 #include "schema/limits.hpp"
-#include "tools/parleyctl/transfer/loose_time.hpp"
+#include "tools/parleyctl/transfer/import/loose_time.hpp"
 
 #include <array>
 

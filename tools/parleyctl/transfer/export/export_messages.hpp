@@ -1,7 +1,7 @@
 #pragma once
 
-#include "tools/parleyctl/transfer/export_accounts.hpp"
-#include "tools/parleyctl/transfer/spooled_text.hpp"
+#include "tools/parleyctl/transfer/export/export_accounts.hpp"
+#include "tools/parleyctl/transfer/export/spooled_text.hpp"
 
 #include <algorithm>
 #include <filesystem>

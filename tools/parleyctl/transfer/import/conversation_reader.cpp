@@ -1,4 +1,4 @@
-#include "tools/parleyctl/transfer/conversation_reader.hpp"
+#include "tools/parleyctl/transfer/import/conversation_reader.hpp"
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"

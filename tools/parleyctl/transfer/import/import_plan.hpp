@@ -1,8 +1,8 @@
 #pragma once
 
-#include "tools/parleyctl/transfer/line_kinds.hpp"
-#include "tools/parleyctl/transfer/line_reader.hpp"
-#include "tools/parleyctl/transfer/wrong_lines.hpp"
+#include "tools/parleyctl/transfer/import/line_kinds.hpp"
+#include "tools/parleyctl/transfer/import/line_reader.hpp"
+#include "tools/parleyctl/transfer/import/wrong_lines.hpp"
 
 #include <filesystem>
 #include <map>
