@@ -19,6 +19,12 @@ struct town_with_shop : town {
     does("shop", wire::quiet_login{{"shop", {}, "key", {}}});
   }
 
+  void put(const key& at, frame value) {
+    effect change;
+    change.put(at, std::move(value));
+    BOOST_REQUIRE(disk->write({&change, 1}).ok());
+  }
+
   bool has_received(const std::string& who, const std::string& words) {
     return std::ranges::any_of(received[who],
                                [&words](auto& x) { return x.find(words) != std::string::npos; });

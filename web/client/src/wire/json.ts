@@ -75,6 +75,9 @@ export type ActForRequest = {
   name?: string;
 };
 
+/** The app's own JSON object. */
+export type AppData = Record<string, unknown>;
+
 /** Asks for the presence of users, and watches it. */
 export type AskPresenceRequest = {
   /** Names of users. */
@@ -86,7 +89,7 @@ export type AskPresenceRequest = {
 export type Audience = "everybody" | "contacts" | "nobody";
 
 /** Events of a feed, which are leased to the worker that asked. */
-export type Batches = {
+export type BatchesPage = {
   batches: FeedBatch[];
   /** The shards for which this answer holds, a bit for each. Other nodes have the events of the others. */
   shards: Counter;
@@ -138,7 +141,7 @@ export type BroadcastRequest = {
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
-  data?: Record<string, unknown>;
+  data?: AppData;
 };
 
 /** Bytes in hexadecimal digits. */
@@ -193,7 +196,7 @@ export type ChangeMembersRequest = {
   /** The end of the mute; 0 lifts it. */
   muted_until?: TimeInput;
   /** For API keys: a merge patch (RFC 7396) for the data of their memberships, up to 512 bytes. */
-  data?: Record<string, unknown>;
+  data?: AppData;
 };
 
 /** Changes the password, and logs all other devices out. */
@@ -231,7 +234,7 @@ export type ChangeRoomRequest = {
   /** For API keys: the room has no owner any more. The key's own account leaves; another owner becomes an admin. */
   managed?: true;
   /** For API keys: a merge patch (RFC 7396) for the room's data. */
-  data?: Record<string, unknown>;
+  data?: AppData;
   /** For API keys: all tags of the room. */
   tags?: string[];
   /** For API keys: the directory in which the room is listed unless it is closed; empty: none. */
@@ -561,7 +564,7 @@ export type ContentMessage = {
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
-  data?: Record<string, unknown>;
+  data?: AppData;
   /** In history: the seq of the last edit. */
   edited?: number;
   /** In history: how many members react in each way. */
@@ -602,9 +605,9 @@ export type Conversation = {
   next?: number;
   tags?: string[];
   /** The data of the room, if it was asked for. Only current members get it. */
-  data?: Record<string, unknown>;
+  data?: AppData;
   /** The same of the user's membership. */
-  member_data?: Record<string, unknown>;
+  member_data?: AppData;
 };
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
@@ -619,7 +622,7 @@ export type ConversationHead = {
   shared_from?: number;
   keep?: Retention;
   tags?: string[];
-  data?: Record<string, unknown>;
+  data?: AppData;
   directory?: string;
 };
 
@@ -635,7 +638,7 @@ export type ConversationHeadInput = {
   shared_from?: number;
   keep?: RetentionInput;
   tags?: string[];
-  data?: Record<string, unknown>;
+  data?: AppData;
   directory?: string;
 };
 
@@ -713,7 +716,7 @@ export type CreateRoomRequest = {
   /** For API keys: the app's key of a managed room, up to 256 bytes. If a room has that key, nothing changes. */
   key?: string;
   /** For API keys: a JSON object of up to 2 KiB, which current members read. */
-  data?: Record<string, unknown>;
+  data?: AppData;
   /** For API keys: up to 8 words of 32 bytes, by which members filter their lists. */
   tags?: string[];
   /** For API keys: the directory in which the room is listed unless it is closed. */
@@ -1168,7 +1171,7 @@ export type GrowRequest = {
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
-  data?: Record<string, unknown>;
+  data?: AppData;
 };
 
 /**
@@ -1343,7 +1346,7 @@ export type ImportedMessageInput = {
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
-  data?: Record<string, unknown>;
+  data?: AppData;
   reactions?: ImportedReactionInput[];
 };
 
@@ -1549,7 +1552,7 @@ export type Member = {
   /** The reason of a ban. */
   reason?: string;
   /** The data of the membership, if it was asked for. */
-  data?: Record<string, unknown>;
+  data?: AppData;
 };
 
 /** Users were added to a room. */
@@ -1671,7 +1674,7 @@ export type MemberState = {
   /** Messages that the member has hidden, up to 4,096. */
   hidden?: number[];
   muted_until?: TimeOrForever;
-  data?: Record<string, unknown>;
+  data?: AppData;
 };
 
 /** A current or past member, as imported or exported. By default a member sees and has read everything. */
@@ -1685,7 +1688,7 @@ export type MemberStateInput = {
   /** Messages that the member has hidden, up to 4,096. */
   hidden?: number[];
   muted_until?: TimeOrForever;
-  data?: Record<string, unknown>;
+  data?: AppData;
 };
 
 /** A ban was lifted. */
@@ -1796,7 +1799,7 @@ export type MessageData = {
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
-  data?: Record<string, unknown>;
+  data?: AppData;
 };
 
 /** A message was edited. */
@@ -1901,7 +1904,7 @@ export type OnlineTimesRequest = {
 };
 
 /** The profiles of some users. */
-export type People = {
+export type PeoplePage = {
   people: Profile[];
 };
 
@@ -2008,7 +2011,7 @@ export type Profile = {
   /** The app's id of the user. Only services get it. */
   id?: string;
   /** What backends have stored about the user. */
-  data?: Record<string, unknown>;
+  data?: AppData;
   /** Where the node serves a picture that the user has uploaded. */
   avatar_url?: string;
 };
@@ -2078,7 +2081,7 @@ export type PutUserRequest = {
   /** The directory in which the user is listed and searches, up to 64 bytes; empty: none. */
   directory?: string;
   /** A merge patch (RFC 7396) for the user's data. */
-  data?: Record<string, unknown>;
+  data?: AppData;
 };
 
 /**
@@ -2322,7 +2325,7 @@ export type ReviseRequest = {
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
-  data?: Record<string, unknown>;
+  data?: AppData;
   /** An emoji or a word. */
   reaction?: string;
 };
@@ -2372,7 +2375,7 @@ export type RevisionData = {
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
-  data?: Record<string, unknown>;
+  data?: AppData;
   reaction?: string;
   /** How many members react in this way now. */
   count?: number;
@@ -2424,7 +2427,7 @@ export type RevisionMessage = {
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
-  data?: Record<string, unknown>;
+  data?: AppData;
   reaction?: string;
   /** How many members react in this way now. */
   count?: number;
@@ -2461,7 +2464,7 @@ export type Room = {
   tags?: string[];
   directory?: string;
   /** Lists of rooms leave it out. */
-  data?: Record<string, unknown>;
+  data?: AppData;
 };
 
 /** A setting of a room has changed. `event_kind` says which. */
@@ -2478,7 +2481,7 @@ export type RoomChangedEvent = {
 export type RoomContext = {
   key?: string;
   tags: string[];
-  data?: Record<string, unknown>;
+  data?: AppData;
 };
 
 /** A room was created. */
@@ -2667,7 +2670,7 @@ export type SendRequest = {
   /** The text grew and was not finished. Only the node sets it. */
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
-  data?: Record<string, unknown>;
+  data?: AppData;
   /** A conversation. The first message to @bob creates the direct chat. */
   to: ConversationInput;
 };
@@ -2762,10 +2765,10 @@ export type ServerFrame = {
   room?: Room;
   user?: User;
   token?: ShortToken;
-  people?: People;
+  people?: PeoplePage;
   imported?: Imported;
   exported?: Exported;
-  batches?: Batches;
+  batches?: BatchesPage;
 };
 
 /** A device is logged in. */
@@ -2940,7 +2943,7 @@ export type User = {
   repeated?: boolean;
   confined?: boolean;
   directory?: string;
-  data?: Record<string, unknown>;
+  data?: AppData;
 };
 
 /** A user was away when a message was written. It is meant for push services, and needs no --notices. */
@@ -3159,15 +3162,15 @@ export type Answers = {
   get_room: Room;
   put_user: User;
   issue_token: ShortToken;
-  people: People;
-  find_people: People;
+  people: PeoplePage;
+  find_people: PeoplePage;
   find_rooms: RoomsPage;
   blocks: ContactsPage;
   stop_growing: Done;
   import_batch: Imported;
   export_page: Exported;
   chats: RoomsPage;
-  pull: Batches;
+  pull: BatchesPage;
   settle: Done;
 };
 
