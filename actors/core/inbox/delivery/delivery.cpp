@@ -9,6 +9,15 @@
 
 namespace parley::core {
 
+namespace {
+
+/// Whether nothing is skipped behind `seq`, as nearly always. Then no stay has to be looked up.
+bool goes_straight_on(const list_entry& x, seq_t seq) {
+  return x.box.left == 0 && seq >= x.box.joined && seq >= x.first;
+}
+
+} // namespace
+
 delivery::delivery(inbox_state& state, inbox_io& io, presence& people, conversation_heads& heads,
                    cursor_writer& cursors, receipt_queue& receipts)
     : state_(state), io_(io), people_(people), heads_(heads), cursors_(cursors),
@@ -81,7 +90,9 @@ void delivery::on(const new_messages& x) {
 
 void delivery::offer(online_device& to, conversation_id id, const list_entry& x, device_progress& p,
                      const stored_message& message, size_t in_a_row) {
-  if (message.seq != next_of(x, p) || message.seq > x.visible_head())
+  auto is_next =
+    goes_straight_on(x, p.sent) ? message.seq == p.sent + 1 : message.seq == next_of(x, p);
+  if (!is_next || message.seq > x.visible_head())
     return;
   if (message.device == to.id && message.counter != 0) {
     // The answer to the send was its delivery.
@@ -136,6 +147,8 @@ void delivery::announce(online_device& to, conversation_id id, const list_entry&
   // nothing, the device is told where it goes on; again and again until it acknowledged
   // something, for it begins with whatever comes first, and if a link between nodes broke,
   // that may be a later push.
+  if (goes_straight_on(x, p.acked) && std::min(p.announced, known) >= x.box.joined)
+    return;
   auto stay = stay_ahead(x, p);
   if (!stay
       || (p.announced >= stay->first
