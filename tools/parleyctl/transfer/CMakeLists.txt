@@ -3,7 +3,7 @@ add_library(parley_transfer OBJECT
   blocking_link.cpp local_file.cpp node_access.cpp node_session.cpp scope_check.cpp scratch_file.cpp
   session_pool.cpp transfer_commands.cpp export/export_accounts.cpp export/export_conversation.cpp
   export/export_job.cpp export/export_member.cpp export/export_messages.cpp
-  export/profile_lookup.cpp import/conversation_import.cpp import/conversation_reader.cpp
+  profile_lookup.cpp import/conversation_import.cpp import/conversation_reader.cpp
   import/import_job.cpp import/import_plan.cpp import/json_line.cpp import/line_kinds.cpp
   import/line_reader.cpp import/loose_time.cpp import/message_ids.cpp import/node_check.cpp
   import/wrong_lines.cpp)

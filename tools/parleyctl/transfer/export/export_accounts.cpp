@@ -3,7 +3,7 @@
 #include "schema/app_ids.hpp"
 #include "schema/avatar.hpp"
 #include "tools/parleyctl/transfer/export/export_line.hpp"
-#include "tools/parleyctl/transfer/export/profile_lookup.hpp"
+#include "tools/parleyctl/transfer/profile_lookup.hpp"
 #include "tools/parleyctl/transfer/shared_progress.hpp"
 
 #include <set>

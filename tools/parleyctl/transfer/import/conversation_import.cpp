@@ -1,10 +1,10 @@
 #include "tools/parleyctl/transfer/import/conversation_import.hpp"
 
 #include "schema/limits.hpp"
-#include "tools/parleyctl/transfer/export/profile_lookup.hpp"
 #include "tools/parleyctl/transfer/import/conversation_reader.hpp"
 #include "tools/parleyctl/transfer/import/node_check.hpp"
 #include "tools/parleyctl/transfer/local_file.hpp"
+#include "tools/parleyctl/transfer/profile_lookup.hpp"
 
 #include <algorithm>
 #include <utility>

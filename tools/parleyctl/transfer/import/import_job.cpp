@@ -1,9 +1,9 @@
 #include "tools/parleyctl/transfer/import/import_job.hpp"
 
 #include "schema/app_ids.hpp"
-#include "tools/parleyctl/transfer/export/profile_lookup.hpp"
 #include "tools/parleyctl/transfer/import/conversation_import.hpp"
 #include "tools/parleyctl/transfer/import/node_check.hpp"
+#include "tools/parleyctl/transfer/profile_lookup.hpp"
 #include "tools/parleyctl/transfer/scope_check.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "tools/parleyctl/transfer/import/node_check.hpp"
 
 #include "schema/app_ids.hpp"
-#include "tools/parleyctl/transfer/export/profile_lookup.hpp"
+#include "tools/parleyctl/transfer/profile_lookup.hpp"
 #include "tools/parleyctl/transfer/shared_progress.hpp"
 
 #include <span>

@@ -1,4 +1,4 @@
-#include "tools/parleyctl/transfer/export/profile_lookup.hpp"
+#include "tools/parleyctl/transfer/profile_lookup.hpp"
 
 #include <algorithm>
 #include <numeric>
