@@ -67,7 +67,8 @@ BOOST_FIXTURE_TEST_CASE(a_connection_closes_when_its_short_token_expires, town_w
   auto line = log_in("guest", token);
   pass(9s);
   BOOST_TEST(heard(line).empty());
-  pass(3s);
+  for (size_t tick = 0; tick < 2 * limits::session_tick_shares; ++tick)
+    pass(limits::session_tick);
   auto last = heard(line).at(0);
   BOOST_TEST(std::get<wire::closing>(wire::decode_server(last)->body).why.code
              == ec::token_expired);

@@ -188,7 +188,7 @@ struct babbler : client_fixture {
   }
 
   wire::client_body body() {
-    switch (below(62)) {
+    switch (below(64)) {
       case 0:
         return wire::hello{chance(95) ? wire::protocol_version : 7, "babbler", name()};
       case 1:
@@ -369,6 +369,11 @@ struct babbler : client_fixture {
       case 59:
         return chance(50) ? wire::client_body{wire::export_page{conversation()}}
                           : wire::list_blocks{name()};
+      case 61:
+        return chance(50) ? wire::client_body{wire::list_chats{{conversation()}}}
+                          : wire::pull{number()};
+      case 62:
+        return wire::settle{number(), one_of(texts)};
       case 60:
         return wire::change_room{.room = conversation(),
                                  .what = any(wire::room_change::directory),

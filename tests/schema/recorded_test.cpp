@@ -137,10 +137,10 @@ bool covers(capnp::AnyPointer::Reader now, capnp::AnyPointer::Reader then) {
   return covers(view(list_now.getRawBytes()), view(list_then.getRawBytes()));
 }
 
-/// Returns whether the bytes are the same, or are a longer message that has all fields of the other
-/// one with the same values.
+/// Returns whether the bytes are the same, or are a message that has all fields of the other one
+/// with the same values. With an empty list of structs that have grown, it is not even longer.
 bool covers(std::string_view now, std::string_view then) {
-  if (now.size() <= then.size())
+  if (now.size() < then.size() || now == then)
     return now == then;
   auto found = with_root<capnp::AnyPointer>(now, [then](auto root_now) {
     return with_root<capnp::AnyPointer>(

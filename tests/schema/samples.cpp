@@ -338,7 +338,10 @@ std::vector<wire::server_frame> server_samples() {
       {{alice, "alice", {"Alice L.", "a picture"}, false, "7", R"({"verified":true})"}}},
     wire::imported{room, 9, true},
     wire::exported{room, "order-17", false, true, *head, {member}, alice},
-    wire::feed_batches{{{"a cursor", R"([{"id":"1"}])"}}, UINT64_MAX, 40},
+    wire::feed_batches{
+      {{"a cursor", R"([{"data":{"webhook":3},"id":"1","time":1,"type":"webhook.test"}])"}},
+      UINT64_MAX,
+      40},
   };
   std::vector<wire::server_frame> result;
   result.reserve(bodies.size());

@@ -26,7 +26,7 @@ BOOST_AUTO_TEST_CASE(a_pattern_names_one_type_a_family_or_all) {
   BOOST_TEST(events_named("user.away") == set_of(event_type::user_away));
   BOOST_TEST(events_named("reaction.*")
              == set_of(event_type::reaction_added, event_type::reaction_removed));
-  BOOST_TEST(events_named("*") == set_of(event_type::message_created, event_type::webhook_test));
+  BOOST_TEST(events_named("*") == set_of(event_type::message_created, event_type::user_unblocked));
   for (auto wrong : {"", "message", "message.", "mess*", "nothing.*"})
     BOOST_TEST(events_named(wrong) == 0u);
 }
@@ -42,10 +42,10 @@ BOOST_AUTO_TEST_CASE(golden_bytes_of_the_webhooks) {
                      "0100000032000000 6f72646572000000 612f620000000000 6e65770000000000 "
                      "6f6c640000000000";
   auto bytes = encode(webhooks{8, {9}, {with_every_field()}, 10});
-  BOOST_TEST(hex(bytes.bytes())
-             == "0000000021000000 0000000003000100 0800000000000000 0900000000000000 "
-                "0a00000000000000 "
-                  + list);
+  frame before_feeds{testing::bytes_in("0000000021000000 0000000003000100 0800000000000000 "
+                                       "0900000000000000 0a00000000000000 "
+                                       + list)};
+  BOOST_TEST(hex(encode(*decode_webhooks(before_feeds.bytes())).bytes()) == hex(bytes.bytes()));
   BOOST_TEST(decode_webhooks(bytes.bytes())->restored == 10);
   auto of_0_2_0 = "0000000020000000 0000000002000100 0800000000000000 0900000000000000 " + list;
   std::erase(of_0_2_0, ' ');
@@ -54,13 +54,17 @@ BOOST_AUTO_TEST_CASE(golden_bytes_of_the_webhooks) {
 }
 
 BOOST_AUTO_TEST_CASE(golden_bytes_of_places) {
-  std::vector<webhook_place> places{{{1}, 2, 3, 4, 5}};
+  std::vector<webhook_place> places{{{1}, 2, 3, 4, 5, 6, 7}};
+  std::string numbers = "0100000000000000 0200000000000000 0300000000000000 0400000000000000 "
+                        "0500000000000000";
   auto bytes = encode(places);
   BOOST_TEST(hex(bytes.bytes())
-             == "0000000008000000 0000000000000100 010000002f000000 0400000005000000 "
-                "0100000000000000 0200000000000000 0300000000000000 0400000000000000 "
-                "0500000000000000");
+             == "000000000a000000 0000000000000100 010000003f000000 0400000007000000 " + numbers
+                  + " 0600000000000000 0700000000000000");
   BOOST_TEST((decode_places(bytes.bytes()) == places));
+  frame of_0_2_0{testing::bytes_in(
+    "0000000008000000 0000000000000100 010000002f000000 0400000005000000 " + numbers)};
+  BOOST_TEST((decode_places(of_0_2_0.bytes()) == std::vector<webhook_place>{{{1}, 2, 3, 4, 5}}));
 }
 
 BOOST_AUTO_TEST_CASE(golden_bytes_of_an_event) {

@@ -83,7 +83,7 @@ BOOST_AUTO_TEST_CASE(what_a_device_says_of_itself_has_limits) {
   BOOST_TEST(who.refusal(with_token(ada, kind::web, "\xff")) == ec::bad_text);
   BOOST_TEST(who.refusal(with_token(ada, kind{99})) == ec::malformed);
   BOOST_TEST(who.refusal(wire::list_devices{}) == ec::login_first);
-  BOOST_TEST(ada.refusal(wire::revoke{std::vector<uint64_t>(limits::devices_per_user + 1, 1)})
+  BOOST_TEST(ada.refusal(wire::revoke{std::vector<uint64_t>(2 * limits::devices_per_user + 1, 1)})
              == ec::too_large);
 }
 

@@ -106,8 +106,7 @@ BOOST_FIXTURE_TEST_CASE(lists_learn_where_a_member_began_and_stopped_reading, im
   auto& told = outbox.at(0).members.at(0);
   BOOST_TEST(told.ordinal == 2u);
   BOOST_TEST((told.headstart == record::headstart{7, 6, 3}));
-  BOOST_TEST(
-    std::ranges::equal(history("bob"), std::vector<seq_t>{2, 6, 7}, {}, &wire::message::seq));
+  BOOST_TEST((history("bob").size() == 1 && history("bob", 3).at(0).seq == 6));
   BOOST_TEST(std::get<wire::revised>(shown("shop", 2).body).reactions.at(0).count == 2u);
   auto exported = std::get<wire::exported>(ask("shop", wire::export_page{id})).members.at(0);
   BOOST_TEST(

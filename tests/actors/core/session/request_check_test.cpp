@@ -152,7 +152,7 @@ BOOST_AUTO_TEST_CASE(what_a_device_says_of_itself_is_short_text_and_a_kind_that_
   BOOST_TEST((login(kind::bot, longest + "x") == ec::too_large));
   BOOST_TEST((login(kind::bot, "\xff") == ec::bad_text));
   BOOST_TEST((login(kind{5}, {}) == ec::malformed));
-  std::vector<uint64_t> all(limits::devices_per_user);
+  std::vector<uint64_t> all(2 * limits::devices_per_user);
   BOOST_TEST((checked(wire::revoke{all}) == ec::none));
   all.push_back(1);
   BOOST_TEST((checked(wire::revoke{all}) == ec::too_large));
