@@ -69,10 +69,12 @@ void progress_line::show(uint64_t so_far, uint64_t of) {
   shown_ = percent;
   constexpr uint64_t percent_per_cell = 5;
   std::string bar(percent / percent_per_cell, '#');
-  if (terminal_)
-    std::fprintf(stderr, "\r\033[K[%-20s] ", bar.c_str());
-  std::fprintf(stderr, "%s: %s of %s, %u%%%s", what_.c_str(), words_(so_far).c_str(),
-               words_(of).c_str(), static_cast<unsigned>(percent), terminal_ ? "" : "\n");
+  bar.resize(100 / percent_per_cell, ' ');
+  auto lead = terminal_ ? "\r\033[K[" + bar + "] " : "";
+  // The line is one write, or a terminal would show half of it in between.
+  std::fprintf(stderr, "%s%s: %s of %s, %u%%%s", lead.c_str(), what_.c_str(),
+               words_(so_far).c_str(), words_(of).c_str(), static_cast<unsigned>(percent),
+               terminal_ ? "" : "\n");
   std::fflush(stderr);
 }
 
