@@ -575,7 +575,7 @@ struct outbox {
   std::vector<conversation_id> wiped{}; ///< Those that are to do it; none: all of `wipe.users`.
   bool erases = false; ///< Takes erased words out of the lists of users: an operator waits for it.
   std::vector<user_id> holders{};  ///< Of copies of what `wipe` has taken; they get it last.
-  std::vector<std::string> tags{}; ///< Of the room, for the lists of `members`.
+  std::vector<std::string> tags{}; ///< The room's tags, for the lists of `members`.
 };
 
 struct counter {

@@ -22,7 +22,7 @@ inline constexpr std::string_view listener_url = "parleyctl:listen";
 /// Stands among the kinds of a filter for all that is no custom content.
 inline constexpr std::string_view plain_kind = "text";
 
-/// What events may have besides, next to wire::with_people: the room's key, tags and data.
+/// An extra of events, next to wire::with_people: the room's key, tags and data.
 inline constexpr std::string_view with_room = "room";
 
 struct webhook {
@@ -53,7 +53,7 @@ struct webhook {
 
   bool pull = false;               ///< It is a feed: it has no URL, and workers pull its events.
   std::vector<std::string> tags{}; ///< A filter: rooms with one of these.
-  std::vector<std::string> with{}; ///< What events have besides.
+  std::vector<std::string> with{}; ///< The extras of its events.
 
   // What follows from the above, once settle() was called.
   event_set wanted = 0;
@@ -117,13 +117,13 @@ struct webhook_place {
   uint64_t entry = 0;       ///< Of the room's log.
   time_us since = 0;        ///< The next event is not older.
   uint64_t replay = 0;      ///< That has set it back; 0: none.
-  uint64_t lease = 0;       ///< Of a feed: a worker has the next events ...
+  uint64_t lease = 0;       ///< In a feed, a worker has the next events ...
   time_us leased_until = 0; ///< ... until then.
 
   friend bool operator==(const webhook_place&, const webhook_place&) = default;
 };
 
-/// What a worker gives back for a batch of a feed.
+/// A worker gives this back for a batch of a feed.
 struct feed_cursor {
   event_source source;
   uint64_t lease = 0;

@@ -230,7 +230,7 @@ struct error {
 
 // -- client frames --------------------------------------------------------------
 
-/// What a page is to have besides its rows: some of the two words below.
+/// The extras of a page besides its rows: some of the two words below.
 using extras = std::vector<std::string_view>;
 
 inline constexpr std::string_view with_people = "people";

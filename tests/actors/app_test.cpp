@@ -1,6 +1,6 @@
 #include "tests/actors/town.hpp"
 
-// What apps rely on where rooms, inboxes and sessions work together.
+// Tests the features of apps in which rooms, inboxes and sessions work together.
 
 BOOST_AUTO_TEST_SUITE(app_suite)
 

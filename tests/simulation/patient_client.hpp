@@ -38,7 +38,7 @@ private:
   frame login_;
   frame request_;
   heard then_;
-  uint64_t number_ = 1; ///< Of the last request; the login has 1.
+  uint64_t number_ = 1; ///< The last request's number; the login has 1.
   uint64_t connections_ = 0;
   session_id session_;
   bool is_in_ = false;

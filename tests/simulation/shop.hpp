@@ -21,7 +21,7 @@ public:
   /// Their accounts. The token of the one device of each is its name.
   static std::vector<record::account> accounts();
 
-  /// What many lives must have been about.
+  /// Each of these cases must occur in a run of many lives.
   static constexpr std::array tallied{"shared",         "not shared",     "removed",
                                       "imported rooms", "imported chats", "imported unread"};
 
@@ -79,7 +79,7 @@ private:
   conversation_id order_;
   conversation_id rivals_order_;
   uint64_t written_ = 0;
-  std::vector<seq_t> owed_; ///< What support may read.
+  std::vector<seq_t> owed_; ///< The seqs that support may read.
 
   bool imports_chat_ = false;
   std::vector<line> lines_;

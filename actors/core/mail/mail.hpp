@@ -303,7 +303,7 @@ struct membership_change {
   uint64_t version = 0;
   wire::conversation_kind kind = wire::conversation_kind::direct;
   record::membership what;
-  std::vector<std::string> tags{}; ///< Of the room.
+  std::vector<std::string> tags{}; ///< The room's tags.
 };
 
 /// One side's part of an outbox row.

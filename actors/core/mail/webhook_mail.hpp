@@ -57,7 +57,7 @@ struct place_order {
   uint64_t letter = 0;
 };
 
-/// What has become of the lease of a conversation in a feed. A new one is durable.
+/// The state of a conversation's lease in a feed. A new lease is durable.
 struct lease_news {
   event_source source;
   webhook_id feed;

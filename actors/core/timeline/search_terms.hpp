@@ -22,7 +22,7 @@ struct search_term {
   std::string accented; ///< The other form; empty if there is none.
 };
 
-/// What a text stands under: different terms of so many words at most. With `prefixes` also the
+/// Returns the different terms of a text, of so many words at most. With `prefixes` also the
 /// first limits::prefix_letters of each word, and each letter of a script without spaces.
 std::vector<std::string> terms_of(std::string_view text, size_t most, bool prefixes = false);
 
@@ -51,7 +51,7 @@ private:
   std::vector<search_term> terms_;
   std::vector<std::string> words_;
   std::vector<std::string> unspaced_;
-  std::string beginning_; ///< Of a word; empty: none is looked for.
+  std::string beginning_; ///< The prefix of a word; empty: none is looked for.
 };
 
 } // namespace parley::core

@@ -8,7 +8,7 @@
 
 namespace parley::core {
 
-/// What was read for the events of several conversations and people.
+/// The rows that were read for the events of several conversations and people.
 struct event_rows {
   /// For each of them the rows of its queries (event_reader.hpp); none if its shard has failed.
   std::vector<std::vector<std::vector<row>>> found;

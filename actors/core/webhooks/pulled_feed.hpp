@@ -81,7 +81,7 @@ private:
     bool again = false;      ///< More events about the person were announced meanwhile.
     serving_ptr asked_for{}; ///< While the room decides ...
     std::pair<std::string, std::string> batch{}; ///< ... about this.
-    std::vector<key> rows{};                     ///< Of the events about a person.
+    std::vector<key> rows{};                     ///< The keys of the events about a person.
   };
 
   using lease_map = std::map<event_source, lease>;

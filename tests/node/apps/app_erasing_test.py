@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What an app has stored leaves the disk when it is erased."""
+"""An app's data leaves the disk when it is erased."""
 import contextlib
 import json
 import os

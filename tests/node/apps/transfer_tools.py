@@ -1,4 +1,4 @@
-"""What the tests of `parleyctl import` and `export` have in common."""
+"""Helpers for the tests of `parleyctl import` and `export`."""
 import contextlib
 import datetime
 import json

@@ -16,7 +16,7 @@ namespace parley::ctl::transfer {
 /// The variable of the environment that may hold an API key.
 inline constexpr auto api_key_variable = "PARLEY_API_KEY";
 
-/// What the command line says about the client port. It never has a secret itself.
+/// The options for the client port. The command line never has a secret itself.
 struct access_options {
   client::connect_options connect;
   std::filesystem::path api_key_file;

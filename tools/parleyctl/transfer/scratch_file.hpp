@@ -15,7 +15,7 @@ public:
 
   void write(uint64_t offset, const void* bytes, size_t size);
 
-  /// What was never written reads as zeros.
+  /// Bytes that were never written read as zeros.
   void read(uint64_t offset, void* bytes, size_t size) const;
 
 private:

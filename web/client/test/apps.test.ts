@@ -1,4 +1,4 @@
-// What an app's page uses, against a real node and over both codecs: short tokens, data, tags and people.
+// Tests an app's features against a real node and over both codecs: short tokens, data, tags and people.
 
 import assert from "node:assert/strict";
 import { it } from "node:test";
@@ -28,7 +28,7 @@ class Visitor {
   readonly received: unknown[] = [];
   chat!: Chat;
   proxy!: Proxy;
-  /** Of the next token. */
+  /** The lifetime of the next token. */
   seconds = 3600;
   /** Whether the backend passes the device's word on. */
   namesDevice = true;

@@ -76,7 +76,7 @@ def reactions_of(message: Object) -> list[Object]:
 class Converter:
     def __init__(self, export: Folder) -> None:
         self.export = export
-        self.names: dict[str, str] = {}  # Of the users who have a line, by their ids.
+        self.names: dict[str, str] = {}  # The users who have a line, by their ids.
 
     def lines(self) -> Iterator[Object]:
         for user in load(self.export, "users.json"):

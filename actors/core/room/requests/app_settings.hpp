@@ -5,8 +5,8 @@
 
 namespace parley::core {
 
-// What only backends write: the data of a room and of its memberships, its tags and its directory.
-// So clients can trust it, and it needs no moderation. The events have no contents.
+// Only backends write a room's data, its tags, its directory and the data of its memberships.
+// So clients can trust these, and they need no moderation. The events have no contents.
 
 inline constexpr std::string_view only_backends_describe =
   "only an API key with the scope 'rooms' gives data, tags, a directory or 'unless_blocked'";

@@ -12,8 +12,8 @@ namespace parley::ctl::transfer {
 /// The `message` lines of a conversation. They are numbered from 1 on.
 struct exported_messages {
   struct edit {
-    size_t number = 0; ///< Of the message.
-    seq_t seq = 0;     ///< Of its last edit.
+    size_t number = 0; ///< The message's number.
+    seq_t seq = 0;     ///< The seq of its last edit.
   };
 
   spooled_text lines;

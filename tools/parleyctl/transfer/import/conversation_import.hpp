@@ -9,7 +9,7 @@
 
 namespace parley::ctl::transfer {
 
-/// What the imports of all conversations share.
+/// The imports of all conversations share these.
 struct import_commons {
   const import_plan& plan;
   shared_progress& progress; ///< Counts lines.

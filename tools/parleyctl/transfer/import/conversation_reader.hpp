@@ -52,7 +52,7 @@ private:
   void note_person(std::string_view user, bool is_ban, bool is_current);
   void mix(wire::import_batch part, std::string_view more = {});
 
-  /// What the lines say about one user.
+  /// The state of one user according to the lines.
   struct standing {
     bool has_member_line = false;
     bool is_current = false;

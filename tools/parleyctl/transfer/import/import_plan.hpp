@@ -24,7 +24,7 @@ struct planned_user {
   size_t chats = 0;
   size_t blocks = 0;
 
-  // What the node says.
+  // These fields come from the node.
   std::string name;
   bool is_service = false;
 
@@ -35,7 +35,7 @@ struct planned_user {
 };
 
 struct planned_conversation {
-  line_place place; ///< Of its first line.
+  line_place place; ///< The place of its first line.
   conversation_name name;
   uint64_t lines = 1; ///< Without those of users and blocks.
   time_us created = 0;
@@ -43,7 +43,7 @@ struct planned_conversation {
   seq_t end = 0; ///< The seq behind all messages.
   uint64_t fingerprint = 0;
 
-  // What the node says.
+  // These fields come from the node.
   seq_t next = 0;
   bool ended = false;
 };
@@ -54,8 +54,7 @@ struct planned_block {
   const planned_user* other = nullptr;
 };
 
-/// What a file holds, but for its messages, members and bans: those are read again when it is their
-/// turn.
+/// The contents of a file, except messages, members and bans, which are read again in their turn.
 struct import_plan {
   std::filesystem::path file;
   std::filesystem::path files;                            ///< The folder of the files of messages.

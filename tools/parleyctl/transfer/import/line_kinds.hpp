@@ -12,7 +12,7 @@
 
 namespace parley::ctl::transfer {
 
-/// What is not given stays as it is on the node.
+/// A field that is not given stays as it is on the node.
 struct user_line {
   std::optional<std::string> display_name;
   std::optional<std::string> avatar;
@@ -48,7 +48,7 @@ struct message_line {
   std::string_view body;
   wire::content_extra extra; ///< The size and hash of a file are those that the line claims.
   std::vector<wire::imported_reaction> reactions;
-  std::string_view path; ///< Of its file.
+  std::string_view path; ///< The path of its file.
   seq_t seq = 0;
 
   wire::imported_message for_batch() const;

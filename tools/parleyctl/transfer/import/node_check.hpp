@@ -3,7 +3,7 @@
 #include "tools/parleyctl/transfer/import/import_plan.hpp"
 #include "tools/parleyctl/transfer/session_pool.hpp"
 
-// What the node says about a plan. These requests write nothing.
+// Checks a plan against the node. These requests write nothing.
 
 namespace parley::ctl::transfer {
 

@@ -9,7 +9,7 @@
 
 namespace parley::ctl::transfer {
 
-/// What is wrong with the lines of a file. Any thread may add to it.
+/// The errors in the lines of a file. Any thread may add to it.
 class wrong_lines {
 public:
   /// So many are kept and shown: those with the lowest numbers.
