@@ -6,6 +6,8 @@
 add_library(parley_persistence STATIC
   backup/backup_places.cpp backup/backup_reader.cpp backup/backup_record.cpp backup/backup_writer.cpp
   data_directory.cpp data_key.cpp disk_cipher.cpp disk_space.cpp files/file_completion.cpp backup/file_copy.cpp files/file_store.cpp
+  log/log_record.cpp log/log_recovery.cpp log/log_writer.cpp log/logged_store.cpp log/tail.cpp
+  log/tail_queue.cpp log/tail_view.cpp rocks/rocks_ingest.cpp
   memory_store.cpp message_rows.cpp backup/note_restore.cpp open_file.cpp query.cpp reclaiming.cpp
   raft/configuration.cpp raft/entry_log.cpp raft/feed.cpp raft/group.cpp raft/group_leading.cpp
   raft/group_letters.cpp raft/library.cpp raft/library_types.cpp raft/outlet.cpp raft/read_rounds.cpp

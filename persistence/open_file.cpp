@@ -118,6 +118,14 @@ status open_file::sync() const {
   return ::fsync(fd_) == 0 ? status{} : failure("sync");
 }
 
+status open_file::sync_data() const {
+  return ::fdatasync(fd_) == 0 ? status{} : failure("sync");
+}
+
+void open_file::bypass_cache() const {
+  ::fcntl(fd_, F_SETFL, O_DIRECT);
+}
+
 status open_file::sync_disk() const {
   return ::syncfs(fd_) == 0 ? status{} : failure("sync the disk of");
 }

@@ -41,6 +41,13 @@ public:
   status cut(uint64_t size) const;
   status sync() const;
 
+  /// Syncs the bytes and the size, but not the times.
+  status sync_data() const;
+
+  /// Later writes go past the page cache, if the file system allows it. They must be whole blocks
+  /// of 4096 bytes, also in memory.
+  void bypass_cache() const;
+
   /// And everything else that is on the same disk: cheaper for many files. Tells what has
   /// failed since this one was opened.
   status sync_disk() const;

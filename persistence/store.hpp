@@ -39,8 +39,8 @@ public:
 /// Writes have one caller, the journal; reads come from any thread and see what
 /// is written. That is durable, but for rows that were written behind: those are
 /// in a log as well, and become durable later, a shard at a time. The engine's
-/// store is RocksDB (rocks_store.hpp); its twin for tests lives in memory and can
-/// crash (memory_store.hpp).
+/// store is a log with RocksDB behind it (log/logged_store.hpp); its twin for tests lives in
+/// memory and can crash (memory_store.hpp).
 class store : public row_view {
 public:
   /// What a write may take. The reserve is kept free for flushes, compactions

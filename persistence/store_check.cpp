@@ -77,8 +77,10 @@ constexpr std::pair<char, decoder> node_decoders[] = {
   {'c', is_a<record::node_identity>},
   {'d', [](std::string_view x) { return x.size() == deployment_identity::bytes; }},
   {'f', is_a<record::counter>},
+  {'m', is_a<record::counter>},
   {'n', is_a<record::counter>},
   {'p', [](std::string_view x) { return decode_cluster_map(x).has_value(); }},
+  {'w', is_a<record::counter>},
 };
 
 bool decodes(std::span<const std::pair<char, decoder>> known, char kind, std::string_view value) {

@@ -282,6 +282,14 @@ key deployment() {
   return node_key('d');
 }
 
+key log_position() {
+  return node_key('w');
+}
+
+key log_mark() {
+  return node_key('m');
+}
+
 key known_map() {
   return node_key('p');
 }

@@ -55,6 +55,7 @@
 //                | 'F' source webhook number             Event (a dead letter)
 //                | 'f' | 'a' | 'n'                       Counter (format, agreed one, starts)
 //                | 'c'                                   NodeIdentity
+//                | 'w' | 'm'                             Counter (the log's position and mark)
 //                | 'p'                                   ClusterMap
 //                | 'd'                                   the node's deployment: 16 bytes
 //                | 'h'                                   HardState (Raft)
@@ -200,6 +201,11 @@ key agreed_format();
 key starts();
 key identity();
 key deployment();
+
+/// The last record of the store's log whose rows are in RocksDB, and the mark that all records
+/// of that log begin with.
+key log_position();
+key log_mark();
 
 /// The cluster map as this node knows it, and in the map's own group.
 key known_map();

@@ -270,6 +270,17 @@ inline constexpr size_t connections_flushed = 32;
 
 /// A thread runs actors for so long before it wakes other threads and looks at its sockets.
 inline constexpr auto scheduler_turn = 1ms;
+/// So much of each turn belongs to the slow lane, if actors wait there.
+inline constexpr auto slow_lane_share = 200us;
+/// A room that tells so many members of one shard at once tells a crowd, and goes into the slow
+/// lane with them. That is a room of about 250 members online.
+inline constexpr size_t crowd_per_shard = 4;
+/// A round of the loop writes to so many connections that have output for a crowd. That output
+/// waits for more for at most so long.
+inline constexpr size_t crowd_writes = 32;
+inline constexpr auto crowd_output_waits = 200ms;
+/// A connection with so many bytes is written to at once, also for a crowd.
+inline constexpr size_t crowd_output_bytes = 32 << 10;
 
 /// Messages that an actor handles before the next actor runs.
 inline constexpr size_t scheduler_messages = 64;
@@ -308,6 +319,8 @@ inline constexpr size_t raft_entry_bytes = 256 << 10;
 /// Bytes of appends that are put into one entry, with what a row costs besides
 /// its value: key, pointers and padding. An append larger than that goes alone.
 inline constexpr size_t raft_batch_bytes = 192 << 10;
+/// Smaller entries are not packed: that would cost more than it saves.
+inline constexpr size_t raft_packed_from = 4 << 10;
 inline constexpr size_t raft_row_bytes = 80;
 
 /// Bytes of entries, and entries, after which the next AppendEntries begins.
@@ -898,6 +911,11 @@ inline constexpr auto live_dropped_after = 1s;
 /// so many messages. What is lost by a crash is delivered again.
 inline constexpr auto cursor_write_after = 1s;
 inline constexpr size_t cursor_write_every = 256;
+/// After a quiet time of that length, so many changes of cursors are written at once, which needs
+/// no timer: those of a message and of its acknowledgement.
+inline constexpr unsigned cursor_writes_at_once = 2;
+/// Cursors wait so long for a sync or an entry of Raft's log that is made anyway.
+inline constexpr auto lazy_append_waits = 1s;
 
 /// What should be in history and is not there is read again after this: a
 /// follower of a shard is some milliseconds behind its leader.
@@ -1248,6 +1266,23 @@ inline constexpr auto flush_least_pause = 4ms;
 /// pauses: enough for the rows and for Raft's log.
 inline constexpr auto flush_idle_after = 100ms;
 inline constexpr auto flush_most_saved = 1s;
+
+/// The size of one file of the store's log.
+inline constexpr uint64_t log_segment_bytes = 8 << 20;
+
+/// The number of the log's last record is noted in a file of its own so often. A disk that loses
+/// later records goes unnoticed.
+inline constexpr auto log_note_every = 1s;
+
+/// Writes wait while so many full tails are not in RocksDB yet.
+inline constexpr size_t full_tails = 2;
+
+/// A tail waits while RocksDB has so many files that no compaction has merged, for reads look into
+/// each of them.
+inline constexpr uint64_t unmerged_files = 20;
+
+/// A tail for which the disk had no room is tried again after this.
+inline constexpr auto ingest_again_after = 1s;
 
 /// Files that the store has open, of some 64 MiB each, and what the node keeps for all else but
 /// clients: logs, its other ports, uploads, other nodes.

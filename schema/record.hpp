@@ -49,6 +49,9 @@ inline constexpr uint16_t format_with_safety = 10;
 /// Nodes that cannot read this one lack the feature `apps`.
 inline constexpr uint16_t format_with_apps = 11;
 
+/// Programs that cannot read this one would ignore the store's own log, and lose its rows.
+inline constexpr uint16_t format_with_log = 11;
+
 enum class role : uint16_t { person, service };
 
 /// How long a device is remembered.

@@ -141,6 +141,7 @@ status backup_reader::copy(const summed_file& x, const fs::path& to, uint64_t& d
 status backup_reader::open_store(const fs::path& in, std::unique_ptr<const row_view>& out) const {
   rocks_options options;
   options.cipher = cipher_;
+  options.without_log = true;
   return open_to_read(in, options, out);
 }
 
@@ -228,6 +229,7 @@ status backup_reader::copy_all(const fs::path& to, const bytes_seen& seen) const
 status backup_reader::prepare_store(const fs::path& in) const {
   rocks_options options;
   options.cipher = cipher_;
+  options.without_log = true;
   std::unique_ptr<store> rows;
   auto done = open_rocks_store(in, options, rows);
   if (done.ok() && record_.clustered)

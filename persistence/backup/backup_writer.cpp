@@ -57,6 +57,7 @@ status open_copy(const fs::path& backup, std::shared_ptr<const disk_cipher> ciph
   options.cache_bytes = 8 << 20;
   options.open_files = limits::node_files / 8;
   options.cipher = std::move(cipher);
+  options.without_log = true;
   return open_to_read(backup, options, out);
 }
 

@@ -2,7 +2,9 @@
 
 #include "persistence/data_directory.hpp"
 #include "persistence/disk_space.hpp"
+#include "persistence/log/logged_store.hpp"
 #include "persistence/rocks/rocks_encryption.hpp"
+#include "persistence/rocks/rocks_ingest.hpp"
 #include "persistence/rocks/rocks_live_files.hpp"
 #include "persistence/rocks/rocks_log.hpp"
 #include "persistence/rocks/rocks_metrics.hpp"
@@ -22,6 +24,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <mutex>
 #include <utility>
 #include <vector>
@@ -40,14 +43,15 @@ std::string_view view(const Slice& x) {
   return {x.data(), x.size()};
 }
 
-class rocks_store final : public store {
+class rocks_store final : public sorted_store {
 public:
   rocks_store(const std::filesystem::path& dir, const rocks_options& options)
       : dir_(dir.string()), space_(dir, options.reserve_bytes), write_options_(tune_write()),
         behind_options_(tune_write_behind()) {
     auto files = options.cipher ? encrypted_env(options.cipher)->GetFileSystem()
                                 : rocksdb::Env::Default()->GetFileSystem();
-    env_ = rocksdb::NewCompositeEnv(without_recycled_records(with_uncached_wal(files)));
+    env_ = rocksdb::NewCompositeEnv(
+      keeping_ingested_files(without_recycled_records(with_uncached_wal(files))));
   }
 
   ~rocks_store() override {
@@ -132,12 +136,47 @@ public:
   status write(std::span<const effect> batch, space from) override {
     if (auto fine = recover(); !fine.ok())
       return fine;
+    auto admitted = admit(batch, from);
+    return admitted.ok() ? commit(batch, write_options_) : admitted;
+  }
+
+  status admit(std::span<const effect> batch, space from) const override {
     uint64_t bytes = 0;
     for (auto& change : batch)
       bytes += change.bytes + change.rows.size() * key::capacity;
-    if (!has_space_for(bytes) && from == space::free)
-      return no_space();
-    return commit(batch, write_options_);
+    return has_space_for(bytes) || from == space::reserve ? status{} : no_space();
+  }
+
+  status flush_all() const override {
+    auto done = db_->Flush({}, handles_);
+    return done.ok() ? status{} : failed(done);
+  }
+
+  /// After an error no compaction runs, and the ingestion is to meet that error.
+  bool is_behind() const override {
+    auto unmerged = [this](rocksdb::ColumnFamilyHandle* family) {
+      std::string count;
+      db_->GetProperty(family, rocksdb::DB::Properties::kNumFilesAtLevelPrefix + "0", &count);
+      return std::strtoull(count.c_str(), nullptr, 10) >= limits::unmerged_files;
+    };
+    return counters_->errors == errors_met_ && std::ranges::any_of(handles_, unmerged);
+  }
+
+  status ingest(const tail& changes, const std::filesystem::path& scratch) override {
+    tune_thread();
+    uint64_t errors = counters_->errors;
+    auto done = errors != errors_met_ ? db_->Resume() : rocksdb::Status{};
+    uint64_t bytes = 0;
+    if (done.ok()) {
+      errors_met_ = errors;
+      done =
+        ingest_tail(*db_, [this](const key& x) { return family_of(x); }, changes, scratch, bytes);
+    }
+    if (!done.ok())
+      return done.IsNoSpace() ? status{ec::storage_full, "the disk is full"} : failed(done);
+    ++counters_->flushes;
+    counters_->flushed_bytes += bytes;
+    return {};
   }
 
   status write_behind(std::span<const effect> batch) override {
@@ -226,7 +265,7 @@ public:
     return i->status().ok() ? status{} : failed(i->status());
   }
 
-  rocks_metrics metrics() const {
+  rocks_metrics metrics() const override {
     auto sum = [this](const std::string& property) {
       uint64_t value = 0;
       db_->GetAggregatedIntProperty(property, &value);
@@ -248,7 +287,7 @@ public:
             space_.ask().files};
   }
 
-  status compact() const {
+  status compact() const override {
     rocksdb::CompactRangeOptions everything;
     everything.blob_garbage_collection_policy = rocksdb::BlobGarbageCollectionPolicy::kForce;
     everything.blob_garbage_collection_age_cutoff = 1;
@@ -258,11 +297,11 @@ public:
     return {};
   }
 
-  std::unique_ptr<store_purge> begin_purge() const {
+  std::unique_ptr<store_purge> begin_purge() const override {
     return begin_rocks_purge(*db_, handles_);
   }
 
-  status list_files(std::unique_ptr<live_files>& out) const {
+  status list_files(std::unique_ptr<live_files>& out) const override {
     auto done = db_->Flush({}, handles_); // So that little is in logs.
     if (done.ok())
       done = list_live_files(*db_, out);
@@ -389,6 +428,7 @@ private:
   bool locked_ = false; ///< To read. Locked once more, it would be free afterwards (fcntl(2)).
   reclaiming reclaiming_;
   std::shared_ptr<rocks_counters> counters_ = std::make_shared<rocks_counters>();
+  uint64_t errors_met_ = 0; ///< Errors in the background from which an ingestion has resumed.
   std::unique_ptr<rocksdb::Env> env_;
   std::unique_ptr<rocksdb::DB> db_;
   std::vector<rocksdb::ColumnFamilyHandle*> handles_; ///< Default, then rows.
@@ -457,22 +497,22 @@ status open_checked(rocks_store& rows, const std::filesystem::path& dir,
 } // namespace
 
 rocks_metrics metrics_of(const store& rows) {
-  auto known = dynamic_cast<const rocks_store*>(&rows);
+  auto known = dynamic_cast<const disk_store*>(&rows);
   return known ? known->metrics() : rocks_metrics{};
 }
 
 status compact(const store& rows) {
-  auto known = dynamic_cast<const rocks_store*>(&rows);
+  auto known = dynamic_cast<const disk_store*>(&rows);
   return known ? known->compact() : status{};
 }
 
 std::unique_ptr<store_purge> begin_purge(const store& rows) {
-  auto known = dynamic_cast<const rocks_store*>(&rows);
+  auto known = dynamic_cast<const disk_store*>(&rows);
   return known ? known->begin_purge() : nullptr;
 }
 
 status list_files(const store& rows, std::unique_ptr<live_files>& out) {
-  auto known = dynamic_cast<const rocks_store*>(&rows);
+  auto known = dynamic_cast<const disk_store*>(&rows);
   return known ? known->list_files(out) : status{ec::unsupported, "this store has no files"};
 }
 
@@ -490,8 +530,7 @@ status open_to_read(const std::filesystem::path& dir, const rocks_options& optio
     return opened;
   if (auto fits = result->check_format(false); !fits.ok())
     return fits;
-  out = std::move(result);
-  return {};
+  return open_logged_rows(dir, options, std::move(result), out);
 }
 
 status open_rocks_store(const std::filesystem::path& dir, const rocks_options& options,
@@ -503,8 +542,7 @@ status open_rocks_store(const std::filesystem::path& dir, const rocks_options& o
     return opened;
   if (auto fits = result->check_format(true); !fits.ok())
     return fits;
-  out = std::move(result);
-  return {};
+  return open_logged_store(dir, options, std::move(result), out);
 }
 
 } // namespace parley

@@ -22,13 +22,11 @@ struct rocks_options {
   /// Bytes of recently read blocks, with their indexes and filters.
   size_t cache_bytes = 64 << 20;
 
-  /// Bytes of rows in memory that wait to be sorted into files, over all
-  /// families; and as many of Raft's log. More means less work for compactions
-  /// and longer restarts.
+  /// Bytes of rows in memory that wait to be sorted into files. A tail is full with three quarters
+  /// of them. More means less work for compactions and longer restarts.
   size_t memtable_bytes = 64 << 20;
 
-  /// Bytes of logs beyond which the oldest rows in memory are flushed: what a
-  /// restart after a crash reads at most.
+  /// Bytes of logs that a restart reads at most. A tail is full with a quarter of them.
   uint64_t log_bytes = 256 << 20;
 
   /// Files that RocksDB keeps open.
@@ -40,6 +38,10 @@ struct rocks_options {
   /// Encrypts everything; nothing is if there is none. A store keeps to what it was
   /// made with.
   std::shared_ptr<const disk_cipher> cipher;
+
+  /// The directory holds the files of list_files, as a backup does. They have all rows, so its log
+  /// is not missed.
+  bool without_log = false;
 };
 
 /// Opens the store in `dir`, which is made if it does not exist, and locks it.

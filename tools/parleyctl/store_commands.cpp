@@ -1,5 +1,6 @@
 #include "tools/parleyctl/store_commands.hpp"
 
+#include "persistence/backup/backup_record.hpp"
 #include "persistence/data_key.hpp"
 #include "persistence/files/file_store.hpp"
 #include "persistence/message_rows.hpp"
@@ -42,6 +43,7 @@ status open(const store_words& words, open_store& out) {
   if (auto read = read_key(words.data_key, key); !read.ok())
     return read;
   rocks_options options;
+  options.without_log = is_backup(words.directory);
   if (auto unlocked = unlock_to_read(words.directory, key, options.cipher); !unlocked.ok())
     return unlocked;
   if (auto opened = open_to_read(words.directory, options, out.rows); !opened.ok())
