@@ -133,7 +133,7 @@ add_library(parley_core STATIC
   core/timeline/search_terms.cpp
   core/cluster/file_watch.cpp)
 target_include_directories(parley_core PRIVATE ${CMAKE_BINARY_DIR})
-target_link_libraries(parley_core PUBLIC parley_schema PRIVATE parley_framing parley_json CapnProto::capnp PkgConfig::ICU)
+target_link_libraries(parley_core PUBLIC parley_schema tsl::robin_map PRIVATE parley_framing parley_json CapnProto::capnp PkgConfig::ICU)
 target_precompile_headers(parley_core PRIVATE core/mail/actions.hpp ../schema/codec.hpp)
 
 # What stands between a browser and a session.

@@ -87,19 +87,19 @@ void send_home(Self* self, const Handle& to, Message&& what) {
 }
 
 /// Consecutive mail for one shard travels in one message.
-template <class Batch, class Self, class Mail>
-void carry_mail(Self* self, const directory& to, std::vector<Mail>& mail) {
+template <class Batch, class Mail>
+void carry_mail(const directory& to, std::vector<Mail>& mail) {
   if (mail.empty())
     return;
   auto first = shard_of(mail.front().to);
   if (std::all_of(mail.begin(), mail.end(), [first](auto& x) { return shard_of(x.to) == first; }))
-    return send_home(self, to.shard(first), Batch{std::move(mail)});
+    return caf::anon_send(to.shard(first), Batch{std::move(mail)});
   for (auto at = mail.begin(); at != mail.end();) {
     auto shard = shard_of(at->to);
     Batch batch;
     for (; at != mail.end() && shard_of(at->to) == shard; ++at)
       batch.items.push_back(std::move(*at));
-    send_home(self, to.shard(shard), std::move(batch));
+    caf::anon_send(to.shard(shard), std::move(batch));
   }
 }
 
@@ -126,14 +126,17 @@ inline void carry_parcels(directory& to, std::vector<parcel>& all) {
 template <class Self>
 void carry(Self* self, directory& to, writer_id as, actions&& what) {
   for (auto& x : what.appends)
-    detail::send_home(self, to.journals[x.group.value], std::move(x));
+    if (auto& journal = to.journals[x.group.value]; x.lazy)
+      caf::anon_send(journal, std::move(x));
+    else
+      detail::send_home(self, journal, std::move(x));
   for (auto& x : what.loads)
     detail::send_home(self, to.reader_of(x, as), std::move(x));
   detail::carry_parcels(to, what.parcels);
   for (auto& x : what.tells)
-    detail::send_home(self, to.shard(shard_of(x.to.front())), std::move(x));
-  detail::carry_mail<room_mails>(self, to, what.rooms);
-  detail::carry_mail<inbox_mails>(self, to, what.inboxes);
+    caf::anon_send(to.shard(shard_of(x.to.front())), std::move(x));
+  detail::carry_mail<room_mails>(to, what.rooms);
+  detail::carry_mail<inbox_mails>(to, what.inboxes);
   for (auto& x : what.relays)
     detail::send_home(self, to.shard(x.to), std::move(x));
   for (auto& x : what.files)

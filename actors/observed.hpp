@@ -105,9 +105,14 @@ public:
     scheduled<Base>::enqueue(std::move(what), on);
   }
 
+  void enqueue(caf::mailbox_element_ptr what, urgency how) {
+    count_received();
+    scheduled<Base>::enqueue(std::move(what), how);
+  }
+
   caf::invoke_message_result consume(caf::mailbox_element& x) override {
     count_handled();
-    return Base::consume(x);
+    return scheduled<Base>::consume(x);
   }
 };
 

@@ -2,6 +2,7 @@
 
 #include "actors/core/mail/mail.hpp"
 
+#include <algorithm>
 #include <iterator>
 #include <mutex>
 #include <utility>
@@ -19,6 +20,7 @@ public:
   bool put(std::vector<parcel>&& what) {
     std::lock_guard guard{mutex_};
     auto was_empty = parcels_.empty();
+    prompt_ += static_cast<size_t>(std::ranges::count(what, false, &parcel::crowd));
     parcels_.insert(parcels_.end(), std::make_move_iterator(what.begin()),
                     std::make_move_iterator(what.end()));
     return was_empty;
@@ -28,16 +30,19 @@ public:
   void take(std::vector<parcel>& empty) {
     std::lock_guard guard{mutex_};
     parcels_.swap(empty);
+    prompt_ = 0;
   }
 
-  size_t size() const {
+  /// Returns the number of parcels that are not for a crowd.
+  size_t prompt_parcels() const {
     std::lock_guard guard{mutex_};
-    return parcels_.size();
+    return prompt_;
   }
 
 private:
   mutable std::mutex mutex_;
   std::vector<parcel> parcels_;
+  size_t prompt_ = 0;
 };
 
 } // namespace parley

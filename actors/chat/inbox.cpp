@@ -6,7 +6,7 @@ namespace parley {
 
 inbox_actor::behavior_type inbox(self_of<inbox_actor, inbox_state> self, user_id id, life as,
                                  directory_ptr dir) {
-  self->state.start(id, as, std::move(dir), *self);
+  self->state.start(id, as, std::move(dir));
   return resident_behavior<inbox_traits>(self);
 }
 

@@ -3,6 +3,7 @@
 #include "actors/carry.hpp"
 #include "actors/trace.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <type_traits>
 #include <utility>
@@ -19,14 +20,13 @@ template <class Traits>
 struct resident_state {
   static constexpr const char* name = Traits::name;
 
-  using pointer = typename Traits::actor::pointer;
+  using pointer = observed<typename Traits::actor::base>*;
 
   explicit resident_state(pointer self_ptr) : self(self_ptr) {
     // nop
   }
 
-  void start(typename Traits::id own_id, life own_life, directory_ptr directory, activity& shown) {
-    seen = &shown;
+  void start(typename Traits::id own_id, life own_life, directory_ptr directory) {
     id = own_id;
     as = own_life.writer;
     dir = std::move(directory);
@@ -67,7 +67,12 @@ struct resident_state {
     auto now = now_of(self, *dir);
     follow_rules();
     auto was_well = !core->failed();
+    auto crowd = false;
+    if constexpr (std::is_same_v<Event, inbox_event>)
+      crowd = is_for_crowd(x);
     core->step(std::forward<Event>(x), now, out);
+    for (auto& y : out.parcels)
+      y.crowd = crowd;
     if (was_well && core->failed())
       self->send(dir->shard(shard_of(id)), writer_failed{as});
     carry_out(std::move(out), now);
@@ -97,7 +102,9 @@ private:
   void carry_out(actions&& out, moment now) {
     for (auto& x : out.appends)
       x.sent_at = now.steady;
-    seen->show(sizeof(observed<typename Traits::actor::base>) + core->footprint(), core->open());
+    if (!out.tells.empty()) // A room must not outrun its crowd, whose mailboxes have no limit.
+      self->use_slow_lane(std::ranges::any_of(out.tells, &tell::is_for_crowd));
+    self->show(sizeof(*self) + core->footprint(), core->open());
     if (is_traced())
       trace_actions(name, id, out);
     carry(self, *dir, as, std::move(out));
@@ -106,11 +113,10 @@ private:
       self->send(shard, typename Traits::done{id, handled, core->failed()});
     } else if (auto next = core->next_deadline(); next < armed) {
       armed = next;
-      self->send(shard, typename Traits::wake{id, next});
+      caf::anon_send(shard, typename Traits::wake{id, next});
     }
   }
 
-  activity* seen = nullptr;
   typename Traits::id id;
   writer_id as;
   directory_ptr dir;
@@ -123,13 +129,12 @@ private:
 
 /// The behaviour that goes with it.
 template <class Traits, class Self>
-typename Traits::actor::behavior_type resident_behavior(Self self) {
-  return {
-    [self](typename Traits::event& x) { self->state.handle(x); },
-    [self](const committed& x) { self->state.step(x); },
-    [self](rows& x) { self->state.step(std::move(x)); },
-    [self](retire) { self->quit(); },
-  };
+typename Traits::actor::behavior_type resident_behavior(Self actor) {
+  return take_letters(
+    actor, [](auto self, typename Traits::event& x) { self->state.handle(x); },
+    [](auto self, const committed& x) { self->state.step(x); },
+    [](auto self, rows& x) { self->state.step(std::move(x)); },
+    [](auto self, retire) { self->quit(); });
 }
 
 } // namespace parley

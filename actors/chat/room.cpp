@@ -6,7 +6,7 @@ namespace parley {
 
 room_actor::behavior_type room(self_of<room_actor, room_state> self, conversation_id id, life as,
                                directory_ptr dir) {
-  self->state.start(id, as, std::move(dir), *self);
+  self->state.start(id, as, std::move(dir));
   return resident_behavior<room_traits>(self);
 }
 

@@ -6,7 +6,26 @@
 #include "actors/spawn.hpp"
 #include "schema/id_text.hpp"
 
+#include <algorithm>
+
 namespace parley {
+
+namespace {
+
+/// A user's own requests and small conversations do not wait behind a crowd. Acknowledgements do:
+/// most of them come from that crowd.
+urgency urgency_of(const inbox_event& x) {
+  if (is_for_crowd(x))
+    return urgency::low;
+  auto asked = std::get_if<requests>(&x);
+  auto is_ack = [](const request& y) { return std::holds_alternative<wire::ack>(y.body); };
+  auto waited_for = asked != nullptr
+                      ? !std::ranges::all_of(asked->items, is_ack)
+                      : std::holds_alternative<new_messages>(x) || std::holds_alternative<show>(x);
+  return waited_for ? urgency::high : urgency::usual;
+}
+
+} // namespace
 
 // -- what the core wants done ---------------------------------------------------------
 
@@ -26,6 +45,13 @@ relay_actor shard_host::begin_relay(life as) {
   auto result = spawn_relay(self, id, as, dir);
   self->link_to(result);
   return result;
+}
+
+/// Each inbox was spawned by wake(), so its type is known.
+void shard_host::send(const inbox_actor& to, inbox_event&& what) {
+  auto how = urgency_of(what);
+  static_cast<observed<inbox_actor::base>*>(caf::actor_cast<caf::abstract_actor*>(to))
+    ->enqueue(caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, std::move(what)), how);
 }
 
 void shard_host::kill(const relay_actor& x) {
@@ -178,31 +204,31 @@ shard_actor::behavior_type shard(self_of<shard_actor, shard_state> self, shard_i
                                  directory_ptr dir) {
   self->state.start(id, std::move(dir));
   self->set_down_handler([self](const caf::down_msg& x) { self->state.crashed(x.source); });
-  return {
+  return take_letters(
+    self,
     // What comes most, first: that is the order in which a message is matched.
-    [self](room_mails& x) { self->state.forward(x); },
-    [self](inbox_mails& x) { self->state.forward(x); },
-    [self](relay_mail& x) { self->state.forward(x); },
-    [self](tell& x) { self->state.forward(x); },
-    [self](arrived_mails& x) { self->state.forward(x); },
-    [self](const wake_room& x) { self->state.arm(x); },
-    [self](const wake_inbox& x) { self->state.arm(x); },
-    [self](tick x) { self->state.handle(x); },
-    [self](const room_done& x) { self->state.done(x); },
-    [self](const inbox_done& x) { self->state.done(x); },
-    [self](const writer_failed& x) { self->state.handle(x); },
-    [self](const leads& x) { self->state.handle(x); },
-    [self](const relinked& x) { self->state.handle(x); },
-    [self](const reachable& x) { self->state.handle(x); },
-    [self](const unsure& x) { self->state.handle(x); },
-    [self](const fenced& x) { self->state.handle(x); },
-    [self](const rows& x) { self->state.handle(x); },
-    [self](const ask_report&) { answer_query(self, self->state.report()); },
-    [self](const ask_actors&) { answer_query(self, self->state.show_actors()); },
-    [self](const command& x) {
+    [](auto self, room_mails& x) { self->state.forward(x); },
+    [](auto self, inbox_mails& x) { self->state.forward(x); },
+    [](auto self, relay_mail& x) { self->state.forward(x); },
+    [](auto self, tell& x) { self->state.forward(x); },
+    [](auto self, arrived_mails& x) { self->state.forward(x); },
+    [](auto self, const wake_room& x) { self->state.arm(x); },
+    [](auto self, const wake_inbox& x) { self->state.arm(x); },
+    [](auto self, tick x) { self->state.handle(x); },
+    [](auto self, const room_done& x) { self->state.done(x); },
+    [](auto self, const inbox_done& x) { self->state.done(x); },
+    [](auto self, const writer_failed& x) { self->state.handle(x); },
+    [](auto self, const leads& x) { self->state.handle(x); },
+    [](auto self, const relinked& x) { self->state.handle(x); },
+    [](auto self, const reachable& x) { self->state.handle(x); },
+    [](auto self, const unsure& x) { self->state.handle(x); },
+    [](auto self, const fenced& x) { self->state.handle(x); },
+    [](auto self, const rows& x) { self->state.handle(x); },
+    [](auto self, const ask_report&) { answer_query(self, self->state.report()); },
+    [](auto self, const ask_actors&) { answer_query(self, self->state.show_actors()); },
+    [](auto self, const command& x) {
       answer_query(self, outcome{x.ticket, ec::none, self->state.core->describe()});
-    },
-  };
+    });
 }
 
 } // namespace parley

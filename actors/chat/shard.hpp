@@ -4,6 +4,7 @@
 #include "actors/core/shard/shard.hpp"
 #include "actors/directory.hpp"
 
+#include <caf/send.hpp>
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
@@ -28,8 +29,10 @@ struct shard_host {
 
   template <class Handle, class Event>
   void send(const Handle& to, Event&& what) {
-    self->send(to, std::forward<Event>(what));
+    caf::anon_send(to, std::forward<Event>(what));
   }
+
+  void send(const inbox_actor& to, inbox_event&& what);
 
   template <class Handle>
   void retire(const Handle& x) {

@@ -159,21 +159,20 @@ peer_actor::behavior_type peer(self_of<peer_actor, peer_state> self, node_id oth
                                core::node_self as, connector_actor connector, directory_ptr dir) {
   self->state.start(other, as, std::move(connector), std::move(dir));
   self->set_down_handler([self](const caf::down_msg& x) { self->state.lost(x); });
-  return {
-    [self](node_mails& x) { self->state.say(x); },
-    [self](node_message& x) { self->state.say(x); },
-    [self](peer_frame& x) { self->state.hear(x); },
-    [self](const exchange_actor& x) { self->state.found(x); },
-    [self](const std::string& x) {
+  return take_letters(
+    self, [](auto self, node_mails& x) { self->state.say(x); },
+    [](auto self, node_message& x) { self->state.say(x); },
+    [](auto self, peer_frame& x) { self->state.hear(x); },
+    [](auto self, const exchange_actor& x) { self->state.found(x); },
+    [](auto self, const std::string& x) {
       if (auto refusal = decode_peer_refusal(x))
         self->state.refused(*refusal);
     },
-    [self](caf::unit_t) { self->state.flush(false); },
-    [self](tick) { self->state.tick_now(); },
-    [self](const command& x) {
+    [](auto self, caf::unit_t) { self->state.flush(false); },
+    [](auto self, tick) { self->state.tick_now(); },
+    [](auto self, const command& x) {
       answer_query(self, outcome{x.ticket, ec::none, self->state.describe()});
-    },
-  };
+    });
 }
 
 peer_actor spawn_peer(caf::local_actor* parent, node_id other, const core::node_self& as,

@@ -36,10 +36,13 @@ raft::moment replica_state::now() const {
 // -- what rooms, inboxes and outbox relays want ---------------------------------------------
 
 void replica_state::add(append& x) {
-  if (auto sender = caf::actor_cast<writer_actor>(self->current_sender()))
+  auto lazy = x.lazy;
+  if (auto sender = caf::actor_cast<writer_actor>(self->current_sender()); sender && !lazy)
     writers_[x.writer] = {std::move(sender), x.number};
   core::replica_actions out;
   core_->add(std::move(x), out);
+  if (lazy)
+    return; // The next entry takes it along, or a tick does.
   carry_out(std::move(out));
   flush_soon();
 }
@@ -232,22 +235,21 @@ replica_actor::behavior_type replica(self_of<replica_actor, replica_state> self,
                                      const std::shared_ptr<const cluster_map>& map, uint64_t life,
                                      directory_ptr dir, std::shared_ptr<const store> disk) {
   self->state.start(id, *map, life, std::move(dir), std::move(disk));
-  return {
-    [self](append& x) { self->state.add(x); },
-    [self](const fence& x) { self->state.refuse_from_now_on(x); },
-    [self](caf::unit_t) { self->state.flush(); },
-    [self](load& x) { self->state.add(x); },
-    [self](const committed& x) { self->state.handle(x); },
-    [self](const peer_message& x) { self->state.handle(x); },
-    [self](const reachable& x) { self->state.handle(x); },
-    [self](const map_changed& x) { self->state.handle(x); },
-    [self](const drains& x) { self->state.handle(x); },
-    [self](rows& x) { self->state.reply(x); },
-    [self](tick) { self->state.tick_now(); },
-    [self](const command& x) {
+  return take_letters(
+    self, [](auto self, append& x) { self->state.add(x); },
+    [](auto self, const fence& x) { self->state.refuse_from_now_on(x); },
+    [](auto self, caf::unit_t) { self->state.flush(); },
+    [](auto self, load& x) { self->state.add(x); },
+    [](auto self, const committed& x) { self->state.handle(x); },
+    [](auto self, const peer_message& x) { self->state.handle(x); },
+    [](auto self, const reachable& x) { self->state.handle(x); },
+    [](auto self, const map_changed& x) { self->state.handle(x); },
+    [](auto self, const drains& x) { self->state.handle(x); },
+    [](auto self, rows& x) { self->state.reply(x); },
+    [](auto self, tick) { self->state.tick_now(); },
+    [](auto self, const command& x) {
       answer_query(self, outcome{x.ticket, ec::none, self->state.describe()});
-    },
-  };
+    });
 }
 
 } // namespace parley

@@ -90,6 +90,11 @@ public:
   }
 
   void flush() override {
+    if (loop_.for_crowd_ && wr_buf().size() < limits::crowd_output_bytes) {
+      if (!flushed_ && !std::exchange(waits_with_crowd_, true))
+        loop_.crowd_output_.push_back({caf::intrusive_ptr<connection>{this}, loop_.turned_at_});
+      return;
+    }
     if (std::exchange(flushed_, true))
       return;
     loop_.flushed_.push_back(caf::intrusive_ptr<connection>{this});
@@ -97,8 +102,12 @@ public:
       loop_.write_oldest();
   }
 
+  bool waits_with_crowd() const noexcept {
+    return waits_with_crowd_ && !detached();
+  }
+
   void write() {
-    flushed_ = false;
+    flushed_ = waits_with_crowd_ = false;
     if (tls_ && !stream_.writing())
       seal();
     stream_.write_through();
@@ -207,7 +216,8 @@ private:
   bool take(std::string_view bytes) {
     if (detached())
       return false;
-    flush(); // What follows from it, or what the handshake has to say.
+    if (!waits_with_crowd_)
+      flush(); // What follows from it, or what the handshake has to say.
     auto& burst = loop_.burst_;
     burst.clear();
     auto whole = true;
@@ -270,6 +280,7 @@ private:
   size_t exactly_ = 0;       ///< What it wants; 0: whatever comes.
   bool launched_ = false;
   bool flushed_ = false;
+  bool waits_with_crowd_ = false;
 };
 
 namespace {
@@ -446,10 +457,13 @@ void multiplexer::run() {
     poll_once(may_block());
     greet_and_end_some();
     write_what_was_flushed();
+    turned_at_ = std::chrono::steady_clock::now();
+    write_for_crowd(turned_at_);
     if (runner_)
-      runner_->take_turn(reads_, std::chrono::steady_clock::now());
+      runner_->take_turn(reads_, turned_at_);
     held.release();
   }
+  crowd_output_.clear();
   runner_.reset();
 }
 
@@ -459,7 +473,8 @@ bool multiplexer::has_work() const {
 }
 
 bool multiplexer::may_block() {
-  return !std::exchange(posted_, false) && (!runner_ || runner_->fall_asleep());
+  return !std::exchange(posted_, false) && crowd_output_.empty()
+         && (!runner_ || runner_->fall_asleep());
 }
 
 void multiplexer::exec_later(caf::resumable* job) {
@@ -507,6 +522,26 @@ void multiplexer::write_oldest() {
   auto oldest = std::move(flushed_.front());
   flushed_.pop_front();
   oldest->write();
+}
+
+/// A connection gets more with each send(2) if its output waits until the crowd's inboxes have run.
+void multiplexer::write_for_crowd(std::chrono::steady_clock::time_point now) {
+  if (crowd_output_.empty())
+    return;
+  auto more_comes =
+    reads_ >= limits::busy_round_reads || (runner_ && runner_->makes_crowd_output());
+  if (more_comes && now < crowd_output_.front().since + limits::crowd_output_waits)
+    return;
+  for (size_t left = limits::crowd_writes; left != 0 && !crowd_output_.empty();) {
+    auto oldest = std::move(crowd_output_.front().of);
+    crowd_output_.pop_front();
+    if (!oldest->waits_with_crowd())
+      continue;
+    oldest->write();
+    --left;
+  }
+  write_what_was_flushed();
+  handle_internal_events();
 }
 
 } // namespace parley

@@ -6,6 +6,7 @@
 #include <caf/io/network/default_multiplexer.hpp>
 
 #include <chrono>
+#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -27,6 +28,9 @@ class scheduler;
 /// take waits for it to be writable (CAF waits always, for four system calls and
 /// another round). Connections that read `at_most` share one buffer and read once for
 /// each event.
+///
+/// Output for a crowd gathers in its connections, and each round writes to a few of them. Any
+/// other output takes it along, so the order of a connection's bytes never changes.
 ///
 /// What follows from the beginning and the end of a connection is work, and does not stand
 /// before those who speak: when thousands come or go at once, a few of them are heard for the
@@ -56,6 +60,12 @@ public:
   /// into `output`. Both outlive the loop's thread. Any thread may call it, once.
   void run_actors_of(scheduler& engine, const outgoing_queue& output);
 
+  /// Says whether the output that is flushed from now on is for a crowd. Only the loop's thread
+  /// calls it.
+  void flush_for_crowd(bool yes) noexcept {
+    for_crowd_ = yes;
+  }
+
   void run() override;
   void exec_later(caf::resumable* job) override;
   caf::io::scribe_ptr new_scribe(native_socket fd) override;
@@ -66,11 +76,17 @@ private:
   class entrance;
   class timer;
 
+  struct waiting_output {
+    caf::intrusive_ptr<connection> of;
+    std::chrono::steady_clock::time_point since{};
+  };
+
   bool has_work() const;
   bool may_block();
   void greet_and_end_some();
   void write_what_was_flushed();
   void write_oldest();
+  void write_for_crowd(std::chrono::steady_clock::time_point now);
   std::shared_ptr<core::tls_context> certificate_of(native_socket listening) const;
   void log_refused(const std::string& peer, const std::string& why);
 
@@ -84,6 +100,10 @@ private:
   std::unique_ptr<loop_runner> runner_; ///< None: the loop runs only brokers.
   size_t reads_ = 0;                    ///< In this round.
   bool posted_ = false;                 ///< A broker is ready for the next round.
+
+  bool for_crowd_ = false;
+  std::deque<waiting_output> crowd_output_;
+  std::chrono::steady_clock::time_point turned_at_{}; ///< When the runner's last turn began.
 
   fifo<caf::intrusive_ptr<connection>> flushed_; ///< In this round.
   fifo<caf::intrusive_ptr<connection>> came_;    ///< Nobody has heard them yet.

@@ -2,6 +2,7 @@
 
 #include "actors/actor_info.hpp"
 #include "actors/carry.hpp"
+#include "actors/io/multiplexer.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>
@@ -12,6 +13,7 @@ namespace parley {
 void outgoing_router_state::start(directory_ptr dir, size_t thread) {
   dir_ = std::move(dir);
   thread_ = &dir_->io_threads[thread];
+  loop_ = dynamic_cast<multiplexer*>(&self->backend());
   self->delayed_send(self, limits::session_tick, tick{});
 }
 
@@ -23,11 +25,19 @@ void outgoing_router_state::empty_queue() {
   for (auto& x : taken_)
     by_session.emplace_back(x.to, &x);
   std::ranges::sort(by_session);
-  for (auto [session, x] : by_session)
+  for (auto [session, x] : by_session) {
+    flush_for_crowd(x->crowd);
     hand_over(*x);
+  }
+  flush_for_crowd(false);
   taken_.clear();
   if (taken_.capacity() > limits::mailbag_kept)
     taken_.shrink_to_fit();
+}
+
+void outgoing_router_state::flush_for_crowd(bool yes) {
+  if (loop_ != nullptr)
+    loop_->flush_for_crowd(yes);
 }
 
 void outgoing_router_state::hand_over(parcel& x) {
@@ -89,14 +99,13 @@ outgoing_router_actor::behavior_type
 outgoing_router(broker_of<outgoing_router_actor, outgoing_router_state> self, directory_ptr dir,
                 size_t thread) {
   self->state.start(std::move(dir), thread);
-  return {
-    [self](caf::unit_t) { self->state.empty_queue(); },
-    [self](tick) { self->state.tick_next_share(); },
-    [self](const unsure& x) { self->state.tell_all(x); },
-    [self](ask_actors) { answer_query(self, self->state.show_sessions()); },
-    [self](const ask_session& x) { answer_query(self, self->state.show(x)); },
-    [self](drain) { self->state.drain_all(); },
-  };
+  return take_letters(
+    self, [](auto self, caf::unit_t) { self->state.empty_queue(); },
+    [](auto self, tick) { self->state.tick_next_share(); },
+    [](auto self, const unsure& x) { self->state.tell_all(x); },
+    [](auto self, ask_actors) { answer_query(self, self->state.show_sessions()); },
+    [](auto self, const ask_session& x) { answer_query(self, self->state.show(x)); },
+    [](auto self, drain) { self->state.drain_all(); });
 }
 
 } // namespace parley

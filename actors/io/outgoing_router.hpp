@@ -9,6 +9,8 @@
 
 namespace parley {
 
+class multiplexer;
+
 /// The way from the scheduler's workers into an I/O thread. A worker that
 /// sends to an idle broker writes to a pipe; so workers send one message for
 /// many sessions here, and the outgoing router hands them on inside the thread: straight to
@@ -34,6 +36,7 @@ struct outgoing_router_state {
   outgoing_router_actor::broker_pointer self;
 
 private:
+  void flush_for_crowd(bool yes);
   void hand_over(parcel& x);
   template <class Message>
   void tell(session_id id, const Message& x);
@@ -41,6 +44,7 @@ private:
   void tell_everybody(const Message& x);
 
   directory_ptr dir_;
+  multiplexer* loop_ = nullptr;   ///< Null under a fake network.
   io_thread* thread_ = nullptr;   ///< In the directory.
   std::vector<parcel> taken_;     ///< From the outgoing queue; empty between messages.
   std::vector<session_id> round_; ///< Sessions that this round still ticks.

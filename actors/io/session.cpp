@@ -334,14 +334,16 @@ session_actor::behavior_type session(broker_of<session_actor, session_state> sel
                                      caf::io::connection_handle connection, directory_ptr dir,
                                      size_t thread, bool behind_proxy) {
   self->state.start(connection, std::move(dir), thread, behind_proxy);
-  return {
-    [self](const caf::io::new_data_msg& x) { self->state.receive({x.buf.data(), x.buf.size()}); },
-    [self](const caf::io::connection_closed_msg&) { self->state.end(); },
-    [self](parcel& x) { self->state.deliver(x); },
-    [self](tick x) { self->state.step(x); },
-    [self](const unsure& x) { self->state.step(x); },
-    [self](drain) { self->state.finish(); },
-  };
+  return take_letters(
+    self,
+    [](auto self, const caf::io::new_data_msg& x) {
+      self->state.receive({x.buf.data(), x.buf.size()});
+    },
+    [](auto self, const caf::io::connection_closed_msg&) { self->state.end(); },
+    [](auto self, parcel& x) { self->state.deliver(x); },
+    [](auto self, tick x) { self->state.step(x); },
+    [](auto self, const unsure& x) { self->state.step(x); },
+    [](auto self, drain) { self->state.finish(); });
 }
 
 void fork_session(listener_actor::broker_pointer parent, caf::io::connection_handle connection,

@@ -2,7 +2,8 @@
 
 #include "actors/contracts.hpp"
 
-#include <unordered_map>
+#include <tsl/robin_map.h>
+
 #include <utility>
 #include <vector>
 
@@ -76,7 +77,8 @@ public:
   }
 
 private:
-  std::unordered_map<session_id, entry> sessions_;
+  /// Flat, and of a prime size: the ids of one thread have the same low bits.
+  tsl::robin_pg_map<session_id, entry> sessions_;
   bool draining_ = false;
 };
 

@@ -15,28 +15,47 @@ namespace parley {
 void journal_state::add(append& x) {
   auto sender = caf::actor_cast<writer_actor>(self->current_sender());
   if (x.epoch != epoch || is_refused(x.writer)) {
-    if (sender)
-      self->send(sender, committed{x.number - 1, ec::retry});
+    if (sender && !x.lazy)
+      caf::anon_send(sender, committed{x.number - 1, ec::retry});
     return;
   }
   auto writes = !x.what.empty();
   if (!writes && !writers_.contains(x.writer)) {
-    if (sender)
-      self->send(sender, committed{x.number, ec::none});
+    if (sender && !x.lazy)
+      caf::anon_send(sender, committed{x.number, ec::none});
     return;
   }
-  if (idle()) {
-    self->send(self, caf::unit);
-    oldest_ = x.sent_at;
-  }
+  if (x.lazy)
+    flush_late();
+  else
+    flush_soon(x.sent_at);
   batch_bytes_ += x.what.bytes;
   (x.behind ? behind_ : batch_).push_back(std::move(x.what));
   auto& progress = writers_[x.writer];
-  progress.who = std::move(sender);
+  if (!x.lazy)
+    progress.who = std::move(sender);
   progress.upto = x.number;
   progress.droppable = progress.droppable && (x.droppable || !writes);
   if (batch_bytes_ >= limits::journal_batch_bytes)
     flush();
+}
+
+/// The message to itself comes behind all appends that have arrived.
+void journal_state::flush_soon(std::chrono::microseconds sent_at) {
+  if (std::exchange(awaited_, true))
+    return;
+  self->send(self, caf::unit);
+  oldest_ = sent_at;
+}
+
+void journal_state::flush_late() {
+  if (!idle())
+    return;
+  auto now = now_of(self).steady;
+  if (now < flushes_at_)
+    return;
+  flushes_at_ = now + limits::lazy_append_waits;
+  self->delayed_send(self, limits::lazy_append_waits, caf::unit);
 }
 
 bool journal_state::idle() const noexcept {
@@ -50,7 +69,7 @@ void journal_state::flush() {
     return;
   }
   auto begun = now_of(self).steady;
-  if (oldest_.count() != 0)
+  if (std::exchange(awaited_, false) && oldest_.count() != 0)
     dir->meters.took(stage::journal, begun - oldest_);
   auto done = behind_.empty() ? status{} : disk->write_behind(behind_);
   if (done.ok() && !batch_.empty())
@@ -85,7 +104,7 @@ void journal_state::answer(ec code) {
     if (traced)
       trace_committed("journal", id, result);
     if (progress.who)
-      self->send(progress.who, result);
+      caf::anon_send(progress.who, result);
   }
 }
 
@@ -133,18 +152,17 @@ journal_actor::behavior_type journal(self_of<journal_actor, journal_state> self,
   self->state.disk = std::move(disk);
   self->state.epoch = epoch;
   self->state.space = space;
-  return {
-    [self](append& x) { self->state.add(x); },
-    [self](const fence& x) {
+  return take_letters(
+    self, [](auto self, append& x) { self->state.add(x); },
+    [](auto self, const fence& x) {
       self->state.refuse_from_now_on(x.writer);
       if (auto asker = caf::actor_cast<shard_actor>(self->current_sender()))
         self->send(asker, fenced{x.writer});
     },
-    [self](caf::unit_t) { self->state.flush(); },
-    [self](const command& x) {
+    [](auto self, caf::unit_t) { self->state.flush(); },
+    [](auto self, const command& x) {
       answer_query(self, outcome{x.ticket, ec::none, self->state.describe()});
-    },
-  };
+    });
 }
 
 } // namespace parley

@@ -18,7 +18,7 @@ namespace parley {
 ///   append, append, append -> batch -> one write, one sync -> committed
 ///
 /// What is written behind needs no sync: readers get it before the sync of its
-/// batch.
+/// batch. Lazy appends wait for the next batch that somebody awaits, for up to a second.
 ///
 /// Lifecycle: detached, one per node, dies last. When a write fails with
 /// `storage_failed` the store is poisoned and every later append is refused;
@@ -51,6 +51,8 @@ private:
     bool droppable = true;
   };
 
+  void flush_soon(std::chrono::microseconds sent_at);
+  void flush_late();
   void note(const status& done);
   void answer(ec code);
   bool idle() const noexcept;
@@ -60,7 +62,9 @@ private:
   std::vector<effect> batch_;
   std::vector<effect> behind_;
   size_t batch_bytes_ = 0;
-  std::chrono::microseconds oldest_{}; ///< When the first in it was sent, if somebody measures.
+  bool awaited_ = false;                   ///< The batch has an append that is not lazy.
+  std::chrono::microseconds oldest_{};     ///< When that was sent, if somebody measures.
+  std::chrono::microseconds flushes_at_{}; ///< When the timer for lazy appends rings.
   std::unordered_map<writer_id, writer_progress> writers_;
   std::unordered_set<writer_id> refused_;
   std::unordered_set<writer_id> refused_before_; ///< In the period before this one.

@@ -50,6 +50,10 @@ void loop_runner::take_turn(size_t reads, std::chrono::steady_clock::time_point 
     release_gathered();
 }
 
+bool loop_runner::makes_crowd_output() const {
+  return !queue_.has_core_for_worker() && queue_.has_slow_actors();
+}
+
 bool loop_runner::gathers(caf::resumable* broker) {
   if (gathering_)
     gathered_.push_back(broker);
@@ -57,7 +61,7 @@ bool loop_runner::gathers(caf::resumable* broker) {
 }
 
 bool loop_runner::output_may_wait(std::chrono::steady_clock::time_point now) const {
-  auto parcels = static_cast<int>(std::min(output_.size(), limits::parcels_gathered));
+  auto parcels = static_cast<int>(std::min(output_.prompt_parcels(), limits::parcels_gathered));
   return now - gathered_since_ < parcels * limits::gather_per_parcel;
 }
 

@@ -18,7 +18,8 @@ namespace parley {
 ///
 /// Without, it runs them all, and gathers their output: while more input is known to wait, the
 /// brokers that they send to do not run. Then a connection gets more with each send(2), which is
-/// the largest cost of a delivery. Output waits no longer than writing it will take.
+/// the largest cost of a delivery. Output waits no longer than writing it will take. Output for a
+/// crowd gathers in the connections instead (actors/io/multiplexer.hpp).
 class loop_runner final : public caf::io::network::event_handler {
 public:
   /// The scheduler and the queue outlive it.
@@ -31,6 +32,10 @@ public:
 
   /// Call it after each round, with the number of sockets that were read in it.
   void take_turn(size_t reads, std::chrono::steady_clock::time_point now);
+
+  /// Returns true if this thread has actors of the slow lane to run. Each of them may add to the
+  /// output that a connection has for a crowd.
+  bool makes_crowd_output() const;
 
   /// True if it takes over a broker that is ready, to give it back to the loop later.
   bool gathers(caf::resumable* broker);

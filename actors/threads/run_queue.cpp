@@ -60,7 +60,29 @@ void run_queue::push(caf::resumable* actor) {
   call_for_help();
 }
 
+void run_queue::push_slow(caf::resumable* actor, slow_place& place) {
+  {
+    std::lock_guard lock{mutex_};
+    place.held_.store(true, std::memory_order_release);
+    slow_.push_back({actor, &place});
+    slow_count_.store(slow_.size(), std::memory_order_relaxed);
+  }
+  call_for_help();
+}
+
+void run_queue::hurry(caf::resumable* actor, slow_place& place) {
+  if (!place.held_.exchange(false))
+    return;
+  intrusive_ptr_add_ref(actor);
+  push(actor);
+}
+
 caf::resumable* run_queue::pop() {
+  auto actor = pop_fast();
+  return actor != nullptr ? actor : pop_slow().actor;
+}
+
+caf::resumable* run_queue::pop_fast() {
   std::unique_lock lock{mutex_};
   if (ready_.empty())
     return nullptr;
@@ -73,19 +95,56 @@ caf::resumable* run_queue::pop() {
   return first;
 }
 
+run_queue::slow_entry run_queue::pop_slow() {
+  for (;;) {
+    std::unique_lock lock{mutex_};
+    if (slow_.empty())
+      return {};
+    auto first = slow_.front();
+    slow_.pop_front();
+    slow_count_.store(slow_.size(), std::memory_order_relaxed);
+    auto next = slow_.empty() ? nullptr : slow_.front().actor;
+    lock.unlock();
+    if (next != nullptr)
+      prefetch(next);
+    if (first.place->held_.exchange(false))
+      return first;
+    intrusive_ptr_release(first.actor);
+  }
+}
+
 bool run_queue::run_some(caf::execution_unit& unit) {
-  auto until = std::chrono::steady_clock::now() + limits::scheduler_turn;
-  while (auto actor = pop()) {
+  auto time_ran_out = run_fast(unit);
+  if (has_slow_actors())
+    run_slow(unit);
+  if (time_ran_out || has_slow_actors())
+    call_for_help();
+  return time_ran_out;
+}
+
+bool run_queue::run_fast(caf::execution_unit& unit) {
+  auto until = std::chrono::steady_clock::now() + limits::scheduler_turn - limits::slow_lane_share;
+  while (auto actor = pop_fast()) {
     if (actor->resume(&unit, limits::scheduler_messages) == caf::resumable::resume_later)
       push(actor);
     else
       intrusive_ptr_release(actor);
-    if (std::chrono::steady_clock::now() >= until) {
-      call_for_help();
+    if (std::chrono::steady_clock::now() >= until)
       return true;
-    }
   }
   return false;
+}
+
+void run_queue::run_slow(caf::execution_unit& unit) {
+  auto until = std::chrono::steady_clock::now() + limits::slow_lane_share;
+  for (auto x = pop_slow(); x.actor != nullptr; x = pop_slow()) {
+    if (x.actor->resume(&unit, limits::scheduler_messages) == caf::resumable::resume_later)
+      push_slow(x.actor, *x.place);
+    else
+      intrusive_ptr_release(x.actor);
+    if (std::chrono::steady_clock::now() >= until)
+      return;
+  }
 }
 
 // -- threads ----------------------------------------------------------------------------
@@ -111,7 +170,7 @@ void run_queue::leave(runner& x) {
 bool run_queue::fall_asleep(runner& x) {
   std::lock_guard lock{mutex_};
   auto surplus = x.kind_ == kind::worker && awake_ > cores_;
-  if (closed_ || (!ready_.empty() && !surplus))
+  if (closed_ || ((!ready_.empty() || !slow_.empty()) && !surplus))
     return false;
   x.awake_ = false;
   --awake_;
@@ -138,7 +197,7 @@ void run_queue::call_for_help() {
 
 void run_queue::wake_one() {
   std::unique_lock lock{mutex_};
-  if (ready_.empty() || asleep_.empty() || awake_ >= cores_)
+  if ((ready_.empty() && slow_.empty()) || asleep_.empty() || awake_ >= cores_)
     return;
   auto& next = *asleep_.back();
   count_awake(next);

@@ -1,30 +1,69 @@
 #pragma once
 
 #include "actors/threads/held_wakeups.hpp"
+#include "actors/threads/letters.hpp"
+#include "actors/threads/run_queue.hpp"
 
+#include <caf/actor_config.hpp>
 #include <caf/detail/private_thread.hpp>
 #include <caf/execution_unit.hpp>
 #include <caf/intrusive/inbox_result.hpp>
+#include <caf/io/fwd.hpp>
 #include <caf/logger.hpp>
 #include <caf/mailbox_element.hpp>
 
+#include <atomic>
+#include <type_traits>
 #include <utility>
 
 namespace parley {
 
-/// Any base of actors, fitted to Parley's threads: a sender may hold back the wake-up of a detached
+/// How a message affects when its receiver runs (run_queue.hpp).
+enum class urgency : uint8_t {
+  low,   ///< A receiver that it wakes waits in the slow lane.
+  usual, ///< A receiver that it wakes waits in the lane that the receiver has chosen.
+  high,  ///< The receiver waits in the fast lane, also if it was in the slow one.
+};
+
+/// Any base of actors, fitted to Parley's threads: it waits in a lane of the run queue, takes
+/// letters by the short way (letters.hpp), and a sender may hold back the wake-up of a detached
 /// actor, as it does that of a worker.
 template <class Base>
 class scheduled : public Base {
 public:
-  using Base::Base;
   using Base::enqueue;
 
+  template <class... Arguments>
+  explicit scheduled(caf::actor_config& config, Arguments&&... xs)
+      : Base(config, std::forward<Arguments>(xs)...) {
+    if constexpr (!std::is_base_of_v<caf::io::abstract_broker, Base>)
+      queue_ = queue_of(this->home_system());
+  }
+
   void enqueue(caf::mailbox_element_ptr what, caf::execution_unit* on) override {
-    if (this->getf(Base::is_detached_flag) && !what->mid.is_request())
-      enqueue_for_own_thread(std::move(what));
+    auto is_ours = queue_ != nullptr || this->getf(Base::is_detached_flag);
+    if (is_ours && !what->mid.is_request())
+      deliver(std::move(what), urgency::usual);
     else
       Base::enqueue(std::move(what), on);
+  }
+
+  /// For a message that is no request.
+  void enqueue(caf::mailbox_element_ptr what, urgency how) {
+    if (queue_ != nullptr)
+      deliver(std::move(what), how);
+    else
+      Base::enqueue(std::move(what), nullptr);
+  }
+
+  /// Chooses the lane in which the actor waits from now on. Only the actor itself calls it.
+  void use_slow_lane(bool yes) noexcept {
+    uses_slow_lane_.store(yes, std::memory_order_relaxed);
+  }
+
+  /// Only take_letters calls it.
+  void open_letters_with(letter_opener x) noexcept {
+    open_letter_ = x;
   }
 
   /// CAF's log is compiled out, but a thread that has a logger still tells it of every actor that
@@ -34,14 +73,58 @@ public:
     Base::initialize();
   }
 
-private:
-  void enqueue_for_own_thread(caf::mailbox_element_ptr what) {
-    if (this->mailbox().push_back(std::move(what))
-        != caf::intrusive::inbox_result::unblocked_reader)
-      return;
-    intrusive_ptr_add_ref(this->ctrl()); // Its thread releases it.
-    held_wakeups::wake(this, [thread = this->private_thread_] { thread->resume(); });
+  /// An actor that takes letters needs neither CAF's rounds over four queues nor its clock.
+  caf::resumable::resume_result resume(caf::execution_unit* on, size_t most) override {
+    if (open_letter_ == nullptr || this->getf(Base::is_shutting_down_flag))
+      return Base::resume(on, most);
+    auto& mailbox = this->mailbox();
+    auto& normal = std::get<Base::normal_queue_index>(mailbox.queue().queues());
+    auto& urgent = std::get<Base::urgent_queue_index>(mailbox.queue().queues());
+    this->context(on);
+    for (; most != 0; --most) {
+      if (normal.empty())
+        mailbox.fetch_more();
+      if (normal.empty() || !urgent.empty())
+        return Base::resume(on, most);
+      if (this->reactivate(*normal.take_front()) == Base::activation_result::terminated)
+        return caf::resumable::done;
+      if (mailbox.try_block())
+        return caf::resumable::awaiting_message;
+    }
+    return caf::resumable::resume_later;
   }
+
+  caf::invoke_message_result consume(caf::mailbox_element& x) override {
+    this->current_element_ = &x;
+    if (open_letter_ != nullptr && x.mid.is_async() && x.stages.empty() && open_letter_(*this, x))
+      return caf::invoke_message_result::consumed;
+    return Base::consume(x);
+  }
+
+private:
+  void deliver(caf::mailbox_element_ptr what, urgency how) {
+    if (this->mailbox().push_back(std::move(what))
+        == caf::intrusive::inbox_result::unblocked_reader)
+      wake(how);
+    else if (how == urgency::high)
+      queue_->hurry(this, slow_place_);
+  }
+
+  void wake(urgency how) {
+    intrusive_ptr_add_ref(this->ctrl()); // The thread that runs it releases it.
+    auto chosen = how == urgency::usual && uses_slow_lane_.load(std::memory_order_relaxed);
+    if (this->getf(Base::is_detached_flag))
+      held_wakeups::wake(this, [thread = this->private_thread_] { thread->resume(); });
+    else if (chosen || how == urgency::low)
+      queue_->push_slow(this, slow_place_);
+    else
+      queue_->push(this);
+  }
+
+  run_queue* queue_ = nullptr; ///< Null for a broker, and under another scheduler.
+  letter_opener open_letter_ = nullptr;
+  run_queue::slow_place slow_place_;
+  std::atomic<bool> uses_slow_lane_{false};
 };
 
 } // namespace parley

@@ -57,4 +57,9 @@ caf::actor_clock& scheduler::clock() noexcept {
   return clock_;
 }
 
+run_queue* queue_of(caf::actor_system& system) {
+  auto ours = dynamic_cast<scheduler*>(&system.scheduler());
+  return ours != nullptr ? &ours->queue() : nullptr;
+}
+
 } // namespace parley

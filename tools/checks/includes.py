@@ -10,7 +10,7 @@ In actors/core, every folder may include `base`, `net`, `telemetry` and `timelin
 subjects `mail` besides, but no subject another one. Each layer names the folders and libraries
 that it may include; std is free everywhere. A few files are let through by name, with the
 reason. And no actor includes another actor's header: what several share has no .cpp of its own,
-or is no actor: actors/threads, and the HTTP client.
+or is no actor: actors/threads, the loop over sockets, and the HTTP client.
 
     tools/checks/includes.py              checks the tree
     tools/checks/includes.py --self-test  checks the checker
@@ -85,6 +85,8 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"persistence/rocks/\w+\.cpp", {"rocksdb"}),
     (r"persistence/rocks/rocks_checksum\.cpp", {"isal"}),
     (r"persistence/raft/library_types\.hpp", {"raft"}),
+    # Flat hash tables, where each message looks something up.
+    (r"actors/(core/shard/residents|io/session_book)\.hpp", {"tsl"}),
     # They carry the store.
     (r"actors/(storage/\w+|cluster/replica|spawn)\.[ch]pp", {"persistence"}),
     # AES and SHA-256 by the processor's own instructions.
@@ -111,6 +113,7 @@ LIBRARIES = {
     "boost": r"boost/",
     "openssl": r"openssl/",
     "wslay": r"wslay/",
+    "tsl": r"tsl/",
     "raft": r"raft(/|\.h$)",
     "prometheus": r"prometheus/",
     "httplib": r"httplib\.h",
@@ -134,7 +137,7 @@ def library_of(header: str) -> str | None:
 
 def is_actor_header(header: str, files: Container[str]) -> bool:
     return (re.fullmatch(r"actors/(?!core/|threads/)(\w+/)?\w+\.hpp", header) is not None
-            and not header.startswith("actors/webhooks/http_client")
+            and not header.startswith(("actors/webhooks/http_client", "actors/io/multiplexer"))
             and header.replace(".hpp", ".cpp") in files)
 
 

@@ -47,10 +47,13 @@ void replica::open_group() {
 void replica::add(append&& x, replica_actions& out) {
   auto serves = role_.kind == raft::role_kind::leader && x.epoch == role_.term;
   if (!serves || refused_.contains(x.writer)) {
-    out.answers.emplace_back(x.writer, committed{x.number - 1, ec::retry});
+    if (!x.lazy)
+      out.answers.emplace_back(x.writer, committed{x.number - 1, ec::retry});
     return;
   }
   if (!x.what.empty() && !disk_.has_space()) {
+    if (x.lazy)
+      return;
     if (!x.droppable)
       return refuse_for_space(x, out);
     x.what = {};
@@ -60,7 +63,8 @@ void replica::add(append&& x, replica_actions& out) {
   to.bytes += bytes;
   if (!x.what.empty())
     to.effects.push_back(std::move(x.what));
-  to.writers[x.writer] = x.number;
+  if (!x.lazy)
+    to.writers[x.writer] = x.number;
 }
 
 /// Of this node's disk nothing is left but the reserve: that is for what other
@@ -77,7 +81,7 @@ void replica::refuse_for_space(const append& x, replica_actions& out) {
 
 replica::batch& replica::batch_for(size_t bytes) {
   if (pending_.empty() || pending_.back().bytes + bytes > limits::raft_batch_bytes)
-    pending_.emplace_back().epoch = role_.term;
+    pending_.push_back({.epoch = role_.term, .begun = now_});
   return pending_.back();
 }
 
@@ -121,6 +125,8 @@ void replica::propose() {
       pending_.pop_front();
       continue;
     }
+    if (next.is_lazy() && pending_.size() == 1 && now_ < next.begun + limits::lazy_append_waits)
+      return;
     if (next.asks_only() && proposed_.empty()) {
       asking_.emplace(++tokens_, std::move(next));
       group_->confirm_leadership(tokens_, now_);
@@ -128,7 +134,9 @@ void replica::propose() {
       continue;
     }
     auto entry = encode_effects(next.effects);
-    auto said = group_->propose(pack(entry), ++tokens_, now_);
+    if (entry.size_bytes() >= limits::raft_packed_from)
+      entry = pack(entry);
+    auto said = group_->propose(entry, ++tokens_, now_);
     if (said == raft::verdict::busy)
       return; // Again when an earlier one has ended.
     if (said == raft::verdict::accepted)
@@ -162,6 +170,7 @@ void replica::tick(raft::moment now, replica_actions& out) {
   group_->tick(now_);
   steer();
   announce();
+  propose();
   carry_out();
   if (!copy_)
     turn_.reset(); // The offer needed no copy.

@@ -136,10 +136,16 @@ private:
   /// What becomes one entry, and who waits for it.
   struct batch {
     uint64_t epoch = 0; ///< Of all of them.
-    std::vector<effect> effects;
+    raft::moment begun{};
+    std::vector<effect> effects{};
     size_t bytes = 0;
-    std::map<writer_id, uint64_t> writers; ///< And their last append in it.
-    std::vector<writer_id> fences;
+    std::map<writer_id, uint64_t> writers{}; ///< And their last append in it, lazy ones apart.
+    std::vector<writer_id> fences{};
+
+    /// Returns true if nobody waits for it, so that it may wait for other appends.
+    bool is_lazy() const noexcept {
+      return writers.empty() && fences.empty();
+    }
 
     /// Nothing to write: leadership must be confirmed, no entry is needed.
     bool asks_only() const noexcept {

@@ -87,6 +87,10 @@ void inbox::step(inbox_event event, moment now, actions& out) {
     return;
   }
   std::visit([this](auto& x) { take(std::move(x)); }, event);
+  if (failed())
+    return;
+  cursors_.tick();
+  receipts_.tick();
 }
 
 void inbox::step(const committed& event, moment now, actions& out) {
@@ -197,10 +201,8 @@ void inbox::on(const tick&) {
   if (failed() || !loaded_)
     return;
   heads_.tick();
-  cursors_.tick();
   contacts_.tick();
   presence_.tick();
-  receipts_.tick();
   for (auto session : delivery_.resend_late())
     drop(session, ec::unresponsive);
 }

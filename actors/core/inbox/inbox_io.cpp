@@ -3,6 +3,8 @@
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
 
+#include <span>
+
 namespace parley::core {
 
 inbox_io::inbox_io(inbox_state& state, writer_id writer)
@@ -75,6 +77,16 @@ void inbox_io::write_droppable(effect what) {
   commit(std::move(what), [] {}, true);
 }
 
+void inbox_io::write_lazily(effect what) {
+  if (what.empty())
+    return;
+  auto& all = state_.out->appends;
+  auto first = all.size();
+  append_in_parts(std::move(what), true);
+  for (auto& x : std::span{all}.subspan(first))
+    x.lazy = true;
+}
+
 void inbox_io::tell_webhooks(event_type type, facts what, conversation_id in) {
   if (!state_.hooks)
     return;
@@ -103,6 +115,11 @@ void inbox_io::add_events(effect& to, std::function<void()>& then) {
 void inbox_io::commit(effect what, std::function<void()> then, bool droppable) {
   if (!events_.empty() && !droppable)
     add_events(what, then);
+  append_in_parts(std::move(what), droppable);
+  in_flight_.push_back({appends_, std::move(then)});
+}
+
+void inbox_io::append_in_parts(effect&& what, bool droppable) {
   auto weight = [](const effect& x, size_t more_rows, size_t more_bytes) {
     return x.bytes + more_bytes + (x.rows.size() + more_rows) * limits::raft_row_bytes;
   };
@@ -116,7 +133,6 @@ void inbox_io::commit(effect what, std::function<void()> then, bool droppable) {
     what = std::move(part);
   }
   append(std::move(what), droppable);
-  in_flight_.push_back({appends_, std::move(then)});
 }
 
 void inbox_io::append(effect&& what, bool droppable) {

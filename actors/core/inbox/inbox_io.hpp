@@ -48,6 +48,9 @@ public:
   /// Writes what a later life finds out again, if the disk takes nothing now.
   void write_droppable(effect what);
 
+  /// Writes such rows with lazy appends: idle() does not wait for them.
+  void write_lazily(effect what);
+
   /// Something has happened to the user, perhaps `in` a conversation. For each webhook that wants
   /// to know, the event becomes a row of what is written next.
   void tell_webhooks(event_type type, facts what, conversation_id in = {});
@@ -104,6 +107,7 @@ private:
   };
 
   void append(effect&& what, bool droppable);
+  void append_in_parts(effect&& what, bool droppable);
   void add_events(effect& to, std::function<void()>& then);
   void commit(effect what, std::function<void()> then, bool droppable);
 

@@ -6,6 +6,7 @@
 #include "schema/error.hpp"
 #include "schema/file_ref.hpp"
 #include "schema/ids.hpp"
+#include "schema/limits.hpp"
 #include "schema/one_of.hpp"
 #include "schema/peer/shard_read.hpp"
 #include "schema/record.hpp"
@@ -84,6 +85,9 @@ struct waiting_request {
 /// every later one of the same writer. One without rows asks whether the writer's
 /// state is still the newest: everything before is durable, and no other node led
 /// when it was sent.
+///
+/// A lazy append gets no answer, and causes no sync of its own for limits::lazy_append_waits. The
+/// answer to a later append of its writer covers it.
 struct append {
   group_id group;
   uint64_t epoch = 0; ///< In which the writer woke: start count or Raft term.
@@ -92,6 +96,7 @@ struct append {
   effect what;
   bool droppable = false;              ///< May be dropped while the disk takes nothing: cursors.
   bool behind = false;                 ///< The rows are in a log already: store::write_behind.
+  bool lazy = false;                   ///< It is droppable, too.
   std::chrono::microseconds sent_at{}; ///< By the steady clock; 0: nobody measures.
 };
 
@@ -246,6 +251,7 @@ using burst_ptr = std::shared_ptr<const burst>;
 /// Tells an online member of new messages.
 struct new_messages {
   burst_ptr what;
+  bool crowd = false; ///< Set by the member's shard: see tell::is_for_crowd.
 };
 
 /// Shows a frame on every device, unless its connection is congested.
@@ -253,6 +259,7 @@ struct show {
   frame bytes;
   bool droppable = false; ///< Not to devices that are slow as it is.
   bool live = false;      ///< Of a live room, or a piece of a growing message.
+  bool crowd = false;     ///< Set by the member's shard: see tell::is_for_crowd.
 };
 
 /// How far a conversation goes, at most to the end of the stay that the inbox
@@ -416,6 +423,13 @@ using inbox_event =
                       command, closing_due, invitation_news, wipe_order, dispatcher_rows>>;
 extern template struct one_of<inbox_event::variant>;
 
+/// Returns true if the event comes of a tell for a crowd.
+inline bool is_for_crowd(const inbox_event& x) noexcept {
+  auto news = std::get_if<new_messages>(&x);
+  auto shown = std::get_if<show>(&x);
+  return (news != nullptr && news->crowd) || (shown != nullptr && shown->crowd);
+}
+
 struct inbox_mail {
   user_id to;
   inbox_event what;
@@ -426,6 +440,11 @@ struct tell {
   conversation_id conversation;
   std::vector<user_id> to;
   std::variant<new_messages, show> what;
+
+  /// Returns true if so many are told that the work for them yields to all other work.
+  bool is_for_crowd() const noexcept {
+    return to.size() >= limits::crowd_per_shard;
+  }
 };
 
 /// Work for the password hasher: hashes `password`, or compares it with `hash`, or
@@ -518,6 +537,7 @@ struct parcel {
   ec close = ec::none;     ///< Set when the connection is to be closed.
   bool ended = false;      ///< The inbox ended: its next life must be told of the session.
   bool live = false;       ///< Dropped, and counted, while the client does not read.
+  bool crowd = false;      ///< It is for a crowd: writing it to the socket may wait.
   uint16_t misses = 0;     ///< Answers that say that nobody has a name.
   std::string id_secret{}; ///< For the session, which has asked for it. No client gets it.
 };

@@ -68,6 +68,7 @@ void room::step(room_event event, moment now, actions& out) {
   state_.now = now;
   state_.out = &out;
   std::visit([this](auto& x) { on(std::move(x)); }, event);
+  write_cursors();
 }
 
 void room::step(const committed& event, moment now, actions& out) {
@@ -81,6 +82,7 @@ void room::step(const committed& event, moment now, actions& out) {
   places_.announce(log_);
   kept_.go_on();
   run();
+  write_cursors();
 }
 
 void room::step(const rows& event, moment now, actions& out) {
@@ -240,8 +242,6 @@ void room::on(const file_checked& x) {
 void room::on(const tick&) {
   if (failed())
     return;
-  if (state_.now.steady >= cursors_.deadline())
-    cursors_.write(log_);
   if (state_.now.steady >= places_.deadline())
     places_.tick(log_);
   sends_.tick();
@@ -254,15 +254,27 @@ void room::on(const tick&) {
   run();
 }
 
+/// A room that is about to be passivated asks whether its lazy appends are durable: its next life
+/// must find them.
+void room::write_cursors() {
+  if (failed())
+    return;
+  if (state_.now.steady >= cursors_.deadline())
+    cursors_.write(log_);
+  if (log_.ends_lazily() && state_.now.steady >= last_used_ + patience())
+    log_.append_apart([] {});
+}
+
 std::chrono::microseconds room::next_deadline() const {
   return std::min({cursors_.deadline(), sends_.deadline(), kept_.deadline(), checks_.deadline(),
                    places_.deadline(), growing_.deadline(), last_used_ + patience()});
 }
 
 bool room::idle(moment now) const {
-  return loaded_ && backlog_.empty() && log_.in_flight() == 0 && reads_.size() == 0
-         && !kept_.owes_reclaiming() && cursors_.size() == 0 && wipes_.idle() && growing_.empty()
-         && places_.deadline() == never && now.steady >= last_used_ + patience();
+  return loaded_ && backlog_.empty() && log_.in_flight() == 0 && !log_.ends_lazily()
+         && reads_.size() == 0 && !kept_.owes_reclaiming() && cursors_.size() == 0 && wipes_.idle()
+         && growing_.empty() && places_.deadline() == never
+         && now.steady >= last_used_ + patience();
 }
 
 /// A room without online members is passivated early.

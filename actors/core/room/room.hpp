@@ -144,6 +144,7 @@ private:
   void release(pending_append& done, untold& news);
   void publish(untold& news);
   void fail(ec code);
+  void write_cursors();
   std::chrono::microseconds patience() const;
 
   // What operators ask (room_commands.cpp).

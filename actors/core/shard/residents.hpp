@@ -3,10 +3,11 @@
 #include "actors/core/mail/actions.hpp"
 #include "schema/limits.hpp"
 
+#include <tsl/robin_map.h>
+
 #include <chrono>
 #include <cstdint>
 #include <set>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -42,7 +43,7 @@ public:
   /// The one that is awake, if it is.
   resident* find(const Id& id) {
     auto at = residents_.find(id);
-    return at == residents_.end() ? nullptr : &at->second;
+    return at == residents_.end() ? nullptr : &at.value();
   }
 
   /// The one for `id`; `wake` makes it if it sleeps.
@@ -50,8 +51,8 @@ public:
   resident& find_or_wake(const Id& id, Wake wake) {
     auto [at, added] = residents_.try_emplace(id);
     if (added)
-      wake(at->second);
-    return at->second;
+      wake(at.value());
+    return at.value();
   }
 
   /// Keeps an event for the next life. False if there are too many.
@@ -76,8 +77,8 @@ public:
     auto at = residents_.find(id);
     if (at == residents_.end())
       return {};
-    disarm(id, at->second);
-    auto waiting = std::move(at->second.waiting);
+    disarm(id, at.value());
+    auto waiting = std::move(at.value().waiting);
     residents_.erase(at);
     return waiting;
   }
@@ -122,7 +123,7 @@ private:
     x.wake_at = never;
   }
 
-  std::unordered_map<Id, resident> residents_;
+  tsl::robin_map<Id, resident> residents_; ///< Flat: waking or removing one moves others.
   std::set<std::pair<time, Id>> timers_;
   Id due_;
 };

@@ -174,6 +174,7 @@ void simulated_node::write_batch() {
   struct progress {
     uint64_t upto = 0;
     bool droppable = true;
+    bool awaited = false;
   };
   std::vector<effect> batch;
   std::map<writer_id, progress> writers;
@@ -188,6 +189,7 @@ void simulated_node::write_batch() {
     }
     auto& at = writers[x.writer];
     at.upto = x.number;
+    at.awaited = at.awaited || !x.lazy;
     at.droppable = at.droppable && (x.droppable || x.what.empty());
     batch.push_back(std::move(x.what));
   }
@@ -198,7 +200,8 @@ void simulated_node::write_batch() {
     auto done = code == ec::none || (code == ec::storage_full && at.droppable);
     if (!done)
       refused_.insert(writer);
-    answer(journal, writer, done ? committed{at.upto, ec::none} : committed{0, code});
+    if (at.awaited)
+      answer(journal, writer, done ? committed{at.upto, ec::none} : committed{0, code});
   }
 }
 

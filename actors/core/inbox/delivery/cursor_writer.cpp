@@ -1,6 +1,5 @@
 #include "actors/core/inbox/delivery/cursor_writer.hpp"
 
-#include "actors/core/base/stagger.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>
@@ -14,12 +13,11 @@ cursor_writer::cursor_writer(inbox_state& state, inbox_io& io, online_sessions& 
 }
 
 void cursor_writer::write_soon() {
-  if (write_at_ == never)
-    write_at_ = next_staggered(state_.id, state_.now.steady, limits::cursor_write_after);
+  pace_.note_change(state_.id, state_.now.steady);
 }
 
 void cursor_writer::write() {
-  write_at_ = never;
+  pace_.note_written();
   effect change;
   for (auto& x : state_.devices)
     if (x.is_ready())
@@ -32,7 +30,10 @@ void cursor_writer::write() {
   auto went_back = since < 0; // The clock.
   if (!state_.devices.empty() && (went_back || since >= often.count()))
     sessions_.note(change);
-  io_.write_droppable(std::move(change));
+  if (state_.devices.empty())
+    io_.write_droppable(std::move(change));
+  else
+    io_.write_lazily(std::move(change));
 }
 
 void cursor_writer::put(effect& what, online_device& from) const {
@@ -64,7 +65,7 @@ void cursor_writer::note_own(conversation_id id, list_entry& x, seq_t seq, ordin
 }
 
 void cursor_writer::tick() {
-  if (state_.now.steady >= write_at_)
+  if (state_.now.steady >= pace_.due())
     write();
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/base/cursor_pace.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/logins/online_sessions.hpp"
 
@@ -14,7 +15,9 @@ public:
   /// Something moved.
   void write_soon();
 
-  /// All that moved, and when the user was online, if that was not written for a while.
+  /// All that moved, and when the user was online, if that was not written for a while. While a
+  /// device is online the append is lazy: the one that is written when the last device leaves
+  /// keeps the inbox awake until all are durable.
   void write();
 
   /// What a device acknowledged.
@@ -25,14 +28,14 @@ public:
 
   void tick();
   std::chrono::microseconds deadline() const noexcept {
-    return write_at_;
+    return pace_.due();
   }
 
 private:
   inbox_state& state_;
   inbox_io& io_;
   online_sessions& sessions_;
-  std::chrono::microseconds write_at_ = never;
+  cursor_pace pace_;
 };
 
 } // namespace parley::core

@@ -18,11 +18,10 @@ void receipt_queue::add(conversation_id id, list_entry& x) {
   auto direct = x.box.kind == wire::conversation_kind::direct;
   auto& queue = direct ? direct_ : rooms_;
   queue.ids.push_back(id);
-  std::chrono::microseconds every = limits::room_receipt_every;
-  if (direct)
-    every = limits::receipt_every;
+  auto now = state_.now.steady;
   if (queue.at == never)
-    queue.at = state_.now.steady + every;
+    queue.at = direct ? std::max(now, queue.sent_at + limits::receipt_every)
+                      : now + limits::room_receipt_every;
 }
 
 void receipt_queue::add_all(bool only_rooms) {
@@ -60,6 +59,7 @@ void receipt_queue::send(queue& which) {
     x.receipt_due = false;
     state_.out->rooms.push_back({id, make(x)});
   }
+  which.sent_at = state_.now.steady;
   which.at = which.ids.empty() ? never : state_.now.steady + limits::conversations_pause;
 }
 

@@ -5,7 +5,8 @@
 
 namespace parley::core {
 
-/// Tells rooms how far the user came: at intervals, and many rooms one after the other.
+/// Tells rooms how far the user came: at intervals, and many rooms one after the other. The first
+/// receipt of a direct chat after an interval is due at once, which needs no timer.
 class receipt_queue {
 public:
   receipt_queue(inbox_state& state, presence& people);
@@ -38,6 +39,7 @@ private:
   struct queue {
     fifo<conversation_id> ids;
     std::chrono::microseconds at = never;
+    std::chrono::microseconds sent_at = std::chrono::microseconds::min();
   };
 
   receipt make(const list_entry& x) const;

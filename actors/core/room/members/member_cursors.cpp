@@ -1,6 +1,5 @@
 #include "actors/core/room/members/member_cursors.hpp"
 
-#include "actors/core/base/stagger.hpp"
 #include "schema/codec.hpp"
 
 #include <algorithm>
@@ -55,8 +54,7 @@ void member_cursors::note_sent(user_id user, seq_t seq) {
 
 void member_cursors::write_soon(user_id user) {
   unwritten_.insert(user);
-  if (write_at_ == never)
-    write_at_ = next_staggered(room_.id, room_.now.steady, limits::cursor_write_after);
+  pace_.note_change(room_.id, room_.now.steady);
 }
 
 void member_cursors::tell(user_id user, const audience& online) const {
@@ -78,14 +76,16 @@ void member_cursors::tell(user_id user, const audience& online) const {
 }
 
 void member_cursors::write(room_log& log) {
-  write_at_ = never;
+  pace_.note_written();
   auto users = std::exchange(unwritten_, {});
   std::erase_if(users, [this](user_id x) { return room_.members.find(x) == nullptr; });
-  for (auto next = users.begin(); next != users.end();)
-    log.append_apart([&] { // A full disk does not fail a room that is only read.
-      while (next != users.end() && !log.building().full())
-        room_.members.write(*next++, log.rows());
-    });
+  for (auto next = users.begin(); next != users.end();) {
+    effect rows;
+    while (next != users.end()
+           && rows.bytes + rows.rows.size() * limits::raft_row_bytes < limits::append_bytes)
+      room_.members.write(*next++, rows);
+    log.append_lazily(std::move(rows));
+  }
 }
 
 } // namespace parley::core

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/base/cursor_pace.hpp"
 #include "actors/core/room/members/audience.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
 
@@ -31,7 +32,7 @@ public:
 
   /// When to write them next.
   std::chrono::microseconds deadline() const noexcept {
-    return write_at_;
+    return pace_.due();
   }
 
   /// How many are not written.
@@ -45,7 +46,7 @@ private:
 
   room_state& room_;
   std::set<user_id> unwritten_;
-  std::chrono::microseconds write_at_ = never;
+  cursor_pace pace_;
 };
 
 } // namespace parley::core

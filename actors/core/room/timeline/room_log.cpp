@@ -157,6 +157,18 @@ void room_log::append_apart(const std::function<void()>& put) {
   flush();
 }
 
+void room_log::append_lazily(effect&& what) {
+  flush();
+  lazy_ = ++appends_;
+  room_.out->appends.push_back({.group = shard_of(room_.id),
+                                .epoch = epoch_,
+                                .writer = writer_,
+                                .number = lazy_,
+                                .what = std::move(what),
+                                .droppable = true,
+                                .lazy = true});
+}
+
 void room_log::put_messages(pending_append& x) const {
   if (x.messages.size() == 1)
     return x.what.put(keys::message(room_.id, x.messages[0].seq), x.messages[0].bytes);

@@ -101,6 +101,14 @@ public:
   /// Apart from everything else: if the disk takes nothing now, the room goes on without it.
   void append_apart(const std::function<void()>& put);
 
+  /// Hands over rows that nothing waits for, as a lazy append. It is never in flight.
+  void append_lazily(effect&& what);
+
+  /// Returns true if the last append was a lazy one, so that it may not be durable yet.
+  bool ends_lazily() const noexcept {
+    return lazy_ != 0 && lazy_ == appends_;
+  }
+
   /// Calls `done` for each append up to `upto`, in order.
   template <class F>
   void release(uint64_t upto, F done) {
@@ -146,6 +154,7 @@ private:
   writer_id writer_;
   uint64_t epoch_;
   uint64_t appends_ = 0;
+  uint64_t lazy_ = 0;    ///< The number of the last lazy append.
   uint64_t version_ = 0; ///< The last time that numbered an outbox row.
   std::optional<pending_append> building_;
   fifo<pending_append> in_flight_;
