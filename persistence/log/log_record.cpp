@@ -9,6 +9,7 @@
 #include <cstring>
 #include <new>
 #include <string>
+#include <utility>
 
 namespace parley {
 
@@ -110,11 +111,14 @@ char* record_encoder::reserve(size_t bytes) {
   memory_.reset(static_cast<char*>(std::aligned_alloc(log_block_bytes, capacity_)));
   if (!memory_)
     throw std::bad_alloc{};
+  used_ = capacity_;
   return memory_.get();
 }
 
 std::string_view record_encoder::zeros(size_t bytes) {
-  return {static_cast<char*>(std::memset(reserve(bytes), 0, bytes)), bytes};
+  auto memory = reserve(bytes);
+  std::fill_n(memory, std::exchange(used_, 0), '\0');
+  return {memory, bytes};
 }
 
 std::string_view record_encoder::encode(const log_identity& of, uint64_t number,
@@ -124,8 +128,9 @@ std::string_view record_encoder::encode(const log_identity& of, uint64_t number,
   auto size = in_whole_blocks(sizeof head + head.size);
   auto record = reserve(size);
   auto end = record + sizeof head;
-  spell(batch, [&end](std::string_view x) { end = std::ranges::copy(x, end).out; });
-  std::fill(end, record + size, '\0');
+  spell(batch, [&end](std::string_view x) { end += x.copy(end, x.size()); });
+  auto used = static_cast<size_t>(end - record);
+  std::fill(end, record + std::max(used, std::exchange(used_, used)), '\0');
   if (of.cipher) {
     std::memcpy(head.nonce.data(), make_token().data(), head.nonce.size());
     if (!of.cipher->apply(head.nonce, 0, {record + sizeof head, end}))

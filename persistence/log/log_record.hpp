@@ -61,6 +61,7 @@ private:
 
   std::unique_ptr<char, free_memory> memory_;
   size_t capacity_ = 0;
+  size_t used_ = 0; ///< All bytes from here on are zeros.
 };
 
 /// A record whose checksum is right.

@@ -252,7 +252,6 @@ private:
     log_ = std::move(log);
     logs_ = true;
     tails_.start([this](uint64_t position) { (void)log_->release(position); });
-    tails_.flush();
     return {};
   }
 

@@ -58,7 +58,7 @@ void tail::add(const row& x) {
   auto value = x.value.bytes();
   auto made = new (allocate(sizeof(entry) + value.size()))
     entry{x.key, ++current_, static_cast<uint32_t>(value.size())};
-  std::ranges::copy(value, reinterpret_cast<char*>(made + 1));
+  value.copy(reinterpret_cast<char*>(made + 1), value.size());
   buckets_[first_byte_of(x.key)].slots.push_back({prefix_of(x.key), made});
   bytes_ += sizeof(slot) + sizeof(entry) + value.size();
 }

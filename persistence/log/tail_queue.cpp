@@ -48,6 +48,8 @@ tail_queue::tail_queue(sorted_store& sorted, settings how)
 }
 
 void tail_queue::start(std::function<void(uint64_t)> ingested) {
+  std::lock_guard lock{mutex_};
+  close_open_tail();
   sorter_ = std::jthread{[this, ingested = std::move(ingested)](const std::stop_token& ended) {
     ingest_all(ended, ingested);
   }};

@@ -29,7 +29,8 @@ public:
   /// `sorted` outlives it.
   tail_queue(sorted_store& sorted, settings how);
 
-  /// Begins to ingest, and calls `ingested` from its thread with the position of each tail.
+  /// Begins to ingest, first the rows that were added so far. Calls `ingested` from its thread with
+  /// the position of each tail.
   void start(std::function<void(uint64_t position)> ingested);
 
   /// Ends the thread. Tails that it has not ingested are still read.
