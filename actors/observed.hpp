@@ -106,6 +106,10 @@ public:
   }
 
   void enqueue(caf::mailbox_element_ptr what, urgency how) {
+    // Each atomic change below would wait for its own line.
+    for (const void* line : {static_cast<void*>(this->ctrl()), static_cast<void*>(this),
+                             static_cast<void*>(&this->mailbox())})
+      __builtin_prefetch(line, 1);
     count_received();
     scheduled<Base>::enqueue(std::move(what), how);
   }

@@ -2,7 +2,6 @@
 
 #include "actors/core/mail/mail.hpp"
 
-#include <algorithm>
 #include <iterator>
 #include <mutex>
 #include <utility>
@@ -20,7 +19,6 @@ public:
   bool put(std::vector<parcel>&& what) {
     std::lock_guard guard{mutex_};
     auto was_empty = parcels_.empty();
-    prompt_ += static_cast<size_t>(std::ranges::count(what, false, &parcel::crowd));
     parcels_.insert(parcels_.end(), std::make_move_iterator(what.begin()),
                     std::make_move_iterator(what.end()));
     return was_empty;
@@ -30,19 +28,11 @@ public:
   void take(std::vector<parcel>& empty) {
     std::lock_guard guard{mutex_};
     parcels_.swap(empty);
-    prompt_ = 0;
-  }
-
-  /// Returns the number of parcels that are not for a crowd.
-  size_t prompt_parcels() const {
-    std::lock_guard guard{mutex_};
-    return prompt_;
   }
 
 private:
   mutable std::mutex mutex_;
   std::vector<parcel> parcels_;
-  size_t prompt_ = 0;
 };
 
 } // namespace parley

@@ -5,9 +5,10 @@
 /// Options of jemalloc, which reads this variable when the process begins; see
 /// jemalloc(3). What a burst needed is given back by a thread in the background,
 /// also when nothing follows it. Mail for rooms and inboxes has about 500 bytes, and by default a
-/// slab holds only eight of that size.
+/// slab holds only eight of that size. With huge pages, an actor that is not in a cache costs no
+/// walk through page tables as well.
 extern "C" const char* malloc_conf;
-const char* malloc_conf = "background_thread:true,slab_sizes:512-512:32";
+const char* malloc_conf = "background_thread:true,slab_sizes:512-512:32,thp:always";
 
 /// jemalloc's own clears a large block by giving its pages back, and each of them faults again.
 /// Cap'n Proto asks for such a block for every large frame, and fills it at once.

@@ -54,7 +54,7 @@ void client_io::start(directory_ptr dir, scheduler& engine) {
     dir_->io_threads.emplace_back(); // All of them before the first actor looks.
   for (size_t i = 0; i < sockets_.size(); ++i) {
     auto& x = *threads_.emplace_back(std::make_unique<thread>());
-    x.brokers.loop().run_actors_of(engine, dir_->io_threads[i].outgoing);
+    x.brokers.loop().run_actors_of(engine);
     dir_->io_threads[i].outgoing_router =
       x.brokers.system().middleman().spawn_broker(outgoing_router, dir_, i);
   }

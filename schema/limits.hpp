@@ -275,26 +275,28 @@ inline constexpr auto slow_lane_share = 200us;
 /// A room that tells so many members of one shard at once tells a crowd, and goes into the slow
 /// lane with them. That is a room of about 250 members online.
 inline constexpr size_t crowd_per_shard = 4;
-/// A round of the loop writes to so many connections that have output for a crowd. That output
-/// waits for more for at most so long.
-inline constexpr size_t crowd_writes = 32;
-inline constexpr auto crowd_output_waits = 200ms;
-/// A connection with so many bytes is written to at once, also for a crowd.
-inline constexpr size_t crowd_output_bytes = 32 << 10;
+/// A round of the loop writes to so many connections that have output of the slow lane. That
+/// output waits at most so long for the rest of the lane.
+inline constexpr size_t slow_writes = 32;
+inline constexpr auto slow_output_waits = 200ms;
+/// It waits up to so long while more requests come than the loop can read.
+inline constexpr auto slow_output_waits_under_load = 1s;
+/// A connection with so many bytes of such output is written to at once.
+inline constexpr size_t slow_output_bytes = 32 << 10;
 
 /// Messages that an actor handles before the next actor runs.
 inline constexpr size_t scheduler_messages = 64;
 
-/// Loaded into the cache before an actor runs: the size of an inbox.
+/// Loaded into the cache before an actor runs: the parts of an inbox that a message needs.
 inline constexpr size_t actor_prefetch_bytes = 3456;
+/// Loaded before a session is handed a parcel: the size of its state.
+inline constexpr size_t session_prefetch_bytes = 1088;
 
 /// After a round that has read so many sockets, more are likely to wait. CAF takes 64 at once.
 inline constexpr size_t busy_round_reads = 32;
 
-/// Output may wait for more output for about as long as it takes to write: so long for each
-/// parcel, up to so many.
-inline constexpr auto gather_per_parcel = 20us;
-inline constexpr size_t parcels_gathered = 10'000;
+/// A loop without a core for a worker takes up to so many turns before it reads again.
+inline constexpr size_t turns_between_reads = 10;
 
 /// Parcels for which the outgoing router's vector keeps memory from burst to burst.
 inline constexpr size_t mailbag_kept = 4096;
@@ -907,12 +909,13 @@ inline constexpr size_t live_queue_bytes = 256 << 10;
 /// more comes.
 inline constexpr auto live_dropped_after = 1s;
 
-/// Cursors are written at most this often, each user's at a moment of their own, or after
+/// Cursors that keep moving are written this often, each user's at a moment of their own, or after
 /// so many messages. What is lost by a crash is delivered again.
-inline constexpr auto cursor_write_after = 1s;
+inline constexpr auto cursor_write_after = 5s;
 inline constexpr size_t cursor_write_every = 256;
-/// After a quiet time of that length, so many changes of cursors are written at once, which needs
+/// After a quiet time of this length, so many changes of cursors are written at once, which needs
 /// no timer: those of a message and of its acknowledgement.
+inline constexpr auto cursor_quiet_after = 1s;
 inline constexpr unsigned cursor_writes_at_once = 2;
 /// Cursors wait so long for a sync or an entry of Raft's log that is made anyway.
 inline constexpr auto lazy_append_waits = 1s;

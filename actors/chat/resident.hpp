@@ -67,12 +67,12 @@ struct resident_state {
     auto now = now_of(self, *dir);
     follow_rules();
     auto was_well = !core->failed();
-    auto crowd = false;
+    auto slow = false;
     if constexpr (std::is_same_v<Event, inbox_event>)
-      crowd = is_for_crowd(x);
+      slow = is_slow(x);
     core->step(std::forward<Event>(x), now, out);
     for (auto& y : out.parcels)
-      y.crowd = crowd;
+      y.slow = slow;
     if (was_well && core->failed())
       self->send(dir->shard(shard_of(id)), writer_failed{as});
     carry_out(std::move(out), now);
@@ -120,11 +120,11 @@ private:
   typename Traits::id id;
   writer_id as;
   directory_ptr dir;
-  std::optional<typename Traits::core> core;
   uint64_t handled = 0;
   uint64_t webhooks_seen = 0;
   uint64_t reads_webhooks_in = 0; ///< This epoch, until it has.
   std::chrono::microseconds armed = never;
+  std::optional<typename Traits::core> core; ///< Last, so that its cold end is not prefetched.
 };
 
 /// The behaviour that goes with it.

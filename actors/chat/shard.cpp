@@ -15,7 +15,7 @@ namespace {
 /// A user's own requests and small conversations do not wait behind a crowd. Acknowledgements do:
 /// most of them come from that crowd.
 urgency urgency_of(const inbox_event& x) {
-  if (is_for_crowd(x))
+  if (is_slow(x))
     return urgency::low;
   auto asked = std::get_if<requests>(&x);
   auto is_ack = [](const request& y) { return std::holds_alternative<wire::ack>(y.body); };
@@ -23,6 +23,15 @@ urgency urgency_of(const inbox_event& x) {
                       ? !std::ranges::all_of(asked->items, is_ack)
                       : std::holds_alternative<new_messages>(x) || std::holds_alternative<show>(x);
   return waited_for ? urgency::high : urgency::usual;
+}
+
+/// The shard has spawned the receiver, so its type is known.
+template <class Handle, class Event>
+void send_to_resident(const Handle& to, Event&& what, urgency how) {
+  auto letter =
+    caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, std::forward<Event>(what));
+  static_cast<observed<typename Handle::base>*>(caf::actor_cast<caf::abstract_actor*>(to))
+    ->enqueue(std::move(letter), how);
 }
 
 } // namespace
@@ -47,11 +56,13 @@ relay_actor shard_host::begin_relay(life as) {
   return result;
 }
 
-/// Each inbox was spawned by wake(), so its type is known.
+void shard_host::send(const room_actor& to, room_event&& what) {
+  send_to_resident(to, std::move(what), urgency::usual);
+}
+
 void shard_host::send(const inbox_actor& to, inbox_event&& what) {
   auto how = urgency_of(what);
-  static_cast<observed<inbox_actor::base>*>(caf::actor_cast<caf::abstract_actor*>(to))
-    ->enqueue(caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, std::move(what)), how);
+  send_to_resident(to, std::move(what), how);
 }
 
 void shard_host::kill(const relay_actor& x) {

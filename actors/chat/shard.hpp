@@ -32,6 +32,7 @@ struct shard_host {
     caf::anon_send(to, std::forward<Event>(what));
   }
 
+  void send(const room_actor& to, room_event&& what);
   void send(const inbox_actor& to, inbox_event&& what);
 
   template <class Handle>

@@ -90,9 +90,9 @@ public:
   }
 
   void flush() override {
-    if (loop_.for_crowd_ && wr_buf().size() < limits::crowd_output_bytes) {
-      if (!flushed_ && !std::exchange(waits_with_crowd_, true))
-        loop_.crowd_output_.push_back({caf::intrusive_ptr<connection>{this}, loop_.turned_at_});
+    if (loop_.flushes_slowly_ && wr_buf().size() < limits::slow_output_bytes) {
+      if (!flushed_ && !std::exchange(has_slow_output_, true))
+        loop_.slow_output_.push_back({caf::intrusive_ptr<connection>{this}, loop_.turned_at_});
       return;
     }
     if (std::exchange(flushed_, true))
@@ -102,12 +102,12 @@ public:
       loop_.write_oldest();
   }
 
-  bool waits_with_crowd() const noexcept {
-    return waits_with_crowd_ && !detached();
+  bool has_slow_output() const noexcept {
+    return has_slow_output_ && !detached();
   }
 
   void write() {
-    flushed_ = waits_with_crowd_ = false;
+    flushed_ = has_slow_output_ = false;
     if (tls_ && !stream_.writing())
       seal();
     stream_.write_through();
@@ -216,7 +216,7 @@ private:
   bool take(std::string_view bytes) {
     if (detached())
       return false;
-    if (!waits_with_crowd_)
+    if (!has_slow_output_)
       flush(); // What follows from it, or what the handshake has to say.
     auto& burst = loop_.burst_;
     burst.clear();
@@ -280,7 +280,7 @@ private:
   size_t exactly_ = 0;       ///< What it wants; 0: whatever comes.
   bool launched_ = false;
   bool flushed_ = false;
-  bool waits_with_crowd_ = false;
+  bool has_slow_output_ = false;
 };
 
 namespace {
@@ -445,9 +445,8 @@ caf::io::doorman_ptr multiplexer::new_doorman(native_socket fd) {
   return caf::make_counted<entrance>(*this, fd);
 }
 
-void multiplexer::run_actors_of(scheduler& engine, const outgoing_queue& output) {
-  post(
-    [this, &engine, &output] { runner_ = std::make_unique<loop_runner>(*this, engine, output); });
+void multiplexer::run_actors_of(scheduler& engine) {
+  post([this, &engine] { runner_ = std::make_unique<loop_runner>(*this, engine); });
 }
 
 void multiplexer::run() {
@@ -458,12 +457,12 @@ void multiplexer::run() {
     greet_and_end_some();
     write_what_was_flushed();
     turned_at_ = std::chrono::steady_clock::now();
-    write_for_crowd(turned_at_);
+    write_slow_output(turned_at_);
     if (runner_)
-      runner_->take_turn(reads_, turned_at_);
+      runner_->take_turn(reads_);
     held.release();
   }
-  crowd_output_.clear();
+  slow_output_.clear();
   runner_.reset();
 }
 
@@ -473,14 +472,14 @@ bool multiplexer::has_work() const {
 }
 
 bool multiplexer::may_block() {
-  return !std::exchange(posted_, false) && crowd_output_.empty()
+  return !std::exchange(posted_, false) && slow_output_.empty()
          && (!runner_ || runner_->fall_asleep());
 }
 
 void multiplexer::exec_later(caf::resumable* job) {
   if (std::this_thread::get_id() != thread_id()) {
     held_wakeups::wake(job, [this, job] { default_multiplexer::exec_later(job); });
-  } else if (!runner_ || !runner_->gathers(job)) {
+  } else {
     posted_ = true;
     default_multiplexer::exec_later(job);
   }
@@ -524,18 +523,19 @@ void multiplexer::write_oldest() {
   oldest->write();
 }
 
-/// A connection gets more with each send(2) if its output waits until the crowd's inboxes have run.
-void multiplexer::write_for_crowd(std::chrono::steady_clock::time_point now) {
-  if (crowd_output_.empty())
+/// A connection gets more with each send(2) if its output waits for the inboxes and requests that
+/// are known to come.
+void multiplexer::write_slow_output(std::chrono::steady_clock::time_point now) {
+  if (slow_output_.empty())
     return;
-  auto more_comes =
-    reads_ >= limits::busy_round_reads || (runner_ && runner_->makes_crowd_output());
-  if (more_comes && now < crowd_output_.front().since + limits::crowd_output_waits)
+  auto waited = now - slow_output_.front().since;
+  if ((reads_ >= limits::busy_round_reads && waited < limits::slow_output_waits_under_load)
+      || (runner_ && runner_->makes_slow_output() && waited < limits::slow_output_waits))
     return;
-  for (size_t left = limits::crowd_writes; left != 0 && !crowd_output_.empty();) {
-    auto oldest = std::move(crowd_output_.front().of);
-    crowd_output_.pop_front();
-    if (!oldest->waits_with_crowd())
+  for (size_t left = limits::slow_writes; left != 0 && !slow_output_.empty();) {
+    auto oldest = std::move(slow_output_.front().of);
+    slow_output_.pop_front();
+    if (!oldest->has_slow_output())
       continue;
     oldest->write();
     --left;

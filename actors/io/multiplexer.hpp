@@ -17,7 +17,6 @@
 namespace parley {
 
 class loop_runner;
-class outgoing_queue;
 class scheduler;
 
 /// CAF's loop over sockets, with connections of our own: of clients and between nodes, plain
@@ -29,7 +28,7 @@ class scheduler;
 /// another round). Connections that read `at_most` share one buffer and read once for
 /// each event.
 ///
-/// Output for a crowd gathers in its connections, and each round writes to a few of them. Any
+/// Output of the slow lane gathers in its connections, and each round writes to a few of them. Any
 /// other output takes it along, so the order of a connection's bytes never changes.
 ///
 /// What follows from the beginning and the end of a connection is work, and does not stand
@@ -56,14 +55,14 @@ public:
   /// makes: the kernel ends them soon when the other side's host is silent. Call it first.
   void serve_nodes(node_certificate certificate);
 
-  /// From now on the loop also runs the engine's actors, which put their output for its connections
-  /// into `output`. Both outlive the loop's thread. Any thread may call it, once.
-  void run_actors_of(scheduler& engine, const outgoing_queue& output);
+  /// From now on the loop also runs the engine's actors, whose scheduler outlives the loop's
+  /// thread. Any thread may call it, once.
+  void run_actors_of(scheduler& engine);
 
-  /// Says whether the output that is flushed from now on is for a crowd. Only the loop's thread
-  /// calls it.
-  void flush_for_crowd(bool yes) noexcept {
-    for_crowd_ = yes;
+  /// Says whether the output that is flushed from now on is of the slow lane. Only the loop's
+  /// thread calls it.
+  void flush_slowly(bool yes) noexcept {
+    flushes_slowly_ = yes;
   }
 
   void run() override;
@@ -86,7 +85,7 @@ private:
   void greet_and_end_some();
   void write_what_was_flushed();
   void write_oldest();
-  void write_for_crowd(std::chrono::steady_clock::time_point now);
+  void write_slow_output(std::chrono::steady_clock::time_point now);
   std::shared_ptr<core::tls_context> certificate_of(native_socket listening) const;
   void log_refused(const std::string& peer, const std::string& why);
 
@@ -101,8 +100,8 @@ private:
   size_t reads_ = 0;                    ///< In this round.
   bool posted_ = false;                 ///< A broker is ready for the next round.
 
-  bool for_crowd_ = false;
-  std::deque<waiting_output> crowd_output_;
+  bool flushes_slowly_ = false;
+  std::deque<waiting_output> slow_output_;
   std::chrono::steady_clock::time_point turned_at_{}; ///< When the runner's last turn began.
 
   fifo<caf::intrusive_ptr<connection>> flushed_; ///< In this round.

@@ -3,6 +3,7 @@
 #include "actors/actor_info.hpp"
 #include "actors/carry.hpp"
 #include "actors/io/multiplexer.hpp"
+#include "actors/threads/prefetch.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>
@@ -25,19 +26,23 @@ void outgoing_router_state::empty_queue() {
   for (auto& x : taken_)
     by_session.emplace_back(x.to, &x);
   std::ranges::sort(by_session);
-  for (auto [session, x] : by_session) {
-    flush_for_crowd(x->crowd);
-    hand_over(*x);
+  for (auto at = by_session.begin(); at != by_session.end();) {
+    auto& x = *at->second;
+    if (++at != by_session.end() && at->first != x.to)
+      if (auto next = thread_->sessions.find(at->first))
+        prefetch(next->sink, limits::session_prefetch_bytes);
+    flush_slowly(x.slow);
+    hand_over(x);
   }
-  flush_for_crowd(false);
+  flush_slowly(false);
   taken_.clear();
   if (taken_.capacity() > limits::mailbag_kept)
     taken_.shrink_to_fit();
 }
 
-void outgoing_router_state::flush_for_crowd(bool yes) {
+void outgoing_router_state::flush_slowly(bool yes) {
   if (loop_ != nullptr)
-    loop_->flush_for_crowd(yes);
+    loop_->flush_slowly(yes);
 }
 
 void outgoing_router_state::hand_over(parcel& x) {

@@ -36,7 +36,7 @@ struct outgoing_router_state {
   outgoing_router_actor::broker_pointer self;
 
 private:
-  void flush_for_crowd(bool yes);
+  void flush_slowly(bool yes);
   void hand_over(parcel& x);
   template <class Message>
   void tell(session_id id, const Message& x);

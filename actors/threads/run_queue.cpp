@@ -1,6 +1,7 @@
 #include "actors/threads/run_queue.hpp"
 
 #include "actors/threads/held_wakeups.hpp"
+#include "actors/threads/prefetch.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>
@@ -16,14 +17,10 @@ namespace parley {
 
 namespace {
 
-/// Of thousands of actors, none is in a cache when its turn comes. Its lines are loaded together
-/// while the actor before it runs, instead of one by one when it needs them.
-void prefetch(const caf::resumable* actor) {
-  constexpr uintptr_t line_bytes = 64;
-  constexpr uintptr_t bytes_before = 256; // Of the bases that an actor has before `resumable`.
-  auto begin = reinterpret_cast<uintptr_t>(actor) - bytes_before;
-  for (auto at = begin; at < begin + limits::actor_prefetch_bytes; at += line_bytes)
-    __builtin_prefetch(reinterpret_cast<const void*>(at)); // NOLINT(performance-no-int-to-ptr)
+/// Loads an actor while the one before it runs.
+void prefetch_actor(const caf::resumable* actor) {
+  constexpr ptrdiff_t bytes_before = 256; // Of the bases that an actor has before `resumable`.
+  prefetch(actor, limits::actor_prefetch_bytes, -bytes_before);
 }
 
 } // namespace
@@ -91,7 +88,7 @@ caf::resumable* run_queue::pop_fast() {
   auto next = ready_.empty() ? nullptr : ready_.front();
   lock.unlock();
   if (next != nullptr)
-    prefetch(next);
+    prefetch_actor(next);
   return first;
 }
 
@@ -106,7 +103,7 @@ run_queue::slow_entry run_queue::pop_slow() {
     auto next = slow_.empty() ? nullptr : slow_.front().actor;
     lock.unlock();
     if (next != nullptr)
-      prefetch(next);
+      prefetch_actor(next);
     if (first.place->held_.exchange(false))
       return first;
     intrusive_ptr_release(first.actor);

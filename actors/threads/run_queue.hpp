@@ -17,8 +17,8 @@ namespace parley {
 /// it. So a quiet node handles a request in the thread that read it, a node with one core has one
 /// busy thread, and a busy node uses all its cores.
 ///
-/// It has two lanes. Large rooms and the inboxes that they tell wait in the slow one, all other
-/// actors in the fast one. Each turn serves the fast lane first, and gives the slow one its share.
+/// It has two lanes. Large rooms wait in the slow one, and so do inboxes that such a room or a
+/// receipt wakes. Each turn serves the fast lane first, and gives the slow one its share.
 class run_queue {
 public:
   /// Workers sleep until they are woken. A loop over sockets also wakes by itself, and is woken

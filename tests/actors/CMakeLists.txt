@@ -39,7 +39,7 @@ parley_test(NAME inbox_test
 
 parley_test(NAME core_test
   SOURCES core/base/clock_watch_test.cpp core/base/fifo_test.cpp core/base/rate_limit_test.cpp
-          core/base/stagger_test.cpp core/cluster/admission_test.cpp
+          core/base/stagger_test.cpp core/base/cursor_pace_test.cpp core/cluster/admission_test.cpp
           core/cluster/controller_test.cpp core/cluster/fetcher_test.cpp
           core/cluster/formats_test.cpp core/cluster/link_test.cpp core/cluster/membership_test.cpp
           core/cluster/newcomer_test.cpp
@@ -95,7 +95,7 @@ target_compile_definitions(who_learns_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/doc
 # What runs actors, with real threads and jobs in place of actors.
 parley_test(NAME threads_test
   SOURCES threads/held_wakeups_test.cpp threads/loop_runner_test.cpp threads/run_queue_test.cpp
-          threads/scheduler_test.cpp
+          threads/scheduler_test.cpp threads/lanes_test.cpp threads/letters_test.cpp
   LIBS parley_actors LABELS actors)
 
 # Against a model, in 250 random lives of up to 1,000 steps.

@@ -21,6 +21,14 @@ struct journal_fixture : node_fixture {
     x.what.put(keys::account(user_id{writer_number, number}), frame{"12345678"});
     caf::send_as(writer, dir->journal, std::move(x));
   }
+
+  void append_lazily(uint64_t writer_number, uint64_t number) {
+    append x{shard_id{0}, 1, writer_id{writer_number}, number, {}, true};
+    x.lazy = true;
+    x.what.put(keys::account(user_id{writer_number, number}), frame{"12345678"});
+    caf::anon_send(dir->journal, std::move(x));
+    run();
+  }
 };
 
 } // namespace
@@ -50,6 +58,35 @@ BOOST_AUTO_TEST_CASE(shows_what_is_written_behind_and_leaves_it_to_the_log) {
   BOOST_TEST(disk->writes() == 0u);
   disk->crash();
   BOOST_TEST(disk->rows() == 0u);
+}
+
+BOOST_AUTO_TEST_CASE(lazy_appends_share_one_sync_after_a_while_and_get_no_answer) {
+  for (uint64_t second = 1; second <= 2; ++second) {
+    append_lazily(1, second);
+    append_lazily(2, second);
+    BOOST_TEST(disk->writes() == second - 1);
+    pass(limits::lazy_append_waits);
+    BOOST_TEST(disk->writes() == second);
+  }
+  BOOST_TEST(disk->rows() == 4u);
+  BOOST_TEST(answers.empty());
+}
+
+BOOST_AUTO_TEST_CASE(an_awaited_append_takes_lazy_ones_along_at_once) {
+  append_lazily(1, 1);
+  append_row(2, 1);
+  run();
+  BOOST_TEST(disk->writes() == 1u);
+  BOOST_TEST(disk->rows() == 2u);
+  BOOST_TEST(answers.size() == 1u);
+}
+
+BOOST_AUTO_TEST_CASE(a_writer_that_asks_is_answered_when_its_lazy_appends_are_durable) {
+  append_lazily(1, 1);
+  caf::send_as(writer, dir->journal, append{shard_id{0}, 1, writer_id{1}, 2, {}});
+  run();
+  BOOST_TEST(disk->rows() == 1u);
+  BOOST_TEST(answers.at(0).upto == 2u);
 }
 
 BOOST_AUTO_TEST_CASE(answers_nothing_before_the_write) {

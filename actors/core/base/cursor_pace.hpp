@@ -18,7 +18,7 @@ public:
   void note_change(wide_id<Tag> owner, time now) noexcept {
     if (now >= quiet_at_)
       at_once_ = limits::cursor_writes_at_once;
-    quiet_at_ = now + limits::cursor_write_after;
+    quiet_at_ = now + limits::cursor_quiet_after;
     if (due_ != time::max())
       return;
     due_ = at_once_ != 0 ? now : next_staggered(owner, now, limits::cursor_write_after);

@@ -160,6 +160,8 @@ private:
   fact describe(const record::device& x) const;
   facts describe_progress(const online_device& x) const;
 
+  // Each step reads the first of these, which are prefetched (limits::actor_prefetch_bytes).
+  bool loaded_ = false;
   inbox_state state_;
   inbox_io io_;
   online_sessions sessions_;
@@ -189,7 +191,6 @@ private:
   finder finder_;
 
   bool reads_webhooks_ = false;
-  bool loaded_ = false;
   std::vector<inbox_event> early_; ///< What came before the list was loaded.
 };
 

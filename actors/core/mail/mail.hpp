@@ -251,7 +251,7 @@ using burst_ptr = std::shared_ptr<const burst>;
 /// Tells an online member of new messages.
 struct new_messages {
   burst_ptr what;
-  bool crowd = false; ///< Set by the member's shard: see tell::is_for_crowd.
+  bool slow = false; ///< It goes by the slow lane: see tell::is_for_crowd.
 };
 
 /// Shows a frame on every device, unless its connection is congested.
@@ -259,7 +259,7 @@ struct show {
   frame bytes;
   bool droppable = false; ///< Not to devices that are slow as it is.
   bool live = false;      ///< Of a live room, or a piece of a growing message.
-  bool crowd = false;     ///< Set by the member's shard: see tell::is_for_crowd.
+  bool slow = false;      ///< It goes by the slow lane: it is a receipt, or for a crowd.
 };
 
 /// How far a conversation goes, at most to the end of the stay that the inbox
@@ -423,11 +423,11 @@ using inbox_event =
                       command, closing_due, invitation_news, wipe_order, dispatcher_rows>>;
 extern template struct one_of<inbox_event::variant>;
 
-/// Returns true if the event comes of a tell for a crowd.
-inline bool is_for_crowd(const inbox_event& x) noexcept {
+/// Returns true if the event goes by the slow lane.
+inline bool is_slow(const inbox_event& x) noexcept {
   auto news = std::get_if<new_messages>(&x);
   auto shown = std::get_if<show>(&x);
-  return (news != nullptr && news->crowd) || (shown != nullptr && shown->crowd);
+  return (news != nullptr && news->slow) || (shown != nullptr && shown->slow);
 }
 
 struct inbox_mail {
@@ -537,7 +537,7 @@ struct parcel {
   ec close = ec::none;     ///< Set when the connection is to be closed.
   bool ended = false;      ///< The inbox ended: its next life must be told of the session.
   bool live = false;       ///< Dropped, and counted, while the client does not read.
-  bool crowd = false;      ///< It is for a crowd: writing it to the socket may wait.
+  bool slow = false;       ///< It comes from the slow lane: writing it to the socket may wait.
   uint16_t misses = 0;     ///< Answers that say that nobody has a name.
   std::string id_secret{}; ///< For the session, which has asked for it. No client gets it.
 };

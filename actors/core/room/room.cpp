@@ -196,6 +196,8 @@ void room::on(const unsubscribe& x) {
     return;
   away_.note_gone(x.user);
   log_.flush();
+  if (!failed()) // After a crash, only an inbox with a device online repeats its receipts.
+    cursors_.write(log_);
 }
 
 void room::on(const receipt& x) {

@@ -155,6 +155,12 @@ private:
   void show_message(uint64_t ticket, const inspect_message& which);
   facts describe() const;
 
+  // Each step reads the first of these, which are prefetched (limits::actor_prefetch_bytes).
+  bool loaded_ = false;
+  fifo<waiting_request> backlog_;
+  size_t before_wipe_ = 0; ///< Requests that are decided before the next step of a wipe.
+  std::chrono::microseconds last_used_{};
+
   room_state state_;
   lookups reads_;
   webhook_places places_;
@@ -190,12 +196,7 @@ private:
   case_commands verdicts_;
   wipes wipes_;
 
-  fifo<waiting_request> backlog_;
-  size_t before_wipe_ = 0; ///< Requests that are decided before the next step of a wipe.
-  std::chrono::microseconds last_used_{};
-
   bool reads_webhooks_ = false;
-  bool loaded_ = false;
   early_events early_;
 };
 

@@ -138,7 +138,7 @@ public:
     if (goes_elsewhere(x))
       return;
     std::vector<room_mail> strangers;
-    std::visit([&x](auto& y) { y.crowd = x.is_for_crowd(); }, x.what);
+    std::visit([&x](auto& y) { y.slow = y.slow || x.is_for_crowd(); }, x.what);
     for (auto user : x.to)
       if (auto inbox = inboxes_.find(user))
         give(inboxes_, *inbox, std::visit([](auto& y) { return inbox_event{y}; }, x.what));

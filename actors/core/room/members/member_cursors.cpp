@@ -62,13 +62,15 @@ void member_cursors::tell(user_id user, const audience& online) const {
   auto discreet_ones = false;
   auto tell_to = [&](bool discreet, seq_t read) {
     wire::receipt news{room_.id, user, member.shown.delivered, read};
-    online.tell_some(room_.id, {wire::encode_answer(0, news)}, room_.out->tells, [&](user_id to) {
-      auto other = to == user ? nullptr : room_.members.find(to);
-      if (other == nullptr || member.block_of(to) != nullptr || other->block_of(user) != nullptr)
-        return false;
-      discreet_ones |= other->discreet;
-      return other->discreet == discreet;
-    });
+    online.tell_some(room_.id, {.bytes = wire::encode_answer(0, news), .slow = true},
+                     room_.out->tells, [&](user_id to) {
+                       auto other = to == user ? nullptr : room_.members.find(to);
+                       if (other == nullptr || member.block_of(to) != nullptr
+                           || other->block_of(user) != nullptr)
+                         return false;
+                       discreet_ones |= other->discreet;
+                       return other->discreet == discreet;
+                     });
   };
   tell_to(false, member.shown.read);
   if (discreet_ones && room_.is_direct()) // In rooms `delivered` moves with `read`.

@@ -36,6 +36,7 @@ struct nodes {
     std::unique_ptr<replica> core;
     raft::role role;
     bool dead = false;
+    size_t answers = 0; ///< To writers, and of fences.
   };
 
   struct on_its_way {
@@ -97,6 +98,7 @@ struct nodes {
   void carry_out(node_id id, replica_actions&& out) {
     auto& host = hosts[id];
     BOOST_REQUIRE_MESSAGE(out.fatal.empty(), out.fatal);
+    host.answers += out.answers.size() + out.fenced.size();
     if (out.role)
       host.role = *out.role;
     for (auto& x : out.copies)
@@ -211,7 +213,61 @@ struct three : nodes {
   }
 };
 
+/// The leader has a cursor that waits for an entry.
+struct lazy_append : three {
+  lazy_append() {
+    append cursor{shard, leading().role.term, {8}, 1, {}, true};
+    cursor.lazy = true;
+    cursor.what.put(row(1000), frame{"a cursor"});
+    give(std::move(cursor));
+    BOOST_REQUIRE_EQUAL(rows_at(leader()), rows);
+  }
+
+  host& leading() {
+    return hosts[leader()];
+  }
+
+  void give(append x) {
+    replica_actions out;
+    leading().core->add(std::move(x), out);
+    flush(std::move(out));
+  }
+
+  void flush(replica_actions out) {
+    leading().core->flush(now, out);
+    carry_out(leader(), std::move(out));
+    deliver();
+  }
+};
+
 } // namespace
+
+BOOST_FIXTURE_TEST_CASE(a_cursor_gets_an_entry_of_its_own_after_a_second, lazy_append) {
+  run(limits::lazy_append_waits - step);
+  BOOST_TEST(rows_at(leader()) == rows);
+  run(step);
+  BOOST_TEST(rows_at(leader()) == rows + 1);
+  BOOST_TEST(leading().answers == 0u);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_message_does_not_wait_behind_a_cursor, lazy_append) {
+  write();
+  BOOST_TEST(leading().answers == 1u);
+  BOOST_TEST(rows_at(leader()) == rows + 1);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_fence_does_not_wait_behind_a_cursor, lazy_append) {
+  leading().core->refuse_from_now_on({8});
+  flush({});
+  BOOST_TEST(leading().answers == 1u);
+  BOOST_TEST(rows_at(leader()) == rows + 1);
+}
+
+BOOST_FIXTURE_TEST_CASE(an_answer_does_not_wait_behind_a_cursor, lazy_append) {
+  give({shard, leading().role.term, {8}, 2, {}});
+  BOOST_TEST(leading().answers == 1u);
+  BOOST_TEST(rows_at(leader()) == rows + 1);
+}
 
 BOOST_AUTO_TEST_CASE(who_was_alone_leads_at_once_and_keeps_its_rows) {
   nodes x{200};

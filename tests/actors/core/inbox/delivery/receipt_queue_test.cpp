@@ -21,9 +21,13 @@ struct receipt_queue_fixture : testing::inbox_parts {
 
 BOOST_FIXTURE_TEST_SUITE(claims, receipt_queue_fixture)
 
-BOOST_AUTO_TEST_CASE(many_steps_are_one_receipt) {
+BOOST_AUTO_TEST_CASE(the_first_step_is_told_at_once_and_the_next_ones_are_one_receipt) {
   auto& x = add_chat(chat, 9);
-  for (seq_t seq = 1; seq <= 9; ++seq)
+  receipts.note_delivered(chat, x, 1);
+  receipts.tick();
+  BOOST_TEST(sent().truly.delivered == 1u);
+  out.rooms.clear();
+  for (seq_t seq = 2; seq <= 9; ++seq)
     receipts.note_delivered(chat, x, seq);
   receipts.tick();
   BOOST_TEST(out.rooms.empty());

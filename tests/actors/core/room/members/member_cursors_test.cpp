@@ -34,15 +34,15 @@ BOOST_AUTO_TEST_CASE(what_others_may_not_see_is_kept_all_the_same) {
   BOOST_TEST(cursors.size() == 1u);
 }
 
-BOOST_AUTO_TEST_CASE(many_moves_are_one_row_after_a_while) {
+BOOST_AUTO_TEST_CASE(many_moves_are_one_row_that_nothing_waits_for) {
   for (seq_t seq = 1; seq <= 10; ++seq)
     cursors.merge({bob, {seq, seq}, {seq, seq}});
-  BOOST_TEST((cursors.deadline() > room.now.steady));
-  BOOST_TEST((cursors.deadline() <= room.now.steady + limits::cursor_write_after));
+  BOOST_TEST((cursors.deadline() == room.now.steady));
   cursors.write(log);
   BOOST_REQUIRE(out.appends.size() == 1u);
   BOOST_TEST(out.appends[0].what.rows.size() == 1u);
   BOOST_TEST(out.appends[0].droppable); // A full disk does not fail the room for it.
+  BOOST_TEST((out.appends[0].lazy && log.is_settled() && log.ends_lazily()));
   BOOST_TEST((cursors.deadline() == never));
   BOOST_TEST(cursors.size() == 0u);
 }
