@@ -27,7 +27,13 @@ file(GLOB_RECURSE web_SOURCES
   ${CORE}/web/*.cpp ${CORE}/net/websocket.cpp ${CORE}/webhooks/question_text.cpp
   ${CHECKS} ${CMAKE_SOURCE_DIR}/schema/json/*.cpp)
 set(web_LIBS parley_api_schemas wslay Boost::headers nlohmann_json::nlohmann_json OpenSSL::Crypto PkgConfig::ICU)
-set(FUZZERS client frame_decoder record peer message_row jwt web)
+set(PERSISTENCE ${CMAKE_SOURCE_DIR}/persistence)
+set(log_record_SOURCES ${PERSISTENCE}/log/log_record.cpp ${PERSISTENCE}/disk_cipher.cpp
+  ${PERSISTENCE}/rocks/rocks_checksum.cpp)
+set_source_files_properties(${PERSISTENCE}/rocks/rocks_checksum.cpp PROPERTIES
+  COMPILE_DEFINITIONS ROCKSDB_CRC32C="nothing") # RocksDB is not linked here.
+set(log_record_LIBS PkgConfig::ISAL OpenSSL::Crypto)
+set(FUZZERS client frame_decoder record peer message_row jwt web log_record)
 
 foreach(NAME ${FUZZERS})
   add_executable(corpus-${NAME} ${NAME}_fuzz.cpp take_all.cpp ${${NAME}_SOURCES})

@@ -196,11 +196,11 @@ BOOST_AUTO_TEST_CASE(a_damaged_log_is_refused_with_its_place_and_what_to_do) {
   for (int i = 0; i < 20; ++i)
     ada.text_stored("ada", "text");
   node.kill();
-  auto log = largest_file(node.data_dir() / "rocksdb", ".log");
-  flip_in_the_middle(log);
+  auto log = largest_file(node.data_dir() / "wal", ".wal");
+  std::fstream{log, std::ios::in | std::ios::out}.seekp(5 * 4096) << "damage";
   auto damaged = read_file(log);
   std::vector<std::string> start{"--listen", at_free_port(), "--data-dir", node.data_dir()};
-  refuses(start, 1, "is damaged: Corruption: " + log.filename().string() + " at byte ");
+  refuses(start, 1, "of the log is missing behind byte ");
   refuses(start, 1, "replace the node in its cluster or restore a backup (docs/operate/trouble.md");
   BOOST_TEST((read_file(log) == damaged));
 }

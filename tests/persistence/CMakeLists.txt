@@ -25,6 +25,13 @@ target_link_libraries(store_writer PRIVATE parley_persistence)
 target_compile_definitions(persistence_rocks_crash_test PRIVATE
   STORE_WRITER="$<TARGET_FILE:store_writer>")
 add_dependencies(persistence_rocks_crash_test store_writer)
+parley_test(NAME persistence_log_test
+  SOURCES log/log_crash_test.cpp log/log_damage_test.cpp log/log_record_test.cpp
+          log/logged_store_test.cpp
+  LIBS parley_persistence parley_test_support TIMEOUT 600)
+target_compile_definitions(persistence_log_test PRIVATE STORE_WRITER="$<TARGET_FILE:store_writer>"
+  DIES_AT="$<TARGET_FILE:dies_at>" BAD_DISK="$<TARGET_FILE:bad_disk>")
+add_dependencies(persistence_log_test store_writer dies_at bad_disk)
 parley_test(NAME persistence_raft_group_test
   SOURCES raft/configuration_test.cpp raft/elections_test.cpp raft/entry_log_test.cpp
           raft/feed_test.cpp raft/group_test.cpp raft/guards_test.cpp

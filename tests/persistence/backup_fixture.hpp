@@ -11,6 +11,7 @@
 #include "schema/identity.hpp"
 #include "schema/record.hpp"
 #include "schema/rows/effect_codec.hpp"
+#include "tests/persistence/log/logged_stores.hpp"
 #include "tests/persistence/rows.hpp"
 #include "tests/support/disk_search.hpp"
 
@@ -48,6 +49,7 @@ struct backup_fixture {
       key = operators_key;
     BOOST_REQUIRE(unlock_data_directory(dir, key, cipher).ok());
     open_again();
+    BOOST_REQUIRE(begin_log(*rows).ok());
     std::ofstream{dir / "service.token"} << "a secret of the service\n";
     std::ofstream{dir / "viewer.key"} << "a key to look\n";
   }

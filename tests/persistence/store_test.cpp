@@ -1,6 +1,7 @@
 #include "persistence/memory_store.hpp"
 #include "persistence/query.hpp"
 #include "persistence/rocks/rocks_store.hpp"
+#include "tests/persistence/log/logged_stores.hpp"
 #include "tests/persistence/rows.hpp"
 #include "tests/support/read_row.hpp"
 
@@ -42,7 +43,28 @@ private:
   }
 };
 
-using stores = boost::mpl::list<in_memory, in_rocksdb<1>, in_rocksdb<16>, in_rocksdb<1, true>>;
+/// With small tails, rows move into RocksDB all the time.
+template <size_t Families, size_t MemoryBytes, bool Encrypted = false>
+struct behind_a_log {
+  temporary_directory dir;
+  std::unique_ptr<store> real = open(dir.path());
+  store& rows = *real;
+
+private:
+  static std::unique_ptr<store> open(const std::filesystem::path& dir) {
+    rocks_options options{.families = Families,
+                          .memtable_bytes = MemoryBytes,
+                          .reserve_bytes = 0,
+                          .cipher = Encrypted ? some_cipher() : nullptr};
+    std::unique_ptr<store> result;
+    BOOST_REQUIRE_EQUAL(open_rocks_store(dir, options, result).text, "");
+    BOOST_REQUIRE_EQUAL(begin_log(*result).text, "");
+    return result;
+  }
+};
+
+using stores = boost::mpl::list<in_memory, in_rocksdb<1>, in_rocksdb<16>, in_rocksdb<1, true>,
+                                behind_a_log<1, 64 << 20>, behind_a_log<4, 8 << 10, true>>;
 
 const auto room = conversation_in(3);
 const auto next_room = conversation_in(3, 2);

@@ -115,14 +115,27 @@ private:
     std::ofstream{at, std::ios::binary} << bytes;
   }
 
+  /// Each sector is as it was synced, or as it is now.
+  void add_overwritten(std::string& bytes, const std::string& now) {
+    constexpr size_t sector = 512;
+    auto same = std::min(bytes.size(), now.size());
+    for (size_t at = 0; at < same; at += sector)
+      if (auto size = std::min(sector, same - at);
+          bytes.compare(at, size, now, at, size) != 0 && keeps())
+        bytes.replace(at, size, now, at, size);
+  }
+
   void add_unsynced(std::string& bytes, const std::string& now, const fs::path& path) {
     auto same = std::min(bytes.size(), now.size());
-    if (now.compare(0, same, bytes, 0, same) != 0)
+    auto is_diary = path.filename().string().starts_with("rocksdb.log"); // A start may empty it.
+    if (is_diary || path.parent_path().filename() == "wal")
+      add_overwritten(bytes, now);
+    else if (now.compare(0, same, bytes, 0, same) != 0)
       throw std::runtime_error(path.string() + " was changed where it had been synced");
     if (!keeps())
       return;
     auto synced = bytes.size();
-    bytes = now;
+    bytes = bytes.substr(0, same) + now.substr(same);
     if (how_ == kept::all || bytes.size() <= synced)
       return;
     if (coin())

@@ -10,13 +10,13 @@ namespace parley::testing {
 enum class kept {
   nothing,
   all,  ///< As if only the process had been killed.
-  parts ///< Names or not; of a file some of the pages behind its last sync.
+  parts ///< Names or not; of a file some of the pages that changed since its last sync.
 };
 
 /// Takes `dir` back to what a disk has after a power cut. `account` is that of
 /// tools/faults/forgetful_disk.cpp, and the program under it must be dead. The same
-/// `seed` over the same files keeps the same. Throws if a file was changed where it had
-/// been synced, for which the account is not good.
+/// `seed` over the same files keeps the same. Throws if a file other than those of the
+/// store's log was changed where it had been synced.
 void rewind(const std::filesystem::path& dir, const std::filesystem::path& account, kept how,
             uint64_t seed);
 

@@ -23,7 +23,8 @@ campaign() { # HOW-MANY TEST ARGUMENTS...
 
 clusters() {
   campaign $lives raft_simulation_test -t '!every_guard*'
-  campaign $lives cluster_simulation_test
+  campaign $lives cluster_simulation_test -t '!real_stores*'
+  campaign $rounds cluster_simulation_test -t 'real_stores*'
 }
 
 nodes() {
@@ -48,6 +49,7 @@ processes() {
     PARLEY_LONG=yes PARLEY_BIN=build/bin PYTHONPATH=tests/node \
       /usr/bin/python3 tests/node/apps/$test.py
   done
+  campaign $rounds persistence_log_test
   campaign $rounds power_loss_test
   campaign $rounds kill_points_test
   echo "campaign: $kills kills under webhooks"

@@ -5,6 +5,7 @@
 // BAD_DISK_SYNC_MS      milliseconds that each fsync and fdatasync takes at least
 // BAD_DISK_SYNC_FAILS   they fail with EIO while this file exists; what was written
 //                       then stays unsynced
+// BAD_DISK_FAILS_FOR    if given, only for files whose path has this in it
 // BAD_DISK_TIMES        a file to which each adds a line: milliseconds since the one
 //                       before ended, and that it took
 //
@@ -18,7 +19,9 @@
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
+#include <filesystem>
 #include <mutex>
+#include <string>
 #include <thread>
 
 namespace {
@@ -46,15 +49,20 @@ void note(clock::time_point begun, clock::time_point ended) {
   last = ended;
 }
 
-bool fails() {
+bool fails(int fd) {
   static const auto mark = std::getenv("BAD_DISK_SYNC_FAILS");
-  return mark && access(mark, F_OK) == 0;
+  static const auto only = std::getenv("BAD_DISK_FAILS_FOR");
+  if (!mark || access(mark, F_OK) != 0)
+    return false;
+  std::error_code error;
+  auto path = std::filesystem::read_symlink("/proc/self/fd/" + std::to_string(fd), error);
+  return !only || path.string().find(only) != std::string::npos;
 }
 
 int sync(const char* name, int fd) {
   static const auto least = least_time();
   auto begun = clock::now();
-  if (fails()) {
+  if (fails(fd)) {
     errno = EIO;
     return -1;
   }

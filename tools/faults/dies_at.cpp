@@ -19,7 +19,9 @@
 //   sync      before a log is synced
 //   synced    when a log is synced, and nobody has been told
 //   record    half of what it appends to a log is written
-//   table     in the middle of a sorted file: a flush, a compaction
+//   table     in the middle of a sorted file: a flush, a compaction, a tail
+//   link      a tail is sorted into a file, and RocksDB has not taken it
+//   linked    RocksDB has the file in its directory, and not in its manifest
 //   manifest  it has said in a manifest which files count, and that is not synced
 //   rename    before a file gets its name
 //   renamed   when it has it, and its directory does not know yet
@@ -87,7 +89,8 @@ std::string name_of(int fd) {
 }
 
 bool is_log(int fd) {
-  return name_of(fd).ends_with(".log");
+  auto name = name_of(fd);
+  return name.ends_with(".log") || name.ends_with(".wal");
 }
 
 int sync(const char* name, int fd) {
@@ -157,6 +160,16 @@ int rename(const char* from, const char* to) {
     die();
   auto result = real(from, to);
   if (comes_to("renamed"))
+    die();
+  return result;
+}
+
+int link(const char* from, const char* to) {
+  static auto real = next<int (*)(const char*, const char*)>("link");
+  if (comes_to("link"))
+    die();
+  auto result = real(from, to);
+  if (comes_to("linked"))
     die();
   return result;
 }

@@ -11,7 +11,9 @@
 #include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <mutex>
+#include <utility>
 
 // A disk that may forget what was not synced when the power goes, preloaded into a
 // program:
@@ -26,9 +28,9 @@
 //   ACCOUNT/ID.names  a directory as its last fsync found it: lines of ID and name
 //
 // What is in DIR when the program starts is on the disk. A file is copied from where
-// its last sync found its end, for programs that only append; who reads the account
-// must see whether that was so. Syncs by sync, syncfs, msync or O_SYNC are not seen:
-// with them more is forgotten than a disk may.
+// its last sync found its end, and where pwrite has changed it since. The reader of the
+// account must see whether it was changed in another way. Syncs by sync, syncfs, msync or O_SYNC
+// are not seen: with them more is forgotten than a disk may.
 
 namespace fs = std::filesystem;
 
@@ -39,6 +41,7 @@ struct disk {
   fs::path account;
   std::mutex one_at_a_time;
   std::array<char, 1 << 16> buffer;
+  std::multimap<std::string, std::pair<off_t, off_t>> overwritten; ///< From and to, by file.
 };
 
 [[noreturn]] void give_up(const char* what, const fs::path& on) {
@@ -47,9 +50,16 @@ struct disk {
   std::abort();
 }
 
+ssize_t real_pwrite(int fd, const void* bytes, size_t size, off_t at) {
+  static auto real =
+    reinterpret_cast<ssize_t (*)(int, const void*, size_t, off_t)>(dlsym(RTLD_NEXT, "pwrite"));
+  return real(fd, bytes, size, at);
+}
+
 /// Brings the account of a file to its present length.
 void copy_file(disk& of, const std::string& path, bool follow) {
-  auto to = of.account / parley::faults::id_of(path, follow);
+  auto id = parley::faults::id_of(path, follow);
+  auto to = of.account / id;
   auto in = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
   auto out = ::open(to.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
   struct stat now{};
@@ -58,15 +68,17 @@ void copy_file(disk& of, const std::string& path, bool follow) {
     give_up("account for", path);
   if (before.st_size > now.st_size && ::ftruncate(out, now.st_size) != 0)
     give_up("cut", to);
-  for (auto at = std::min(before.st_size, now.st_size); at < now.st_size;) {
-    auto n = ::pread(in, of.buffer.data(),
-                     std::min(of.buffer.size(), static_cast<size_t>(now.st_size - at)), at);
-    if (n < 0 || ::pwrite(out, of.buffer.data(), static_cast<size_t>(n), at) != n)
-      give_up("copy", path);
-    if (n == 0)
-      break; // It was cut meanwhile.
-    at += n;
-  }
+  of.overwritten.emplace(id, std::pair{std::min(before.st_size, now.st_size), now.st_size});
+  for (auto part = of.overwritten.extract(id); !part.empty(); part = of.overwritten.extract(id))
+    for (auto [at, end] = part.mapped(); at < end;) {
+      auto n = ::pread(in, of.buffer.data(),
+                       std::min(of.buffer.size(), static_cast<size_t>(end - at)), at);
+      if (n < 0 || real_pwrite(out, of.buffer.data(), static_cast<size_t>(n), at) != n)
+        give_up("copy", path);
+      if (n == 0)
+        break; // It was cut meanwhile.
+      at += n;
+    }
   ::close(in);
   ::close(out);
 }
@@ -100,7 +112,7 @@ disk* ours() {
     auto account = std::getenv("FORGETFUL_DISK_ACCOUNT");
     if (dir == nullptr || account == nullptr)
       return nullptr;
-    auto x = new disk{dir, account, {}, {}}; // For as long as anybody may sync.
+    auto x = new disk{dir, account, {}, {}, {}}; // For as long as anybody may sync.
     fs::remove_all(x->account);
     fs::create_directories(x->account);
     if (!fs::exists(x->dir))
@@ -139,6 +151,15 @@ void note(int fd) {
     copy_file(*x, descriptor, true);
 }
 
+void note_write(int fd, off_t from, off_t to) {
+  auto x = ours();
+  if (x == nullptr)
+    return;
+  auto id = parley::faults::id_of("/proc/self/fd/" + std::to_string(fd), true);
+  std::lock_guard lock{x->one_at_a_time};
+  x->overwritten.emplace(std::move(id), std::pair{from, to});
+}
+
 int sync(const char* name, int fd) {
   note(fd);
   return reinterpret_cast<int (*)(int)>(dlsym(RTLD_NEXT, name))(fd);
@@ -152,4 +173,11 @@ extern "C" int fsync(int fd) {
 
 extern "C" int fdatasync(int fd) {
   return sync("fdatasync", fd);
+}
+
+extern "C" ssize_t pwrite(int fd, const void* bytes, size_t size, off_t at) {
+  auto written = real_pwrite(fd, bytes, size, at);
+  if (written > 0)
+    note_write(fd, at, at + written);
+  return written;
 }

@@ -30,7 +30,8 @@ constexpr std::array points{
   kill_point{"record", false, 300}, kill_point{"table", true, 1},
   kill_point{"manifest", true, 3},  kill_point{"rename", true, 2},
   kill_point{"renamed", true, 2},   kill_point{"unlink", true, 2},
-  kill_point{"page", false, 20},
+  kill_point{"page", false, 20},    kill_point{"link", true, 1},
+  kill_point{"linked", true, 1},
 };
 
 struct life {

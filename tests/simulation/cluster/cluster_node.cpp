@@ -21,7 +21,7 @@ constexpr auto beat = 50ms;
 } // namespace
 
 cluster_node::cluster_node(cluster_world& world, node_id id, const cluster_map& map)
-    : id(id), world_(world) {
+    : id(id), world_(world), disk_(world.setting.real_disks) {
   effect first;
   first.put(keys::known_map(), encode(map));
   (void)disk_.write({&first, 1});
@@ -95,13 +95,13 @@ void cluster_node::crash() {
   ++life;
   if (writing_ && world_.chance(0.5)) // All of the batch, or nothing.
     (void)write_journal();
-  disk_.crash();
   journal_.clear();
   delayed_.clear();
   paused_until_ = {};
   last_.clear();
   shards_.clear();
   groups_.clear();
+  disk_.crash();
   peers_.clear();
   owners_.clear();
   fetches_.clear();
@@ -131,11 +131,11 @@ void cluster_node::pause(microseconds for_time) {
 void cluster_node::fill_disk(microseconds for_time) {
   world_.note(id, [] { return "has a full disk"; });
   ++world_.counts.of["full disks"];
-  disk_.fill();
+  disk_.in_memory().fill();
   full_until_ = std::max(full_until_, world_.now.steady + for_time);
   world_.at(for_time, [this] {
     if (world_.now.steady >= full_until_)
-      disk_.drain();
+      disk_.in_memory().drain();
   });
 }
 
@@ -209,7 +209,7 @@ void cluster_node::tick() {
   carry_out(std::move(late));
   go_on_purging();
   for (auto& [of, x] : groups_) {
-    if (world_.chance(0.1)) // Its memory is full of rows.
+    if (world_.chance(world_.setting.real_disks ? 0.01 : 0.1)) // Its memory is full of rows.
       disk_.flush(of);
     core::replica_actions out;
     x.core->purge_before(purged_before_[of]);

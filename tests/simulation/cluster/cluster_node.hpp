@@ -4,8 +4,8 @@
 #include "actors/core/cluster/fetcher.hpp"
 #include "actors/core/cluster/link.hpp"
 #include "actors/core/cluster/replica.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/simulation/cluster/cluster_world.hpp"
+#include "tests/simulation/cluster/simulated_disk.hpp"
 #include "tests/simulation/simulated_files.hpp"
 #include "tests/simulation/simulated_sessions.hpp"
 #include "tests/simulation/simulated_shard.hpp"
@@ -57,7 +57,7 @@ public:
   /// Of its group, in words.
   std::string state_of(group_id x) const;
 
-  memory_store& disk() noexcept {
+  simulated_disk& disk() noexcept {
     return disk_;
   }
 
@@ -236,7 +236,7 @@ private:
   writer_id own(owner x);
 
   cluster_world& world_;
-  memory_store disk_;
+  simulated_disk disk_;
   bool up_ = false;
   bool ended_ = false;
   microseconds paused_until_{};

@@ -241,7 +241,7 @@ void cluster_node::go_on_purging() {
   }
   if (!all)
     return;
-  disk_.compact();
+  disk_.in_memory().compact();
   if (!finish_purge_(files_->beside(disk_)))
     return;
   world_.note(id, [] { return "says erased"; });

@@ -67,7 +67,7 @@ void cluster_world::sweep_with(const room_rules& changed) {
     let_pass(1s);
   }
   for (auto& x : nodes_)
-    x->disk().compact();
+    x->disk().in_memory().compact();
 }
 
 void cluster_world::let_pass(microseconds time) {

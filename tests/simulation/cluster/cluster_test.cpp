@@ -99,6 +99,13 @@ BOOST_AUTO_TEST_CASE(nodes_come_and_go_and_nobody_loses_a_message) {
   live_many(come_and_go);
 }
 
+BOOST_AUTO_TEST_CASE(real_stores_keep_every_promise) {
+  for (auto setting : {cluster_setting{}, far_behind, come_and_go}) {
+    setting.real_disks = true;
+    live_many(setting, 1);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(people_are_safe_under_changing_leaders) {
   live_many(troubled);
 }

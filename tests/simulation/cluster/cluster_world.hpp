@@ -41,6 +41,7 @@ struct cluster_setting {
   unsigned nodes = 3;
   unsigned comers = 0; ///< Nodes that may join or replace others; then some also leave.
   bool full_disks = false;
+  bool real_disks = false;  ///< With the log and RocksDB. Then a seed is not always the same life.
   bool troubled = false;    ///< With all that trouble.hpp and snoop.hpp do and judge.
   bool growing = false;     ///< The same for growth.hpp.
   unsigned life_ms = 5'000; ///< Of faults; healing comes on top.
