@@ -256,6 +256,43 @@ size_t direct(size_t count, size_t burst, size_t rounds) {
   return rounds * talk.messages();
 }
 
+/// Each of 240 pairs writes every 1.5 s, so each message is alone, with its own cursors and
+/// receipts. Without `writes` the same time passes in silence.
+template <class World>
+size_t steady(bool writes) {
+  constexpr size_t steps = 30;
+  constexpr size_t writers_in_a_step = 8;
+  World where;
+  crowd all{where, 2 * steps * writers_in_a_step};
+  all.everybody_logs_in();
+  auto lap = [&](size_t writers) {
+    auto before = all.pushed();
+    for (size_t step = 0; step < steps; ++step) {
+      for (auto i = 2 * step * writers; i < 2 * (step + 1) * writers; i += 2) {
+        buffer bytes;
+        append(bytes, ++all[i].request,
+               all.text_to(all[i], all[i + 1].name, {}, some_text(), true));
+        counted here;
+        all.say(all[i], bytes);
+        where.run();
+      }
+      all.listen();
+      all.acknowledge();
+      counted here;
+      where.pass(50ms);
+      if (step % 2 == 0)
+        where.beat();
+    }
+    expect(all.pushed() - before == steps * writers, "everything was delivered");
+  };
+  lap(writers_in_a_step);
+  lap(writes ? writers_in_a_step : 0);
+  lap(writes ? writers_in_a_step : 0);
+  warm_up_is_over();
+  lap(writes ? writers_in_a_step : 0);
+  return steps * writers_in_a_step;
+}
+
 /// A room whose members are all online; four of them write.
 size_t room(size_t members, size_t rounds) {
   one_node where;
@@ -345,10 +382,13 @@ const workload workloads[] = {
   {"alone", [] { return direct<one_node>(1, 1, 200); }},
   {"direct-1", [] { return direct<one_node>(32, 1, 20); }},
   {"direct-16", [] { return direct<one_node>(32, 16, 20); }},
+  {"steady", [] { return steady<one_node>(true); }},
   {"room", [] { return room(1000, 3); }},
   {"login", [] { return login(64); }},
   {"replicated-1", [] { return direct<three_nodes>(32, 1, 20); }},
   {"replicated-16", [] { return direct<three_nodes>(32, 16, 20); }},
+  {"replicated-steady", [] { return steady<three_nodes>(true); }},
+  {"replicated-still", [] { return steady<three_nodes>(false); }},
 };
 
 } // namespace

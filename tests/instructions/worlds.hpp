@@ -23,6 +23,10 @@ inline std::shared_ptr<store> open_store(const testing::temp_dir& dir) {
   options.reserve_bytes = 0;
   if (auto opened = open_rocks_store(dir.path(), options, result); !opened.ok())
     throw std::runtime_error(opened.text);
+  effect mark; // With it the store begins its log.
+  mark.put(keys::format(), record::encode(record::counter{record::format_version}));
+  if (auto written = result->write({&mark, 1}); !written.ok())
+    throw std::runtime_error(written.text);
   return result;
 }
 

@@ -10,7 +10,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../
 
 import side_by_side  # noqa: E402
 from peer_runs import measure  # noqa: E402
-from peer_servers import Parley, ParleyTls  # noqa: E402
+from peer_servers import Floor, Parley, ParleyTls  # noqa: E402
 from sheets import value_at  # noqa: E402
 
 FEW = {"--users": 10, "--payload": 16, "--warm": 0.2, "--seconds": 1, "--settle": 0.5,
@@ -44,6 +44,12 @@ class Generator(unittest.TestCase):
         self.assertTrue(row["tls"])
         self.assertGreater(row["messages"], 0)
         self.assertEqual(row["missing"], 0)
+
+    def test_the_floor_misses_nothing(self):
+        for workload in "W1-lone", "W3":
+            row = self.run_one(workload, kind=Floor, window=1)
+            self.assertGreater(row["messages"], 0)
+            self.assertEqual(row["missing"], 0)
 
     def test_every_member_of_a_room_gets_every_message(self):
         row = self.run_one("W3")

@@ -81,6 +81,12 @@ class Reports(unittest.TestCase):
         self.assertIn("| 1 < 2 | x |", sheet.markdown[-1])
         self.assertIn("<td>1 &lt; 2</td>", sheet.page[-1])
 
+    def test_compare_servers_within_each_run(self):
+        def runs(*rates):
+            return [{"key": {"run": i}, "rate": x} for i, x in enumerate(rates)]
+        self.assertEqual(side_by_side.against(runs(10, 60, 40), runs(20, 30), "rate"),
+                         "1.2 [0.5..2]")
+
     def test_know_the_limit_of_a_text(self):
         self.assertEqual(curves.text_limit(), 16384)
 

@@ -2,4 +2,8 @@
 
 add_executable(bench-families families.cpp)
 target_link_libraries(bench-families PRIVATE parley_persistence CLI11::CLI11)
+
+add_executable(bench-floor floor/floor_chat.cpp floor/main.cpp)
+target_link_libraries(bench-floor PRIVATE parley_persistence parley_framing)
+
 add_subdirectory(peers)

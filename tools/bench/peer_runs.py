@@ -145,10 +145,10 @@ def describe_machine(scratch: str) -> list[str]:
             f"Linux {platform.release()}, data on {file_system}"]
 
 
-def versions(packages: Iterable[str]) -> list[str]:
+def versions(packages: Iterable[str], programs: Iterable[str] = ()) -> list[str]:
     commit = output_of("git", "describe", "--always", "--dirty")
     found = [f"parley {commit}"] if commit else []
     for x in packages:
         if installed(x):
             found.append(f"{x} {output_of('dpkg-query', '-W', '-f', '${Version}', x)}")
-    return found
+    return found + [output_of(x, "--version").split(" sha=")[0] for x in programs]

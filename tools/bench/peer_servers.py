@@ -40,6 +40,8 @@ class Server:
     mode = ""
     rooms = True
     keeps = True  # Messages for users who are away.
+    recovers = True  # It can be killed and started again.
+    program = ""  # Another build of it may come first on the PATH.
     survives_power_cut = False
     acknowledged = ""
 
@@ -188,6 +190,25 @@ class ParleyTls(Parley):
         return super().options() + ["--tls-ca", os.path.join(self.data, "tls.cert")]
 
 
+class Floor(Server):
+    """Speaks Parley's wire, and only reads, syncs, answers and pushes (floor/floor_chat.hpp)."""
+
+    name = "floor"
+    protocol = "parley"
+    recovers = False
+    acknowledged = "synced to disk before the answer, but never read again"
+
+    def prepare(self) -> None:
+        with open(os.path.join(self.directory, "token"), "w", encoding="ascii") as file:
+            file.write("00" * 32)
+
+    def command(self) -> list[str]:
+        return [os.path.join(BIN, "bench-floor"), str(self.port), self.data]
+
+    def options(self) -> list[str]:
+        return ["--service-token", os.path.join(self.directory, "token")]
+
+
 class Mosquitto(Server):
     name = "mosquitto"
     package = "mosquitto"
@@ -207,7 +228,7 @@ class Mosquitto(Server):
 
 
 class Nats(Server):
-    package = "nats-server"
+    package = program = "nats-server"
     protocol = "nats"
 
     def prepare(self) -> None:
@@ -391,14 +412,14 @@ class Rabbit(Server):
 
 class Redis(Server):
     name = "redis"
-    package = "redis-server"
+    package = program = "redis-server"
     protocol = "redis"
     rooms = False
     acknowledged = "written to the log within a second, then synced"
     sync = "everysec"
 
     def command(self) -> list[str]:
-        return ["redis-server", "--bind", "127.0.0.1", "--port", str(self.port), "--requirepass",
+        return [self.program, "--bind", "127.0.0.1", "--port", str(self.port), "--requirepass",
                 PASSWORD, "--dir", self.data, "--appendonly", "yes", "--appendfsync", self.sync,
                 "--save", "", "--maxclients", "19900", "--tcp-backlog", "1024"]
 
@@ -414,9 +435,17 @@ class RedisAlways(Redis):
     sync = "always"
 
 
+class ValkeyAlways(RedisAlways):
+    """Debian 12 has no package of it."""
+
+    name = "valkey-always"
+    package = ""
+    program = "valkey-server"
+
+
 ALL: dict[str, type[Server]] = {x.name: x for x in (
-    Parley, ParleyTls, Mosquitto, NatsCore, NatsJs, NatsJsDurable, NatsJsSync, NatsJsDurableSync,
-    Ejabberd, EjabberdMam, Prosody, Rabbit, Redis, RedisAlways)}
+    Parley, ParleyTls, Floor, Mosquitto, NatsCore, NatsJs, NatsJsDurable, NatsJsSync,
+    NatsJsDurableSync, Ejabberd, EjabberdMam, Prosody, Rabbit, Redis, RedisAlways, ValkeyAlways)}
 
 
 def files_of(package: str) -> list[str]:
@@ -424,5 +453,11 @@ def files_of(package: str) -> list[str]:
                           check=True).stdout.splitlines()
 
 
+def programs_of(names: Iterable[str]) -> list[str]:
+    return sorted({ALL[x].program for x in names if ALL[x].program})
+
+
 def packages_of(names: Iterable[str]) -> list[str]:
-    return sorted({ALL[x].package for x in names if ALL[x].package})
+    """The packages that these servers need. A program that is on the PATH needs none."""
+    return sorted({ALL[x].package for x in names
+                   if ALL[x].package and not shutil.which(ALL[x].program)})

@@ -4,6 +4,7 @@
     tools/bench/side_by_side.py                          everything, some hours
     tools/bench/side_by_side.py --quick                  a trial, some minutes
     tools/bench/side_by_side.py --only W1,W3 --servers parley,nats-js --runs 5
+    tools/bench/side_by_side.py --peers DIR              with the builds of peers that are in DIR
 
 Installs what is missing of the peers (Debian packages), without letting them start
 by themselves. Every run is a fresh server with fresh data on the first core and the
@@ -12,12 +13,18 @@ that noise hits all alike. Writes DIR/report.md and DIR/report.html. Each run is
 in DIR/raw.jsonl: what was interrupted or failed is run again, and more --runs add
 to it.
 
-    W1       direct: half of the users send to the other half, as fast as it goes
+    W1-lone  direct, as people write: 10,000 users, one message in flight for each pair
+    W1       direct: 1,000 users, 16 messages in flight for each pair
     W2       the same pairs, paced: the highest of some rates that is kept up
     W3       a room, some members of which publish
     W4       messages for users who are away are stored, then all come and drain
     W4-kill  the same, the server killed with SIGKILL at half and started again
     W5       users log in and stay
+
+Newer peers than Debian's, for --peers DIR/bin:
+
+    micromamba create -p DIR -c conda-forge valkey-server
+    GOBIN=DIR/bin go install github.com/nats-io/nats-server/v2@latest
 """
 import argparse
 import os
@@ -29,13 +36,14 @@ from collections.abc import Callable, Collection, Iterator
 import packages
 from peer_runs import (Kept, Words, core_for, describe_machine, end_servers_on_sigterm, measure,
                        say, versions)
-from peer_servers import ALL, packages_of
-from sheets import Bar, Row, Sheet, bars, cell, median_of
+from peer_servers import ALL, packages_of, programs_of
+from sheets import Bar, Row, Sheet, bars, cell, median_of, value_at
 
 PACED_RATES = (5000, 2000, 1000, 500, 200)
 KEPT_UP = 0.985  # Share of the paced rate.
 
 FULL: dict[str, Words] = {
+    "W1-lone": ["--users", 10000, "--window", 1, "--warm", 4, "--seconds", 8],
     "W1": ["--users", 1000, "--window", 16, "--warm", 4, "--seconds", 8],
     "W2": ["--users", 1000, "--warm", 3, "--seconds", 8],
     "W3": ["--users", 1000, "--window", 4, "--publishers", 4, "--warm", 6, "--seconds", 10],
@@ -45,6 +53,7 @@ FULL: dict[str, Words] = {
     "W5": ["--users", 10000, "--settle", 30, "--patience", 400],
 }
 QUICK: dict[str, Words] = {
+    "W1-lone": ["--users", 200, "--window", 1, "--warm", 1, "--seconds", 2],
     "W1": ["--users", 100, "--window", 16, "--warm", 1, "--seconds", 2],
     "W2": ["--users", 100, "--warm", 1, "--seconds", 2],
     "W3": ["--users", 50, "--window", 4, "--publishers", 2, "--warm", 1, "--seconds", 2,
@@ -68,6 +77,7 @@ PAIRS: list[Column] = [
     ("p99 ms", "latency_us.p99", MILLI), *COSTS, *MEMORY, ("missing", "missing", 1),
     ("duplicated", "duplicated", 1), *NOISE]
 COLUMNS: dict[str, list[Column]] = {
+    "W1-lone": PAIRS,
     "W1": PAIRS,
     "W2": [("asked for/s", "target_rate", 1), *PAIRS],
     "W3": [("deliveries/s", "rate", 1), ("last member p50 ms", "latency_us.p50", MILLI),
@@ -93,12 +103,13 @@ COLUMNS: dict[str, list[Column]] = {
            ("idle CPU %", "idle_cpu_percent", 1), *NOISE],
 }
 TITLES = {
-    "W1": "W1 direct", "W2": "W2 paced", "W3": "W3 room",
+    "W1-lone": "W1 direct, one message in flight",
+    "W1": "W1 direct, 16 messages in flight", "W2": "W2 paced", "W3": "W3 room",
     "W4": "W4 stored for users who are away, then drained",
     "W4-kill": "W4 with kill -9 in the middle", "W5": "W5 idle connections",
 }
-PLOTTED = {"W1": "messages/s", "W2": "messages/s kept up", "W3": "deliveries/s",
-           "W4": "stored/s", "W5": "logins/s"}
+PLOTTED = {"W1-lone": "messages/s", "W1": "messages/s", "W2": "messages/s kept up",
+           "W3": "deliveries/s", "W4": "stored/s", "W5": "logins/s"}
 
 
 # -- running ------------------------------------------------------------------------
@@ -108,6 +119,8 @@ def can(server: str, workload: str) -> bool:
     """Rooms and mailboxes, where there are some."""
     if workload == "W3":
         return ALL[server].rooms
+    if workload == "W4-kill" and not ALL[server].recovers:
+        return False
     return ALL[server].keeps or not workload.startswith("W4")
 
 
@@ -167,26 +180,40 @@ def runs_of(kept: Kept, args: argparse.Namespace, workload: str,
     return fine, [x for x in rows if x["key"]["run"] not in runs]
 
 
+def against(ours: list[Row], theirs: list[Row], path: str) -> str:
+    """Our figure divided by theirs, within each run in which both were asked for the same."""
+    by_run = {x["key"]["run"]: x for x in theirs}
+    ratios: list[Row] = []
+    for x in ours:
+        other = by_run.get(x["key"]["run"], {})
+        mine, others = value_at(x, path), value_at(other, path)
+        if mine is not None and others and x.get("target_rate") == other.get("target_rate"):
+            ratios.append({"ratio": mine / others})
+    return cell(ratios, "ratio")
+
+
 def add_table(sheet: Sheet, kept: Kept, args: argparse.Namespace, workload: str) -> None:
     rows: list[list[str]] = []
     plotted: list[Bar] = []
     failed: list[str] = []
     columns = COLUMNS[workload]
+    compared, path = ("p50", "latency_us.p50") if workload == "W2" else ("rate", "rate")
+    ours, _ = runs_of(kept, args, workload, "parley")
     for server in args.servers:
         fine, broken = runs_of(kept, args, workload, server)
         failed += [f"{server}: {x['error'][:200]}" for x in broken]
         if not fine:
             continue
-        rows.append([server, *(cell(fine, path, factor) for _, path, factor in columns),
-                     str(len(fine)), ALL[server].acknowledged])
+        rows.append([server, *(cell(fine, at, factor) for _, at, factor in columns),
+                     against(ours, fine, path), str(len(fine)), ALL[server].acknowledged])
         rates = [x["rate"] for x in fine]
         plotted.append((server, median_of(fine, "rate"), min(rates), max(rates)))
     if not rows and not failed:
         return
     sheet.heading(TITLES[workload])
     sheet.text(" ".join(map(str, (QUICK if args.quick else FULL)[workload])))
-    sheet.table(["server", *(x[0] for x in columns), "runs", "what an acknowledgement means"],
-                rows)
+    sheet.table(["server", *(x[0] for x in columns), f"Parley's {compared} against it", "runs",
+                 "what an acknowledgement means"], rows)
     if workload in PLOTTED and args.plots:
         sheet.plot(bars(TITLES[workload], PLOTTED[workload], plotted))
     for x in failed:
@@ -217,7 +244,7 @@ def report(args: argparse.Namespace, kept: Kept) -> None:
     sheet = Sheet("Side by side" + (", a quick trial" if args.quick else ""))
     for x in describe_machine(args.scratch):
         sheet.text(x)
-    sheet.text("; ".join(versions(packages_of(args.servers))))
+    sheet.text("; ".join(versions(packages_of(args.servers), programs_of(args.servers))))
     cores = core_for("server"), core_for("generator")
     sheet.text(f"Server on core {cores[0]}, generator on core {cores[1]}, everything on loopback. "
                "Median [min..max] of all runs; compare within one report.")
@@ -246,7 +273,8 @@ def parse(arguments: list[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only", type=some_of(WORKLOADS), default=list(WORKLOADS))
-    parser.add_argument("--servers", type=some_of(ALL), default=list(ALL))
+    parser.add_argument("--servers", type=some_of(ALL), help="default: all that can be installed")
+    parser.add_argument("--peers", metavar="DIR", help="its programs come first on the PATH")
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--quick", action="store_true", help="few users, short runs")
     parser.add_argument("--out", default="side-by-side", metavar="DIR")
@@ -257,6 +285,12 @@ def parse(arguments: list[str]) -> argparse.Namespace:
     parser.add_argument("--no-install", action="store_true", help="no packages, and no plots")
     parser.add_argument("--report-only", action="store_true")
     args = parser.parse_args(arguments)
+    if args.peers:
+        if not os.path.isdir(args.peers):
+            parser.error(f"--peers: {args.peers} is no directory")
+        os.environ["PATH"] = os.path.abspath(args.peers) + os.pathsep + os.environ["PATH"]
+    args.servers = args.servers or [name for name, x in ALL.items()
+                                    if x.package or not x.program or shutil.which(x.program)]
     args.size = "quick" if args.quick else "full"
     args.plots = not args.no_install
     return args

@@ -48,6 +48,7 @@ STAGES = [
              r"|decode_effect|encode_effect)|raft[A-Z]|raft_"
              r"|^(log|progress|replication|election|membership)[A-Z]|LZ4_"),
     ("links between nodes", r"parley::(core::link|peer|exchange|encode|decode)"),
+    ("the log and the tail", r"parley::(tail|log_writer|record_encoder|\{\}::logged_store)"),
     ("RocksDB", r"rocksdb::|parley::\{\}::rocks_store|parley::tune|parley::disk_space"),
     ("outgoing router", r"parley::outgoing_router"),
     ("the fake network", r"caf::io::network::test_multiplexer"),
