@@ -16,13 +16,13 @@ void journal_state::add(append& x) {
   auto sender = caf::actor_cast<writer_actor>(self->current_sender());
   if (x.epoch != epoch || is_refused(x.writer)) {
     if (sender && !x.lazy)
-      caf::anon_send(sender, committed{x.number - 1, ec::retry});
+      self->send(sender, committed{x.number - 1, ec::retry});
     return;
   }
   auto writes = !x.what.empty();
   if (!writes && !writers_.contains(x.writer)) {
     if (sender && !x.lazy)
-      caf::anon_send(sender, committed{x.number, ec::none});
+      self->send(sender, committed{x.number, ec::none});
     return;
   }
   if (x.lazy)
@@ -104,7 +104,7 @@ void journal_state::answer(ec code) {
     if (traced)
       trace_committed("journal", id, result);
     if (progress.who)
-      caf::anon_send(progress.who, result);
+      self->send(progress.who, result);
   }
 }
 

@@ -1,4 +1,5 @@
 #include "schema/identity.hpp"
+#include "tests/support/ctl.hpp"
 #include "tests/support/device.hpp"
 #include "tests/support/small_disk.hpp"
 
@@ -216,10 +217,7 @@ BOOST_DATA_TEST_CASE(a_damaged_file_of_rows_is_named_and_never_served,
   for (uint64_t i = 1; i <= 64; ++i)
     ada.text_stored("bob", body(i));
   ada.text_stored("ada", "elsewhere");
-  for (int i = 0; i < 2; ++i) { // Reading its log, a node sorts it.
-    BOOST_TEST(node.stop() == 0);
-    node.start();
-  }
+  ctl_json(node, {"compact"});
   BOOST_TEST(node.stop() == 0);
   auto rows = largest_file(node.data_dir() / "rocksdb", file);
   flip_in_the_middle(rows);
