@@ -93,7 +93,7 @@ std::span<const tail::slot> tail::sorted(size_t first_byte) const {
   auto before = [](const slot& a, const slot& b) {
     if (a.prefix != b.prefix)
       return a.prefix < b.prefix;
-    auto order = a.at->name <=> b.at->name;
+    auto order = a.at->name.bytes().compare(b.at->name.bytes());
     return order != 0 ? order < 0 : a.at->number > b.at->number;
   };
   auto old_end = slots.begin() + static_cast<ptrdiff_t>(std::exchange(count, slots.size()));

@@ -36,8 +36,9 @@ class Erasing(Requests):
         for path in self.data.rglob("*"):
             with contextlib.suppress(FileNotFoundError, IsADirectoryError):
                 files.append(path.read_bytes())
-        # A key in a table leaves out the bytes that it shares with the key before it.
-        return {x for x, word in self.words.items() if any(word[2:].encode() in y for y in files)}
+        # A key in a table leaves out the bytes that it shares with the key before it, and LZ4 may
+        # find the last letter with the zeros behind it elsewhere.
+        return {x for x, word in self.words.items() if any(word[2:-1].encode() in y for y in files)}
 
     def restart(self) -> set[str]:
         """Returns which rows of directories (D) and of search terms (j) the store has."""

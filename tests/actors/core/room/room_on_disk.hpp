@@ -43,7 +43,7 @@ struct room_on_disk {
   std::vector<outbox_confirmed> confirmed;
   std::vector<file_job> files;
   size_t appends = 0;
-  size_t droppable = 0;      ///< Appends.
+  size_t droppable = 0;      ///< Appends, but for the lazy ones of cursors.
   size_t largest_append = 0; ///< As an entry of a log.
   uint64_t lives = 0;
   uint64_t requests_made = 0;
@@ -100,7 +100,7 @@ struct room_on_disk {
     for (auto& x : out.appends) {
       largest_append = std::max(largest_append, encode_effects({&x.what, 1}).size_bytes());
       ++appends;
-      droppable += x.droppable;
+      droppable += x.droppable && !x.lazy;
       if (!x.what.empty())
         BOOST_REQUIRE(disk.write({&x.what, 1}).ok());
       if (holds_commits)
