@@ -19,7 +19,7 @@ namespace {
 
 /// Loads an actor while the one before it runs.
 void prefetch_actor(const caf::resumable* actor) {
-  constexpr ptrdiff_t bytes_before = 256; // Of the bases that an actor has before `resumable`.
+  constexpr ptrdiff_t bytes_before = 256; // An actor has other bases before `resumable`.
   prefetch(actor, limits::actor_prefetch_bytes, -bytes_before);
 }
 

@@ -274,7 +274,7 @@ private:
   std::unique_ptr<sorted_store> sorted_;
   mutable std::mutex writing_;
   std::unique_ptr<log_writer> log_; ///< Null while writes go through RocksDB.
-  std::atomic<bool> logs_{false};   ///< Whether there is one, for threads that must not wait.
+  std::atomic<bool> logs_{false};   ///< Set with `log_`, for threads that must not wait.
   mutable tail_queue tails_;
   mutable std::mutex failure_mutex_;
   status failure_; ///< How the last append ended. After `storage_failed` there is no other.

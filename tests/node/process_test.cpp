@@ -198,7 +198,7 @@ BOOST_AUTO_TEST_CASE(a_damaged_log_is_refused_with_its_place_and_what_to_do) {
     ada.text_stored("ada", "text");
   node.kill();
   auto log = largest_file(node.data_dir() / "wal", ".wal");
-  std::fstream{log, std::ios::in | std::ios::out}.seekp(5 * 4096) << "damage";
+  std::fstream{log, std::ios::in | std::ios::out}.seekp(5L * 4096) << "damage";
   auto damaged = read_file(log);
   std::vector<std::string> start{"--listen", at_free_port(), "--data-dir", node.data_dir()};
   refuses(start, 1, "of the log is missing behind byte ");

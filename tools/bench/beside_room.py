@@ -48,7 +48,7 @@ def measure(cores: str, args: argparse.Namespace) -> tuple[float, float, float]:
 
 
 def wait_until_busy(node: Node, members: int) -> None:
-    """The members join, the room rests for three seconds, and then its messages keep the node busy."""
+    """The members join, the room rests for three seconds, and then its messages flow."""
     def is_busy() -> bool:
         before = node.cpu()
         time.sleep(LOOKS_FOR)

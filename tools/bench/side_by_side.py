@@ -4,7 +4,7 @@
     tools/bench/side_by_side.py                          everything, some hours
     tools/bench/side_by_side.py --quick                  a trial, some minutes
     tools/bench/side_by_side.py --only W1,W3 --servers parley,nats-js --runs 5
-    tools/bench/side_by_side.py --peers DIR              with the builds of peers that are in DIR
+    tools/bench/side_by_side.py --peers FILE...          with these builds of peers
 
 Installs what is missing of the peers (Debian packages), without letting them start
 by themselves. Every run is a fresh server with fresh data on the first core and the
@@ -21,12 +21,13 @@ to it.
     W4-kill  the same, the server killed with SIGKILL at half and started again
     W5       users log in and stay
 
-Newer peers than Debian's, for --peers DIR/bin:
+Newer peers than Debian's, for --peers DIR/bin/valkey-server DIR/bin/nats-server:
 
     micromamba create -p DIR -c conda-forge valkey-server
     GOBIN=DIR/bin go install github.com/nats-io/nats-server/v2@latest
 """
 import argparse
+import atexit
 import os
 import shutil
 import sys
@@ -269,12 +270,22 @@ def some_of(known: Collection[str]) -> Callable[[str], list[str]]:
     return read
 
 
+def put_first_on_path(programs: list[str]) -> None:
+    """Leaves out the rest of their folders: Valkey's has a `redis-server` that is Valkey."""
+    links = tempfile.mkdtemp(prefix="parley-peers-")
+    atexit.register(shutil.rmtree, links)
+    for x in programs:
+        os.symlink(os.path.abspath(x), os.path.join(links, os.path.basename(x)))
+    os.environ["PATH"] = links + os.pathsep + os.environ["PATH"]
+
+
 def parse(arguments: list[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only", type=some_of(WORKLOADS), default=list(WORKLOADS))
     parser.add_argument("--servers", type=some_of(ALL), help="default: all that can be installed")
-    parser.add_argument("--peers", metavar="DIR", help="its programs come first on the PATH")
+    parser.add_argument("--peers", nargs="+", default=[], metavar="FILE",
+                        help="programs that replace those of the same names on the PATH")
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--quick", action="store_true", help="few users, short runs")
     parser.add_argument("--out", default="side-by-side", metavar="DIR")
@@ -285,10 +296,10 @@ def parse(arguments: list[str]) -> argparse.Namespace:
     parser.add_argument("--no-install", action="store_true", help="no packages, and no plots")
     parser.add_argument("--report-only", action="store_true")
     args = parser.parse_args(arguments)
-    if args.peers:
-        if not os.path.isdir(args.peers):
-            parser.error(f"--peers: {args.peers} is no directory")
-        os.environ["PATH"] = os.path.abspath(args.peers) + os.pathsep + os.environ["PATH"]
+    for x in args.peers:
+        if not os.path.isfile(x) or os.path.basename(x) not in programs_of(ALL):
+            parser.error(f"--peers: {x} must be a file named one of {', '.join(programs_of(ALL))}")
+    put_first_on_path(args.peers)
     args.servers = args.servers or [name for name, x in ALL.items()
                                     if x.package or not x.program or shutil.which(x.program)]
     args.size = "quick" if args.quick else "full"

@@ -76,6 +76,10 @@ BOOST_AUTO_TEST_CASE(an_upgrade_under_load_node_by_node_loses_nothing) {
   restart(2, PARLEYD);
   majority_of_both(1);
   restart(3, PARLEYD);
+  for (size_t i = 1; i <= nodes.size(); ++i)
+    wait_until("each node has begun its log",
+               [&] { return std::filesystem::exists(nodes[i].data_dir() / "wal" / "1.wal"); });
+  majority_of_both(1);
   nothing_was_lost();
 }
 

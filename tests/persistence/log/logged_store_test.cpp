@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(a_later_format_that_is_only_in_the_log_is_refused) {
 
 using found_rows = std::vector<std::pair<std::string, std::string>>;
 
-/// What scan (for at most `most` rows), last and get show of a range.
+/// Returns the rows of a range that scan (at most `most`), last and get show.
 found_rows look_at(const row_view& rows, const key_range& range, size_t most) {
   found_rows result;
   auto note = [&](std::string_view name, std::string_view value) {
