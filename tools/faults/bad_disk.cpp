@@ -6,6 +6,7 @@
 // BAD_DISK_SYNC_FAILS   they fail with EIO while this file exists; what was written
 //                       then stays unsynced
 // BAD_DISK_FAILS_FOR    if given, only for files whose path has this in it
+// BAD_DISK_SPARES       so many of those that would fail first go well
 // BAD_DISK_TIMES        a file to which each adds a line: milliseconds since the one
 //                       before ended, and that it took
 //
@@ -15,6 +16,7 @@
 #include <dlfcn.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <cerrno>
 #include <chrono>
 #include <cstdio>
@@ -56,7 +58,9 @@ bool fails(int fd) {
     return false;
   std::error_code error;
   auto path = std::filesystem::read_symlink("/proc/self/fd/" + std::to_string(fd), error);
-  return !only || path.string().find(only) != std::string::npos;
+  static const auto spares = std::getenv("BAD_DISK_SPARES");
+  static std::atomic<long> spared{spares ? std::atol(spares) : 0};
+  return (!only || path.string().find(only) != std::string::npos) && --spared < 0;
 }
 
 int sync(const char* name, int fd) {

@@ -96,15 +96,19 @@ BOOST_FIXTURE_TEST_CASE(a_power_cut_loses_nothing, dying_writer) {
     }
 }
 
-/// The manifest then names the files of an ingestion that has failed.
+/// An ingestion syncs the manifest twice. At the second time that names its files.
 BOOST_FIXTURE_TEST_CASE(a_failed_sync_of_the_manifest_leaves_a_store_that_opens, dying_writer) {
   auto mark = place.path() / "fails";
-  child_process writer{command(), preload(BAD_DISK, {"BAD_DISK_SYNC_FAILS=" + mark.string(),
-                                                     "BAD_DISK_FAILS_FOR=MANIFEST-"})};
-  wait_until("a batch is written", [&] { return acknowledged(writer) != 0; });
-  std::ofstream{mark} << "now";
-  BOOST_TEST(writer.wait() == 1);
-  count_batches(writer);
+  for (auto spared : {"0", "1", "2", "3"}) {
+    std::filesystem::remove(mark);
+    child_process writer{command(), preload(BAD_DISK, {"BAD_DISK_SYNC_FAILS=" + mark.string(),
+                                                       "BAD_DISK_FAILS_FOR=MANIFEST-",
+                                                       std::string{"BAD_DISK_SPARES="} + spared})};
+    wait_until("a batch is written", [&] { return acknowledged(writer) != whole; });
+    std::ofstream{mark} << "now";
+    BOOST_TEST(writer.wait() == 1);
+    count_batches(writer);
+  }
   BOOST_TEST(open().text == "");
 }
 
