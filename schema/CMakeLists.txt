@@ -64,3 +64,5 @@ add_dependencies(parley_api_schemas parley_generated)
 # For nodes, and for who listens to them.
 add_library(parley_signature STATIC webhook_signature.cpp)
 target_link_libraries(parley_signature PUBLIC parley_schema PRIVATE OpenSSL::Crypto)
+
+add_subdirectory(sealed)

@@ -12,3 +12,6 @@ parley_test(NAME json_test SOURCES json_test.cpp json_request_test.cpp samples.c
 
 parley_test(NAME recorded_test SOURCES recorded_test.cpp LIBS parley_core parley_json CapnProto::capnp)
 target_compile_definitions(recorded_test PRIVATE RECORDED="${CMAKE_CURRENT_SOURCE_DIR}/recorded")
+
+parley_test(NAME sealing_test
+  SOURCES sealed/body_test.cpp sealed/file_cipher_test.cpp LIBS parley_sealing_sanitized)

@@ -82,6 +82,7 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"actors/core/session/reserved_names\.cpp", {"icu"}),  # And what is invisible.
     (r"schema/rows/effect_codec\.cpp", {"lz4"}),  # Packed entries.
     (r"schema/(text/base64|identity)\.cpp", {"sodium"}),  # All hashing is there.
+    (r"schema/sealed/suite\.cpp", {"sodium"}),
     (r"persistence/rocks/\w+\.cpp", {"rocksdb"}),
     (r"persistence/rocks/rocks_checksum\.cpp", {"isal"}),
     (r"persistence/raft/library_types\.hpp", {"raft"}),
