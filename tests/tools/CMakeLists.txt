@@ -3,6 +3,10 @@ parley_test(NAME receive_order_test SOURCES receive_order_test.cpp LIBS parley_c
 parley_test(NAME client_test
   SOURCES client_test.cpp client_rules_test.cpp growing_test.cpp token_store_test.cpp
   LIBS parley_client)
+parley_test(NAME mls_test SOURCES sealed/mls_test.cpp LIBS parley_mls_sanitized)
+parley_test(NAME mls_vectors_test SOURCES sealed/vectors_test.cpp
+  LIBS parley_mls nlohmann_json::nlohmann_json ARGS --log_level=test_suite)
+set_tests_properties(mls_vectors_test PROPERTIES SKIP_REGULAR_EXPRESSION "is skipped because")
 parley_test(NAME checker_test
   SOURCES checker_test.cpp checker_contacts_test.cpp checker_memberships_test.cpp
     checker_receipts_test.cpp checker_revisions_test.cpp checker_trims_test.cpp checker_unread_test.cpp

@@ -2,6 +2,8 @@
 
 find_path(ASIO_INCLUDE_DIR asio.hpp REQUIRED)
 
+add_subdirectory(sealed/mls)
+
 add_library(parley_client STATIC
   client.cpp connection.cpp engine.cpp engine_growing.cpp engine_presence.cpp engine_receive.cpp
   engine_session.cpp engine_takeover.cpp engine_tokens.cpp growing_reader.cpp growing_writer.cpp
