@@ -43,6 +43,7 @@ add_library(parley_core STATIC
   core/inbox/people/presence_book.cpp
   core/inbox/people/privacy.cpp
   core/inbox/people/profile.cpp
+  core/inbox/people/public_keys.cpp
   core/inbox/logins/quiet_logins.cpp
   core/inbox/logins/short_tokens.cpp
   core/inbox/delivery/receipt_queue.cpp
@@ -83,6 +84,7 @@ add_library(parley_core STATIC
   core/room/requests/grow_requests.cpp
   core/room/requests/history_requests.cpp
   core/room/requests/import_requests.cpp
+  core/room/requests/key_log_requests.cpp
   core/room/requests/link_requests.cpp
   core/room/requests/list_requests.cpp
   core/room/requests/member_requests.cpp
@@ -113,6 +115,7 @@ add_library(parley_core STATIC
   core/session/request_credit.cpp
   core/session/request_route.cpp
   core/session/reserved_names.cpp
+  core/session/sealed_check.cpp
   core/session/session.cpp
   core/session/session_app_ids.cpp
   core/session/session_end.cpp
@@ -133,7 +136,7 @@ add_library(parley_core STATIC
   core/timeline/search_terms.cpp
   core/cluster/file_watch.cpp)
 target_include_directories(parley_core PRIVATE ${CMAKE_BINARY_DIR})
-target_link_libraries(parley_core PUBLIC parley_schema tsl::robin_map PRIVATE parley_framing parley_json CapnProto::capnp PkgConfig::ICU)
+target_link_libraries(parley_core PUBLIC parley_schema tsl::robin_map PRIVATE parley_framing parley_json parley_sealing CapnProto::capnp PkgConfig::ICU)
 target_precompile_headers(parley_core PRIVATE core/mail/actions.hpp ../schema/codec.hpp)
 
 # What stands between a browser and a session.

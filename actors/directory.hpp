@@ -247,6 +247,7 @@ inline room_rules rules_of_rooms(const directory& x) {
           .upgrading = x.agreed_format < record::format_with_safety,
           .backends = x.agreed_format >= record::format_with_apps,
           .search_prefixes = x.search_prefixes && x.agreed_format >= record::format_with_apps,
+          .sealing = x.sealing,
           .writing = x.writing,
           .keep = x.keep,
           .keep_reports = x.keep_reports};

@@ -129,6 +129,7 @@ status node::open(node_options options) {
   for (auto& name : options.reserved_names)
     dir_->reserved_names.add(name);
   dir_->notices = options.notices;
+  dir_->sealing = options.sealed;
   dir_->logins = options.logins;
   dir_->connections_max = std::min(options.connections, share_files(machine_.files).connections);
   dir_->address_limits.rule({options.connections_per_address, options.limit_loopback});

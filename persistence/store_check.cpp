@@ -32,7 +32,9 @@ constexpr std::pair<char, decoder> decoders[] = {
   {'D', is_a<record::counter>},
   {'E', is_a<record::evidence>},
   {'F', [](std::string_view x) { return decode_stored_event(x).has_value(); }},
+  {'G', is_a<record::key_log_entry>},
   {'H', [](std::string_view x) { return decode_webhooks(x) != nullptr; }},
+  {'K', is_a<record::user_keys>},
   {'L', is_a<record::links>},
   {'R', is_a<record::counter>},
   {'S', is_a<record::id_secret>},
@@ -101,9 +103,8 @@ std::optional<file_ref> file_in(const wire::message& x) {
   auto revision = std::get_if<wire::revision>(&x.body);
   auto edit = revision != nullptr && revision->kind == wire::revision_kind::edit;
   auto content = edit ? &revision->content : std::get_if<wire::content>(&x.body);
-  auto file = content != nullptr && content->extra ? std::get_if<wire::file>(&content->extra->thing)
-                                                   : nullptr;
-  return file != nullptr ? file_ref::of(file->hash, file->size) : std::nullopt;
+  auto file = content != nullptr ? wire::file_of(*content) : std::nullopt;
+  return file ? file_ref::of(file->hash, file->size) : std::nullopt;
 }
 
 } // namespace

@@ -47,6 +47,7 @@ struct Content $byHand $shape("Content") {
     file @2 :File;
     location @3 :Location;
     composed @4 :Composed;
+    sealed @6 :Sealed;
   }
   interrupted @5 :Bool $json("");
   # The text grew and was not finished. Only the node sets it.
@@ -70,6 +71,8 @@ struct Content $byHand $shape("Content") {
     # Of a picture or film, in pixels, so that clients can leave room for it; 0: not known.
     preview @6 :Data $sparse $optional;
     # A tiny picture to show until the file is loaded.
+    key @7 :Data $sparse $optional;
+    # Decrypts the file. It stands only inside a sealed body, and nodes refuse it elsewhere.
   }
 
   struct Location $json("Location") {
@@ -79,6 +82,24 @@ struct Content $byHand $shape("Content") {
     longitude @1 :Float64 $required;
     # Degrees east.
     label @2 :Text;
+  }
+
+  struct Sealed $json("Sealed") {
+    # A content that only the members' devices can read. docs/build/sealed.md has its format.
+    epoch @0 :UInt64 $required;
+    # Names the key.
+    body @1 :Data $required $form("base64");
+    # Up to 32 KiB.
+    files @2 :List(Attached) $sparse $optional;
+    # The file that the body names, if there is one.
+
+    struct Attached $json("SealedFile") $shape("FileAddress") {
+      # An encrypted file.
+      hash @0 :Data $json("sha256");
+      # The SHA-256 of the encrypted bytes.
+      size @1 :UInt64 $required;
+      # Their number.
+    }
   }
 
   struct Composed $json("") {
@@ -251,6 +272,10 @@ struct Event $shape("EventValues") {
     # A backend has changed the data of the room, or of the named members.
     tagsChanged @31;
     directoryChanged @32;
+    sealed @33;
+    # Messages are encrypted end to end from now on.
+    sealableChanged @34;
+    # A backend has changed whether members may seal the room.
   }
 }
 
@@ -403,6 +428,13 @@ enum ErrorCode {
   # An operator ended the connection. The device may connect again.
   refused @59;
   # The before-send hook does not allow it.
+  staleKeys @60;
+  # The conversation has another epoch, or its members have changed since the last commit. Nothing was changed: follow
+  # the key log, and try again under the same client message id.
+  sealedOnly @61;
+  # The conversation is sealed. It takes no plain content, and shares no history.
+  noKeys @62;
+  # The other user has not set up keys.
 }
 
 struct Profile $json("ShownAs") {
@@ -660,6 +692,65 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Leases events of a feed from the node that leads a shard.
     settle @77 :Settle $answer("done");
     # Confirms a batch of a feed, or extends its lease. If the lease is over, the answer is `conflict`.
+    setKeys @78 :SetKeys $answer("done");
+    # Publishes the user's identity key and this device's key package.
+    keys @79 :KeysRequest $answer("keys");
+    # Reads the public keys of users. Unknown names are left out.
+    commit @80 :Commit $answer("done");
+    # Begins a new epoch of a sealed conversation. The first commit seals it.
+    keyLog @81 :KeyLogRequest $answer("keyLog");
+    # Reads the commits of a conversation, oldest first.
+  }
+
+  struct SetKeys {
+    identity @0 :Data $required $form("base64");
+    # The user's public identity key, 32 bytes. If the node has another one, the answer is `conflict`.
+    replace @1 :Bool;
+    # Replaces another identity, and deletes the packages of the other devices.
+    key @2 :Data $required $form("base64");
+    # The device's public key, 32 bytes.
+    package @3 :Data $required $form("base64");
+    # An MLS key package of up to 512 bytes.
+  }
+
+  struct KeysRequest {
+    names @0 :List(Text) $required;
+    # Up to 50 users, or 16 with `packages`.
+    packages @1 :Bool;
+    # Also gives their key packages.
+    conversation @2 :Id $sparse $optional;
+    # The conversation for which the keys are needed. Its members are no strangers to a user who may not ask for those.
+  }
+
+  struct Commit $shape("Addressee") {
+    to :union $json("") {
+      conversation @0 :Id;
+      user @1 :Text;
+      # A direct chat. The first commit creates it, but nobody's list shows it before a message.
+    }
+    base @2 :UInt64;
+    head @3 :UInt64;
+    # `epoch` and `head` of the key log on which it builds. Both are 0 if there is no such direct chat yet.
+    commit @4 :Data $sparse $optional $form("base64");
+    # An MLS commit. A new group that has a Welcome needs none.
+    welcome @5 :Data $sparse $optional $form("base64");
+    # An MLS Welcome, if devices are added. With the commit it has up to 116 KiB.
+    copies @6 :List(Copy) $sparse $optional;
+
+    struct Copy $json("HistoryCopy") {
+      # The key of the new epoch, encrypted to the history key of one user.
+      user @0 :Id $json("user_id");
+      copy @1 :Data $required $form("base64");
+      # 80 bytes.
+    }
+  }
+
+  struct KeyLogRequest {
+    conversation @0 :Id;
+    after @1 :UInt64;
+    # Only entries with a higher epoch.
+    onlyCopies @2 :Bool;
+    # Leaves commits and Welcomes out.
   }
 
   struct IssueToken {
@@ -897,6 +988,15 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     reason @3 :Reason $required;
     text @4 :Text;
     # A comment for the moderators.
+    secrets @5 :List(Secret) $sparse $optional;
+    # Up to 300. They open the sealed records among the evidence: the messages, their edits, and five records before each.
+
+    struct Secret $json("MessageSecret") {
+      # Opens one sealed message or edit, and no other.
+      seq @0 :UInt64 $required;
+      secret @1 :Data $required $form("base64");
+      # 32 bytes.
+    }
   }
 
   struct Page {
@@ -1195,6 +1295,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # For API keys: the directory in which the room is listed unless it is closed.
     unlessBlocked @12 :Bool $optional;
     # For API keys: the answer is `blocked` if one of the members, of whom there are up to 8, has blocked another.
+    sealable @13 :Bool $optional;
+    # For API keys: any member may seal the managed room.
   }
 
   struct ChangeRoom $tag("what") {
@@ -1229,6 +1331,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       # For API keys: all tags of the room.
       directory @16 :Text $member("text");
       # For API keys: the directory in which the room is listed unless it is closed; empty: none.
+      sealable @17 :Bool;
+      # For API keys: any member may seal the managed room. A room that is sealed stays so.
     }
   }
 
@@ -1442,6 +1546,54 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     imported @53 :Imported;
     exported @54 :Exported;
     batches @55 :Batches;
+    keys @56 :Keys;
+    keyLog @57 :KeyLog;
+  }
+
+  struct Keys $json("KeysPage") {
+    # The public keys of some users.
+    users @0 :List(UserKeys);
+
+    struct UserKeys $json("UserKeys") {
+      # The public keys of one user.
+      user @0 :Id $json("user_id");
+      name @1 :Text;
+      identity @2 :Data $form("base64");
+      # Empty: the user has not set up keys.
+      keys @3 :List(Data) $form("base64");
+      # The public keys of the user's devices.
+      packages @4 :List(Data) $form("base64");
+      # Their key packages in the same order, if they were asked for.
+    }
+  }
+
+  struct KeyLog {
+    # Some commits of a conversation. Members of a room get those that were made during their stays.
+    epoch @0 :UInt64;
+    # The newest epoch; 0: the conversation is not sealed. A past member gets that of the page's last entry, or 0.
+    head @1 :UInt64;
+    # The seq of the last message.
+    stale @2 :Bool;
+    # Members have changed since the last commit, so the next message needs another one.
+    members @3 :List(Text);
+    # The names of the current members. Past members get none, and neither do those of a room of more than 50.
+    entries @4 :List(Entry);
+    more @5 :Bool;
+    # There may be more entries behind the last one.
+
+    struct Entry $json("KeyLogEntry") {
+      # One commit.
+      epoch @0 :UInt64;
+      base @1 :UInt64;
+      # The epoch before it.
+      head @2 :UInt64;
+      # The messages of its epoch come behind this seq.
+      sender @3 :Id $json("sender_id");
+      commit @4 :Data $form("base64");
+      welcome @5 :Data $form("base64");
+      copy @6 :Data $form("base64");
+      # The history copy of the user who asks. Each of the three may be empty.
+    }
   }
 
   struct Token $json("ShortToken") {
@@ -1696,6 +1848,10 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       directory @10 :Text $sparse $optional;
       data @11 :Text $sparse $optional $form("json");
       # Lists of rooms leave it out.
+      sealed @12 :Bool $optional;
+      # Its messages are encrypted end to end.
+      sealable @13 :Bool $optional;
+      # Any member may seal the managed room.
     }
   }
 
@@ -1792,6 +1948,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # It is the device that asks.
     address @8 :Text $sparse;
     # The IP address of its last login; empty: not known.
+    hasKeys @9 :Bool $optional;
+    # It has published keys for sealed conversations.
   }
 
   struct Devices $json("DeviceList") {
@@ -1858,6 +2016,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The data of the room, if it was asked for. Only current members get it.
     memberData @18 :Text $sparse $optional $form("json");
     # The same of the user's membership.
+    sealed @19 :Bool $optional;
+    # Its messages are encrypted end to end.
 
     enum Kind {
       # What a conversation is.
@@ -1948,6 +2108,10 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The room has no owner: backends manage it.
     people @14 :List(UserProfile) $sparse $optional;
     # The profiles of the users whom this page names, if they were asked for.
+    sealed @15 :Bool $optional;
+    # Its messages are encrypted end to end.
+    sealable @16 :Bool $optional;
+    # Any member may seal the managed room.
   }
 
   struct Receipt {

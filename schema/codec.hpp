@@ -31,6 +31,11 @@ std::optional<server_frame> decode_server(std::string_view bytes);
 frame encode(const client_frame& x);
 frame encode(const server_frame& x);
 
+/// A content by itself, as it stands inside a sealed body.
+std::optional<content> decode_content(const frame& bytes);
+std::optional<content> decode_content(const frame&&) = delete;
+frame encode_content(const content& x);
+
 /// An answer to `request`; a push if `request` is 0.
 template <class Body>
 frame encode_answer(uint64_t request, Body body) {

@@ -75,6 +75,9 @@ constexpr words table[] = {
   {"locked", never, "this account is locked"},
   {"kicked", 1000, "an operator has ended this connection"},
   {"refused", never, "this is not allowed here"},
+  {"stale_keys", 100, "the keys of this conversation have changed"},
+  {"sealed_only", never, "this conversation is encrypted end to end, and takes no plain content"},
+  {"no_keys", never, "this user has not set up encryption"},
 };
 
 static_assert(std::size(table) == static_cast<size_t>(ec::ec_count),

@@ -70,6 +70,9 @@ enum class ec : uint8_t {
   locked,                 ///< An operator lets nobody log in as this user.
   kicked,                 ///< An operator ended the connection; the device may come back.
   refused,                ///< The before-send hook does not allow it.
+  stale_keys,             ///< Follow the key log, and repeat with the same id.
+  sealed_only,            ///< The conversation takes no plain content.
+  no_keys,                ///< The other user has not set up keys.
   ec_count,               ///< No error; number of codes.
 };
 

@@ -127,7 +127,7 @@ struct Shape {
 
   struct Content {
     text @0 :Text $optional;
-    # Content has exactly one of `text`, `file`, `location` and `kind`.
+    # Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
     file @1 :Client.Content.File $optional;
     location @2 :Client.Content.Location $optional;
     kind @3 :Text $optional;
@@ -144,6 +144,12 @@ struct Shape {
     # The text grew and was not finished. Only the node sets it.
     data @9 :Text $optional $form("json");
     # The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
+    sealed @10 :Client.Content.Sealed $optional;
+  }
+
+  struct FileAddress {
+    url @0 :Text $optional;
+    # Where the bytes are, as for a plain file.
   }
 
   struct PictureSize {
@@ -224,6 +230,11 @@ struct Shape {
   struct OwnerOfRole {}
 
   # -- in events --
+
+  struct SealedMark {
+    sealed @0 :Bool $optional;
+    # The content is encrypted end to end, and is left out.
+  }
 
   struct InConversation {
     type @0 :Text;
@@ -575,6 +586,7 @@ struct MessageData {
   header @0 :Client.Message $flat;
   context @1 :Shape.InConversation $flat;
   content @2 :Shape.Content $flat;
+  mark @3 :Shape.SealedMark $flat;
 }
 
 struct RevisionData {
@@ -582,6 +594,7 @@ struct RevisionData {
   header @0 :Client.Message $flat;
   context @1 :Shape.InConversation $flat;
   revision @2 :Shape.Revision $flat;
+  mark @3 :Shape.SealedMark $flat;
 }
 
 struct RecallData {
@@ -732,6 +745,7 @@ struct HookQuestion {
     target @6 :UInt64 $optional;
     # The seq of the message that an edit or a reaction is for.
     content @7 :Shape.Content $flat;
+    mark @8 :Shape.SealedMark $flat;
   }
 
   enum Subject {

@@ -181,6 +181,14 @@ key reports_made(user_id user) {
   return start(user, 'X');
 }
 
+key user_keys(user_id user) {
+  return start(user, 'K');
+}
+
+key key_log_entry(conversation_id conversation, uint64_t epoch) {
+  return start(conversation, 'G').number(epoch);
+}
+
 key invitation(user_id user, conversation_id room) {
   return start(user, 'f').id(room);
 }
@@ -450,6 +458,11 @@ key_range cases(conversation_id conversation) {
 
 key_range cases(shard_id shard) {
   return with_prefix(shard_key(shard, 'x'));
+}
+
+key_range key_log(conversation_id conversation, uint64_t after, uint64_t last) {
+  return {key_log_entry(conversation, std::min(after, last)).byte(0),
+          key_log_entry(conversation, last).byte(0)};
 }
 
 key_range keepers(shard_id shard, file_id file) {

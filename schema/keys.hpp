@@ -37,6 +37,8 @@
 //                | 'x' conversation seq                  Case (seq 0: of a room or a user)
 //                | 'E' conversation seq                  Evidence
 //                | 'X' user                              ReportsMade
+//                | 'K' user                              UserKeys
+//                | 'G' conversation epoch                KeyLogEntry
 //                | 'f' user conversation                 Invitation
 //                | 'U' user conversation                 Counter (unlisted, and may have the user's name or words: 1)
 //                | 'B' file                              Counter (the file is banned since then; in every shard)
@@ -68,7 +70,7 @@
 //   device, seq, version, index, term, time   = 8 bytes
 //   -seq, -index                              = 8 bytes: the complement of the number
 //   conversation2                             = 8 bytes: the last of a conversation
-//   name, webhook, number                     = 8 bytes
+//   name, webhook, number, epoch              = 8 bytes
 //   directory                                 = 16 bytes: a hash of its name and of what it lists
 //   word                                      = 12 bytes: its beginning, filled up with zeros
 //   day                                       = 2 bytes: since 1970
@@ -172,6 +174,8 @@ key links(conversation_id room);
 key report_case(conversation_id conversation, seq_t seq);
 key evidence(conversation_id conversation, seq_t seq);
 key reports_made(user_id user);
+key user_keys(user_id user);
+key key_log_entry(conversation_id conversation, uint64_t epoch);
 key invitation(user_id user, conversation_id room);
 key unlisted(user_id user, conversation_id conversation);
 key banned_file(shard_id shard, file_id file);
@@ -260,6 +264,9 @@ key_range unlisted(user_id user);
 key_range namings(user_id user);
 key_range cases(conversation_id conversation);
 key_range cases(shard_id shard);
+
+/// The entries with an epoch above `after`, up to `last`.
+key_range key_log(conversation_id conversation, uint64_t after, uint64_t last);
 
 /// The rows of users of a shard who have a file.
 key_range keepers(shard_id shard, file_id file);

@@ -1065,6 +1065,9 @@ inline constexpr size_t report_text_bytes = 1 << 10;
 inline constexpr size_t evidence_bytes = 64 << 10;
 inline constexpr size_t reporters_per_case = 64;
 
+/// Secrets in a report. Its evidence has fewer sealed records than that.
+inline constexpr size_t secrets_per_report = 300;
+
 /// How long a case is kept unless the operator says otherwise: undecided, and after its decision.
 inline constexpr auto open_case_for = 180 * 24h;
 inline constexpr auto decided_case_for = 30 * 24h;
@@ -1085,6 +1088,36 @@ inline constexpr size_t wipes_per_relay = 1024;
 /// Orders to erase copies that the holder in a shard has in memory, some 200 bytes each. The relay
 /// repeats the others.
 inline constexpr size_t copy_orders = 16'384;
+
+// -- sealed conversations ---------------------------------------------------------
+
+/// Members of a sealed room, and devices with keys of a user. A Welcome for all fits commit_bytes.
+inline constexpr size_t sealed_members = 50;
+inline constexpr size_t keyed_devices = 5;
+
+/// The body of a sealed message, which has room for the longest text, and the files that it names.
+inline constexpr size_t sealed_body_bytes = 32 << 10;
+inline constexpr size_t sealed_files = 1;
+
+/// A public key or the secret of a message, a key package, and a history copy.
+inline constexpr size_t sealing_key_bytes = 32;
+inline constexpr size_t key_package_bytes = 512;
+inline constexpr size_t history_copy_bytes = 80;
+
+/// A commit and its Welcome together. With their history copies they fit one append.
+inline constexpr size_t commit_bytes = 116 << 10;
+
+/// Commits of a member in a conversation while its keys are not stale. Each stays on disk.
+inline constexpr unsigned commits_per_hour = 10;
+
+/// Users whose packages one request reads, so that the answer stays below page_bytes.
+inline constexpr size_t names_with_packages = 16;
+
+/// What is read of a key log for one page of history copies.
+inline constexpr size_t copies_read_bytes = 1 << 20;
+
+/// An entry of a key log is kept at least so long, for devices that were away.
+inline constexpr auto key_log_for = 90 * 24h;
 
 // -- passwords --------------------------------------------------------------------
 

@@ -142,6 +142,7 @@ struct UserChecked {
   confined @15 :Bool;
   closed @16 :Bool;
   blocksOne @17 :Bool;
+  hasKeys @18 :Bool;
 }
 
 struct ToInbox $variant("what") {

@@ -59,6 +59,8 @@ struct Account {
     # 0: stays; 1: goes before others when there are too many; 2: is forgotten an hour after it was used.
     address @11 :Text $sparse;
     # Of its last login.
+    hasKeys @12 :Bool;
+    # Its entry in the user's UserKeys counts.
   }
 
   struct Key {
@@ -104,6 +106,18 @@ struct Account {
   # Signs short tokens. Without it none is valid.
   listed @25 :Bool $member("privacy.listed");
   # The directory is the public one.
+}
+
+struct UserKeys {
+  # The public keys of a user, in the user's shard.
+  identity @0 :Data;
+  devices @1 :List(DeviceKeys);
+
+  struct DeviceKeys {
+    device @0 :UInt64;
+    key @1 :Data;
+    package @2 :Data;
+  }
 }
 
 struct OnlineSession {
@@ -169,12 +183,40 @@ struct Conversation $rule("open_implies_access") {
   importFingerprint @35 :UInt64;
   imported @36 :UInt64;
   # The seq behind the imported messages, once all have come; 0: none have, or not all.
+  sealable @37 :Bool;
+  # Any member may seal the managed room.
+  sealing @38 :Sealing $with("sealing.epoch");
+
+  struct Sealing {
+    epoch @0 :UInt64;
+    # Of the last entry of the key log.
+    head @1 :UInt64;
+    # The seq of the last message when that entry was written.
+    oldest @2 :UInt64;
+    # The epoch of the first entry that is kept.
+  }
 
   enum Kind {
     direct @0;
     room @1;
     live @2;
     # A room of which only members and events are stored.
+  }
+}
+
+struct KeyLogEntry {
+  # A commit, in the conversation's shard. Nodes do not look into its bytes.
+  base @0 :UInt64;
+  head @1 :UInt64;
+  # The seq of the last message when it was written.
+  sender @2 :Id;
+  commit @3 :Data $sparse;
+  welcome @4 :Data $sparse;
+  copies @5 :List(Copy) $sparse;
+
+  struct Copy {
+    user @0 :Id;
+    copy @1 :Data;
   }
 }
 
@@ -274,6 +316,9 @@ struct Member $rule("truly_covers_shown") {
   data @20 :Text $sparse;
   # A JSON object.
   headstart @21 :Headstart $sparse;
+  commitsIn @22 :UInt32;
+  commits @23 :UInt8;
+  # How many commits the member has made in that hour since 1970, while the keys were not stale.
 
   struct Blocked {
     # Another member, and how far each of the two was when the room learned of the block.
@@ -351,6 +396,13 @@ struct Case {
   decision @10 :Decision;
   decided @11 :Int64;
   files @12 :List(File) $lenient;
+  secrets @13 :List(Secret) $sparse;
+
+  struct Secret {
+    # Opens the sealed record of the evidence that has this seq.
+    seq @0 :UInt64;
+    secret @1 :Data;
+  }
 
   enum About {
     message @0;
@@ -481,6 +533,7 @@ struct Mailbox {
   tags @11 :List(Text) $sparse;
   imported @12 :UInt64;
   # No device is pushed anything up to this seq.
+  sealed @13 :Bool;
 
   struct Settings {
     # What the user made of it.
@@ -556,6 +609,8 @@ struct Outbox {
   contacts @6 :List(ContactChange) $sparse;
   tags @16 :List(Text) $sparse;
   # Of the room, for the lists of `members`.
+  sealed @17 :Bool;
+  # Of the conversation, for the same lists.
 
   struct Change {
     user @0 :Id;

@@ -49,6 +49,9 @@ inline constexpr uint16_t format_with_safety = 10;
 /// Nodes that cannot read this one lack the feature `apps`.
 inline constexpr uint16_t format_with_apps = 11;
 
+/// Nodes that cannot read this one lack the feature `sealed`.
+inline constexpr uint16_t format_with_sealing = 11;
+
 /// Programs that cannot read this one would ignore the store's own log, and lose its rows.
 inline constexpr uint16_t format_with_log = 11;
 
@@ -74,6 +77,7 @@ struct device {
   bool session_open = false; ///< Had not ended when this was written.
   record::tenure tenure = tenure::lasting;
   std::string address{}; ///< Of its last login.
+  bool has_keys = false; ///< Its entry in the user's keys counts.
 };
 
 /// Of a service, which comes in with it as often as it likes.
@@ -116,6 +120,18 @@ struct account {
   std::string token_key{}; ///< Signs short tokens. Without it none is valid.
 };
 
+struct device_keys {
+  device_id device;
+  std::string key;
+  std::string package;
+};
+
+/// The public keys of a user. An entry counts while the account has its device with `has_keys`.
+struct user_keys {
+  std::string identity;
+  std::vector<device_keys> devices{};
+};
+
 /// When a device was online.
 struct online_session {
   device_id device;
@@ -144,6 +160,28 @@ struct pair {
   side higher{};
 
   friend bool operator==(const pair&, const pair&) = default;
+};
+
+/// Where the key log of a conversation stands.
+struct sealing {
+  uint64_t epoch = 0;  ///< Of its last entry; 0: the conversation is not sealed.
+  seq_t head = 0;      ///< The last message when that entry was written.
+  uint64_t oldest = 0; ///< The epoch of the first entry that is kept.
+};
+
+struct history_copy {
+  user_id user;
+  std::string copy;
+};
+
+/// A commit. Its epoch is in the key.
+struct key_log_entry {
+  uint64_t base = 0;
+  seq_t head = 0; ///< The last message when it was written.
+  user_id sender;
+  std::string commit{};
+  std::string welcome{};
+  std::vector<history_copy> copies{};
 };
 
 /// There is none but what is between the two, if `created` is 0.
@@ -184,7 +222,13 @@ struct conversation {
   std::string directory{};
   time_us import_until = 0; ///< When its import ends unless a batch comes; 0: none is under way.
   uint64_t import_fingerprint = 0;
-  seq_t imported = 0; ///< The seq behind the imported messages, once all have come.
+  seq_t imported = 0;    ///< The seq behind the imported messages, once all have come.
+  bool sealable = false; ///< Any member may seal the managed room.
+  record::sealing sealing{};
+
+  bool is_sealed() const noexcept {
+    return sealing.epoch != 0;
+  }
 
   wire::history_access history() const noexcept {
     return shared_from == 0 ? wire::history_access::joined : wire::history_access::shared;
@@ -253,6 +297,8 @@ struct member {
   std::vector<blocked_member> blocks{};
   std::string data{}; ///< A JSON object.
   record::headstart headstart{};
+  uint32_t commits_in = 0; ///< An hour since 1970.
+  uint8_t commits = 0;     ///< Those of that hour, while the keys were not stale.
 
   /// Null unless this member has blocked that one.
   const blocked_member* block_of(user_id other) const noexcept {
@@ -318,6 +364,12 @@ enum class case_subject : uint16_t { message, room, user, live };
 
 enum class case_decision : uint16_t { open, dismissed, erased, locked };
 
+/// Opens the sealed record at `seq`, and no other.
+struct message_secret {
+  seq_t seq = 0;
+  std::string secret;
+};
+
 /// What was reported of a message, a room or a user.
 struct report_case {
   struct report {
@@ -347,6 +399,7 @@ struct report_case {
   case_decision decision = case_decision::open;
   time_us decided = 0;
   std::vector<file> files{};
+  std::vector<message_secret> secrets{}; ///< Of sealed records of the evidence.
 };
 
 /// Copies of messages, in the order of the conversation.
@@ -441,6 +494,7 @@ struct mailbox {
   bool guest = false; ///< Was let in by others without having asked, and never wrote.
   std::vector<std::string> tags{};
   seq_t imported = 0; ///< No device is pushed anything up to here.
+  bool sealed = false;
 
   /// Whether nobody is to be bothered with what is written in it.
   bool is_muted(time_us now) const noexcept {
@@ -579,6 +633,7 @@ struct outbox {
   bool erases = false; ///< Takes erased words out of the lists of users: an operator waits for it.
   std::vector<user_id> holders{};  ///< Of copies of what `wipe` has taken; they get it last.
   std::vector<std::string> tags{}; ///< The room's tags, for the lists of `members`.
+  bool sealed = false;             ///< For the same lists.
 };
 
 struct counter {
@@ -592,6 +647,8 @@ struct node_identity {
 };
 
 frame encode(const account& x);
+frame encode(const user_keys& x);
+frame encode(const key_log_entry& x);
 frame encode(const conversation& x);
 frame encode(const member& x);
 frame encode(const outsider& x);

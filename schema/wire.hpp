@@ -39,6 +39,7 @@ struct file {
   uint32_t width = 0; ///< Of a picture, in pixels; 0: not known.
   uint32_t height = 0;
   std::string_view preview{}; ///< A tiny picture.
+  std::string_view key{};     ///< Only inside a sealed body.
 };
 
 /// Degrees north and east.
@@ -48,10 +49,23 @@ struct location {
   std::string_view label;
 };
 
+/// What the node knows of an encrypted file.
+struct sealed_file {
+  std::string_view hash;
+  uint64_t size = 0;
+};
+
+/// A content that only the members' devices can read.
+struct sealed {
+  uint64_t epoch = 0;
+  std::string_view body;
+  std::vector<sealed_file> files{};
+};
+
 /// What few contents have: another thing than a text or custom body, or something
 /// around it.
 struct content_extra {
-  std::variant<std::monostate, wire::file, wire::location> thing{};
+  std::variant<std::monostate, wire::file, wire::location, wire::sealed> thing{};
   seq_t reply_to = 0;
   std::vector<std::string_view> mentions{}; ///< Names.
   std::string_view forwarded{};             ///< The sender's own name marks a forward.
@@ -78,6 +92,11 @@ struct content {
 
   bool has_data() const noexcept {
     return extra && !extra->data.empty();
+  }
+
+  /// Returns null for a plain content.
+  const sealed* as_sealed() const noexcept {
+    return extra ? std::get_if<sealed>(&extra->thing) : nullptr;
   }
 };
 
@@ -129,7 +148,9 @@ enum class event_kind : uint16_t {
   managed,
   data_changed,
   tags_changed,
-  directory_changed
+  directory_changed,
+  sealed,
+  sealable_changed
 };
 
 struct event {
@@ -218,6 +239,7 @@ struct conversation {
   std::vector<std::string_view> tags{};
   std::string_view data{};
   std::string_view member_data{};
+  bool sealed = false;
 };
 
 struct error {
@@ -412,10 +434,11 @@ struct create_room {
   std::vector<std::string_view> tags{};
   std::string_view directory{};
   bool unless_blocked = false;
+  bool sealable = false;
 
   /// Whether it has fields that only backends may give, besides `managed` and `key`.
   bool has_app_fields() const noexcept {
-    return !data.empty() || !tags.empty() || !directory.empty() || unless_blocked;
+    return !data.empty() || !tags.empty() || !directory.empty() || unless_blocked || sealable;
   }
 
   room_access entrance() const noexcept {
@@ -475,7 +498,8 @@ enum class room_change : uint16_t {
   managed,
   data,
   tags,
-  directory
+  directory,
+  sealable
 };
 
 struct change_room {
@@ -489,6 +513,7 @@ struct change_room {
   uint32_t seconds = 0; ///< Of slow and newcomers.
   history_access history = history_access::joined;
   std::vector<std::string_view> tags{};
+  bool sealable = false;
 };
 
 enum class member_change : uint16_t { ban, unban, role, mute, approve, refuse, data };
@@ -718,6 +743,12 @@ enum class report_reason : uint16_t { spam, abuse, threat, sexual, minor, illega
 inline constexpr std::array<std::string_view, 7> report_reason_names{
   "spam", "abuse", "threat", "sexual", "minor", "illegal", "other"};
 
+/// Opens the sealed record at `seq`, and no other.
+struct message_secret {
+  seq_t seq = 0;
+  std::string_view secret;
+};
+
 /// Of messages; without any, of the conversation; without that, of the user.
 struct report {
   conversation_id conversation{};
@@ -725,6 +756,7 @@ struct report {
   std::string_view user{};
   report_reason reason = report_reason::other;
   std::string_view text{};
+  std::vector<message_secret> secrets{};
 };
 
 struct list_reports {};
@@ -894,6 +926,43 @@ struct settle {
   uint32_t keep = 0;
 };
 
+/// Publishes the user's identity key and this device's key package.
+struct set_keys {
+  std::string_view identity;
+  bool replace = false; ///< Replaces another identity, and deletes the other devices' packages.
+  std::string_view key;
+  std::string_view package;
+};
+
+struct ask_keys {
+  std::vector<std::string_view> names;
+  bool packages = false;
+  conversation_id conversation{}; ///< Its members are no strangers to the user who asks.
+};
+
+/// The key of an epoch, encrypted to the history key of one user.
+struct history_copy {
+  user_id user;
+  std::string_view copy;
+};
+
+/// Begins a new epoch: of a conversation, or of the chat with a user if `user` is not empty.
+struct commit_keys {
+  conversation_id conversation;
+  std::string_view user;
+  uint64_t base = 0; ///< `epoch` and `head` of the key log on which it builds.
+  seq_t head = 0;
+  std::string_view commit{};
+  std::string_view welcome{};
+  std::vector<history_copy> copies{};
+};
+
+struct read_key_log {
+  conversation_id conversation;
+  uint64_t after = 0; ///< An epoch.
+  bool only_copies = false;
+};
+
 using client_body = one_of<std::variant<
   unknown, hello, register_account, login, logout, change_password, import_account, send, ack, read,
   list_conversations, read_history, create_room, invite, kick, join, leave, list_members, ping,
@@ -904,7 +973,8 @@ using client_body = one_of<std::variant<
   list_accounts, list_rooms, close_account, get_avatar, set_privacy, ask_privacy, expel, enter,
   change_links, read_room_log, list_invitations, report, list_reports, grow, read_growing, resolve,
   get_room, put_user, issue_token, ask_people, find_people, find_rooms, list_blocks, stop_growing,
-  import_batch, export_page, list_chats, pull, settle>>;
+  import_batch, export_page, list_chats, pull, settle, set_keys, ask_keys, commit_keys,
+  read_key_log>>;
 
 struct client_frame {
   uint64_t request = 0;
@@ -985,6 +1055,12 @@ inline constexpr std::string_view feature_growing = "growing";
 /// A node that names this one has what docs/build/apps.md describes.
 inline constexpr std::string_view feature_apps = "apps";
 
+/// A node that names this one keeps keys and key logs, and takes sealed content.
+inline constexpr std::string_view feature_sealed = "sealed";
+
+/// A node that names this one also lets users seal conversations that are not sealed yet.
+inline constexpr std::string_view feature_sealing = "sealing";
+
 struct session {
   user_id user;
   device_id device;
@@ -1043,6 +1119,8 @@ struct room {
   std::vector<std::string_view> tags{};
   std::string_view directory{};
   std::string_view data{};
+  bool sealed = false;
+  bool sealable = false;
 };
 
 struct rooms_page {
@@ -1060,6 +1138,7 @@ struct device {
   bool online = false;
   bool current = false;
   std::string_view address{}; ///< Of its last login; empty: not known.
+  bool has_keys = false;
 };
 
 struct devices {
@@ -1184,6 +1263,8 @@ struct members_page {
   history_access history = history_access::joined;
   bool managed = false;
   std::vector<user_profile> people{};
+  bool sealed = false;
+  bool sealable = false;
 };
 
 struct receipt {
@@ -1395,6 +1476,37 @@ struct feed_batches {
   uint32_t waited_ms = 0;
 };
 
+struct user_keys {
+  user_id user;
+  std::string_view name;
+  std::string_view identity{};              ///< Empty: the user has not set up keys.
+  std::vector<std::string_view> keys{};     ///< Of the user's devices.
+  std::vector<std::string_view> packages{}; ///< In the same order, if they were asked for.
+};
+
+struct keys_page {
+  std::vector<user_keys> users;
+};
+
+struct key_log_entry {
+  uint64_t epoch = 0;
+  uint64_t base = 0;
+  seq_t head = 0; ///< The messages of its epoch come behind this one.
+  user_id sender;
+  std::string_view commit{};
+  std::string_view welcome{};
+  std::string_view copy{}; ///< The history copy of the user who asks.
+};
+
+struct key_log_page {
+  uint64_t epoch = 0; ///< 0: the conversation is not sealed.
+  seq_t head = 0;
+  bool stale = false; ///< Members have changed since the last commit.
+  std::vector<std::string_view> members{};
+  std::vector<key_log_entry> entries{};
+  bool more = false;
+};
+
 using server_body = one_of<std::variant<
   unknown, message, sent, done, error, welcome, session, conversations_page, history_page, change,
   members_page, conversation, receipt, closing, ping, pong, versions_page, hidden, typing,
@@ -1402,7 +1514,7 @@ using server_body = one_of<std::variant<
   readers_page, live_message, dropped, devices, user_profile, online_times, found, notices_page,
   proof, accounts_page, rooms_page, privacy, invitation, invitations_page, links, room_log_page,
   logged, device_added, reports, grown, piece, resolved, room, app_user, short_token, profiles,
-  imported, exported, feed_batches>>;
+  imported, exported, feed_batches, keys_page, key_log_page>>;
 
 struct server_frame {
   uint64_t request = 0;
@@ -1420,6 +1532,9 @@ const login* login_in(const client_body& x);
 
 /// The conversation that a request names by its id: its room answers.
 std::optional<conversation_id> conversation_of(const client_body& x);
+
+/// Returns the file that a content names. That of a sealed one has only its hash and size.
+std::optional<file> file_of(const content& x);
 
 /// The error with the words and the advice that belong to `code`.
 error make_error(ec code, std::string_view text = {});

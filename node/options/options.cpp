@@ -274,6 +274,9 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
               "Also indexes the beginnings of words, so that users can search as they type; this "
               "about doubles the rows; the same on all nodes of a cluster")
     ->needs("--search");
+  app.add_flag("--sealed", out.sealed,
+               "Lets users turn on end-to-end encryption (beta), which hooks, search and backends "
+               "cannot read; what is sealed works without it; the same on all nodes of a cluster");
   add_period(app, "--keep-for", out.keep.seconds,
              "Time after which messages are let go, as in 12h or 90d; by default never; the same "
              "on all nodes of a cluster");

@@ -91,6 +91,7 @@ struct node_options {
   bool no_chat = false;                              ///< Browsers get no page from this node.
   bool search = false;                               ///< Whether messages are indexed.
   bool search_prefixes = false;                      ///< And the beginnings of their words.
+  bool sealed = false;                               ///< Whether users may seal conversations.
   wire::retention keep;                              ///< How long messages are kept.
   bool notices = false;                              ///< Whether there is a feed of who was away.
   login_rules logins{};                              ///< How many devices, and for how long.

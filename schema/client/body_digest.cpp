@@ -59,6 +59,12 @@ struct thing_adder {
     to.add(std::bit_cast<uint64_t>(x.latitude)).add(std::bit_cast<uint64_t>(x.longitude));
     to.add(x.label);
   }
+
+  void operator()(const wire::sealed& x) const {
+    to.add(x.epoch).add(x.body);
+    for (auto& file : x.files)
+      to.add(file.hash).add(file.size);
+  }
 };
 
 } // namespace
@@ -91,6 +97,8 @@ uint64_t digest_of(const wire::create_room& x) {
     all.add(uint64_t{x.managed}).add(static_cast<uint64_t>(x.history));
   if (x.has_app_fields())
     all.add(x.data).add(x.directory).add(uint64_t{x.unless_blocked});
+  if (x.sealable)
+    all.add(uint64_t{1});
   for (auto tag : x.tags)
     all.add(tag);
   return all.digest(room_kind);

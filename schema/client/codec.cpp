@@ -36,7 +36,7 @@ bool drop_quiet_resume(quiet_login& x) {
 
 namespace schema {
 
-static_assert(static_cast<int>(ec::ec_count) == static_cast<int>(ErrorCode::REFUSED) + 1,
+static_assert(static_cast<int>(ec::ec_count) == static_cast<int>(ErrorCode::NO_KEYS) + 1,
               "error.hpp and client.capnp name the same errors");
 
 // -- closing ----------------------------------------------------------------------------------
@@ -68,6 +68,8 @@ bool get_extra(Content::Reader in, content& x, content_extra& extra) {
       return mapping::get(in.getFile(), extra.thing.emplace<file>());
     case Content::LOCATION:
       return mapping::get(in.getLocation(), extra.thing.emplace<location>());
+    case Content::SEALED:
+      return mapping::get(in.getSealed(), extra.thing.emplace<sealed>());
     case Content::COMPOSED:
       auto around = in.getComposed();
       auto inner = around.getContent();
@@ -83,6 +85,8 @@ void put_plain(Content::Builder out, const content& x) {
     return mapping::put(out.initFile(), *what);
   if (auto where = std::get_if<location>(thing))
     return mapping::put(out.initLocation(), *where);
+  if (auto what = std::get_if<sealed>(thing))
+    return mapping::put(out.initSealed(), *what);
   if (!x.is_text())
     return mapping::put(out.initCustom(), x);
   mapping::put(out.initText(count_of(x.body)), x.body);
@@ -134,6 +138,14 @@ frame encode(const client_frame& x) {
 
 frame encode(const server_frame& x) {
   return mapping::encode<schema::ServerFrame>(x);
+}
+
+std::optional<content> decode_content(const frame& bytes) {
+  return mapping::decode<schema::Content, content>(bytes.bytes());
+}
+
+frame encode_content(const content& x) {
+  return mapping::encode<schema::Content>(x);
 }
 
 std::optional<uint64_t> peek_send(const frame& bytes) {

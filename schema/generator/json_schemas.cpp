@@ -21,6 +21,7 @@ constexpr auto leaf_schemas = R"({
     "description": "The id of a device or a link: 16 hexadecimal digits."},
   "Bytes": {"type": "string", "pattern": "^([0-9a-fA-F]{2})*$",
     "description": "Bytes in hexadecimal digits."},
+  "Base64": {"type": "string", "contentEncoding": "base64", "description": "Bytes in base64."},
   "Counter": {"type": "string", "pattern": "^[0-9]+$",
     "description": "A 64-bit number in a string, because JavaScript would round it."},
   "CounterInput": {"anyOf": [{"type": "integer", "minimum": 0}, {"type": "string"}],
@@ -41,7 +42,7 @@ constexpr auto form_schemas = R"({
   "end_of_mute": "TimeOrForever", "message": "Message", "page": {"type": "string"},
   "names": {"type": "string"}, "day": {"type": "string", "format": "date"},
   "feed": {"type": "integer", "minimum": 0, "maximum": 63},
-  "json": "AppData",
+  "json": "AppData", "base64": "Base64",
   "events": {"type": "array", "items": {"$ref": "#/components/schemas/WebhookEvent"}},
   "numbers_by_text": {"type": "object", "additionalProperties": {"type": "integer", "minimum": 0}}
 })";

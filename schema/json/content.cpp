@@ -18,6 +18,14 @@ void read_picture_size(fields& in, file& x) {
   in.get<std::string_view>("url"); // Messages have it, and a client may send their file on.
 }
 
+void write_file_address(nlohmann::json&, const sealed_file&) {
+  // A connection that has a key for tickets adds it.
+}
+
+void read_file_address(fields& in, sealed_file&) {
+  in.get<std::string_view>("url");
+}
+
 void write_content(nlohmann::json& out, const content& x) {
   if (x.extra) {
     if (x.extra->reply_to != 0)
@@ -34,6 +42,8 @@ void write_content(nlohmann::json& out, const content& x) {
       return write_object<in_json::File>(out, "file", *what);
     if (auto where = std::get_if<location>(&x.extra->thing))
       return write_object<in_json::Location>(out, "location", *where);
+    if (auto what = x.as_sealed())
+      return write_object<in_json::Sealed>(out, "sealed", *what);
   }
   if (x.is_text()) {
     out["text"] = x.body;
@@ -48,7 +58,7 @@ void read_content(fields& in, content& x) {
                       in.get<seq_t>("reply_to"),
                       in.get<std::vector<std::string_view>>("mentions"),
                       user_in(in, "forwarded")};
-  auto what = in.only_of({"text", "kind", "file", "location"});
+  auto what = in.only_of({"text", "kind", "file", "location", "sealed"});
   if (what == "text") {
     read_value(in, "text", x.body);
   } else if (what == "kind") {
@@ -56,6 +66,8 @@ void read_content(fields& in, content& x) {
     read_bytes(in, "body", x.body);
   } else if (what == "file") {
     read_object<in_json::File>(in, "file", extra.thing.emplace<file>());
+  } else if (what == "sealed") {
+    read_object<in_json::Sealed>(in, "sealed", extra.thing.emplace<sealed>());
   } else {
     read_object<in_json::Location>(in, "location", extra.thing.emplace<location>());
   }

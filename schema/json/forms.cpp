@@ -3,12 +3,24 @@
 #include "schema/identity.hpp"
 #include "schema/json/request.hpp"
 #include "schema/json/times.hpp"
+#include "schema/text/base64.hpp"
 
 #include <string>
 
 namespace parley::wire {
 
 using nlohmann::json;
+
+namespace {
+
+std::string_view bytes_of_base64(fields& in, const char* name, std::string_view text) {
+  auto bytes = from_base64(text);
+  if (bytes.empty() && !text.empty())
+    in.refuse(name, "bytes in base64");
+  return in.keep(std::move(bytes));
+}
+
+} // namespace
 
 // -- by the type of the field -----------------------------------------------------------------
 
@@ -105,6 +117,25 @@ void read_short_id(fields& in, const char* name, device_id& x) {
 
 void read_short_id(fields& in, const char* name, uint64_t& x) {
   x = in.need<device_id>(name).value;
+}
+
+void write_base64(json& out, const char* name, std::string_view x) {
+  out[name] = to_base64(x);
+}
+
+void write_base64(json& out, const char* name, const std::vector<std::string_view>& xs) {
+  auto& list = out[name] = json::array();
+  for (auto x : xs)
+    list.push_back(to_base64(x));
+}
+
+void read_base64(fields& in, const char* name, std::string_view& x) {
+  x = bytes_of_base64(in, name, in.get<std::string_view>(name));
+}
+
+void read_base64(fields& in, const char* name, std::vector<std::string_view>& xs) {
+  for (auto text : in.get<std::vector<std::string_view>>(name))
+    xs.push_back(bytes_of_base64(in, name, text));
 }
 
 void write_end_time(json& out, const char* name, time_us x) {

@@ -125,6 +125,12 @@ void write_short_id(nlohmann::json& out, const char* name, uint64_t x);
 void read_short_id(fields& in, const char* name, device_id& x);
 void read_short_id(fields& in, const char* name, uint64_t& x);
 
+/// Bytes in base64, where hexadecimal digits would be too long.
+void write_base64(nlohmann::json& out, const char* name, std::string_view x);
+void write_base64(nlohmann::json& out, const char* name, const std::vector<std::string_view>& xs);
+void read_base64(fields& in, const char* name, std::string_view& x);
+void read_base64(fields& in, const char* name, std::vector<std::string_view>& xs);
+
 /// The end of a range. A day alone stands for its last microsecond.
 void write_end_time(nlohmann::json& out, const char* name, time_us x);
 void read_end_time(fields& in, const char* name, time_us& x);
@@ -188,5 +194,8 @@ void read_message_body(fields& in, message& x);
 
 void write_picture_size(nlohmann::json& out, const file& x);
 void read_picture_size(fields& in, file& x);
+
+void write_file_address(nlohmann::json& out, const sealed_file& x);
+void read_file_address(fields& in, sealed_file& x);
 
 } // namespace parley::wire

@@ -97,7 +97,9 @@ std::string_view phrase_of(event_kind x) {
                                               "the app manages the room",
                                               "changed data",
                                               "changed the tags",
-                                              "changed the directory"};
+                                              "changed the directory",
+                                              "turned on end-to-end encryption",
+                                              "changed who may turn on encryption"};
   static_assert(std::size(phrases) == std::size(words::event_kind));
   return static_cast<size_t>(x) < std::size(phrases) ? phrases[static_cast<size_t>(x)] : "changed";
 }

@@ -96,6 +96,7 @@ PARLEY_ROW(file_usage, FileUsage)
 PARLEY_ROW(id_secret, IdSecret)
 PARLEY_ROW(invitation, Invitation)
 PARLEY_ROW(kept_file, KeptFile)
+PARLEY_ROW(key_log_entry, KeyLogEntry)
 PARLEY_ROW(links, Links)
 PARLEY_ROW(mailbox, Mailbox)
 PARLEY_ROW(member, Member)
@@ -110,6 +111,7 @@ PARLEY_ROW(reacted, Reacted)
 PARLEY_ROW(report_case, Case)
 PARLEY_ROW(reports_made, ReportsMade)
 PARLEY_ROW(revised, Revised)
+PARLEY_ROW(user_keys, UserKeys)
 
 #undef PARLEY_ROW
 

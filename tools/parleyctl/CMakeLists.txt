@@ -8,8 +8,8 @@ add_library(parley_ctl STATIC
   webhook_listener.cpp)
 target_link_libraries(parley_ctl
   PUBLIC parley_client parley_json nlohmann_json::nlohmann_json CLI11::CLI11
-  PRIVATE parley_cli parley_persistence parley_render parley_signature parley_text parley_transfer
-    PkgConfig::CURSES PkgConfig::HTTPLIB)
+  PRIVATE parley_cli parley_persistence parley_render parley_sealing parley_signature parley_text
+    parley_transfer PkgConfig::CURSES PkgConfig::HTTPLIB)
 
 add_executable(parleyctl main.cpp)
 target_link_libraries(parleyctl PRIVATE parley_ctl)

@@ -4,6 +4,7 @@
 #include "schema/case_id.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "schema/sealed/file_cipher.hpp"
 #include "tools/parleyctl/arguments.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/patient_connection.hpp"
@@ -115,19 +116,45 @@ int export_report(const options& how, const report_words& x) {
   });
 }
 
+std::string stored_file(patient_connection& node, const report_words& x) {
+  std::string bytes;
+  for (;;) {
+    auto piece = node.ask(x.order(read_case_file{x.which().seq, *from_hex(x.hash), bytes.size()}));
+    auto more = from_hex(text_in(piece, "hex")).value_or("");
+    bytes += more;
+    if (more.empty() || std::cmp_equal(bytes.size(), std::get<int64_t>(piece.at(0).value)))
+      return bytes;
+  }
+}
+
+/// Returns the keys that the sealed records of a case give for a file.
+std::vector<std::string> keys_of_file(const facts& shown, std::string_view hash) {
+  std::vector<std::string> result;
+  for (auto& part : shown)
+    for (auto& record : part.facts)
+      if (auto key = from_hex(text_in(record.facts, "key"));
+          key && !key->empty() && from_hex(text_in(record.facts, "sha256")) == hash)
+        result.push_back(*key);
+  return result;
+}
+
+std::optional<std::string> decrypt_file(std::string_view key, std::string_view bytes) {
+  auto cipher = sealing::file_cipher::decrypting(key);
+  auto most = cipher.feed(bytes);
+  auto rest = most ? cipher.finish() : std::nullopt;
+  return rest ? std::optional{std::string{*most}.append(*rest)} : std::nullopt;
+}
+
 int export_file(const options& how, const report_words& x) {
-  return write_new(how, x, [&] {
-    patient_connection node{how};
-    std::string bytes;
-    for (;;) {
-      auto piece =
-        node.ask(x.order(read_case_file{x.which().seq, *from_hex(x.hash), bytes.size()}));
-      auto more = from_hex(text_in(piece, "hex")).value_or("");
-      bytes += more;
-      if (more.empty() || std::cmp_equal(bytes.size(), std::get<int64_t>(piece.at(0).value)))
-        return bytes;
-    }
-  });
+  patient_connection node{how};
+  auto bytes = stored_file(node, x);
+  auto keys = keys_of_file(node.ask(x.order(show_case{x.which().seq})), *from_hex(x.hash));
+  if (keys.empty())
+    return write_new(how, x, [&bytes] { return bytes; });
+  for (auto& key : keys)
+    if (auto plain = decrypt_file(key, bytes))
+      return write_new(how, x, [&plain] { return *plain; });
+  return fail(failed, "the key in the sealed message does not open this file");
 }
 
 std::string check_case(const std::string& text) {

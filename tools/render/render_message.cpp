@@ -83,6 +83,10 @@ struct thing_line {
     std::snprintf(degrees, sizeof degrees, "[at %.5f, %.5f", x.latitude, x.longitude);
     return degrees + (x.label.empty() ? "" : ": " + printable(x.label)) + "]";
   }
+
+  std::string operator()(const wire::sealed&) const {
+    return "[encrypted]";
+  }
 };
 
 std::string to_line(const wire::content& x, std::string_view sender) {

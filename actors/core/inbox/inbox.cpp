@@ -30,7 +30,7 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       limits_(state_, io_, presence_), unlisted_(state_, io_), copies_(state_, io_),
       erasing_(state_, io_, contacts_, copies_), webhooks_(state_, io_, copies_),
       app_users_(state_, io_, [this](auto& which, ec why) { disconnect(which, why); }),
-      id_secret_(state_, io_), finder_(state_, io_) {
+      id_secret_(state_, io_), finder_(state_, io_), keys_(state_, io_, devices_, presence_) {
   // nop
 }
 
@@ -174,6 +174,8 @@ void inbox::on(const check_user& x) {
     what.write = state_.privacy().write;
     what.confined = state_.is_confined();
     what.closed = state_.account && !state_.is_open();
+    what.has_keys =
+      what.exists && std::ranges::any_of(state_.account->devices, &record::device::has_keys);
     what.blocks_one =
       std::ranges::any_of(x.among, [this](user_id y) { return presence_.has_blocked(y); });
     auto is_person = what.exists && state_.account->role == record::role::person;

@@ -23,6 +23,7 @@
 #include "actors/core/inbox/people/presence.hpp"
 #include "actors/core/inbox/people/privacy.hpp"
 #include "actors/core/inbox/people/profile.hpp"
+#include "actors/core/inbox/people/public_keys.hpp"
 #include "actors/core/inbox/people/user_contacts.hpp"
 #include "actors/core/inbox/webhook_book.hpp"
 
@@ -112,7 +113,7 @@ private:
   auto ask_all(F f) {
     return f(delivery_, conversations_, contacts_, presence_, files_, logins_, devices_, sessions_,
              profile_, feed_, quiet_, closing_, listing_, privacy_, limits_, erasing_, webhooks_,
-             app_users_, id_secret_, finder_);
+             app_users_, id_secret_, finder_, keys_);
   }
 
   // What concerns several parts.
@@ -189,6 +190,7 @@ private:
   app_users app_users_;
   id_secret id_secret_;
   finder finder_;
+  public_keys keys_;
 
   bool reads_webhooks_ = false;
   std::vector<inbox_event> early_; ///< What came before the list was loaded.

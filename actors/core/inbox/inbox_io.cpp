@@ -23,12 +23,14 @@ void inbox_io::load_latest(const key& at, std::function<void(const rows&)> then)
   state_.out->loads.back().latest = true;
 }
 
-void inbox_io::load_elsewhere(std::vector<query> queries, std::function<void(const rows&)> then) {
+void inbox_io::load_elsewhere(std::vector<query> queries, std::function<void(const rows&)> then,
+                              bool latest) {
   load(std::move(queries), [this, then = std::move(then)](const rows& found) {
     std::erase(elsewhere_, found.token);
     then(found);
   });
   elsewhere_.push_back(tokens_);
+  state_.out->loads.back().latest = latest;
   state_.out->loads.back().group = map_group; // No replica takes it for a read of its own rows.
 }
 

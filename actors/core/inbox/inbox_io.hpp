@@ -25,9 +25,10 @@ public:
   /// A row of another shard, as its leader has it.
   void load_latest(const key& at, std::function<void(const rows&)> then);
 
-  /// Rows of any shards, perhaps as they were a moment ago. If that fails, `then` gets the code,
-  /// and the inbox goes on.
-  void load_elsewhere(std::vector<query> queries, std::function<void(const rows&)> then);
+  /// Rows of any shards, perhaps as they were a moment ago unless the `latest` are asked for. If
+  /// that fails, `then` gets the code, and the inbox goes on.
+  void load_elsewhere(std::vector<query> queries, std::function<void(const rows&)> then,
+                      bool latest = false);
 
   /// Where a part of a range ended that was read up to limits::conversations_at_once rows, if there
   /// may be more.

@@ -32,8 +32,9 @@ void inbox::on(const membership_change& x) {
     x.what.left == 0 && (x.what.joined != box.joined || box.read_seq + 1 < x.what.joined);
   auto moves = enters || x.what.left != box.left;
   auto goes_on = box.left != 0 && x.what.left == 0; // As after a block in which nobody wrote.
-  auto renamed =
-    !fresh && ((box.title != x.what.title && !box.title.empty()) || box.tags != x.tags);
+  auto renamed = !fresh
+                 && ((box.title != x.what.title && !box.title.empty()) || box.tags != x.tags
+                     || box.sealed != x.sealed);
   auto& headstart = x.what.headstart;
   if (!fresh)
     state_.places.discount(x.conversation, box);
@@ -44,6 +45,7 @@ void inbox::on(const membership_change& x) {
   box.left = x.what.left;
   box.earlier = x.what.earlier;
   box.tags = x.tags;
+  box.sealed = x.sealed;
   box.imported = headstart.delivered;
   if (moves) { // Worth showing.
     box.since = state_.now.wall;

@@ -166,6 +166,7 @@ struct user_checked {
   bool confined = false;      ///< Only services reach the user.
   bool closed = false;        ///< There was such an account.
   bool blocks_one = false;    ///< Has blocked one of `among`.
+  bool has_keys = false;      ///< Has a device with keys for sealed conversations.
 };
 
 /// Answers check_file.
@@ -311,6 +312,7 @@ struct membership_change {
   wire::conversation_kind kind = wire::conversation_kind::direct;
   record::membership what;
   std::vector<std::string> tags{}; ///< The room's tags.
+  bool sealed = false;
 };
 
 /// One side's part of an outbox row.

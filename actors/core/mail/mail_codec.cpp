@@ -119,14 +119,15 @@ bool get_membership(ToInbox::Reader in, membership_change& x) {
   auto row = row_in<record::outbox>(in.getMembership());
   if (!row || row->members.size() != 1)
     return false;
-  x = {row->conversation, row->version, row->kind, std::move(row->members[0]),
-       std::move(row->tags)};
+  x = {row->conversation,          row->version,         row->kind,
+       std::move(row->members[0]), std::move(row->tags), row->sealed};
   return true;
 }
 
 void put_membership(ToInbox::Builder out, const membership_change& x) {
   record::outbox row{x.conversation, x.version, x.kind, {x.what}};
   row.tags = x.tags;
+  row.sealed = x.sealed;
   out.setMembership(data_of(record::encode(row)));
 }
 

@@ -32,6 +32,7 @@ void housekeeping::look(bool reclaimed) {
     rest.push_back({range});
   for (auto& x : rest)
     x.max_rows = limits::page_rows;
+  rest.push_back({keys::key_log(room_.id, 0, UINT64_MAX), limits::page_rows, limits::page_bytes});
   reads_.load(std::move(rest), [this](const rows& found) { delete_some(found); });
 }
 

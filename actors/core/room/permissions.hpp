@@ -23,6 +23,7 @@ enum class permission : uint8_t {
   announce,
   close, ///< The entrance.
   pace,  ///< Slow mode, newcomers, and who may invite.
+  seal,  ///< Turn on end-to-end encryption.
   access,
   keep,    ///< How long messages are kept.
   share,   ///< The history, with members who join later.
@@ -56,6 +57,7 @@ inline constexpr std::array<permission_row, static_cast<size_t>(permission::coun
   {permission::close, "close the entrance", wire::room_role::admin},
   {permission::pace, "set slow mode, the wait of newcomers and who invites",
    wire::room_role::admin},
+  {permission::seal, "seal the room", wire::room_role::admin},
   {permission::access, "say how one enters", wire::room_role::owner},
   {permission::keep, "say how long messages are kept", wire::room_role::owner},
   {permission::share, "share the history", wire::room_role::owner},

@@ -37,7 +37,8 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
       files_(state_, log_, reads_), links_(state_, log_, reads_, checks_, members_, trail_),
       reports_(state_, log_, reads_, checks_, cases_),
       imports_(state_, log_, reads_, checks_, kept_), exports_(state_, log_, reads_),
-      leases_(state_, log_, places_), verdicts_(state_, log_, reads_, cases_),
+      leases_(state_, log_, places_), key_log_(state_, log_, reads_, checks_, sends_),
+      verdicts_(state_, log_, reads_, cases_),
       wipes_(state_, log_, reads_, [this](const origin& by, std::span<const seq_t> targets) {
         return revisions_.recall_by_order(by, targets);
       }) {
@@ -305,6 +306,8 @@ void room::run() {
   log_.flush();
   if (state_.due != 0 || (state_.conversation && state_.conversation->dissolved))
     chores_.look(!kept_.owes_reclaiming());
+  if (state_.is_sealed() && !failed())
+    key_log_.trim();
   if (backfill_.is_owed() && !failed())
     backfill_.begin();
 }

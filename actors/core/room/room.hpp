@@ -16,6 +16,7 @@
 #include "actors/core/room/requests/grow_requests.hpp"
 #include "actors/core/room/requests/history_requests.hpp"
 #include "actors/core/room/requests/import_requests.hpp"
+#include "actors/core/room/requests/key_log_requests.hpp"
 #include "actors/core/room/requests/lease_requests.hpp"
 #include "actors/core/room/requests/link_requests.hpp"
 #include "actors/core/room/requests/list_requests.hpp"
@@ -138,7 +139,8 @@ private:
   template <class F>
   auto ask_all(F f) {
     return f(sends_, revisions_, contacts_, members_, moderation_, settings_, lists_, history_,
-             search_, files_, links_, reports_, trail_, growing_, imports_, exports_, leases_);
+             search_, files_, links_, reports_, trail_, growing_, imports_, exports_, leases_,
+             key_log_);
   }
 
   void release(pending_append& done, untold& news);
@@ -193,6 +195,7 @@ private:
   import_requests imports_;
   export_requests exports_;
   lease_requests leases_;
+  key_log_requests key_log_;
   case_commands verdicts_;
   wipes wipes_;
 

@@ -161,6 +161,8 @@ bool room_state::is_hidden_from(const waiting_request& x) const {
     return message->user.empty() && !x.from->is_service();
   if (auto step = std::get_if<wire::grow>(&body))
     return step->user.empty() && !x.from->is_service();
+  if (auto commit = std::get_if<wire::commit_keys>(&body))
+    return commit->user.empty();
   if (x.from->is_service() && is_open_to_service(x))
     return false;
   if (auto report = std::get_if<wire::report>(&body); report != nullptr && !report->conversation)

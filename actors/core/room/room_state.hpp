@@ -61,6 +61,24 @@ struct room_state {
     return conversation && conversation->kind == wire::conversation_kind::live;
   }
 
+  bool is_sealed() const noexcept {
+    return conversation && conversation->is_sealed();
+  }
+
+  /// Returns true if nobody came or went after `seq`. A block is no change of members.
+  bool has_same_members_since(seq_t seq) const noexcept {
+    return is_direct() || members.last_change() <= seq;
+  }
+
+  /// Returns true if members have changed since the last commit of a sealed conversation.
+  bool has_stale_keys() const noexcept {
+    return is_sealed() && !has_same_members_since(conversation->sealing.head);
+  }
+
+  size_t most_members() const noexcept {
+    return is_sealed() ? limits::sealed_members : limits::members_per_room;
+  }
+
   /// Until its last batch an imported conversation takes no other request.
   bool is_importing() const noexcept {
     return conversation && conversation->import_until != 0;
@@ -109,6 +127,18 @@ struct room_state {
 
   /// Whether the user may do that here; the code says why not.
   ec allows(const origin& who, permission what) const;
+
+  /// Returns why a new message or edit cannot have this content. A sealed conversation takes only
+  /// what is sealed under its current keys, and another one only what is plain.
+  ec takes(const origin& who, const wire::content& x) const noexcept {
+    auto sealed = x.as_sealed();
+    if (sealed == nullptr)
+      return is_sealed() ? ec::sealed_only : ec::none;
+    if (who.is_trusted())
+      return ec::forbidden;
+    auto is_current = is_sealed() && sealed->epoch == conversation->sealing.epoch;
+    return is_current && !has_stale_keys() ? ec::none : ec::stale_keys;
+  }
 
   /// Whether the before-send hook allows the request; the code says why not.
   ec verdict_on(const waiting_request& x) const {

@@ -9,6 +9,12 @@ namespace parley::core {
 
 namespace {
 
+static_assert(record::format_with_sealing == record::format_with_apps, "one format has both");
+
+bool is_new_content(const wire::content& x) {
+  return x.has_data() || x.as_sealed() != nullptr;
+}
+
 struct has_app_field {
   bool operator()(const wire::create_room& x) const {
     return x.managed || !x.key.empty() || x.history != wire::history_access::joined
@@ -28,7 +34,7 @@ struct has_app_field {
   }
 
   bool operator()(const wire::revise& x) const {
-    return x.what.content.has_data();
+    return is_new_content(x.what.content);
   }
 
   bool operator()(const wire::grow& x) const {
@@ -43,6 +49,10 @@ struct has_app_field {
     return x.prefix;
   }
 
+  bool operator()(const wire::report& x) const {
+    return !x.secrets.empty();
+  }
+
   bool operator()(const wire::set_privacy& x) const {
     return x.what == wire::privacy_change::listed;
   }
@@ -50,7 +60,7 @@ struct has_app_field {
   template <class T>
   bool operator()(const T& x) const {
     if constexpr (requires { x.content; })
-      return x.content.has_data();
+      return is_new_content(x.content);
     return false;
   }
 };

@@ -50,6 +50,8 @@ bool may_probe(const wire::client_body& x) {
     return can_be_guessed(contact->name);
   if (auto report = std::get_if<wire::report>(&x))
     return can_be_guessed(report->user);
+  if (auto keys = std::get_if<wire::ask_keys>(&x))
+    return std::ranges::any_of(keys->names, can_be_guessed);
   auto people = std::get_if<wire::ask_people>(&x);
   return people == nullptr || std::ranges::any_of(people->names, can_be_guessed);
 }

@@ -54,6 +54,8 @@ complaint check_reactions(const std::vector<wire::imported_reaction>& xs) {
 complaint check_message(const wire::imported_message& x) {
   if (!normalize_name(x.sender))
     return ec::bad_name;
+  if (x.content.as_sealed() != nullptr)
+    return {ec::unsupported, "sealed messages cannot be imported"};
   auto wrong = check_request(wire::send{{}, {}, 1, 0, x.content});
   return wrong != ec::none ? wrong : check_reactions(x.reactions);
 }

@@ -4,6 +4,7 @@
 #include "actors/core/session/app_fields.hpp"
 #include "actors/core/session/import_check.hpp"
 #include "actors/core/session/reserved_names.hpp"
+#include "actors/core/session/sealed_check.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
@@ -65,6 +66,8 @@ struct thing_check {
   }
 
   complaint operator()(const wire::file& x) const {
+    if (!x.key.empty())
+      return {ec::malformed, "the 'key' of a file must stand inside a sealed body"};
     if (x.name.size() > limits::file_name_bytes)
       return over(limits::file_name_bytes, "bytes in the name of a file");
     if (x.type.size() > limits::file_type_bytes)
@@ -88,6 +91,10 @@ struct thing_check {
       return out_of_range("longitude", "from -180 to 180", x.longitude);
     return ec::none;
   }
+
+  complaint operator()(const wire::sealed& x) const {
+    return check_sealed(x);
+  }
 };
 
 complaint check_extra(const wire::content_extra& x) {
@@ -101,6 +108,8 @@ complaint check_extra(const wire::content_extra& x) {
     return ec::bad_name;
   if (auto code = check_names(x.mentions); code != ec::none)
     return code;
+  if (!x.data.empty() && std::holds_alternative<wire::sealed>(x.thing))
+    return {ec::malformed, "the 'data' of a sealed message must stand inside its body"};
   if (auto wrong = check_data(x.data, limits::data_bytes); wrong != ec::none)
     return wrong;
   return std::visit(thing_check{}, x.thing);
@@ -351,6 +360,8 @@ struct body_check {
                      && !std::holds_alternative<wire::file>(extra->thing));
     if (!plain)
       return {ec::unsupported, "a broadcast cannot have 'file', 'reply_to' or 'mentions'"};
+    if (x.content.as_sealed() != nullptr)
+      return {ec::unsupported, "a broadcast cannot be sealed"};
     return check_content(x.content);
   }
 
@@ -523,7 +534,19 @@ struct body_check {
       return {ec::bad_name, "a report needs a 'conversation' or a 'user'"};
     if (!x.user.empty() && !normalize_name(x.user))
       return ec::bad_name;
-    return is_utf8(x.text) ? ec::none : ec::bad_text;
+    return is_utf8(x.text) ? check_sealed(x.secrets) : ec::bad_text;
+  }
+
+  complaint operator()(const wire::set_keys& x) const {
+    return check_sealed(x);
+  }
+
+  complaint operator()(const wire::ask_keys& x) const {
+    return check_sealed(x);
+  }
+
+  complaint operator()(const wire::commit_keys& x) const {
+    return check_sealed(x);
   }
 
   template <class T>

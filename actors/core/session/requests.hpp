@@ -40,6 +40,7 @@ struct request_extras {
   bool moves_piece = false;   ///< Of a file. These have a share of the node's credit, and no more.
   std::string_view audited{}; ///< What the audit log calls it; empty if that has none.
   parley::scopes scopes = scope::none; ///< That an API key needs; none: no key will do.
+  bool own_device = false;             ///< Neither a service may ask, nor one that acts for a user.
 };
 
 struct request_row : request_extras {
@@ -85,6 +86,8 @@ inline constexpr auto features = std::to_array<feature_row>({
   {wire::feature_safety, record::format_with_safety},
   {wire::feature_growing, record::format_with_quiet_logins},
   {wire::feature_apps, record::format_with_apps},
+  {wire::feature_sealed, record::format_with_sealing},
+  {wire::feature_sealing, record::format_with_sealing},
 });
 
 /// What requests of the feature `safety` have in common.
@@ -107,6 +110,15 @@ consteval request_extras page_of_apps(parley::scopes needed) {
   auto result = of_apps(needed);
   result.paged = true;
   return result;
+}
+
+/// What requests of the feature `sealed` have in common.
+consteval request_extras of_sealed(bool paged = false, std::string_view audited = {}) {
+  return {.format = record::format_with_sealing,
+          .feature = wire::feature_sealed,
+          .paged = paged,
+          .audited = audited,
+          .own_device = true};
 }
 
 /// THE table of requests: the reference shows it, and a test walks it as everybody.
@@ -242,6 +254,10 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::list_chats>("chats", right::service, by::contents, page_of_apps(scope::read)),
   row_for<wire::pull>("pull", right::service, by::contents, page_of_apps(scope::read)),
   row_for<wire::settle>("settle", right::service, by::contents, of_apps(scope::read)),
+  row_for<wire::set_keys>("setKeys", right::user, by::inbox, of_sealed(false, "set-keys")),
+  row_for<wire::ask_keys>("keys", right::user, by::inbox, of_sealed(true)),
+  row_for<wire::commit_keys>("commit", right::member, by::contents, of_sealed()),
+  row_for<wire::read_key_log>("keyLog", right::member, by::room, of_sealed(true)),
 }};
 
 constexpr bool in_order(const decltype(request_table)& table) {

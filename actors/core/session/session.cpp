@@ -173,6 +173,7 @@ void session::welcome(uint64_t number) {
   std::vector<std::string_view> known;
   auto is_off = [this](const feature_row& x) {
     return (x.name == wire::feature_search && !node_.search)
+           || (x.name == wire::feature_sealing && !node_.sealing)
            || (x.name == wire::feature_notices && !node_.notices) || x.format > node_.agreed_format;
   };
   for (auto& x : features)
@@ -200,6 +201,8 @@ complaint session::check(const request& x) const {
     return ec::login_first;
   if (whose == right::stranger && phase_ == phase::logged_in && !who_->quiet)
     return ec::forbidden;
+  if (row_of(x.body).own_device && who_->is_trusted())
+    return {ec::forbidden, "only the devices of people have keys"};
   if (whose > right::stranger && !allows(x))
     return {ec::forbidden, missing_scope(*who_, x.body)};
   if (whose == right::service && row_of(x.body).scopes == scope::read

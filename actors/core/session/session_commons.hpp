@@ -65,6 +65,7 @@ struct session_commons {
   // What the operator wants.
   bool search = false;        ///< Messages can be searched.
   bool notices = false;       ///< There is a feed of members who were away.
+  bool sealing = false;       ///< Users may seal conversations.
   bool registrations = true;  ///< Else accounts come with their first JSON Web Token.
   bool jwt_ids = false;       ///< The subjects of these are an app's ids, and no names.
   bool keep_addresses = true; ///< From which devices logged in.

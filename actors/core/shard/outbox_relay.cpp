@@ -155,8 +155,9 @@ void outbox_relay::deliver(delivery& x) {
     return;
   for (auto& member : x.row.members)
     if (x.missing.contains(member.user))
-      out_->inboxes.push_back({member.user, membership_change{x.row.conversation, x.row.version,
-                                                              x.row.kind, member, x.row.tags}});
+      out_->inboxes.push_back(
+        {member.user, membership_change{x.row.conversation, x.row.version, x.row.kind, member,
+                                        x.row.tags, x.row.sealed}});
   if (x.row.keeper)
     out_->inboxes.push_back(
       {x.row.keeper, naming_change{x.row.conversation, x.row.version, x.row.namings}});

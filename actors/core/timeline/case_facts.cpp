@@ -3,7 +3,9 @@
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/sealed/body.hpp"
 
+#include <algorithm>
 #include <array>
 
 namespace parley::core {
@@ -15,7 +17,7 @@ std::string_view word_for(Enum x, const std::array<std::string_view, N>& words) 
   return static_cast<size_t>(x) < N ? words[static_cast<size_t>(x)] : "unknown";
 }
 
-void add_content(facts& out, const wire::content& x) {
+void add_plain(facts& out, const wire::content& x) {
   auto thing = x.extra ? &x.extra->thing : nullptr;
   if (auto file = std::get_if<wire::file>(thing))
     out.insert(
@@ -31,15 +33,35 @@ void add_content(facts& out, const wire::content& x) {
     out.insert(out.end(), {{"custom", x.kind}, {"body", to_hex(x.body)}});
 }
 
-fact fact_of(const wire::message& x) {
+/// A sealed content shows what it says only with its secret. Its sender may have put anything
+/// there.
+void add_content(facts& out, const wire::content& x, std::string_view secret) {
+  auto sealed = x.as_sealed();
+  if (sealed == nullptr)
+    return add_plain(out, x);
+  auto plain = secret.empty() ? std::nullopt : sealing::disclose(secret, sealed->body);
+  frame bytes{plain.value_or("")};
+  auto inner = plain ? wire::decode_content(bytes) : std::nullopt;
+  auto opens = inner && inner->as_sealed() == nullptr;
+  out.push_back({"sealed", opens ? "opened" : "unopened"});
+  if (!opens)
+    return;
+  add_plain(out, *inner);
+  if (auto file = wire::file_of(*inner))
+    out.push_back({"key", to_hex(file->key)});
+}
+
+fact fact_of(const wire::message& x, const std::vector<record::message_secret>& secrets) {
+  auto known = std::ranges::find(secrets, x.seq, &record::message_secret::seq);
+  auto secret = known == secrets.end() ? std::string_view{} : known->secret;
   fact result{"record", x.seq, {{"time", fact::moment{x.time}}, {"sender", x.sender_name}}};
   auto& out = result.facts;
   auto change = std::get_if<wire::revision>(&x.body);
   if (auto content = std::get_if<wire::content>(&x.body)) {
-    add_content(out, *content);
+    add_content(out, *content, secret);
   } else if (change != nullptr && change->kind == wire::revision_kind::edit) {
     out.push_back({"edit-of", change->target});
-    add_content(out, change->content);
+    add_content(out, change->content, secret);
   } else if (change != nullptr && change->kind != wire::revision_kind::recall) {
     out.insert(out.end(), {{"reaction-to", change->target}, {"text", change->reaction}});
   } else if (auto event = std::get_if<wire::event>(&x.body)) {
@@ -89,12 +111,12 @@ facts facts_of(conversation_id id, seq_t seq, const record::report_case& x) {
   return result;
 }
 
-fact fact_of(const record::evidence& x) {
+fact fact_of(const record::evidence& x, const std::vector<record::message_secret>& secrets) {
   facts records;
   for (auto& bytes : x.records) {
     auto stored = wire::decode_server(bytes);
     if (auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr)
-      records.push_back(fact_of(*message));
+      records.push_back(fact_of(*message, secrets));
   }
   return {"evidence", fact::list{x.records.size() + x.cut}, std::move(records)};
 }

@@ -13,6 +13,6 @@ fact summary_of(conversation_id id, seq_t seq, const record::report_case& x);
 /// All of it but the evidence.
 facts facts_of(conversation_id id, seq_t seq, const record::report_case& x);
 
-fact fact_of(const record::evidence& x);
+fact fact_of(const record::evidence& x, const std::vector<record::message_secret>& secrets);
 
 } // namespace parley::core

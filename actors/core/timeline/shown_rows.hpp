@@ -41,7 +41,10 @@ inline wire::room room_of(conversation_id id, const record::conversation& x, boo
           x.history(),
           for_service ? x.key : std::string_view{},
           views_of(x.tags),
-          x.directory};
+          x.directory,
+          {},
+          x.is_sealed(),
+          x.sealable};
 }
 
 } // namespace parley::core

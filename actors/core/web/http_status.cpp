@@ -27,6 +27,7 @@ unsigned http_status_of(ec code) noexcept {
     case ec::locked:
     case ec::too_late:
     case ec::refused:
+    case ec::sealed_only:
       return 403;
     case ec::unknown_user:
     case ec::unknown_conversation:
@@ -50,6 +51,8 @@ unsigned http_status_of(ec code) noexcept {
     case ec::replaced:
     case ec::client_id_too_old:
     case ec::out_of_order:
+    case ec::stale_keys:
+    case ec::no_keys:
       return 409;
     case ec::dissolved:
       return 410;

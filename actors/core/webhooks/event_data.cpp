@@ -97,6 +97,12 @@ bool passes(const webhook& hook, event_type type, const wire::message& x) {
          && (what == nullptr || hook.covers(*what));
 }
 
+bool is_sealed(const wire::message& x) {
+  auto change = std::get_if<wire::revision>(&x.body);
+  auto what = change != nullptr ? &change->content : std::get_if<wire::content>(&x.body);
+  return what != nullptr && what->as_sealed() != nullptr;
+}
+
 void append_members(std::string& out, nlohmann::json x, bool content) {
   if (!content)
     for (auto name : {"text", "body", "file", "location", "reaction", "data", "title", "label"})
@@ -177,10 +183,12 @@ bool add_record(const webhook& hook, const event_context& context, const convers
     return true;
   auto data = [&](std::string& text) {
     auto is_gone = std::holds_alternative<wire::tombstone>(x.body);
-    if (hook.content && !of_log && !is_gone) {
+    if (hook.content && !of_log && !is_gone && !is_sealed(x)) {
       wire::append_members(text, x);
     } else {
       auto all = wire::to_json(x);
+      if (is_sealed(x))
+        all["sealed"] = true;
       if (is_gone)
         all["target"] = x.seq; // As the recall itself has it.
       if (of_log)

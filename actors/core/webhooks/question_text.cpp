@@ -13,6 +13,8 @@ std::string text_of(const question& asked, const origin& from, conversation_id i
   nlohmann::json data{
     {"about", asked.about}, {"sender", from.name}, {"sender_id", in_hex(from.user)}};
   wire::write_content(data, asked.what);
+  if (asked.what.as_sealed() != nullptr)
+    data["sealed"] = true;
   if (in)
     data["conversation"] = in_hex(in);
   auto add_client_id = [&](uint64_t counter) {

@@ -50,6 +50,7 @@ wire::conversation describe(conversation_id id, const list_entry& x) {
   result.muted_until = x.box.settings.muted_until;
   result.hidden = x.hidden();
   result.tags = views_of(x.box.tags);
+  result.sealed = x.box.sealed;
   return result;
 }
 

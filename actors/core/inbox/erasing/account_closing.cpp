@@ -93,6 +93,7 @@ void account_closing::close(const std::function<void(effect)>& write) {
   reminder.closing = state_.id;
   effect change;
   state_.listed.follow(state_.id, account, change);
+  change.erase(keys::user_keys(state_.id));
   auto tell = put_outbox(state_, {reminder}, change);
   auto rest = devices_.forget(all);
   for (auto& x : rest.rows)

@@ -152,7 +152,7 @@ bool known_devices::may_come(device_id id, wire::device_kind kind) const {
 wire::device known_devices::shown(const record::device& x, device_id to) const {
   auto online = state_.is_online(x.id);
   return {x.id,         x.kind, x.label,    x.created, online ? state_.now.trusted() : x.last_used,
-          expiry_of(x), online, x.id == to, x.address};
+          expiry_of(x), online, x.id == to, x.address, x.has_keys};
 }
 
 void known_devices::announce(const record::device& x) const {

@@ -46,6 +46,8 @@ public:
   /// Tells a device of those that were added since it was last used, at `away_since`.
   void announce_since(const online_device& to, time_us away_since) const;
 
+  /// Returns when the token of a person's device ends unless it is used before; 0: never.
+  time_us expiry_of(const record::device& x) const;
   bool has_expired(const record::device& x) const;
 
   /// Others of the same kind that are online.
@@ -66,7 +68,6 @@ public:
 private:
   wire::device shown(const record::device& x, device_id to = {}) const;
   bool make_place(bool temporary);
-  time_us expiry_of(const record::device& x) const;
   void tell_webhooks(event_type type, const record::device& x);
   void forget_cursors(device_id of);
 

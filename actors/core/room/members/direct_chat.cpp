@@ -86,7 +86,7 @@ void tell_without_greeting(room_state& room, room_log& log, const person& one, c
 } // namespace
 
 void make_direct(room_state& room, room_log& log, const origin& from, const person& to,
-                 bool waits) {
+                 waiting views) {
   room.conversation =
     record::conversation{wire::conversation_kind::direct, {}, false, room.now.wall};
   log.put_conversation();
@@ -104,10 +104,20 @@ void make_direct(room_state& room, room_log& log, const origin& from, const pers
   };
   person own{from.user, from.name};
   if (!from.is_service() && own.first != to.first)
-    add(own, to, false);
-  add(to, own, waits);
+    add(own, to, views == waiting::both);
+  add(to, own, views != waiting::none && own.first != to.first);
   if (!news.row.members.empty())
     log.put_outbox(std::move(news));
+}
+
+void relist_direct(room_state& room, room_log& log) {
+  record::outbox row{room.id, room.relation.next_version(), wire::conversation_kind::direct, {}};
+  for (auto& [user, member] : room.members.members())
+    if (member.left == 0)
+      row.members.push_back(listed_as(room, user, room.members.find(room.other_than(user))->name));
+  log.put_conversation();
+  if (!row.members.empty())
+    log.put_outbox({std::move(row), {}, 0});
 }
 
 void follow_block(room_state& room, room_log& log, user_id user, const person& other) {

@@ -14,10 +14,15 @@ namespace parley::core {
 //     +-------------------------------------------+
 //        accept, write back: from the first seq on
 
+/// Which views of a new direct chat wait for a later message.
+enum class waiting : uint8_t { none, addressee, both };
+
 /// Makes the direct chat of two users, or of one with oneself. A service is no member of its chats.
-/// With `waits` the view of `to` is shut from the start.
 void make_direct(room_state& room, room_log& log, const origin& from, const person& to,
-                 bool waits = false);
+                 waiting views = waiting::none);
+
+/// Tells the lists of those whose views are open what the chat's row says now.
+void relist_direct(room_state& room, room_log& log);
 
 /// Shuts or opens the view of `user` as their block of `other` says. Does nothing if it is so.
 void follow_block(room_state& room, room_log& log, user_id user, const person& other);

@@ -173,16 +173,29 @@ bool can_tell_all_lists(const room_state& room, room_log& log, const waiting_req
   return false;
 }
 
-void change_in_all_lists(room_state& room, room_log& log, const waiting_request& x,
-                         wire::event what) {
+void refuse_more_members(const room_state& room, room_log& log, const waiting_request& x) {
+  auto limit = "a sealed room has at most " + std::to_string(limits::sealed_members) + " members";
+  log.refuse(x, ec::too_many_members, room.is_sealed() ? limit : "");
+}
+
+outbox_added news_for_all_lists(room_state& room, room_log& log, const origin& from,
+                                wire::event what) {
   log.put_conversation();
-  auto seq = log.store(*x.from, 0, std::move(what)).seq;
-  outbox_added news{{room.id, seq, room.conversation->kind, {}}, x.from->session, x.what.number};
+  auto seq = log.store(from, 0, std::move(what)).seq;
+  outbox_added news{{room.id, seq, room.conversation->kind, {}}, {}, 0};
   for (auto& [user, member] : room.members.members())
     if (member.left == 0)
       news.row.members.push_back(listed_as(room, user, room.conversation->title));
+  return news;
+}
+
+void change_in_all_lists(room_state& room, room_log& log, const waiting_request& x,
+                         wire::event what) {
+  auto news = news_for_all_lists(room, log, *x.from, std::move(what));
   if (news.row.members.empty()) // A backend asks, and no list would confirm the row.
-    return log.answer(x, wire::change{room.id, seq, false});
+    return log.answer(x, wire::change{room.id, news.row.version, false});
+  news.to = x.from->session;
+  news.request = x.what.number;
   log.put_outbox(std::move(news));
 }
 

@@ -56,6 +56,13 @@ void change_conversation(room_state& room, room_log& log, const waiting_request&
 bool can_tell_all_lists(const room_state& room, room_log& log, const waiting_request& x,
                         std::string_view change);
 
+/// Refuses a request that would let in more than room_state::most_members().
+void refuse_more_members(const room_state& room, room_log& log, const waiting_request& x);
+
+/// Writes the conversation's row and the event. Returns the news for the lists of all members.
+outbox_added news_for_all_lists(room_state& room, room_log& log, const origin& from,
+                                wire::event what);
+
 /// Like change_conversation(), for such a change. Answers when the lists have it.
 void change_in_all_lists(room_state& room, room_log& log, const waiting_request& x,
                          wire::event what);

@@ -1,11 +1,14 @@
 #include "actors/core/room/members/roster.hpp"
 
+#include <algorithm>
+
 namespace parley::core {
 
 void roster::load(const std::vector<row>& members, const std::vector<row>& outsiders) {
   for (auto& x : members)
     if (auto member = record::decode<record::member>(x.value.bytes())) {
       current_ += member->left == 0;
+      last_change_ = std::max({last_change_, member->joined, member->left});
       members_.emplace(keys::user_at_end(x.key.bytes()), *std::move(member));
     }
   for (auto& x : outsiders)
@@ -32,6 +35,7 @@ bool roster::outranks(user_id who, user_id whom) const {
 void roster::put(user_id user, const record::member& x, effect& rows) {
   current_ -= current(user) != nullptr;
   current_ += x.left == 0;
+  last_change_ = std::max({last_change_, x.joined, x.left});
   members_[user] = x;
   write(user, rows);
 }

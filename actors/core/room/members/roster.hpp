@@ -29,6 +29,11 @@ public:
     return current_;
   }
 
+  /// The seq of the last event that let somebody in or out.
+  seq_t last_change() const noexcept {
+    return last_change_;
+  }
+
   /// Nobody is or was a member.
   bool empty() const noexcept {
     return members_.empty();
@@ -65,6 +70,7 @@ private:
   std::map<user_id, record::member> members_;
   std::map<user_id, record::outsider> outsiders_;
   size_t current_ = 0;
+  seq_t last_change_ = 0;
 };
 
 } // namespace parley::core

@@ -31,14 +31,14 @@ void case_commands::answer(outcome x) {
 
 void case_commands::execute(uint64_t ticket, const show_case& x) {
   with_case(ticket, x.seq, [this, ticket, seq = x.seq](record::report_case& found) {
-    reads_.look_up(
-      {{keys::with_prefix(keys::evidence(room_.id, seq))}},
-      [this, ticket, shown = facts_of(room_.id, seq, found)](const rows& copy) mutable {
-        for (auto& row : copy.results[0])
-          if (auto evidence = record::decode<record::evidence>(row.value.bytes()))
-            shown.push_back(fact_of(*evidence));
-        answer({ticket, ec::none, std::move(shown)});
-      });
+    reads_.look_up({{keys::with_prefix(keys::evidence(room_.id, seq))}},
+                   [this, ticket, shown = facts_of(room_.id, seq, found),
+                    secrets = found.secrets](const rows& copy) mutable {
+                     for (auto& row : copy.results[0])
+                       if (auto evidence = record::decode<record::evidence>(row.value.bytes()))
+                         shown.push_back(fact_of(*evidence, secrets));
+                     answer({ticket, ec::none, std::move(shown)});
+                   });
   });
 }
 

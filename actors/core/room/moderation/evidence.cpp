@@ -1,7 +1,9 @@
 #include "actors/core/room/moderation/evidence.hpp"
 
+#include "actors/core/room/timeline/file_names.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/codec.hpp"
+#include "schema/sealed/body.hpp"
 
 #include <algorithm>
 #include <map>
@@ -24,6 +26,19 @@ record::evidence choose(const std::vector<seq_t>& wanted, const rows& found) {
     }
   for (auto& [seq, record] : chosen)
     result.records.push_back(std::move(record));
+  return result;
+}
+
+/// Returns the bodies of the sealed records by their seqs. They point into `of`.
+std::map<seq_t, std::string_view> sealed_bodies(const record::evidence& of) {
+  std::map<seq_t, std::string_view> result;
+  for (auto& bytes : of.records) {
+    auto stored = wire::decode_server(bytes);
+    auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
+    auto content = message != nullptr ? content_of(*message) : nullptr;
+    if (auto sealed = content != nullptr ? content->as_sealed() : nullptr)
+      result.emplace(message->seq, sealed->body);
+  }
   return result;
 }
 
@@ -72,6 +87,30 @@ std::optional<wire::message> record_at(const record::evidence& of, seq_t seq) {
       return std::move(*message);
   }
   return std::nullopt;
+}
+
+seq_t first_wrong_secret(const record::evidence& of, const std::vector<wire::message_secret>& xs) {
+  auto bodies = sealed_bodies(of);
+  for (auto& x : xs)
+    if (auto at = bodies.find(x.seq);
+        at != bodies.end() && !sealing::is_secret_of(x.secret, at->second))
+      return x.seq;
+  return 0;
+}
+
+bool add_secrets(record::report_case& to, const record::evidence& of,
+                 const std::vector<wire::message_secret>& xs) {
+  auto unopened = sealed_bodies(of);
+  for (auto& known : to.secrets)
+    unopened.erase(known.seq);
+  auto before = to.secrets.size();
+  for (auto& x : xs)
+    if (auto at = unopened.find(x.seq);
+        at != unopened.end() && sealing::is_secret_of(x.secret, at->second)) {
+      to.secrets.push_back({x.seq, std::string{x.secret}});
+      unopened.erase(at);
+    }
+  return to.secrets.size() != before;
 }
 
 } // namespace parley::core

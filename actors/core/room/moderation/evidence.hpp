@@ -18,4 +18,11 @@ void gather_evidence(const room_state& room, const row_reader& read, user_id rep
 /// tombstone.
 std::optional<wire::message> record_at(const record::evidence& of, seq_t seq);
 
+/// Returns the seq of a sealed record of the evidence that its secret does not open, or 0.
+seq_t first_wrong_secret(const record::evidence& of, const std::vector<wire::message_secret>& xs);
+
+/// Adds the secrets that open records of the evidence. Returns true if one of them is new.
+bool add_secrets(record::report_case& to, const record::evidence& of,
+                 const std::vector<wire::message_secret>& xs);
+
 } // namespace parley::core

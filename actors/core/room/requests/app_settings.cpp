@@ -38,6 +38,15 @@ void set_tags(room_state& room, room_log& log, const waiting_request& x,
   change_in_all_lists(room, log, x, {wire::event_kind::tags_changed, {}});
 }
 
+void set_sealable(room_state& room, room_log& log, const waiting_request& x, bool yes) {
+  if (!room.conversation->managed)
+    log.refuse(x, ec::forbidden, only_managed_are_sealable);
+  else if (std::exchange(room.conversation->sealable, yes) == yes)
+    answer_unchanged(room, log, x);
+  else
+    change_conversation(room, log, x, {wire::event_kind::sealable_changed, {}});
+}
+
 } // namespace
 
 void refuse_data(const waiting_request& x, room_log& log, size_t most) {
@@ -51,6 +60,8 @@ void change_app_setting(room_state& room, room_log& log, const waiting_request& 
   auto& now = *room.conversation;
   if (body.what == wire::room_change::tags)
     set_tags(room, log, x, body.tags);
+  else if (body.what == wire::room_change::sealable)
+    set_sealable(room, log, x, body.sealable);
   else if (body.what == wire::room_change::directory)
     set_text(room, log, x, now.directory, body.text, wire::event_kind::directory_changed);
   else if (auto data = wire::patch_data(now.data, body.text, limits::data_bytes))

@@ -9,12 +9,14 @@ namespace parley::core {
 // So clients can trust these, and they need no moderation. The events have no contents.
 
 inline constexpr std::string_view only_backends_describe =
-  "only an API key with the scope 'rooms' gives data, tags, a directory or 'unless_blocked'";
+  "only an API key with the scope 'rooms' gives data, tags, a directory, 'sealable' or 'unless_blocked'";
+
+inline constexpr std::string_view only_managed_are_sealable = "'sealable' is for managed rooms";
 
 /// Refuses a request whose data would have more than `most` bytes.
 void refuse_data(const waiting_request& x, room_log& log, size_t most);
 
-/// Changes the data, the tags or the directory, and answers.
+/// Changes the data, the tags, the directory or `sealable`, and answers.
 void change_app_setting(room_state& room, room_log& log, const waiting_request& x,
                         const wire::change_room& body);
 

@@ -67,6 +67,8 @@ void contact_requests::decide(const waiting_request& x, const wire::change_conta
     let_through(room_, log_, own.first, other);
     let_through(room_, log_, other.first, own);
   }
+  if (room_.is_sealed())
+    done.hellos.clear(); // A greeting is plain, and becomes no message here.
   for (auto& hello : done.hellos) {
     origin from{{}, x.from->user, {}, x.from->role, x.from->name};
     if (hello.from != mine)

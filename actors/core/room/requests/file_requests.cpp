@@ -48,11 +48,9 @@ void file_requests::find_file(const waiting_request& x, seq_t seq,
                       : wire::decode_server(found.results[0][0].value);
       auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
       auto content = message != nullptr ? content_of(*message) : nullptr;
-      auto extra = content != nullptr ? content->extra.get() : nullptr;
-      auto file = extra != nullptr ? std::get_if<wire::file>(&extra->thing) : nullptr;
-      if (file == nullptr || !file_in(*content))
+      if (content == nullptr || !file_in(*content))
         return log_.refuse(x, ec::unknown_file);
-      then(*file, shard_of(message->sender));
+      then(*wire::file_of(*content), shard_of(message->sender));
     });
 }
 

@@ -121,6 +121,8 @@ bool grow_requests::may_go_on(const waiting_request& x, const wire::grow& body) 
   if (!results_.is_new(x, body.counter, 0, digest_of_piece))
     return false;
   auto code = room_.allows(*x.from, permission::write);
+  if (code == ec::none)
+    code = room_.takes(*x.from, body.content);
   if (code != ec::none)
     results_.refuse(x, body.counter, digest_of_piece, code);
   return code == ec::none;
@@ -266,7 +268,8 @@ bool grow_requests::is_screened(const origin& from) const {
 }
 
 bool grow_requests::may_write(const growing& x) const {
-  return room_.allows(*x.from, permission::write) == ec::none && !is_screened(*x.from);
+  return room_.allows(*x.from, permission::write) == ec::none && !is_screened(*x.from)
+         && !room_.is_sealed();
 }
 
 /// Who would get the message if it ended now. A block of format 9 has not shut the view yet.

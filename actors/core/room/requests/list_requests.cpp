@@ -47,6 +47,8 @@ void list_requests::decide(const waiting_request& x, const wire::list_members& b
                           now.newcomers,
                           now.history(),
                           now.managed};
+  page.sealed = now.is_sealed();
+  page.sealable = now.sealable;
   auto with_data = wire::has_extra(body.with, wire::with_data);
   auto limit = std::min(rows_of_page(body.limit), with_data ? limits::members_with_data : SIZE_MAX);
   auto users = newest ? newest_after(body.after, limit + 1) : by_id_after(body.after, limit + 1);

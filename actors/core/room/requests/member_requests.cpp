@@ -47,6 +47,8 @@ void member_requests::decide(const waiting_request& x, const wire::create_room& 
     return log_.refuse(x, ec::forbidden, only_backends_describe);
   if (managed && !is_backend)
     return log_.refuse(x, ec::too_many_conversations);
+  if (body.sealable && !managed)
+    return log_.refuse(x, ec::forbidden, only_managed_are_sealable);
   auto data = wire::patch_data({}, body.data, limits::data_bytes);
   if (!data)
     return refuse_data(x, log_, limits::data_bytes);
@@ -71,6 +73,7 @@ void member_requests::decide(const waiting_request& x, const wire::create_room& 
   room_.conversation->data = *std::move(data);
   room_.conversation->tags.assign(body.tags.begin(), body.tags.end());
   room_.conversation->directory = body.directory;
+  room_.conversation->sealable = body.sealable;
   if (is_asked_for)
     room_.conversation->inviters = wire::room_role::owner;
   if (body.history != wire::history_access::joined)
@@ -98,9 +101,9 @@ void member_requests::decide(const waiting_request& x, const wire::invite& body)
   guests who;
   if (!sort_guests(x, body.members, who))
     return;
-  if (room_.members.size() + who.added.size() > limits::members_per_room
+  if (room_.members.size() + who.added.size() > room_.most_members()
       || room_.members.outsiders().size() + who.invited.size() > limits::outsiders_per_room)
-    return log_.refuse(x, ec::too_many_members);
+    return refuse_more_members(room_, log_, x);
   change_members(room_, log_, x, wire::event_kind::added, who.added, who.pending);
   invite(*x.from, who.invited);
 }
@@ -198,8 +201,8 @@ bool member_requests::let_in(const waiting_request& x) {
     log_.postpone(x, until_next_day(now), "you have come back to this room too often today");
   else if (checks_.of(user).full)
     log_.refuse(x, ec::too_many_conversations);
-  else if (room_.members.size() >= limits::members_per_room)
-    log_.refuse(x, ec::too_many_members);
+  else if (room_.members.size() >= room_.most_members())
+    refuse_more_members(room_, log_, x);
   else
     change_members(room_, log_, x, wire::event_kind::joined, {{user, x.from->name}});
   return room_.members.current(user) != nullptr;

@@ -201,8 +201,8 @@ void moderation_requests::approve(const waiting_request& x, const people& who) {
   for (auto& [user, name] : asking)
     if (checks_.of(user).full)
       return log_.refuse(x, ec::too_many_conversations, name);
-  if (room_.members.size() + asking.size() > limits::members_per_room)
-    return log_.refuse(x, ec::too_many_members);
+  if (room_.members.size() + asking.size() > room_.most_members())
+    return refuse_more_members(room_, log_, x);
   if (!asking.empty())
     trail_.add(*x.from, {wire::event_kind::added, names_of(asking)});
   change_members(room_, log_, x, wire::event_kind::added, asking);

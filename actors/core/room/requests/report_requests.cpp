@@ -47,14 +47,30 @@ bool report_requests::ready(const waiting_request& x, const wire::report& body) 
   }
   if (!body.conversation && !checks_.know_users({body.user}, from))
     return false;
-  if (check(x, body) != ec::none)
+  if (check(x, body) != ec::none || first_wrong_secret(*evidence_, body.secrets) != 0)
     return true;
   auto name = normalize_name(body.user).value_or("");
   if (!checks_.know_host(from, {}, {0, room_.id, case_of(body), name, body.reason}))
     return false;
+  if (!know_kept_evidence(body))
+    return false;
   if (!known_)
     cases_.find(case_of(body), [this](auto found) { known_ = std::move(found); }, true);
   return known_.has_value();
+}
+
+/// A case keeps the evidence of its first report, and takes only secrets that open some of it.
+bool report_requests::know_kept_evidence(const wire::report& body) {
+  if (body.secrets.empty() || kept_)
+    return true;
+  if (log_.is_settled())
+    reads_.load(
+      {query::of_row(keys::evidence(room_.id, case_of(body)))}, [this](const rows& found) {
+        kept_.emplace();
+        for (auto& row : found.results[0])
+          kept_ = record::decode<record::evidence>(row.value.bytes()).value_or(record::evidence{});
+      });
+  return false;
 }
 
 ec report_requests::check(const waiting_request& x, const wire::report& body) const {
@@ -69,14 +85,18 @@ ec report_requests::check(const waiting_request& x, const wire::report& body) co
 }
 
 void report_requests::decide(const waiting_request& x, const wire::report& body) {
-  constexpr std::chrono::microseconds kept = limits::open_case_for;
+  constexpr std::chrono::microseconds open_for = limits::open_case_for;
   if (is_probe(x, body))
     return refuse_probe(x, log_);
   auto code = check(x, body);
   auto evidence = std::exchange(evidence_, std::nullopt);
   auto known = std::exchange(known_, std::nullopt);
+  auto kept = std::exchange(kept_, std::nullopt).value_or(record::evidence{});
   if (code != ec::none)
     return log_.refuse(x, code);
+  if (auto seq = first_wrong_secret(*evidence, body.secrets); seq != 0)
+    return log_.refuse(x, ec::forbidden,
+                       "this is not the secret of message " + std::to_string(seq));
   if (auto wait = checks_.of(x.from->user).wait_ms; wait != 0)
     return log_.postpone(x, time_us{wait} * 1000, "this account makes no more reports today");
   auto is_new = known->version == 0;
@@ -85,6 +105,9 @@ void report_requests::decide(const waiting_request& x, const wire::report& body)
     auto same = y.reason == body.reason && y.text == body.text;
     return y.by == x.from->name && (same || now.decision == record::case_decision::open);
   });
+  auto opens_more = add_secrets(now, is_new ? *evidence : kept, body.secrets);
+  if (is_repeat && opens_more)
+    cases_.change(case_of(body), now);
   if (!is_repeat) {
     ++now.count;
     if (now.reports.size() < limits::reporters_per_case)
@@ -92,7 +115,7 @@ void report_requests::decide(const waiting_request& x, const wire::report& body)
     auto reopens =
       std::exchange(now.decision, record::case_decision::open) != record::case_decision::open;
     if ((is_new || reopens) && !now.held)
-      now.until = room_.now.trusted() + kept.count();
+      now.until = room_.now.trusted() + open_for.count();
     now.decided = 0;
     is_new ? cases_.open(case_of(body), std::move(now), *evidence)
            : cases_.change(case_of(body), now);

@@ -8,7 +8,8 @@
 namespace parley::core {
 
 /// Reports of messages, of the room, and, in the conversation that `reports_of` names, of a user.
-/// The room copies the evidence itself, so a reporter cannot forge it.
+/// The room copies the evidence itself, so a reporter cannot forge it. Sealed records open with the
+/// secrets that reporters give: each is checked against its record, and kept with the case.
 class report_requests {
 public:
   report_requests(room_state& room, room_log& log, lookups& reads, inbox_checks& checks,
@@ -19,6 +20,7 @@ public:
 
 private:
   ec check(const waiting_request& x, const wire::report& body) const;
+  bool know_kept_evidence(const wire::report& body);
   record::report_case new_case(const wire::report& body, const record::evidence& evidence) const;
 
   room_state& room_;
@@ -29,6 +31,7 @@ private:
 
   // Of the request at the front.
   std::optional<record::evidence> evidence_;
+  std::optional<record::evidence> kept_; ///< The evidence of an earlier report; empty: none.
   std::optional<record::report_case> known_;
 };
 

@@ -235,6 +235,9 @@ void revision_requests::revise(const waiting_request& x, const wire::revise& bod
   auto takes_back = body.what.kind == wire::revision_kind::recall; // Also who is muted, or out.
   if (auto code = room_.allows(from, permission::write); code != ec::none && !takes_back)
     return refuse(code);
+  if (body.what.kind == wire::revision_kind::edit)
+    if (auto code = room_.takes(from, body.what.content); code != ec::none)
+      return refuse(code);
   if (auto code = room_.verdict_on(x); code != ec::none)
     return refuse(code);
   auto at = subjects_.find(body.what.target);

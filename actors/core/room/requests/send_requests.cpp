@@ -25,16 +25,20 @@ send_requests::send_requests(room_state& room, room_log& log, inbox_checks& chec
 bool send_requests::ready(const waiting_request& x, const wire::send& body) {
   auto from = x.from->user;
   if (!room_.conversation && !body.user.empty()) {
-    auto known = x.from->is_service() || checks_.know_host(from, {body.user});
-    if (!checks_.know_users({body.user}, from) || !known)
+    if (!know_addressee(*x.from, body.user))
       return false;
   } else if (has_shut_view()) {
-    auto other = room_.other_than(from);
-    if (room_.members.find(other)->waits_from != 0 && !checks_.know_user(other, from))
-      return false;
+    for (auto& [user, member] : room_.members.members())
+      if (member.waits_from != 0 && !checks_.know_user(user, from))
+        return false;
   }
   return results_.know(*x.from, body.counter)
          && (room_.is_live() || checks_.know_file(from, body.content));
+}
+
+bool send_requests::know_addressee(const origin& from, std::string_view name) {
+  auto known = from.is_service() || checks_.know_host(from.user, {name});
+  return checks_.know_users({name}, from.user) && known;
 }
 
 void send_requests::decide(const waiting_request& x, const wire::send& body, bool had_turn) {
@@ -45,6 +49,8 @@ void send_requests::decide(const waiting_request& x, const wire::send& body, boo
     return;
   auto refuse = [&](ec code) { results_.refuse(x, body.counter, digest, code); };
   if (auto code = room_.allows(*x.from, permission::write); code != ec::none)
+    return refuse(code);
+  if (auto code = room_.takes(*x.from, body.content); code != ec::none)
     return refuse(code);
   if (auto code = room_.verdict_on(x); code != ec::none)
     return refuse(code);
@@ -70,31 +76,42 @@ void send_requests::decide(const waiting_request& x, const wire::send& body, boo
 }
 
 bool send_requests::create_direct(const waiting_request& x, const wire::send& body) {
+  if (auto code = room_.takes(*x.from, body.content); code != ec::none) {
+    log_.refuse(x, code);
+    return false;
+  }
+  auto to = admit_direct(x, body.user);
+  if (!to || (room_.hooks && !passes_hook(x, body)))
+    return false;
+  make_direct(room_, log_, *x.from, *to,
+              is_welcome(*x.from, to->first) ? waiting::none : waiting::addressee);
+  return true;
+}
+
+std::optional<person> send_requests::admit_direct(const waiting_request& x,
+                                                  std::string_view given) {
   auto& from = *x.from;
   auto refuse = [&](ec code, std::string_view culprit = {}) {
     log_.refuse(x, code, culprit);
-    return false;
+    return std::nullopt;
   };
-  auto name = normalize_name(body.user);
+  auto name = normalize_name(given);
   if (!name)
     return refuse(ec::bad_name);
   person to{user_of(*name), *name};
   person own{from.user, from.name};
   if (!checks_.admits(x, log_) || !checks_.may_name_users(x, log_))
-    return false;
+    return std::nullopt;
   if (!checks_.of(to.first).exists)
     return refuse(ec::unknown_user);
   if (!checks_.may_reach(x, to, log_))
-    return false;
+    return std::nullopt;
   if (auto code = room_.may_write(from, to.first); code != ec::none)
     return refuse(code);
   for (auto& [id, called] : {to, own})
     if (checks_.of(id).chats_full && !(from.is_service() && id == from.user))
       return refuse(ec::too_many_conversations, called);
-  if (room_.hooks && !passes_hook(x, body))
-    return false;
-  make_direct(room_, log_, from, to, !is_welcome(from, to.first));
-  return true;
+  return to;
 }
 
 /// A first message that the before-send hook refuses makes no chat, but its result is kept.

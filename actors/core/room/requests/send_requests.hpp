@@ -7,6 +7,7 @@
 #include "actors/core/room/timeline/live_flow.hpp"
 
 #include <map>
+#include <optional>
 #include <string>
 
 namespace parley::core {
@@ -44,6 +45,12 @@ public:
 
   /// Makes the direct chat that its first message asks for, or refuses the message.
   bool create_direct(const waiting_request& x, const wire::send& body);
+
+  /// Returns true if all is known that admit_direct() needs, and asks for it if not.
+  bool know_addressee(const origin& from, std::string_view name);
+
+  /// Returns the other user if the request may begin a direct chat, and refuses it if not.
+  std::optional<person> admit_direct(const waiting_request& x, std::string_view given);
 
 private:
   bool passes_hook(const waiting_request& x, const wire::send& body);

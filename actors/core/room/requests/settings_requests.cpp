@@ -29,6 +29,7 @@ permission permission_for(const wire::change_room& x) {
     case wire::room_change::data:
     case wire::room_change::tags:
     case wire::room_change::directory:
+    case wire::room_change::sealable:
       return permission::transfer;
     case wire::room_change::history:
       return permission::share;
@@ -105,6 +106,7 @@ void settings_requests::decide(const waiting_request& x, const wire::change_room
     case wire::room_change::data:
     case wire::room_change::tags:
     case wire::room_change::directory:
+    case wire::room_change::sealable:
       break;
   }
   log_.refuse(x, ec::unsupported);
@@ -129,6 +131,8 @@ void settings_requests::share(const waiting_request& x, wire::history_access how
   };
   if (how == wire::history_access::joined)
     change(0, history_closed);
+  else if (room_.is_sealed())
+    log_.answer(x, wire::make_error(ec::sealed_only, "a sealed room shares no history"));
   else if (how == wire::history_access::shared)
     change(from != 0 ? from : room_.head + 1, history_shared);
   else if (x.from->is_backend_with(scope::read))

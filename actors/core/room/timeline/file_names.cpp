@@ -3,8 +3,8 @@
 namespace parley::core {
 
 std::optional<file_ref> file_in(const wire::content& x) {
-  auto file = x.extra ? std::get_if<wire::file>(&x.extra->thing) : nullptr;
-  return file != nullptr ? file_ref::of(file->hash, file->size) : std::nullopt;
+  auto file = x.extra ? wire::file_of(x) : std::nullopt;
+  return file ? file_ref::of(file->hash, file->size) : std::nullopt;
 }
 
 const wire::content* content_of(const wire::message& x) {

@@ -73,8 +73,10 @@ void room_log::put_conversation() {
 }
 
 void room_log::put_outbox(outbox_added news) {
-  if (!news.row.members.empty() && room_.conversation)
+  if (!news.row.members.empty() && room_.conversation) {
     news.row.tags = room_.conversation->tags;
+    news.row.sealed = room_.is_sealed();
+  }
   rows().put(keys::outbox(room_.id, news.row.version), record::encode(news.row));
   building().outbox.push_back(std::move(news));
 }

@@ -144,6 +144,11 @@ public:
     return in_flight_.empty() ? appends_ : in_flight_.front().number - 1;
   }
 
+  /// Returns true if the append with this number is durable, or if the number is 0.
+  bool is_durable(uint64_t number) const noexcept {
+    return number <= durable() && !(building_ && building_->number == number);
+  }
+
 private:
   void put_messages(pending_append& x) const;
   void put_results(pending_append& x) const;

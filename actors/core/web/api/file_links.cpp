@@ -30,7 +30,8 @@ void file_links::add_to(nlohmann::json& x) const {
   if (key_.empty() || !x.is_structured())
     return;
   // The types tell these from reactions, whose keys users choose.
-  if (x.contains("file") && x["file"].is_object() && x.contains("conversation")
+  auto has_object = [&x](const char* name) { return x.contains(name) && x[name].is_object(); };
+  if ((has_object("file") || has_object("sealed")) && x.contains("conversation")
       && x.contains("seq"))
     return add_to_message(x);
   if (x.contains("avatar") && x["avatar"].is_string())
@@ -43,7 +44,10 @@ void file_links::add_to(nlohmann::json& x) const {
 void file_links::add_to_message(nlohmann::json& x) const {
   auto id = x["conversation"].get<std::string>();
   auto seq = x["seq"].get<seq_t>();
-  x["file"]["url"] =
+  auto& what = x.contains("file") ? x["file"] : x["sealed"];
+  if (x.contains("sealed") && !what.contains("files"))
+    return;
+  (x.contains("file") ? what : what["files"][0])["url"] =
     "/v1/conversations/" + id + "/messages/" + std::to_string(seq)
     + "/file?ticket=" + ticket({parse_hex<conversation_id>(id).value_or(conversation_id{}), seq});
 }

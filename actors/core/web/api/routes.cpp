@@ -423,7 +423,8 @@ constexpr route table[]{
    .name = "createRoom",
    .does = "Creates a room",
    .member = "create_room",
-   .body = "title members? access? live? managed? history? data? tags? directory? unless_blocked?",
+   .body =
+     "title members? access? live? managed? history? data? tags? directory? unless_blocked? sealable?",
    .handle = create_room,
    .status = 201,
    .example = R"({"title": "reading", "members": ["bob"]})"},
@@ -439,7 +440,7 @@ constexpr route table[]{
    .does = "Changes the settings of a room",
    .member = "change_room",
    .body =
-     "title? announcement? access? quiet? keep? owner? claim? inviters? slow? newcomers? history? managed? data? tags? directory?",
+     "title? announcement? access? quiet? keep? owner? claim? inviters? slow? newcomers? history? managed? data? tags? directory? sealable?",
    .handle = change_each,
    .example = R"({"announcement": "no spoilers", "access": "open"})"},
   {.method = "GET",
@@ -611,7 +612,7 @@ constexpr route table[]{
    .name = "putRoom",
    .does = "Creates the managed room with the app's key, unless it exists",
    .member = "create_room",
-   .body = "title members? access? live? history? data? tags? directory? unless_blocked?",
+   .body = "title members? access? live? history? data? tags? directory? unless_blocked? sealable?",
    .gives = "Room",
    .handle = put_room,
    .status = 201,

@@ -33,6 +33,7 @@ public:
       messages += x->messages.seqs.size();
       files += x->messages.files;
       lost_files += x->messages.lost_files;
+      sealed += x->messages.sealed;
     }
     ++turn_;
     changed_.notify_all();
@@ -49,6 +50,7 @@ public:
   uint64_t messages = 0;
   uint64_t files = 0;
   uint64_t lost_files = 0;
+  uint64_t sealed = 0;
 
 private:
   std::mutex mutex_;
@@ -108,6 +110,8 @@ int run_export(const options& how, const export_options& given) {
     summary += "the files are only named; --files DIR saves them\n";
   if (out.lost_files != 0)
     summary += "left out " + counted(out.lost_files, "message") + " whose file the node lacks\n";
+  if (out.sealed != 0)
+    summary += "left out " + counted(out.sealed, "sealed message") + ", which no node can read\n";
   if (closed_chats != 0)
     summary += "left out " + counted(closed_chats, "direct chat") + " with a closed account\n";
   std::fputs(summary.c_str(), stderr);

@@ -85,6 +85,10 @@ private:
   };
 
   void take(const wire::message& x, const wire::revised& now) {
+    if (now.content.as_sealed() != nullptr) {
+      ++out_.sealed;
+      return;
+    }
     auto sender = accounts_.marked(x.sender_name);
     if (sender == nullptr || (now.content.is_text() && now.content.body.empty())
         || !save_file(now.edited != 0 ? now.edited : x.seq, now.content))

@@ -2,6 +2,7 @@
 // schema/json/forms.cpp and answer.cpp.
 
 import { decode } from "../codec/decode.js";
+import { toBase64 } from "./base64.js";
 import { forever } from "./fields.js";
 import { hex64, idToHex } from "./hex.js";
 import { messageBody, optional, parseJson, type Output } from "./messages.js";
@@ -14,6 +15,7 @@ const storedMessages = (records: Uint8Array[], out: Output) => records.filter(op
 export const forms: Record<string, (x: never, out: Output) => unknown> = {
   decimal: (x: bigint) => `${x}`,
   short_id: hex64,
+  base64: (x: Uint8Array | Uint8Array[]) => Array.isArray(x) ? x.map(toBase64) : toBase64(x),
   end_of_mute: (time: bigint) => time === forever ? "forever" : time,
   day: (time: bigint) => new Date(Number(time) / 1000).toJSON()?.slice(0, 10),
   error_code: (code: string) => code,
@@ -49,6 +51,9 @@ export const shapes: Record<string, (x: never, out: Output) => object | undefine
   Elsewhere: ({ elsewhere }: schema.Error) => ({ elsewhere }),
   SessionLength: (x: schema.ServerFrame_OnlineTimes_Session) => ({ seconds: (x.end - x.start) / 1_000_000n }),
   AvatarAddress: (x: schema.ServerFrame_UserProfile, out) => ({ avatar_url: out.links?.avatar(x) }),
+
+  // The message around the file adds its address.
+  FileAddress: () => ({}),
 
   // These two only restore a field when JSON is read.
   IdOfName: () => ({}),

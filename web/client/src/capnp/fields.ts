@@ -2,6 +2,7 @@
 
 import { fail } from "../codec/layout.js";
 import type { Fields } from "../wire/types.js";
+import { fromBase64 } from "./base64.js";
 import { fromHex, idFromHex } from "./hex.js";
 import type { Id } from "./schema.js";
 
@@ -119,6 +120,11 @@ export class FieldReader {
 
   bytes(name: string): Uint8Array {
     return fromHex(this.matching(name, /^(?:[\da-f]{2})*$/i, "in hexadecimal digits"));
+  }
+
+  base64(name: string): Uint8Array {
+    const text = this.matching(name, /^[\dA-Za-z+/]*={0,2}$/, "in base64");
+    return text.length % 4 ? fail(`'${name}' is in base64`) : fromBase64(text);
   }
 
   id(name: string): Id {

@@ -5,7 +5,7 @@ import type { Struct } from "../codec/layout.js";
 import { hex64 } from "./hex.js";
 import type { Links } from "./links.js";
 import {
-  Content_File, Content_Location, Event, Tombstone, type Content, type Message, type Revision,
+  Content_File, Content_Location, Content_Sealed, Event, Tombstone, type Content, type Message, type Revision,
 } from "./schema.js";
 
 /** What forms and shapes take from the code that calls them. */
@@ -31,7 +31,7 @@ export function parseJson(text: string): unknown {
 
 /** `message` decides the address of the file. */
 function content(x: Content, message: Message, out: Output): object {
-  const { text, custom, file, location, composed, interrupted } = x;
+  const { text, custom, file, location, composed, sealed, interrupted } = x;
   if (composed) {
     const { reply_to, mentions, forwarded, data } = composed;
     return {
@@ -42,6 +42,10 @@ function content(x: Content, message: Message, out: Output): object {
   }
   if (file)
     return { file: { ...out.struct(Content_File, file), url: out.links?.file(message) } };
+  if (sealed) {
+    const { files, ...rest } = out.struct(Content_Sealed, sealed) as { files?: object[] };
+    return { sealed: { ...rest, files: files?.map(y => ({ ...y, url: out.links?.file(message) })) } };
+  }
   return text !== undefined ? { text, interrupted: optional(interrupted) }
     : location ? { location: out.struct(Content_Location, location) } : custom ?? unknown;
 }

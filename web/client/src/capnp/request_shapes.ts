@@ -16,6 +16,7 @@ export const forms: Record<string, (x: FieldReader, name: string) => unknown> = 
   decimal: (x, name) => x.uint64(name),
   own_counter: (x, name) => x.uint64(name, x.context.counter),
   short_id: (x, name) => x.shortId(name),
+  base64: (x, name) => x.base64(name),
   end_time: (x, name) => x.endTime(name),
   exact_time: (x, name) => x.time(name),
   end_of_mute: (x, name) => x.time(name),
@@ -41,6 +42,7 @@ function content(x: FieldReader, read: Read): Init<schema.Content> {
     kind: name => ({ custom: { kind: x.text(name), body: x.bytes("body") } }),
     file: name => ({ file: x.object(name, y => read(y, schema.Content_File)) }),
     location: name => ({ location: x.object(name, y => read(y, schema.Content_Location)) }),
+    sealed: name => ({ sealed: x.object(name, y => read(y, schema.Content_Sealed)) }),
   });
   const composed = {
     content, reply_to: x.uint64("reply_to"), mentions: x.users("mentions"), forwarded: x.user("forwarded"),
@@ -66,6 +68,10 @@ export const shapes: Record<string, (x: FieldReader, read: Read) => object> = {
   PictureSize(x): Init<schema.Content_File> {
     x.text("url"); // A forwarded file has one.
     return { width: x.uint32("width"), height: x.uint32("height") };
+  },
+  FileAddress(x) {
+    x.text("url");
+    return {};
   },
   Addressee: (x): Init<schema.ClientFrame_Send> => ({ to: addressee(x) }),
   GrowingText: (x, read): Init<schema.ClientFrame_Grow> =>

@@ -38,7 +38,8 @@ export interface ClientFrame {
   find_people?: ClientFrame_DirectoryRequest; find_rooms?: ClientFrame_DirectoryRequest;
   blocks?: ClientFrame_BlocksRequest; stop_growing?: ClientFrame_GrowingRequest; import_batch?: ClientFrame_ImportBatch;
   export_page?: ClientFrame_ExportRequest; chats?: ClientFrame_Page; pull?: ClientFrame_Pull;
-  settle?: ClientFrame_Settle;
+  settle?: ClientFrame_Settle; set_keys?: ClientFrame_SetKeys; keys?: ClientFrame_KeysRequest;
+  commit?: ClientFrame_Commit; key_log?: ClientFrame_KeyLogRequest;
 }
 export const ClientFrame: Struct<ClientFrame> =
   struct(2, 1, 4, () => [
@@ -74,7 +75,9 @@ export const ClientFrame: Struct<ClientFrame> =
     ["find_rooms", ClientFrame_DirectoryRequest, 0, 69], ["blocks", ClientFrame_BlocksRequest, 0, 70],
     ["stop_growing", ClientFrame_GrowingRequest, 0, 71], ["import_batch", ClientFrame_ImportBatch, 0, 72],
     ["export_page", ClientFrame_ExportRequest, 0, 73], ["chats", ClientFrame_Page, 0, 74],
-    ["pull", ClientFrame_Pull, 0, 75], ["settle", ClientFrame_Settle, 0, 76],
+    ["pull", ClientFrame_Pull, 0, 75], ["settle", ClientFrame_Settle, 0, 76], ["set_keys", ClientFrame_SetKeys, 0, 77],
+    ["keys", ClientFrame_KeysRequest, 0, 78], ["commit", ClientFrame_Commit, 0, 79],
+    ["key_log", ClientFrame_KeyLogRequest, 0, 80],
   ], {
     request_id: { member: "request", json: "id" }, none: { json: "" }, login: { shape: "Resume" },
     read: { member: "to" }, join: { member: "room" }, leave: { member: "room" }, typing: { member: "conversation" },
@@ -160,7 +163,7 @@ export const ClientFrame_ChangePassword: Struct<ClientFrame_ChangePassword> =
 export interface ClientFrame_ChangeRoom {
   room: Id; title?: string; announcement?: string; access?: Access; quiet?: boolean; transfer?: string; dissolve?: null;
   keep?: Retention; claim?: null; inviters?: Role; slow?: number; newcomers?: number; history?: HistoryAccess;
-  managed?: null; data?: string; tags?: string[]; directory?: string;
+  managed?: null; data?: string; tags?: string[]; directory?: string; sealable?: boolean;
 }
 export const ClientFrame_ChangeRoom: Struct<ClientFrame_ChangeRoom> =
   struct(1, 2, 0, () => [
@@ -168,10 +171,41 @@ export const ClientFrame_ChangeRoom: Struct<ClientFrame_ChangeRoom> =
     ["quiet", "Bool", 16, 3], ["transfer", "Text", 1, 4], ["dissolve", "Void", 0, 5], ["keep", Retention, 1, 6],
     ["claim", "Void", 0, 7], ["inviters", Role, 1, 8], ["slow", "Uint32", 1, 9], ["newcomers", "Uint32", 1, 10],
     ["history", HistoryAccess, 1, 11], ["managed", "Void", 0, 12], ["data", "Text", 1, 13],
-    ["tags", { list: "Text" }, 1, 14], ["directory", "Text", 1, 15],
+    ["tags", { list: "Text" }, 1, 14], ["directory", "Text", 1, 15], ["sealable", "Bool", 16, 16],
   ], {
     transfer: { json: "owner", form: "name" }, data: { form: "json" },
   });
+
+export interface ClientFrame_Commit {
+  to: ClientFrame_Commit_to; base: bigint; head: bigint; commit: Uint8Array; welcome: Uint8Array;
+  copies: ClientFrame_Commit_Copy[];
+}
+export const ClientFrame_Commit: Struct<ClientFrame_Commit> =
+  struct(3, 4, 0, () => [
+    ["to", { group: ClientFrame_Commit_to }, 0], ["base", "BigUint64", 1], ["head", "BigUint64", 2],
+    ["commit", "Data", 1], ["welcome", "Data", 2], ["copies", { list: ClientFrame_Commit_Copy }, 3],
+  ], {
+    $: { shape: "Addressee" }, to: { json: "" }, commit: { optional: true, form: "base64" },
+    welcome: { optional: true, form: "base64" }, copies: { optional: true },
+  });
+
+export interface ClientFrame_Commit_Copy {
+  user: Id; copy: Uint8Array;
+}
+export const ClientFrame_Commit_Copy: Struct<ClientFrame_Commit_Copy> =
+  struct(0, 2, 0, () => [
+    ["user", Id, 0], ["copy", "Data", 1],
+  ], {
+    user: { json: "user_id" }, copy: { required: true, form: "base64" },
+  });
+
+export interface ClientFrame_Commit_to {
+  conversation?: Id; user?: string;
+}
+export const ClientFrame_Commit_to: Struct<ClientFrame_Commit_to> =
+  struct(3, 4, 0, () => [
+    ["conversation", Id, 0, 0], ["user", "Text", 0, 1],
+  ]);
 
 export interface ClientFrame_ConfirmNotices {
   notices: ClientFrame_ConfirmNotices_Place[];
@@ -231,18 +265,19 @@ export const ClientFrame_ConversationsRequest_Which = { names: [
 export interface ClientFrame_CreateRoom {
   nonce: bigint; title: string; members: string[]; open: boolean; access: Access; live: boolean; managed: boolean;
   history: HistoryAccess; key: string; data: string; tags: string[]; directory: string; unless_blocked: boolean;
+  sealable: boolean;
 }
 export const ClientFrame_CreateRoom: Struct<ClientFrame_CreateRoom> =
   struct(2, 6, 0, () => [
     ["nonce", "BigUint64", 0], ["title", "Text", 0], ["members", { list: "Text" }, 1], ["open", "Bool", 64],
     ["access", Access, 5], ["live", "Bool", 65], ["managed", "Bool", 66], ["history", HistoryAccess, 6],
     ["key", "Text", 2], ["data", "Text", 3], ["tags", { list: "Text" }, 4], ["directory", "Text", 5],
-    ["unless_blocked", "Bool", 67],
+    ["unless_blocked", "Bool", 67], ["sealable", "Bool", 68],
   ], {
     $: { shape: "Entrance" }, nonce: { form: "own_counter" }, title: { required: true }, open: { json: "" },
     access: { json: "" }, managed: { optional: true }, history: { optional: true }, key: { optional: true },
     data: { optional: true, form: "json" }, tags: { optional: true }, directory: { optional: true },
-    unless_blocked: { optional: true },
+    unless_blocked: { optional: true }, sealable: { optional: true },
   });
 
 export interface ClientFrame_DirectoryRequest {
@@ -444,6 +479,24 @@ export const ClientFrame_IssueToken: Struct<ClientFrame_IssueToken> =
     name: { form: "name", optional: true }, id: { optional: true }, device: { optional: true },
   });
 
+export interface ClientFrame_KeyLogRequest {
+  conversation: Id; after: bigint; only_copies: boolean;
+}
+export const ClientFrame_KeyLogRequest: Struct<ClientFrame_KeyLogRequest> =
+  struct(2, 1, 0, () => [
+    ["conversation", Id, 0], ["after", "BigUint64", 0], ["only_copies", "Bool", 64],
+  ]);
+
+export interface ClientFrame_KeysRequest {
+  names: string[]; packages: boolean; conversation: Id;
+}
+export const ClientFrame_KeysRequest: Struct<ClientFrame_KeysRequest> =
+  struct(1, 2, 0, () => [
+    ["names", { list: "Text" }, 0], ["packages", "Bool", 0], ["conversation", Id, 1],
+  ], {
+    names: { required: true }, conversation: { optional: true },
+  });
+
 export interface ClientFrame_LinksRequest {
   room: Id; list?: null; make?: Uint8Array; revoke?: bigint; seconds: number; uses: number;
 }
@@ -628,14 +681,24 @@ export const ClientFrame_Register: Struct<ClientFrame_Register> =
   });
 
 export interface ClientFrame_Report {
-  conversation: Id; seqs: bigint[]; user: string; reason: Reason; text: string;
+  conversation: Id; seqs: bigint[]; user: string; reason: Reason; text: string; secrets: ClientFrame_Report_Secret[];
 }
 export const ClientFrame_Report: Struct<ClientFrame_Report> =
-  struct(1, 4, 0, () => [
+  struct(1, 5, 0, () => [
     ["conversation", Id, 0], ["seqs", { list: "BigUint64" }, 1], ["user", "Text", 2], ["reason", Reason, 0],
-    ["text", "Text", 3],
+    ["text", "Text", 3], ["secrets", { list: ClientFrame_Report_Secret }, 4],
   ], {
-    conversation: { optional: true }, user: { form: "name" }, reason: { required: true },
+    conversation: { optional: true }, user: { form: "name" }, reason: { required: true }, secrets: { optional: true },
+  });
+
+export interface ClientFrame_Report_Secret {
+  seq: bigint; secret: Uint8Array;
+}
+export const ClientFrame_Report_Secret: Struct<ClientFrame_Report_Secret> =
+  struct(1, 1, 0, () => [
+    ["seq", "BigUint64", 0], ["secret", "Data", 0],
+  ], {
+    seq: { required: true }, secret: { required: true, form: "base64" },
   });
 
 export interface ClientFrame_Revise {
@@ -699,6 +762,17 @@ export const ClientFrame_Send_to: Struct<ClientFrame_Send_to> =
     ["conversation", Id, 0, 0], ["user", "Text", 0, 1],
   ]);
 
+export interface ClientFrame_SetKeys {
+  identity: Uint8Array; replace: boolean; key: Uint8Array; package: Uint8Array;
+}
+export const ClientFrame_SetKeys: Struct<ClientFrame_SetKeys> =
+  struct(1, 3, 0, () => [
+    ["identity", "Data", 0], ["replace", "Bool", 0], ["key", "Data", 1], ["package", "Data", 2],
+  ], {
+    identity: { required: true, form: "base64" }, key: { required: true, form: "base64" },
+    package: { required: true, form: "base64" },
+  });
+
 export interface ClientFrame_SetPresence {
   active?: null; away?: null; visibility?: Visibility;
 }
@@ -739,12 +813,13 @@ export const ClientFrame_Ticket: Struct<ClientFrame_Ticket> =
 
 export interface Content {
   text?: string; custom?: Content_Custom; file?: Content_File; location?: Content_Location; composed?: Content_Composed;
-  interrupted: boolean;
+  interrupted: boolean; sealed?: Content_Sealed;
 }
 export const Content: Struct<Content> =
   struct(1, 1, 0, () => [
     ["text", "Text", 0, 0], ["custom", Content_Custom, 0, 1], ["file", Content_File, 0, 2],
     ["location", Content_Location, 0, 3], ["composed", Content_Composed, 0, 4], ["interrupted", "Bool", 16],
+    ["sealed", Content_Sealed, 0, 5],
   ], {
     $: { shape: "Content" }, interrupted: { json: "" },
   });
@@ -768,14 +843,15 @@ export const Content_Custom: Struct<Content_Custom> =
 
 export interface Content_File {
   name: string; type: string; size: bigint; hash: Uint8Array; width: number; height: number; preview: Uint8Array;
+  key: Uint8Array;
 }
 export const Content_File: Struct<Content_File> =
-  struct(2, 4, 0, () => [
+  struct(2, 5, 0, () => [
     ["name", "Text", 0], ["type", "Text", 1], ["size", "BigUint64", 0], ["hash", "Data", 2], ["width", "Uint32", 2],
-    ["height", "Uint32", 3], ["preview", "Data", 3],
+    ["height", "Uint32", 3], ["preview", "Data", 3], ["key", "Data", 4],
   ], {
     $: { shape: "PictureSize" }, name: { required: true }, size: { required: true }, hash: { json: "sha256" },
-    width: { json: "" }, height: { json: "" }, preview: { optional: true },
+    width: { json: "" }, height: { json: "" }, preview: { optional: true }, key: { optional: true },
   });
 
 export interface Content_Location {
@@ -786,6 +862,26 @@ export const Content_Location: Struct<Content_Location> =
     ["latitude", "Float64", 0], ["longitude", "Float64", 1], ["label", "Text", 0],
   ], {
     latitude: { required: true }, longitude: { required: true },
+  });
+
+export interface Content_Sealed {
+  epoch: bigint; body: Uint8Array; files: Content_Sealed_Attached[];
+}
+export const Content_Sealed: Struct<Content_Sealed> =
+  struct(1, 2, 0, () => [
+    ["epoch", "BigUint64", 0], ["body", "Data", 0], ["files", { list: Content_Sealed_Attached }, 1],
+  ], {
+    epoch: { required: true }, body: { required: true, form: "base64" }, files: { optional: true },
+  });
+
+export interface Content_Sealed_Attached {
+  hash: Uint8Array; size: bigint;
+}
+export const Content_Sealed_Attached: Struct<Content_Sealed_Attached> =
+  struct(1, 1, 0, () => [
+    ["hash", "Data", 0], ["size", "BigUint64", 0],
+  ], {
+    $: { shape: "FileAddress" }, hash: { json: "sha256" }, size: { required: true },
   });
 
 export interface ConversationHead {
@@ -841,7 +937,8 @@ export const ErrorCode = { names: [
   "unresponsive", "stopping", "internal", "unknown_message", "too_late", "unchanged", "too_many", "muted", "banned",
   "dissolved", "bad_file", "unknown_file", "quota_exceeded", "file_damaged", "blocked", "not_contact", "no_request",
   "too_many_contacts", "too_many_requests", "too_many_pins", "token_expired", "revoked", "kind_online", "displaced",
-  "too_many_attempts", "too_fast", "too_many_connections", "locked", "kicked", "refused",
+  "too_many_attempts", "too_fast", "too_many_connections", "locked", "kicked", "refused", "stale_keys", "sealed_only",
+  "no_keys",
 ] } as const;
 
 export interface Event {
@@ -864,6 +961,7 @@ export const Event_Kind = { names: [
   "quieted", "unquieted", "renamed", "announced", "access_changed", "dissolved", "keep_changed", "offered",
   "inviters_changed", "slow_changed", "newcomers_changed", "invited", "recalled", "link_made", "link_revoked",
   "history_shared", "past_shared", "history_closed", "managed", "data_changed", "tags_changed", "directory_changed",
+  "sealed", "sealable_changed",
 ] } as const;
 
 export type HistoryAccess =
@@ -988,7 +1086,7 @@ export interface ServerFrame {
   logged?: Message; device_added?: ServerFrame_Device; reports?: ServerFrame_Reports; grown?: number;
   piece?: ServerFrame_Piece; resolved?: ServerFrame_Resolved; room?: ServerFrame_RoomsPage_Room;
   user?: ServerFrame_User; token?: ServerFrame_Token; people?: ServerFrame_People; imported?: ServerFrame_Imported;
-  exported?: ServerFrame_Exported; batches?: ServerFrame_Batches;
+  exported?: ServerFrame_Exported; batches?: ServerFrame_Batches; keys?: ServerFrame_Keys; key_log?: ServerFrame_KeyLog;
 }
 export const ServerFrame: Struct<ServerFrame> =
   struct(2, 1, 4, () => [
@@ -1017,6 +1115,7 @@ export const ServerFrame: Struct<ServerFrame> =
     ["room", ServerFrame_RoomsPage_Room, 0, 48], ["user", ServerFrame_User, 0, 49], ["token", ServerFrame_Token, 0, 50],
     ["people", ServerFrame_People, 0, 51], ["imported", ServerFrame_Imported, 0, 52],
     ["exported", ServerFrame_Exported, 0, 53], ["batches", ServerFrame_Batches, 0, 54],
+    ["keys", ServerFrame_Keys, 0, 55], ["key_log", ServerFrame_KeyLog, 0, 56],
   ], {
     request_id: { member: "request", json: "id", optional: true }, none: { json: "" },
     closing: { member: "why", shape: "Elsewhere" }, live: { member: "what" }, proof: { member: "bytes" },
@@ -1109,7 +1208,7 @@ export interface ServerFrame_Conversation {
   id: Id; kind: ServerFrame_Conversation_Kind; title: string; head: bigint; read: bigint; unread: bigint;
   first_seq: bigint; last_seq: bigint; last: Uint8Array; mentions: number; active: bigint; pinned: boolean;
   muted_until: bigint; hidden: boolean; trimmed: boolean; next: bigint; tags: string[]; data: string;
-  member_data: string;
+  member_data: string; sealed: boolean;
 }
 export const ServerFrame_Conversation: Struct<ServerFrame_Conversation> =
   struct(9, 6, 0, () => [
@@ -1117,11 +1216,11 @@ export const ServerFrame_Conversation: Struct<ServerFrame_Conversation> =
     ["read", "BigUint64", 2], ["unread", "BigUint64", 3], ["first_seq", "BigUint64", 4], ["last_seq", "BigUint64", 5],
     ["last", "Data", 2], ["mentions", "Uint32", 1], ["active", "BigInt64", 6], ["pinned", "Bool", 16],
     ["muted_until", "BigInt64", 7], ["hidden", "Bool", 17], ["trimmed", "Bool", 18], ["next", "BigUint64", 8],
-    ["tags", { list: "Text" }, 3], ["data", "Text", 4], ["member_data", "Text", 5],
+    ["tags", { list: "Text" }, 3], ["data", "Text", 4], ["member_data", "Text", 5], ["sealed", "Bool", 19],
   ], {
     id: { json: "conversation" }, last: { optional: true, form: "message" }, muted_until: { form: "end_of_mute" },
     trimmed: { optional: true }, next: { optional: true }, tags: { optional: true },
-    data: { optional: true, form: "json" }, member_data: { optional: true, form: "json" },
+    data: { optional: true, form: "json" }, member_data: { optional: true, form: "json" }, sealed: { optional: true },
   });
 
 export type ServerFrame_Conversation_Kind =
@@ -1145,15 +1244,15 @@ export const ServerFrame_ConversationsPage: Struct<ServerFrame_ConversationsPage
 
 export interface ServerFrame_Device {
   id: bigint; kind: DeviceKind; label: string; created: bigint; last_used: bigint; expires: bigint; online: boolean;
-  current: boolean; address: string;
+  current: boolean; address: string; has_keys: boolean;
 }
 export const ServerFrame_Device: Struct<ServerFrame_Device> =
   struct(5, 2, 0, () => [
     ["id", "BigUint64", 0], ["kind", DeviceKind, 4], ["label", "Text", 0], ["created", "BigInt64", 2],
     ["last_used", "BigInt64", 3], ["expires", "BigInt64", 4], ["online", "Bool", 80], ["current", "Bool", 81],
-    ["address", "Text", 1],
+    ["address", "Text", 1], ["has_keys", "Bool", 82],
   ], {
-    id: { json: "device", form: "short_id" },
+    id: { json: "device", form: "short_id" }, has_keys: { optional: true },
   });
 
 export interface ServerFrame_Devices {
@@ -1259,6 +1358,45 @@ export const ServerFrame_InvitationsPage: Struct<ServerFrame_InvitationsPage> =
     $: { shape: "NextPage" }, more: { json: "" },
   });
 
+export interface ServerFrame_KeyLog {
+  epoch: bigint; head: bigint; stale: boolean; members: string[]; entries: ServerFrame_KeyLog_Entry[]; more: boolean;
+}
+export const ServerFrame_KeyLog: Struct<ServerFrame_KeyLog> =
+  struct(3, 2, 0, () => [
+    ["epoch", "BigUint64", 0], ["head", "BigUint64", 1], ["stale", "Bool", 128], ["members", { list: "Text" }, 0],
+    ["entries", { list: ServerFrame_KeyLog_Entry }, 1], ["more", "Bool", 129],
+  ]);
+
+export interface ServerFrame_KeyLog_Entry {
+  epoch: bigint; base: bigint; head: bigint; sender: Id; commit: Uint8Array; welcome: Uint8Array; copy: Uint8Array;
+}
+export const ServerFrame_KeyLog_Entry: Struct<ServerFrame_KeyLog_Entry> =
+  struct(3, 4, 0, () => [
+    ["epoch", "BigUint64", 0], ["base", "BigUint64", 1], ["head", "BigUint64", 2], ["sender", Id, 0],
+    ["commit", "Data", 1], ["welcome", "Data", 2], ["copy", "Data", 3],
+  ], {
+    sender: { json: "sender_id" }, commit: { form: "base64" }, welcome: { form: "base64" }, copy: { form: "base64" },
+  });
+
+export interface ServerFrame_Keys {
+  users: ServerFrame_Keys_UserKeys[];
+}
+export const ServerFrame_Keys: Struct<ServerFrame_Keys> =
+  struct(0, 1, 0, () => [
+    ["users", { list: ServerFrame_Keys_UserKeys }, 0],
+  ]);
+
+export interface ServerFrame_Keys_UserKeys {
+  user: Id; name: string; identity: Uint8Array; keys: Uint8Array[]; packages: Uint8Array[];
+}
+export const ServerFrame_Keys_UserKeys: Struct<ServerFrame_Keys_UserKeys> =
+  struct(0, 5, 0, () => [
+    ["user", Id, 0], ["name", "Text", 1], ["identity", "Data", 2], ["keys", { list: "Data" }, 3],
+    ["packages", { list: "Data" }, 4],
+  ], {
+    user: { json: "user_id" }, identity: { form: "base64" }, keys: { form: "base64" }, packages: { form: "base64" },
+  });
+
 export interface ServerFrame_Links {
   room: Id; links: ServerFrame_Links_Link[];
 }
@@ -1296,7 +1434,7 @@ export const ServerFrame_Member: Struct<ServerFrame_Member> =
 export interface ServerFrame_MembersPage {
   members: ServerFrame_Member[]; total: number; more: boolean; access: Access; quiet: boolean; announcement: string;
   keep: Retention; creator: string; offered_to: string; inviters: Role; slow: number; newcomers: number;
-  history: HistoryAccess; managed: boolean; people: ServerFrame_UserProfile[];
+  history: HistoryAccess; managed: boolean; people: ServerFrame_UserProfile[]; sealed: boolean; sealable: boolean;
 }
 export const ServerFrame_MembersPage: Struct<ServerFrame_MembersPage> =
   struct(3, 6, 0, () => [
@@ -1304,9 +1442,10 @@ export const ServerFrame_MembersPage: Struct<ServerFrame_MembersPage> =
     ["quiet", "Bool", 33], ["announcement", "Text", 1], ["keep", Retention, 2], ["creator", "Text", 3],
     ["offered_to", "Text", 4], ["inviters", Role, 4], ["slow", "Uint32", 3], ["newcomers", "Uint32", 4],
     ["history", HistoryAccess, 5], ["managed", "Bool", 34], ["people", { list: ServerFrame_UserProfile }, 5],
+    ["sealed", "Bool", 35], ["sealable", "Bool", 36],
   ], {
     $: { shape: "NextPage" }, more: { json: "" }, history: { optional: true }, managed: { optional: true },
-    people: { optional: true },
+    people: { optional: true }, sealed: { optional: true }, sealable: { optional: true },
   });
 
 export interface ServerFrame_NoticesPage {
@@ -1496,16 +1635,19 @@ export const ServerFrame_RoomsPage: Struct<ServerFrame_RoomsPage> =
 
 export interface ServerFrame_RoomsPage_Room {
   room: Id; title: string; created: bigint; access: Access; live: boolean; dissolved: boolean; managed: boolean;
-  history: HistoryAccess; key: string; tags: string[]; directory: string; data: string;
+  history: HistoryAccess; key: string; tags: string[]; directory: string; data: string; sealed: boolean;
+  sealable: boolean;
 }
 export const ServerFrame_RoomsPage_Room: Struct<ServerFrame_RoomsPage_Room> =
   struct(2, 6, 0, () => [
     ["room", Id, 0], ["title", "Text", 1], ["created", "BigInt64", 0], ["access", Access, 4], ["live", "Bool", 80],
     ["dissolved", "Bool", 81], ["managed", "Bool", 82], ["history", HistoryAccess, 6], ["key", "Text", 2],
-    ["tags", { list: "Text" }, 3], ["directory", "Text", 4], ["data", "Text", 5],
+    ["tags", { list: "Text" }, 3], ["directory", "Text", 4], ["data", "Text", 5], ["sealed", "Bool", 83],
+    ["sealable", "Bool", 84],
   ], {
     managed: { optional: true }, history: { optional: true }, key: { optional: true }, tags: { optional: true },
-    directory: { optional: true }, data: { optional: true, form: "json" },
+    directory: { optional: true }, data: { optional: true, form: "json" }, sealed: { optional: true },
+    sealable: { optional: true },
   });
 
 export interface ServerFrame_Sent {

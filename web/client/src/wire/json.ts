@@ -88,6 +88,9 @@ export type AskPresenceRequest = {
 /** Who may do something to a user. */
 export type Audience = "everybody" | "contacts" | "nobody";
 
+/** Bytes in base64. */
+export type Base64 = string;
+
 /** Events of a feed, which are leased to the worker that asked. */
 export type BatchesPage = {
   batches: FeedBatch[];
@@ -124,7 +127,7 @@ export type BroadcastRequest = {
   counter?: CounterInput;
   /** As in `send`. */
   previous?: CounterInput;
-  /** Content has exactly one of `text`, `file`, `location` and `kind`. */
+  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
   text?: string;
   file?: FileInput;
   location?: LocationInput;
@@ -142,6 +145,7 @@ export type BroadcastRequest = {
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
+  sealed?: SealedInput;
 };
 
 /** Bytes in hexadecimal digits. */
@@ -239,6 +243,8 @@ export type ChangeRoomRequest = {
   tags?: string[];
   /** For API keys: the directory in which the room is listed unless it is closed; empty: none. */
   directory?: string;
+  /** For API keys: any member may seal the managed room. A room that is sealed stays so. */
+  sealable?: boolean;
 };
 
 /** Lists all direct chats, ordered by id. They have no titles. */
@@ -416,6 +422,14 @@ export type ClientFrame = {
   pull?: PullRequest;
   /** Confirms a batch of a feed, or extends its lease. If the lease is over, the answer is `conflict`. */
   settle?: SettleRequest;
+  /** Publishes the user's identity key and this device's key package. */
+  set_keys?: SetKeysRequest;
+  /** Reads the public keys of users. Unknown names are left out. */
+  keys?: KeysRequest;
+  /** Begins a new epoch of a sealed conversation. The first commit seals it. */
+  commit?: CommitRequest;
+  /** Reads the commits of a conversation, oldest first. */
+  key_log?: KeyLogRequest;
 };
 
 /** The id that the sender gave a message. */
@@ -444,6 +458,20 @@ export type Closing = {
   retry_after_ms?: number;
   /** Where other nodes listen for clients, best first. Go there at once. */
   elsewhere: string[];
+};
+
+/** Begins a new epoch of a sealed conversation. The first commit seals it. */
+export type CommitRequest = {
+  base?: number;
+  /** `epoch` and `head` of the key log on which it builds. Both are 0 if there is no such direct chat yet. */
+  head?: number;
+  /** An MLS commit. A new group that has a Welcome needs none. */
+  commit?: Base64;
+  /** An MLS Welcome, if devices are added. With the commit it has up to 116 KiB. */
+  welcome?: Base64;
+  copies?: HistoryCopyInput[];
+  /** A conversation. The first message to @bob creates the direct chat. */
+  to: ConversationInput;
 };
 
 /** Confirms notices. */
@@ -547,7 +575,7 @@ export type ContentMessage = {
   sender: string;
   client_id?: ClientId;
   type: "message";
-  /** Content has exactly one of `text`, `file`, `location` and `kind`. */
+  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
   text?: string;
   file?: File;
   location?: Location;
@@ -565,6 +593,7 @@ export type ContentMessage = {
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
+  sealed?: Sealed;
   /** In history: the seq of the last edit. */
   edited?: number;
   /** In history: how many members react in each way. */
@@ -608,6 +637,8 @@ export type Conversation = {
   data?: AppData;
   /** The same of the user's membership. */
   member_data?: AppData;
+  /** Its messages are encrypted end to end. */
+  sealed?: boolean;
 };
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
@@ -723,6 +754,8 @@ export type CreateRoomRequest = {
   directory?: string;
   /** For API keys: the answer is `blocked` if one of the members, of whom there are up to 8, has blocked another. */
   unless_blocked?: boolean;
+  /** For API keys: any member may seal the managed room. */
+  sealable?: boolean;
   access?: Access;
 };
 
@@ -760,6 +793,8 @@ export type Device = {
   current: boolean;
   /** The IP address of its last login; empty: not known. */
   address: string;
+  /** It has published keys for sealed conversations. */
+  has_keys?: boolean;
 };
 
 /** A device logged in for the first time. Temporary devices cause no event. */
@@ -909,6 +944,10 @@ export type Error = {
  * - `locked`: An operator or a backend has locked the account, so nobody can log in to it.
  * - `kicked`: An operator ended the connection. The device may connect again.
  * - `refused`: The before-send hook does not allow it.
+ * - `stale_keys`: The conversation has another epoch, or its members have changed since the last commit. Nothing was
+ * changed: follow the key log, and try again under the same client message id.
+ * - `sealed_only`: The conversation is sealed. It takes no plain content, and shares no history.
+ * - `no_keys`: The other user has not set up keys.
  */
 export type ErrorCode =
   | "none" | "malformed" | "unsupported" | "too_large" | "hello_first" | "login_first" | "version" | "wrong_credentials"
@@ -919,7 +958,7 @@ export type ErrorCode =
   | "too_many" | "muted" | "banned" | "dissolved" | "bad_file" | "unknown_file" | "quota_exceeded" | "file_damaged"
   | "blocked" | "not_contact" | "no_request" | "too_many_contacts" | "too_many_requests" | "too_many_pins"
   | "token_expired" | "revoked" | "kind_online" | "displaced" | "too_many_attempts" | "too_fast"
-  | "too_many_connections" | "locked" | "kicked" | "refused";
+  | "too_many_connections" | "locked" | "kicked" | "refused" | "stale_keys" | "sealed_only" | "no_keys";
 
 /**
  * What happened in a room.
@@ -943,13 +982,15 @@ export type ErrorCode =
  * - `history_closed`: Members may read only what was written while they were members.
  * - `managed`: Backends manage the room from now on, and it has no owner.
  * - `data_changed`: A backend has changed the data of the room, or of the named members.
+ * - `sealed`: Messages are encrypted end to end from now on.
+ * - `sealable_changed`: A backend has changed whether members may seal the room.
  */
 export type EventKind =
   | "created" | "added" | "joined" | "left" | "removed" | "banned" | "unbanned" | "asked" | "refused" | "appointed"
   | "muted" | "quieted" | "unquieted" | "renamed" | "announced" | "access_changed" | "dissolved" | "keep_changed"
   | "offered" | "inviters_changed" | "slow_changed" | "newcomers_changed" | "invited" | "recalled" | "link_made"
   | "link_revoked" | "history_shared" | "past_shared" | "history_closed" | "managed" | "data_changed" | "tags_changed"
-  | "directory_changed";
+  | "directory_changed" | "sealed" | "sealable_changed";
 
 /** A change of a room, in its timeline or in its log. */
 export type EventMessage = {
@@ -1049,6 +1090,8 @@ export type File = {
   sha256: Bytes;
   /** A tiny picture to show until the file is loaded. */
   preview?: Bytes;
+  /** Decrypts the file. It stands only inside a sealed body, and nodes refuse it elsewhere. */
+  key?: Bytes;
   /** Of a picture or film, in pixels, so that clients can leave room for it. */
   width?: number;
   height?: number;
@@ -1067,6 +1110,8 @@ export type FileInput = {
   sha256?: Bytes;
   /** A tiny picture to show until the file is loaded. */
   preview?: Bytes;
+  /** Decrypts the file. It stands only inside a sealed body, and nodes refuse it elsewhere. */
+  key?: Bytes;
   /** Of a picture or film, in pixels, so that clients can leave room for it. */
   width?: number;
   height?: number;
@@ -1154,7 +1199,7 @@ export type GrowRequest = {
   stoppable?: boolean;
   /** A conversation. The first message to @bob creates the direct chat. */
   to: ConversationInput;
-  /** Content has exactly one of `text`, `file`, `location` and `kind`. */
+  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
   text?: string;
   file?: FileInput;
   location?: LocationInput;
@@ -1172,6 +1217,7 @@ export type GrowRequest = {
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
+  sealed?: SealedInput;
 };
 
 /**
@@ -1226,6 +1272,13 @@ export type HideRequest = {
  * - `all`: Also what was written before. It needs an API key with the scope `read`. Answers call it `shared`.
  */
 export type HistoryAccess = "joined" | "shared" | "all";
+
+/** The key of the new epoch, encrypted to the history key of one user. */
+export type HistoryCopyInput = {
+  user_id: Id;
+  /** 80 bytes. */
+  copy: Base64;
+};
 
 /** Some messages of a conversation, oldest first. */
 export type HistoryPage = {
@@ -1329,7 +1382,7 @@ export type ImportedBanInput = {
 export type ImportedMessageInput = {
   sender: string;
   time: TimeInput;
-  /** Content has exactly one of `text`, `file`, `location` and `kind`. */
+  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
   text?: string;
   file?: FileInput;
   location?: LocationInput;
@@ -1347,6 +1400,7 @@ export type ImportedMessageInput = {
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
+  sealed?: SealedInput;
   reactions?: ImportedReactionInput[];
 };
 
@@ -1411,6 +1465,61 @@ export type KeepFileRequest = {
   conversation: ConversationInput;
   /** The number of a message. */
   seq: number;
+};
+
+/** Some commits of a conversation. Members of a room get those that were made during their stays. */
+export type KeyLog = {
+  /** The newest epoch; 0: the conversation is not sealed. A past member gets that of the page's last entry, or 0. */
+  epoch: number;
+  /** The seq of the last message. */
+  head: number;
+  /** Members have changed since the last commit, so the next message needs another one. */
+  stale: boolean;
+  /** The names of the current members. Past members get none, and neither do those of a room of more than 50. */
+  members: string[];
+  entries: KeyLogEntry[];
+  /** There may be more entries behind the last one. */
+  more: boolean;
+};
+
+/** One commit. */
+export type KeyLogEntry = {
+  epoch: number;
+  /** The epoch before it. */
+  base: number;
+  /** The messages of its epoch come behind this seq. */
+  head: number;
+  sender_id: Id;
+  commit: Base64;
+  welcome: Base64;
+  /** The history copy of the user who asks. Each of the three may be empty. */
+  copy: Base64;
+};
+
+/** Reads the commits of a conversation, oldest first. */
+export type KeyLogRequest = {
+  conversation: ConversationInput;
+  /** Only entries with a higher epoch. */
+  after?: number;
+  /** Leaves commits and Welcomes out. */
+  only_copies?: boolean;
+};
+
+/** The public keys of some users. */
+export type KeysPage = {
+  users: UserKeys[];
+};
+
+/** Reads the public keys of users. Unknown names are left out. */
+export type KeysRequest = {
+  /** Up to 50 users, or 16 with `packages`. */
+  names: string[];
+  /** Also gives their key packages. */
+  packages?: boolean;
+  /**
+   * The conversation for which the keys are needed. Its members are no strangers to a user who may not ask for those.
+   */
+  conversation?: ConversationInput;
 };
 
 /** Removes members from a room. */
@@ -1727,6 +1836,10 @@ export type MembersPage = {
   managed?: boolean;
   /** The profiles of the users whom this page names, if they were asked for. */
   people?: Profile[];
+  /** Its messages are encrypted end to end. */
+  sealed?: boolean;
+  /** Any member may seal the managed room. */
+  sealable?: boolean;
   /** The `page` of the next request; none: that was all. */
   next?: string;
 };
@@ -1782,7 +1895,7 @@ export type MessageData = {
   /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
   people?: Profile[];
   room?: RoomContext;
-  /** Content has exactly one of `text`, `file`, `location` and `kind`. */
+  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
   text?: string;
   file?: File;
   location?: Location;
@@ -1800,6 +1913,8 @@ export type MessageData = {
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
+  /** The content is encrypted end to end, and is left out. */
+  sealed?: boolean;
 };
 
 /** A message was edited. */
@@ -1820,6 +1935,13 @@ export type MessageRecalledEvent = {
   time: Time;
   type: "message.recalled";
   data: RecallData;
+};
+
+/** Opens one sealed message or edit, and no other. */
+export type MessageSecretInput = {
+  seq: number;
+  /** 32 bytes. */
+  secret: Base64;
 };
 
 /** A user was away when a message was written. It has what a push service needs. */
@@ -2260,6 +2382,11 @@ export type ReportRequest = {
   reason: Reason;
   /** A comment for the moderators. */
   text?: string;
+  /**
+   * Up to 300. They open the sealed records among the evidence: the messages, their edits, and five records before
+   * each.
+   */
+  secrets?: MessageSecretInput[];
 };
 
 /** Lists the reports that the user made. */
@@ -2308,7 +2435,7 @@ export type ReviseRequest = {
   /** The seq of the message. */
   target: number;
   change: RevisionKind;
-  /** Content has exactly one of `text`, `file`, `location` and `kind`. */
+  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
   text?: string;
   file?: FileInput;
   location?: LocationInput;
@@ -2326,6 +2453,7 @@ export type ReviseRequest = {
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
+  sealed?: SealedInput;
   /** An emoji or a word. */
   reaction?: string;
 };
@@ -2358,7 +2486,7 @@ export type RevisionData = {
   /** The seq of the message that is changed. */
   target: number;
   change: RevisionKind;
-  /** Content has exactly one of `text`, `file`, `location` and `kind`. */
+  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
   text?: string;
   file?: File;
   location?: Location;
@@ -2376,6 +2504,8 @@ export type RevisionData = {
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
+  /** The content is encrypted end to end, and is left out. */
+  sealed?: boolean;
   reaction?: string;
   /** How many members react in this way now. */
   count?: number;
@@ -2410,7 +2540,7 @@ export type RevisionMessage = {
   /** The seq of the message that is changed. */
   target: number;
   change: RevisionKind;
-  /** Content has exactly one of `text`, `file`, `location` and `kind`. */
+  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
   text?: string;
   file?: File;
   location?: Location;
@@ -2428,6 +2558,7 @@ export type RevisionMessage = {
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
+  sealed?: Sealed;
   reaction?: string;
   /** How many members react in this way now. */
   count?: number;
@@ -2465,6 +2596,10 @@ export type Room = {
   directory?: string;
   /** Lists of rooms leave it out. */
   data?: AppData;
+  /** Its messages are encrypted end to end. */
+  sealed?: boolean;
+  /** Any member may seal the managed room. */
+  sealable?: boolean;
 };
 
 /** A setting of a room has changed. `event_kind` says which. */
@@ -2627,6 +2762,46 @@ export type RoomsRequest = {
   limit?: number;
 };
 
+/** A content that only the members' devices can read. docs/build/sealed.md has its format. */
+export type Sealed = {
+  /** Names the key. */
+  epoch: number;
+  /** Up to 32 KiB. */
+  body: Base64;
+  /** The file that the body names, if there is one. */
+  files?: SealedFile[];
+};
+
+/** An encrypted file. */
+export type SealedFile = {
+  /** The SHA-256 of the encrypted bytes. */
+  sha256: Bytes;
+  /** Their number. */
+  size: number;
+  /** Where the bytes are, as for a plain file. */
+  url?: string;
+};
+
+/** An encrypted file. */
+export type SealedFileInput = {
+  /** The SHA-256 of the encrypted bytes. */
+  sha256?: Bytes;
+  /** Their number. */
+  size: number;
+  /** Where the bytes are, as for a plain file. */
+  url?: string;
+};
+
+/** A content that only the members' devices can read. docs/build/sealed.md has its format. */
+export type SealedInput = {
+  /** Names the key. */
+  epoch: number;
+  /** Up to 32 KiB. */
+  body: Base64;
+  /** The file that the body names, if there is one. */
+  files?: SealedFileInput[];
+};
+
 /** Finds the messages of a conversation that have all of the words, newest first. */
 export type SearchRequest = {
   conversation: ConversationInput;
@@ -2653,7 +2828,7 @@ export type SendRequest = {
    * overtook its predecessor is refused with `out_of_order`.
    */
   previous?: CounterInput;
-  /** Content has exactly one of `text`, `file`, `location` and `kind`. */
+  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
   text?: string;
   file?: FileInput;
   location?: LocationInput;
@@ -2671,6 +2846,7 @@ export type SendRequest = {
   interrupted?: boolean;
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
+  sealed?: SealedInput;
   /** A conversation. The first message to @bob creates the direct chat. */
   to: ConversationInput;
 };
@@ -2769,6 +2945,8 @@ export type ServerFrame = {
   imported?: Imported;
   exported?: Exported;
   batches?: BatchesPage;
+  keys?: KeysPage;
+  key_log?: KeyLog;
 };
 
 /** A device is logged in. */
@@ -2783,6 +2961,18 @@ export type Session = {
   ticket_key?: Bytes;
   /** The name of the user. It comes with `token`. */
   name?: string;
+};
+
+/** Publishes the user's identity key and this device's key package. */
+export type SetKeysRequest = {
+  /** The user's public identity key, 32 bytes. If the node has another one, the answer is `conflict`. */
+  identity: Base64;
+  /** Replaces another identity, and deletes the packages of the other devices. */
+  replace?: boolean;
+  /** The device's public key, 32 bytes. */
+  key: Base64;
+  /** An MLS key package of up to 512 bytes. */
+  package: Base64;
 };
 
 /** Sets either the state of this device, or who may see the user's presence. */
@@ -2993,6 +3183,18 @@ export type UserDeletedEvent = {
   data: DeletionData;
 };
 
+/** The public keys of one user. */
+export type UserKeys = {
+  user_id: Id;
+  name: string;
+  /** Empty: the user has not set up keys. */
+  identity: Base64;
+  /** The public keys of the user's devices. */
+  keys: Base64[];
+  /** Their key packages in the same order, if they were asked for. */
+  packages: Base64[];
+};
+
 /** An account was locked. */
 export type UserLockedEvent = {
   /** A repeat of the event has the same id. */
@@ -3172,6 +3374,10 @@ export type Answers = {
   chats: RoomsPage;
   pull: BatchesPage;
   settle: Done;
+  set_keys: Done;
+  keys: KeysPage;
+  commit: Done;
+  key_log: KeyLog;
 };
 
 export const eventKinds: readonly EventKind[] = [
@@ -3179,4 +3385,5 @@ export const eventKinds: readonly EventKind[] = [
   "quieted", "unquieted", "renamed", "announced", "access_changed", "dissolved", "keep_changed", "offered",
   "inviters_changed", "slow_changed", "newcomers_changed", "invited", "recalled", "link_made", "link_revoked",
   "history_shared", "past_shared", "history_closed", "managed", "data_changed", "tags_changed", "directory_changed",
+  "sealed", "sealable_changed",
 ];

@@ -1,0 +1,136 @@
+#include "actors/core/inbox/people/public_keys.hpp"
+
+#include "actors/core/inbox/people/finder.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <set>
+
+namespace parley::core {
+
+namespace {
+
+/// Returns the row of a query for one row, if there is one.
+template <class Row>
+std::optional<Row> row_among(const std::vector<row>& found) {
+  return found.empty() ? std::nullopt : record::decode<Row>(found[0].value.bytes());
+}
+
+} // namespace
+
+public_keys::public_keys(inbox_state& state, inbox_io& io, known_devices& devices, presence& people)
+    : state_(state), io_(io), devices_(devices), people_(people) {
+  // nop
+}
+
+// -- the user's own -------------------------------------------------------------------------
+
+void public_keys::decide(const waiting_request& x, const wire::set_keys& body) {
+  if (is_temporary(x.from->device))
+    return io_.refuse(x, {ec::forbidden, "a temporary device cannot have keys"});
+  if (own_)
+    return publish(x, body);
+  io_.load({query::of_row(keys::user_keys(state_.id))}, [this, x, body](const rows& found) {
+    if (!own_)
+      own_ = std::make_unique<record::user_keys>(
+        row_among<record::user_keys>(found.results[0]).value_or(record::user_keys{}));
+    publish(x, body);
+  });
+}
+
+void public_keys::publish(const waiting_request& x, const wire::set_keys& body) {
+  auto device = state_.is_open() ? state_.known_device(x.from->device) : nullptr;
+  if (device == nullptr)
+    return io_.refuse(x, ec::revoked);
+  auto is_other_identity = !own_->identity.empty() && own_->identity != body.identity;
+  if (is_other_identity && !body.replace)
+    return io_.refuse(x, {ec::conflict, "the user has another identity key"});
+  auto others = own_->devices;
+  std::erase_if(others, [&](const record::device_keys& y) {
+    return is_other_identity || y.device == device->id
+           || !has_valid_keys(*state_.account, y.device);
+  });
+  if (others.size() >= limits::keyed_devices)
+    return io_.refuse(x, {ec::too_many_devices, "at most " + std::to_string(limits::keyed_devices)
+                                                  + " devices of a user have keys; log one out"});
+  *own_ = {std::string{body.identity}, std::move(others)};
+  own_->devices.push_back({device->id, std::string{body.key}, std::string{body.package}});
+  for (auto& known : state_.account->devices)
+    known.has_keys = std::ranges::count(own_->devices, known.id, &record::device_keys::device) != 0;
+  auto change = state_.account_row();
+  change.put(keys::user_keys(state_.id), record::encode(*own_));
+  io_.commit_for(x, std::move(change), [this, x] { io_.answer(x, wire::done{}); });
+}
+
+bool public_keys::has_valid_keys(const record::account& account, device_id device) const {
+  auto known = std::ranges::find(account.devices, device, &record::device::id);
+  if (known == account.devices.end() || !known->has_keys)
+    return false;
+  auto expiry = devices_.expiry_of(*known);
+  return expiry == 0 || state_.now.trusted() <= expiry;
+}
+
+// -- those of others ------------------------------------------------------------------------
+
+/// A user who may not ask for strangers gets the keys of those who share the named conversation.
+void public_keys::decide(const waiting_request& x, const wire::ask_keys& body) {
+  std::vector<query> queries;
+  std::set<user_id> strangers;
+  for (auto name : body.names) {
+    auto user = user_of(*normalize_name(name));
+    queries.push_back(query::of_row(keys::account(user)));
+    queries.push_back(query::of_row(keys::user_keys(user)));
+    if (x.what.probing && is_stranger(user))
+      strangers.insert({user, state_.id});
+  }
+  if (queries.empty())
+    return answer(x, body.packages, {});
+  auto of_users = queries.size();
+  for (auto user : strangers)
+    queries.push_back(query::of_row(keys::member(body.conversation, user)));
+  auto then = [this, x, packages = body.packages, of_users](const rows& found) {
+    std::span all{found.results};
+    if (found.code != ec::none)
+      io_.answer(x, wire::make_error(ec::retry));
+    else if (std::ranges::any_of(all.subspan(of_users), [](auto& y) { return y.empty(); }))
+      refuse_probing(x, io_);
+    else
+      answer(x, packages, all.first(of_users));
+  };
+  io_.load_elsewhere(std::move(queries), then, true);
+}
+
+bool public_keys::is_stranger(user_id user) const {
+  auto known = people_.find(user);
+  return user != state_.id && (known == nullptr || !known->contact)
+         && state_.list.find(direct_conversation(state_.id, user)) == state_.list.end();
+}
+
+/// `found` has the account and the keys of each user in turn.
+void public_keys::answer(const waiting_request& x, bool packages,
+                         std::span<const std::vector<row>> found) {
+  std::deque<std::pair<std::string, record::user_keys>> shown;
+  wire::keys_page page;
+  for (size_t i = 0; i < found.size(); i += 2) {
+    auto account = row_among<record::account>(found[i]);
+    if (!account || account->closed != 0)
+      continue;
+    auto& [name, published] = shown.emplace_back(
+      account->name, row_among<record::user_keys>(found[i + 1]).value_or(record::user_keys{}));
+    auto& out = page.users.emplace_back(wire::user_keys{user_of(name), name, published.identity});
+    for (auto& y : published.devices) {
+      if (!has_valid_keys(*account, y.device))
+        continue;
+      out.keys.push_back(y.key);
+      if (packages)
+        out.packages.push_back(y.package);
+    }
+  }
+  auto misses = found.size() / 2 - page.users.size();
+  io_.answer(x, std::move(page));
+  state_.out->parcel_for(x.from->session).misses += static_cast<uint16_t>(misses);
+}
+
+} // namespace parley::core
