@@ -10,7 +10,8 @@ program=node_modules/.tests/${source%.ts}.mjs # From there it finds the packages
 esbuild "$source" --bundle --packages=external --format=esm --platform=node --sourcemap=inline \
   --log-level=warning --outfile="$program"
 case $(node --version) in
-  v18.*) ;; # It parses the source map anew for each Error, which takes most of a bot's time.
+  # Node 18 parses the source map anew for each Error, which takes most of a bot's time.
+  v18.*) set -- --experimental-global-webcrypto "$@" ;;
   *) set -- --enable-source-maps "$@" ;;
 esac
 exec node --test-reporter=spec "$@" "$program"
