@@ -9,7 +9,7 @@ import * as group from "../src/sealed/mls/group.js";
 import { makePackage } from "../src/sealed/mls/packages.js";
 import { readMessage, readPackage } from "../src/sealed/mls/profile.js";
 import { suite } from "../src/sealed/mls/suite.js";
-import { begin, devices, editing, forgeWelcome, uncheckedCommit } from "./support/devices.js";
+import { begin, devices, editingTree, forgeWelcome, uncheckedCommit } from "./support/devices.js";
 
 test("removing a single member brings a new secret", async () => {
   const [ada, bob, eve] = await devices("ada", "bob", "eve");
@@ -88,10 +88,6 @@ test("a tree whose parent lists a leaf beyond its end is refused, not walked for
   const [ada, bob, cyd] = await devices("ada", "bob", "cyd");
   await begin(ada, bob);
   const { welcome } = await ada.commit({ remove: [bob], add: [cyd] });
-  const info = editing(({ extensions: [extension] }) => {
-    const [tree] = mls.decodeRatchetTree(extension!.extensionData, 0)!;
-    tree[1]!.parent!.unmergedLeaves.push(1000);
-    extension!.extensionData = mls.encodeRatchetTree(tree);
-  });
+  const info = editingTree(tree => tree[1]!.parent!.unmergedLeaves.push(1000));
   await assert.rejects(cyd.join(forgeWelcome(ada, cyd, welcome, { info })), /not below it/);
 });

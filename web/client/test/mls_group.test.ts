@@ -10,7 +10,8 @@ import { paced } from "../src/sealed/mls/pace.js";
 import { checkPackage, makePackage } from "../src/sealed/mls/packages.js";
 import { readPackage } from "../src/sealed/mls/profile.js";
 import {
-  begin, type Change, conversation, Device, devices, editing, forgeCommit, forgePackage, forgeWelcome, uncheckedCommit,
+  begin, type Change, conversation, Device, devices, editing, editingTree, forgeCommit, forgePackage, forgeWelcome,
+  uncheckedCommit,
 } from "./support/devices.js";
 
 const dayMs = 86_400_000;
@@ -97,6 +98,18 @@ test("a Welcome has no extension but the tree, and no pre-shared key", async () 
   await assert.rejects(joining({ secrets: x => join(x.slice(0, -1), unhex("03010000")) }), /pre-shared/);
 });
 
+test("a tree has keys of 32 bytes, no leaf of an Update, and unmerged leaves in order", async () => {
+  const [ada, bob] = await devices("ada", "bob");
+  await begin(ada, bob);
+  const { welcome } = await ada.commit({ remove: [bob], add: [bob] });
+  const joining = (edit: (tree: mls.Tree) => unknown) =>
+    bob.join(forgeWelcome(ada, bob, welcome, { info: editingTree(edit) }));
+  await assert.rejects(joining(tree => tree[1]!.parent!.hpkePublicKey = randomBytes(31)), /wrong size/);
+  await assert.rejects(joining(tree => tree[0]!.leaf!.leafNodeSource = "update"), /from an Update/);
+  await assert.rejects(joining(tree => tree[1]!.parent!.unmergedLeaves = [1, 1]), /out of order/);
+  await assert.rejects(joining(tree => tree[2046] = tree[0]), /too large/);
+});
+
 test("trailing bytes and lengths that are not minimal are refused", async () => {
   const [ada, bob] = await devices("ada", "bob");
   const welcome = await begin(ada, bob);
@@ -114,7 +127,7 @@ test("trailing bytes and lengths that are not minimal are refused", async () => 
     await assert.rejects(attempt, /bad encoding/);
 });
 
-test("a commit has only Adds and Removes, and names its group", async () => {
+test("a commit has only Adds and Removes, no other data, and names its group", async () => {
   const [ada, bob] = await devices("ada", "bob");
   await begin(ada, bob);
   const { state } = ada;
@@ -123,6 +136,9 @@ test("a commit has only Adds and Removes, and names its group", async () => {
   const { commit } = await ada.commit();
   const elsewhere = replacing(hex(conversation), hex(randomBytes(16)));
   await assert.rejects(bob.apply(forgeCommit(state, commit, elsewhere)), /another group/);
+  const dataAt = 50; // Behind the version, the wire format, the group id, the epoch and the sender.
+  const withData: Change = x => join(x.slice(0, dataAt), unhex("01ff"), x.slice(dataAt + 1));
+  await assert.rejects(bob.apply(forgeCommit(state, commit, withData)), /authenticated data/);
   await bob.apply(forgeCommit(state, commit, x => x));
   await assert.rejects(bob.apply(commit), Refusal);
 });

@@ -113,6 +113,12 @@ export const editing = (edit: (info: mls.GroupInfo) => void): Change => unsigned
   return mls.encodeGroupInfo(info).slice(0, -1);
 };
 
+export const editingTree = (edit: (tree: mls.Tree) => unknown): Change => editing(({ extensions: [extension] }) => {
+  const [tree] = mls.decodeRatchetTree(extension!.extensionData, 0)!;
+  edit(tree);
+  extension!.extensionData = mls.encodeRatchetTree(tree);
+});
+
 /** Changes the leaf of the device's package or the whole, and signs both anew. */
 export function forgePackage({ keys, own }: Device, change: { leaf?: Change; whole?: Change }): Bytes {
   const signed = (label: string, x: Bytes) => join(x, vector(sign(keys.seed, labelled(label, x))));

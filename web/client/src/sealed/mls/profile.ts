@@ -7,6 +7,7 @@ import { suite } from "./suite.js";
 
 /** A tree of 512 leaves. The largest group has 250. */
 const maxNodes = 1023;
+const keyBytes = 32;
 
 export const capabilities: mls.Capabilities =
   { versions: ["mls10"], ciphersuites: [suite.name], extensions: [], proposals: [], credentials: ["basic"] };
@@ -28,28 +29,36 @@ function admitLeaf(leaf: mls.Leaf): void {
   need(leaf.credential.credentialType === "basic", "a leaf has another kind of credential");
   need(JSON.stringify(leaf.capabilities) === JSON.stringify(capabilities), "a leaf has other capabilities");
   need(leaf.extensions.length === 0, "a leaf has an extension");
+  need(leaf.leafNodeSource !== "update", "a leaf comes from an Update");
 }
 
 export function admitPackage(x: mls.KeyPackage): void {
   need(x.cipherSuite === suite.name, "a package has another cipher suite");
   need(x.extensions.length === 0, "a package has an extension");
+  need(x.initKey.length === keyBytes, "a package has a key of the wrong size");
   need(!equal(x.initKey, x.leafNode.hpkePublicKey), "a package has one key twice");
   admitLeaf(x.leafNode);
 }
 
 /** ts-mls never returns from a tree whose parent lists a leaf that is not in the tree. */
+function admitParent({ unmergedLeaves }: mls.Parent, at: number, tree: mls.Tree): void {
+  const reach = at & ~(at + 1); // The trailing ones of a node's number are the distance to its outermost leaves.
+  for (const [i, leaf] of unmergedLeaves.entries()) {
+    need(Math.abs(2 * leaf - at) <= reach && tree[2 * leaf], "a parent lists a leaf that is not below it");
+    need(leaf > (unmergedLeaves[i - 1] ?? -1), "a parent lists its leaves out of order");
+  }
+}
+
 export function admitTree(tree: mls.Tree): void {
   need(tree.length <= maxNodes, "the tree is too large");
-  const keys = tree.flatMap(x => x ? [hex((x.leaf ?? x.parent).hpkePublicKey)] : []);
-  need(new Set(keys).size === keys.length, "the tree has one key twice");
-  for (const [at, node] of tree.entries()) {
+  const keys = tree.flatMap(x => x ? [(x.leaf ?? x.parent).hpkePublicKey] : []);
+  need(keys.every(x => x.length === keyBytes), "the tree has a key of the wrong size");
+  need(new Set(keys.map(hex)).size === keys.length, "the tree has one key twice");
+  for (const [at, node] of tree.entries())
     if (node?.leaf)
       admitLeaf(node.leaf);
-    // The subtree of a node reaches as far to each side as the node's trailing ones count.
-    const reach = at & ~(at + 1);
-    for (const leaf of node?.parent?.unmergedLeaves ?? [])
-      need(Math.abs(2 * leaf - at) <= reach && tree[2 * leaf], "a parent lists a leaf that is not below it");
-  }
+    else if (node)
+      admitParent(node.parent, at, tree);
 }
 
 export function admitGroupInfo({ groupContext, extensions }: mls.GroupInfo, conversation: Bytes): void {
@@ -62,10 +71,11 @@ export function admitGroupInfo({ groupContext, extensions }: mls.GroupInfo, conv
 }
 
 export function admitCommit({ content }: mls.PublicMessage, state: mls.GroupState): void {
-  const { groupId, sender, commit } = content;
+  const { groupId, sender, authenticatedData, commit } = content;
   const own = state.privatePath.leafIndex;
   need(equal(groupId, state.groupContext.groupId), "the commit is of another group");
   need(commit && sender.senderType === "member", "the message is no commit of a member");
+  need(authenticatedData.length === 0, "the commit has authenticated data");
   const committer = state.ratchetTree[2 * sender.leafIndex!]?.leaf;
   need(committer && sender.leafIndex !== own, "the committer is not another member");
   for (const { proposal } of commit.proposals) {
