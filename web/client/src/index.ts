@@ -16,6 +16,6 @@ export { isSilent } from "./wire/messages.js";
 export type {
   Access, Audience, Ban, Contact, Content, ConversationInfo, Data, Device, EventKind, Extras, Fields, FileRef, Frame,
   Gone, Happened, HistoryAccess, HistoryPage, Invitation, ListPage, Member, MembersPage, Message, Picture, Place,
-  Presence, Privacy, Profile, Readers, Reason, Receipt, Report, Retention, Revision, Role, RoomInfo, RoomLink, Said,
-  Stored, Unknown, Visibility,
+  Presence, Privacy, Profile, Protected, Readers, Reason, Receipt, Report, Retention, Revision, Role, RoomInfo,
+  RoomLink, Said, Stored, Unknown, Unreadable, Visibility,
 } from "./wire/types.js";

@@ -63,6 +63,35 @@ export const growingAskAgainAfter = 1000;
 export const stopAgainAfter = 250;
 export const maxGrowing = 1024;
 
+// -- sealed conversations -------------------------------------------------------------------------
+
+export const ticksPerUpkeep = 10;
+/** A writer asks for the members' devices again after this time, so a revoked device reads no longer. */
+export const lookLasts = 5 * 60_000;
+/** A commit that was on its way during the setup has a history copy, and no Welcome for the new device. */
+export const secondLookAfter = 60_000;
+/** A device replaces its key package, and a writer its leaf, after this time. */
+export const renewAfter = 7 * 86_400_000;
+/** A Welcome may still name a package this long after it was replaced. */
+export const replacedPackageLasts = 30 * 86_400_000;
+/** A writer that has lost so many races for a commit pauses. */
+export const maxCommitRounds = 8;
+/** A message that waits for keys or for the user is tried again after this time. */
+export const sealAgainAfter = 1000;
+/** Of a commit and its Welcome together. */
+export const maxCommitBytes = 116 << 10;
+export const namesPerKeys = 50;
+export const namesPerPackages = 16;
+/** A node copies so many records before each reported one. */
+export const evidenceContext = 5;
+export const maxSecrets = 300;
+/** Of a conversation: the messages whose repeats are recognised, and the changes of its group that are shown. */
+export const keptChecks = 1000;
+export const keptChanges = 100;
+/** Those of schema/limits.hpp, in bytes or items. */
+export const contentLimits =
+  { kind: 64, fileName: 256, fileType: 255, preview: 1024, label: 256, data: 2048, mentions: 32 };
+
 // -- tabs and the store ---------------------------------------------------------------------------
 
 /** A visible tab waits this long for the leader, and then takes the lead. */

@@ -1,8 +1,10 @@
 // The object that programs use: one user's conversations, contacts and account.
 
 import type { Options } from "../device/contract.js";
+import type { SealingModule } from "../device/sealing_contract.js";
 import { httpUrl } from "../device/session.js";
 import type { State } from "../device/state.js";
+import { download } from "../files/download.js";
 import { upload, type NamedBlob, type UploadOptions } from "../files/upload.js";
 import { listPatience, logoutTimeout } from "../limits.js";
 import { FallbackStore } from "../store/fallback.js";
@@ -16,9 +18,10 @@ import { Tabs } from "../tabs/tabs.js";
 import { getOrAdd, ignore, within } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { inPage } from "../util/page.js";
-import { toError, type ParleyError, type Problem } from "../wire/errors.js";
-import { directId, normalize, userId } from "../wire/ids.js";
+import { noModule, ParleyError, toError, type Problem } from "../wire/errors.js";
+import { conversationId, directId, normalize, userId } from "../wire/ids.js";
 import type { ContactChange, ContactList } from "../wire/json.js";
+import { marked } from "../wire/protection.js";
 import type {
   Access, Contact, ConversationInfo, Device, Extras, Fields, FileRef, Frame, Happened, HistoryAccess, Invitation,
   ListPage, Message, OneOf, Presence, Privacy, Profile, Reason, Receipt, Report, Requests, RoomInfo, Said, Unknown,
@@ -48,6 +51,8 @@ interface Events {
   refused: Entry;
   /** The store is missing, full or broken. The chat goes on in memory. */
   store_failed: undefined;
+  /** @internal Keys, identities or groups of sealed conversations have changed. */
+  keys: undefined;
   /** Every push but messages, as it came. */
   push: Frame;
 }
@@ -72,6 +77,9 @@ export interface ListOptions extends ListFilter, Extras {
 const pushEvents =
   ["conversation", "contact", "presence", "receipt", "typing", "invitation", "logged", "device_added"];
 
+/** Requests that show the node what a user writes. */
+const plainRequests = ["send", "grow", "search"];
+
 export const storeName = (url: string, user: string): string => `parley ${httpUrl(url)} ${normalize(user)}`;
 
 export class Chat extends Emitter<Events> {
@@ -84,6 +92,10 @@ export class Chat extends Emitter<Events> {
   declare readonly store: FallbackStore;
   /** @internal */
   declare readonly outbox: Outbox;
+  /** @internal */
+  declare readonly sealing: Options["sealing"];
+  /** @internal */
+  declare readonly temporary: boolean;
   #tabs: Tabs;
   #feed: Feed;
   #closing = new AbortController();
@@ -102,14 +114,16 @@ export class Chat extends Emitter<Events> {
     const name = storeName(url, user);
     const { signal } = this.#closing;
     const inBrowser = inPage() && !options.store;
-    const temporary = options.temporary || (inBrowser && !navigator.locks);
+    const temporary = this.temporary = options.temporary || (inBrowser && !navigator.locks);
     const shared = inBrowser && !temporary;
     this.store = new FallbackStore(() =>
       options.store ?? (shared ? indexedDb(name, options.erasable) : inBrowser ? tabStorage(name) : memory()));
     this.store.on("failed", () => this.emit("store_failed", undefined));
     this.store.on("deleted", () => signal.aborted || void this.#endAsLoggedOut());
     const tabs = this.#tabs = new Tabs(name, this.url, { ...options, user, temporary }, this.store, shared, signal);
-    this.outbox = new Outbox(this.store, tabs, entry => this.conversation(entry.conversation).changed());
+    this.sealing = options.sealing;
+    this.outbox =
+      new Outbox(this.store, tabs, !!options.sealing, entry => this.conversation(entry.conversation).changed());
     this.#feed = new Feed(shared ? name : undefined, this.store, tabs, signal,
       (message, own) => this.#onMessage(message, !own));
     tabs.on("state", state => this.#onState(state));
@@ -117,6 +131,8 @@ export class Chat extends Emitter<Events> {
     tabs.on("entry", entry => entry.refused && this.emit("refused", entry));
     tabs.on("info", info => this.conversation(info.conversation).update(info));
     tabs.on("push", push => this.#onPush(push));
+    tabs.on("sealed", id => this.conversation(id).markSealed());
+    tabs.on("keys", reopen => this.#onKeys(reopen));
     tabs.on("logout", () => void this.#endAsLoggedOut());
     void this.#loadList();
   }
@@ -213,6 +229,24 @@ export class Chat extends Emitter<Events> {
     }, options);
   }
 
+  /** Fetches the file of a message. One of a sealed message is checked and decrypted. */
+  async download(file: FileRef, options?: { signal?: AbortSignal }): Promise<Blob> {
+    const blob = await download(this.link(file.url ?? ""), options?.signal);
+    return file.key ? (await this.sealingModule()).openFile(file, blob) : blob;
+  }
+
+  /** @internal */
+  async sealingModule(): Promise<SealingModule> {
+    if (!this.sealing)
+      throw toError(noModule);
+    return this.sealing();
+  }
+
+  /** @internal The leading tab asks the node, unless it has done so on this connection. */
+  isSealed(conversation: string): Promise<boolean> {
+    return this.request("is_sealed", { conversation });
+  }
+
   /** Makes the `url` of a file or an avatar absolute. */
   link(path: string): string {
     return new URL(path, this.state.url ?? this.url).href;
@@ -291,7 +325,16 @@ export class Chat extends Emitter<Events> {
 
   /** A request of docs/build/protocol.md, with the names of JSON. It waits up to 30 s, and is not repeated. */
   async request<T = Fields>(member: string, fields: object = {}): Promise<T> {
-    const answer = await this.#tabs.request<T & { people?: Profile[] }>(member, fields);
+    const { conversation, to = conversation, change } = fields as Record<string, string | undefined>;
+    const plainFor = to && (plainRequests.includes(member) || (member === "revise" && change === "edit"))
+      ? this.conversation(conversationId(this.user, to)) : undefined;
+    if (plainFor && (plainFor.sealed || (this.sealing && await this.isSealed(plainFor.id))))
+      throw new ParleyError("sealed_only", `the conversation is sealed, and '${member}' would not be encrypted`);
+    const answer = await this.#tabs.request<T & { people?: Profile[] }>(member, fields).catch((error: ParleyError) => {
+      if (error.code === "sealed_only")
+        plainFor?.markSealed();
+      throw error;
+    });
     for (const profile of answer?.people ?? []) {
       const data = !(fields as Extras).with?.includes("data") && this.profiles.get(profile.name)?.data;
       this.profiles.set(profile.name, { ...data && { data }, ...profile });
@@ -355,7 +398,8 @@ export class Chat extends Emitter<Events> {
   /** Rows that an event brings during the read are newer than the stored ones. */
   async #loadList(): Promise<ConversationInfo[]> {
     const before = new Set([...this.#conversations.values()].map(x => x.info));
-    const rows = await this.store.read("list");
+    const [rows, [identity]] = await Promise.all([this.store.read("list"), this.store.read("identity")]);
+    identity?.sealed?.forEach(id => this.conversation(id).markSealed());
     for (const row of rows) {
       const conversation = this.conversation(row.conversation);
       const { info } = conversation;
@@ -379,9 +423,18 @@ export class Chat extends Emitter<Events> {
   }
 
   #onMessage(message: Message, isNews: boolean): void {
-    this.conversation(message.conversation).add(message);
+    const conversation = this.conversation(message.conversation);
+    message = marked(message, conversation.sealed); // The leading tab may be of an earlier release.
+    conversation.add(message);
     if (isNews && message.type === "message")
       this.emit("message", message);
+  }
+
+  #onKeys(reopen: boolean): void {
+    for (const conversation of this.#conversations.values())
+      if (reopen && conversation.sealed)
+        conversation.views().forEach(view => view.reset());
+    this.emit("keys", undefined);
   }
 
   #onPush(push: Frame): void {

@@ -1,5 +1,7 @@
 // The parts of a chat that its conversations and their views use.
 
+import type { Options } from "../device/contract.js";
+import type { SealingModule } from "../device/sealing_contract.js";
 import type { State } from "../device/state.js";
 import type { NamedBlob, UploadOptions } from "../files/upload.js";
 import type { FallbackStore } from "../store/fallback.js";
@@ -14,9 +16,13 @@ export interface ChatServices {
   readonly state: State;
   readonly store: FallbackStore;
   readonly outbox: Outbox;
+  readonly sealing: Options["sealing"];
   readonly profiles: ReadonlyMap<string, Profile>;
   settled(): Promise<boolean>;
   request<M extends keyof Answers>(member: M, fields: Requests[M]): Promise<Answers[M]>;
   pages<T>(member: string, field: string, fields: object, page?: string): Promise<T[]>;
   upload(file: NamedBlob, options?: UploadOptions): Promise<FileRef>;
+  download(file: FileRef): Promise<Blob>;
+  sealingModule(): Promise<SealingModule>;
+  isSealed(conversation: string): Promise<boolean>;
 }

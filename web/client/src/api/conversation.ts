@@ -1,13 +1,15 @@
 // One direct chat or room: its row of the list, its views, and what a user can do in it.
 
+import { hasContent } from "../device/sender.js";
 import type { NamedBlob, UploadOptions } from "../files/upload.js";
 import { maxLiveMessages, maxMembersWithReceipts } from "../limits.js";
 import type { Entry } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
+import { noModule } from "../wire/errors.js";
 import { normalize, userId } from "../wire/ids.js";
 import type { Answers, MemberList } from "../wire/json.js";
-import { bodyOf, changesPast, clientId, referencesOf } from "../wire/messages.js";
+import { bodyOf, changesPast, clientId, pick, referencesOf } from "../wire/messages.js";
 import type {
   Ban, Content, ConversationInfo, Data, Extras, Happened, Invitation, ListRow, Member, Message, OneOf, Profile, Readers,
   Reason, Receipt, Requests, Role, RoomLink, Said, Stored, Unknown,
@@ -35,6 +37,8 @@ export class Conversation extends Emitter<ConversationEvents> {
   declare info: ConversationInfo | undefined;
   /** The other user of a direct chat; `(deleted)` when that account is gone. */
   declare peer: string | undefined;
+  /** Whether its messages are encrypted end to end. It never becomes false again. */
+  sealed = false;
   /** How far the other members are, by user id. */
   readonly receipts = new Map<string, Receipt>();
   /** @internal By user id. */
@@ -112,12 +116,22 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   async sendFile(file: NamedBlob,
     options: UploadOptions & Pick<Content, "reply_to" | "mentions" | "forwarded" | "data"> = {}): Promise<Stored> {
-    return this.send({ ...referencesOf(options), file: await this.#chat.upload(file, options) });
+    if (!await this.#isSealed())
+      return this.send({ ...referencesOf(options), file: await this.#chat.upload(file, options) });
+    const { key, cipher } = await (await this.#chat.sealingModule()).sealFile(file);
+    const { name = "file", type } = file;
+    const uploaded = await this.#chat.upload(cipher, options);
+    return this.send({ ...referencesOf(options), file: { ...uploaded, name, type, key } });
   }
 
   /** Sends a message to another conversation, without its `data`. `forwarded` marks it with this user's name. */
   async forward(message: Said, to: Conversation): Promise<Stored> {
-    if (message.file)
+    const { file } = message;
+    if (file && (file.key || await to.#isSealed())) { // The node's copy is encrypted, or has to be.
+      const copy = Object.assign(new Blob([await this.#chat.download(file)], file), { name: file.name });
+      return to.sendFile(copy, { ...pick(file, ["width", "height", "preview"]), forwarded: this.#chat.user });
+    }
+    if (file)
       await this.#request("keep_file", { seq: message.edited ?? message.seq });
     return to.send({ ...bodyOf(message), forwarded: this.#chat.user });
   }
@@ -280,8 +294,18 @@ export class Conversation extends Emitter<ConversationEvents> {
   /** @internal */
   update(info: ConversationInfo): void {
     this.info = info;
+    this.sealed ||= !!info.sealed;
     if (info.kind === "direct")
       this.peer = info.title;
+    this.#announce();
+  }
+
+  /** @internal */
+  markSealed(): void {
+    if (this.sealed)
+      return;
+    this.sealed = true;
+    this.changed();
     this.#announce();
   }
 
@@ -365,7 +389,16 @@ export class Conversation extends Emitter<ConversationEvents> {
   #enqueue(member: Entry["member"], fields: Entry["fields"]): Promise<Stored> {
     if (normalize(fields.forwarded ?? "") !== this.#chat.user) // The node drops it, so the views must not show it.
       fields = { ...fields, forwarded: undefined };
-    return this.#chat.outbox.add({ conversation: this.id, peer: this.peer, member, fields });
+    const { sealing } = this.#chat;
+    return this.#chat.outbox.add({
+      conversation: this.id, peer: this.peer, member, fields,
+      ...sealing && (this.sealed || !this.info) && { guarded: true },
+      ...!sealing && this.sealed && hasContent({ member, fields }) && { refused: noModule },
+    });
+  }
+
+  async #isSealed(): Promise<boolean> {
+    return this.sealed || (!!this.#chat.sealing && this.#chat.isSealed(this.id));
   }
 
   #request<M extends keyof Answers>(member: M, fields: Omit<Requests[M], "conversation">): Promise<Answers[M]> {

@@ -1,6 +1,6 @@
 // The outbox as one tab sees it: adds entries to the store, and settles the promises of `send`.
 
-import type { Entry, Store } from "../store/store.js";
+import { readOutbox, tableOf, type Entry, type Store } from "../store/store.js";
 import type { Tabs } from "../tabs/tabs.js";
 import { ignore, randomId } from "../util/basics.js";
 import { toError, type Problem } from "../wire/errors.js";
@@ -14,6 +14,7 @@ export class Outbox {
   readonly entries = new Map<string, Entry>();
   #store: Store;
   #tabs: Tabs;
+  #seals: boolean;
   #onChange: (entry: Entry) => void;
   #promises = new Map<string, [resolve: (stored: Stored) => void, reject: (error: Error) => void]>();
   /** Keys that events have changed since `load` began to read. */
@@ -21,9 +22,10 @@ export class Outbox {
   #saved: Promise<unknown>;
   #closed: Problem | undefined;
 
-  constructor(store: Store, tabs: Tabs, onChange: (entry: Entry) => void) {
+  constructor(store: Store, tabs: Tabs, seals: boolean, onChange: (entry: Entry) => void) {
     this.#store = store;
     this.#tabs = tabs;
+    this.#seals = seals;
     this.#onChange = onChange;
     tabs.on("entry", entry => this.#set(entry));
     tabs.on("done", ([key, message]) => this.#remove(key, message));
@@ -40,16 +42,19 @@ export class Outbox {
       const entry = JSON.parse(JSON.stringify({ ...draft, key, time })) as Entry;
       this.#promises.set(key, [resolve, reject]);
       this.#set(entry);
-      this.#saved = this.#store.save([["outbox", key, entry]]).then(() => this.#tabs.broadcast("outbox"));
+      this.#saved = this.#store.save([[tableOf(entry), key, entry]]).then(() => this.#tabs.broadcast("outbox"));
+      if (entry.refused)
+        this.#tabs.emit("entry", entry);
     });
     result.catch(ignore); // A caller need not wait: refusals are events, too.
     return result;
   }
 
   drop(key: string): void {
-    if (!this.entries.get(key)?.refused)
+    const entry = this.entries.get(key);
+    if (!entry?.refused)
       return;
-    this.#saved = this.#store.save([["outbox", key]]);
+    this.#saved = this.#store.save([[tableOf(entry), key]]);
     this.#tabs.broadcast("event", ["", "done", [key]]);
   }
 
@@ -57,7 +62,7 @@ export class Outbox {
   async load(): Promise<void> {
     const changed = this.#changed = new Set();
     await this.#saved;
-    const entries = new Map((await this.#store.read("outbox")).map(entry => [entry.key, entry]));
+    const entries = new Map((await readOutbox(this.#store, this.#seals)).map(entry => [entry.key, entry]));
     const results = new Map(await this.#store.read("results"));
     if (changed !== this.#changed)
       return;

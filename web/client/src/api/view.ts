@@ -7,7 +7,8 @@ import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { rethrowRetryable, toError, type Problem } from "../wire/errors.js";
 import { clientId, tombstone } from "../wire/messages.js";
-import type { ConversationInfo, Extras, Gone, HistoryPage, Message, Receipt } from "../wire/types.js";
+import { marked } from "../wire/protection.js";
+import type { ConversationInfo, Extras, Gone, HistoryPage, Message, Receipt, Said } from "../wire/types.js";
 import type { ChatServices } from "./contract.js";
 import { currentMessages, type Shown } from "./timeline.js";
 
@@ -24,6 +25,7 @@ export interface ViewOptions extends Extras {
 interface ViewedConversation {
   readonly id: string;
   readonly info: ConversationInfo | undefined;
+  readonly sealed: boolean;
   readonly receipts: ReadonlyMap<string, Receipt>;
   readonly names: Map<string, string>;
   readonly live: ReadonlyMap<string, Message>;
@@ -382,8 +384,9 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
       const receipt = message.sender !== this.#chat.user || !seq ? undefined
         : others.some(x => x.read >= seq) ? "read" : others.some(x => x.delivered >= seq) ? "delivered" : "sent";
       let row = this.#rows.get(message);
-      if (!row || row.receipt !== receipt)
-        this.#rows.set(message, row = { ...message, key: `${seq || clientId(message.client_id)}`, receipt } as Shown);
+      const shown = marked(message, this.#conversation.sealed);
+      if (!row || row.receipt !== receipt || (row as Said).protection !== (shown as Said).protection)
+        this.#rows.set(message, row = { ...shown, key: `${seq || clientId(message.client_id)}`, receipt } as Shown);
       return row;
     });
     const arrived = new Set(stored.map(x => x.client_id && clientId(x.client_id)));

@@ -3,6 +3,7 @@
 import type { Entry, Store } from "../store/store.js";
 import type { OpenSocket } from "../wire/connection.js";
 import type { ConversationInfo, Frame, Message } from "../wire/types.js";
+import type { SealingModule } from "./sealing_contract.js";
 import type { State } from "./state.js";
 
 /** A `token` is one that the app's backend has fetched, such as the answer to `POST /v1/users/{name}/tokens`. */
@@ -28,6 +29,8 @@ export interface Options {
   /** For a sign-in form: calls `login` even if a token is stored. */
   anew?: boolean;
   socket?: OpenSocket;
+  /** For sealed conversations: `() => import("parley-chat/sealed")`. It is called when the module is first needed. */
+  sealing?: () => SealingModule | Promise<SealingModule>;
 }
 
 export type SignInOptions = Omit<Options, "user"> & { login: Login };
@@ -42,6 +45,10 @@ export interface DeviceEvents {
   /** A row of the list has changed. */
   info: ConversationInfo;
   push: Frame;
+  /** The device has learned that this conversation is sealed. */
+  sealed: string;
+  /** Keys, identities or groups have changed. True: messages that were read may now read differently. */
+  keys: boolean;
   /** An entry of the outbox is new or has changed. */
   entry: Entry;
   /** An entry has left the outbox: it was stored as this message, or dropped. */

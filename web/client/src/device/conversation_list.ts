@@ -3,7 +3,7 @@
 
 import { ignore } from "../util/basics.js";
 import { isSilent, revised, tombstone } from "../wire/messages.js";
-import type { ConversationInfo, Gone, ListRow, Message } from "../wire/types.js";
+import type { ConversationInfo, Gone, ListRow, Message, Said } from "../wire/types.js";
 import type { Session } from "./session.js";
 
 export class ConversationList {
@@ -76,6 +76,23 @@ export class ConversationList {
       }
     }
     this.#set(row);
+  }
+
+  /** Takes the last record of a row, which was sealed when the row came. */
+  opened(message: Message): void {
+    const row = this.#rows.get(message.conversation);
+    const versionOf = (x: Message) => x.type === "tombstone" ? Infinity : (x as Said).edited ?? 0;
+    const last = row?.last ?? message;
+    if (message.type === "revision" && last.type !== "revision")
+      this.#set({ ...row!, last: revised(last, message) });
+    else if (row && (message.seq - last.seq || versionOf(message) - versionOf(last)) >= 0)
+      this.#set({ ...row, last: message });
+  }
+
+  /** Whether the row has this very record already, with its content. */
+  hasOpened({ conversation, seq, edited }: Said): boolean {
+    const last = this.#rows.get(conversation)?.last as Said | undefined;
+    return last?.protection === "sealed" && last.seq === seq && last.edited === edited;
   }
 
   erase(id: string, seqs: number[], why: Gone["why"]): void {

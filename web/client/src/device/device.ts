@@ -3,20 +3,25 @@
 //   outbox -> Sender -> Session <-> node
 //               |          |
 //               +----> Receiver -> ConversationList, MessageCache, events
+//
+// SealedConversations seals for the Sender, and opens for the Receiver and for the answers to requests.
 
-import { ticksPerOutboxScan } from "../limits.js";
+import { ticksPerOutboxScan, ticksPerUpkeep } from "../limits.js";
+import type { FallbackStore } from "../store/fallback.js";
 import { MessageCache } from "../store/message_cache.js";
-import { clearing, type Rows, type Store } from "../store/store.js";
+import { clearing, type Rows } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { ignore, randomId } from "../util/basics.js";
-import { userId } from "../wire/ids.js";
+import { conversationId } from "../wire/ids.js";
 import type { Answers } from "../wire/json.js";
 import { beginsStay } from "../wire/messages.js";
 import { forNode } from "../wire/older_nodes.js";
-import type { Fields, Frame, Gone, HistoryPage, Message } from "../wire/types.js";
+import { isSealed, marked } from "../wire/protection.js";
+import type { Fields, Frame, Gone, HistoryPage, ListRow, Message, Said } from "../wire/types.js";
 import type { Emit, Options } from "./contract.js";
 import { ConversationList } from "./conversation_list.js";
 import { Receiver } from "./receiver.js";
+import { SealedConversations } from "./sealed_conversations.js";
 import { Sender } from "./sender.js";
 import { Session } from "./session.js";
 import type { State } from "./state.js";
@@ -28,6 +33,9 @@ export class Device {
   declare readonly session: Session;
   declare readonly sender: Sender;
   #user: string;
+  #sealed: SealedConversations;
+  /** Resolves when the rows that have come have their last messages. */
+  #rowsOpened: Promise<unknown> = Promise.resolve();
   #receiver: Receiver;
   #list: ConversationList;
   #cache: MessageCache;
@@ -37,7 +45,7 @@ export class Device {
   #ticks = 0;
   #away = false;
 
-  constructor(url: string, options: Options, store: Store, writer: Writer,
+  constructor(url: string, options: Options, store: FallbackStore, writer: Writer,
     [[identity], cursors, rows, [size]]: Saved, emit: Emit) {
     const user = this.#user = options.user;
     this.#writer = writer;
@@ -49,9 +57,17 @@ export class Device {
       resume: () => this.#receiver.resume(),
       reset: () => this.#reset(),
     });
-    this.sender = new Sender(session, store, writer, { sender: user, sender_id: userId(user) }, emit,
-      message => this.#onStored(message));
-    this.#receiver = new Receiver(session, writer, cursors, (message, previous) => this.#deliver(message, previous));
+    const sealed = this.#sealed = new SealedConversations(session, store, writer, options, {
+      sealed: conversation => emit("sealed", conversation),
+      changed: reopen => {
+        if (reopen)
+          this.#list.connected();
+        emit("keys", reopen);
+      },
+    });
+    this.sender = new Sender(session, store, writer, sealed, options, emit, message => this.#onStored(message));
+    this.#receiver =
+      new Receiver(session, writer, sealed, cursors, (message, previous) => this.#deliver(message, previous));
     this.#cache = new MessageCache(store, writer, size);
     this.#list = new ConversationList(session, user, rows, row => {
       void writer.write(["list", row.conversation, row]);
@@ -69,9 +85,21 @@ export class Device {
     }
     if (member === "doubt") // From a tab whose upload was refused.
       return this.session.doubt(fields.token);
+    if (member === "sealing")
+      return this.#sealed.call(fields.method as string, fields.values as unknown[]);
+    if (member === "is_sealed")
+      return this.#sealed.check(fields.conversation as string);
+    if (member === "report")
+      fields = { ...fields, ...await this.#sealed.evidence(fields) };
     if (member === "set_presence" && fields.state)
       this.#away = fields.state === "away";
     const answer = await this.session.request(member as keyof Answers, forNode(this.session.features, member, fields));
+    const page = answer as Partial<HistoryPage>;
+    if (page.messages && fields.conversation)
+      page.messages =
+        await this.#sealed.openAll(page.messages, conversationId(this.#user, fields.conversation as string));
+    if (member === "conversations")
+      await this.#rowsOpened;
     if (member === "history" && fields.back && !fields.to && !fields.until)
       this.#cacheEnd((answer as HistoryPage).messages);
     if (member === "hide")
@@ -102,6 +130,8 @@ export class Device {
       this.sender.pump();
       this.#receiver.tick();
       this.#list.tick();
+      if (this.#ticks % ticksPerUpkeep === 0)
+        this.#sealed.upkeep();
     }
   }
 
@@ -111,6 +141,7 @@ export class Device {
     if (state.name !== "online")
       return this.#receiver.disconnected();
     this.#onFrame({ member: "presence_forgotten", value: {} }, true);
+    void this.#sealed.connected();
     this.#tick();
     this.#list.connected();
   }
@@ -121,10 +152,12 @@ export class Device {
       return this.#receiver.add(value, true);
     if (member === "live")
       return this.#deliver(value);
+    if (member === "piece" && this.#sealed.has(value.conversation)) // No message grows there.
+      return;
     if (member === "conversations") {
-      value.conversations.forEach(row => this.#list.update(row));
+      value.conversations.forEach(row => this.#onRow(row));
     } else if (member === "conversation") {
-      this.#list.update(value, isPush);
+      this.#onRow(value, isPush);
       if (value.next)
         this.#receiver.reach(value.conversation, value.next - 1);
     } else if (member === "change" && value.seq) {
@@ -136,6 +169,19 @@ export class Device {
     }
     if (isPush)
       this.#emit("push", frame);
+  }
+
+  /** A sealed last message follows its row. If its key cannot be fetched now, it comes with the next row. */
+  #onRow(row: ListRow, isPush?: boolean): void {
+    const { conversation, last } = row;
+    if (row.sealed)
+      this.#sealed.add(conversation);
+    if (!isSealed(last))
+      return this.#list.update({ ...row, last: last && marked(last, this.#sealed.has(conversation)) }, isPush);
+    this.#list.update({ ...row, last: undefined }, isPush);
+    if (!this.#list.hasOpened(last as Said))
+      this.#rowsOpened = this.#rowsOpened.then(() => this.#sealed.open(last, conversation))
+        .then(message => this.#list.opened(message)).catch(ignore);
   }
 
   /** Messages of live rooms have no seq. Nor has a recall that lies outside the user's stay. */
@@ -152,6 +198,7 @@ export class Device {
   }
 
   #deliver(message: Message, previous?: number): void {
+    message = marked(message, this.#sealed.has(message.conversation));
     if (message.seq) { // Messages of live rooms have none.
       this.#cache.add(message);
       this.#list.add(message);

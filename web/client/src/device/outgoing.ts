@@ -8,13 +8,13 @@ export class Outgoing {
   /** Nothing leaves before this time. */
   notBefore = 0;
 
-  /** The next entry to send, and the counter of the unanswered one before it. */
-  next(inFlight: Set<Entry>, device: string, now: number): [entry: Entry, previous: number] | undefined {
+  /** The next entry to send, and the counter of the unanswered one before it. `alone`: it waits for that answer. */
+  next(inFlight: Set<Entry>, device: string, now: number, alone = false): [entry: Entry, previous: number] | undefined {
     let previous = 0;
     for (const entry of now < this.notBefore ? [] : this.entries) {
       if (!inFlight.has(entry))
         return [entry, previous];
-      if (entry.device !== device) // It is being looked for in history, and may have to go out again.
+      if (alone || entry.device !== device) // One that is being looked for in history may have to go out again.
         return;
       previous = entry.counter!;
     }

@@ -8,8 +8,10 @@ import type { Rows } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { getOrAdd, ignore, steadyTime } from "../util/basics.js";
 import { rethrowRetryable } from "../wire/errors.js";
+import { isSealed } from "../wire/protection.js";
 import type { HistoryPage, Message } from "../wire/types.js";
 import { Incoming } from "./incoming.js";
+import type { SealedConversations } from "./sealed_conversations.js";
 import type { Session } from "./session.js";
 
 type Deliver = (message: Message, previous: number) => void;
@@ -17,6 +19,7 @@ type Deliver = (message: Message, previous: number) => void;
 export class Receiver {
   #session: Session;
   #writer: Writer;
+  #sealed: SealedConversations;
   #deliver: Deliver;
   /** The most recently active ones are last. */
   #conversations = new Map<string, Incoming>();
@@ -24,9 +27,11 @@ export class Receiver {
   #unacknowledged = new Set<string>();
   #catchingUp = false;
 
-  constructor(session: Session, writer: Writer, cursors: Rows["cursors"][], deliver: Deliver) {
+  constructor(session: Session, writer: Writer, sealed: SealedConversations, cursors: Rows["cursors"][],
+    deliver: Deliver) {
     this.#session = session;
     this.#writer = writer;
+    this.#sealed = sealed;
     this.#deliver = deliver;
     for (const [id, held, head] of cursors)
       this.#conversations.set(id, new Incoming(held, head));
@@ -40,7 +45,11 @@ export class Receiver {
     this.#conversations.set(id, incoming);
     if (isPush)
       incoming.pushed = Math.max(incoming.pushed, message.seq);
-    this.#handOver(id, incoming.add(message, steadyTime()));
+    const take = (x: Message) => this.#handOver(id, incoming.add(x, steadyTime()));
+    if (isSealed(message)) // If its key cannot be fetched now, it leaves a hole.
+      this.#sealed.open(message).then(take, () => this.reach(id, message.seq));
+    else
+      take(message);
   }
 
   reach(id: string, head: number): void {
@@ -53,7 +62,7 @@ export class Receiver {
     const { messages = [], more, head = to }: Partial<HistoryPage> = await this.#session.request("history",
       { conversation, from: held + 1, to, since: held ? 0 : this.#session.identity.since, limit: 256 })
       .catch(rethrowRetryable) ?? {};
-    return [messages, more ? messages.at(-1)!.seq : Math.min(to, head)];
+    return [await this.#sealed.openAll(messages, conversation), more ? messages.at(-1)!.seq : Math.min(to, head)];
   }
 
   resume(): object[] {

@@ -2,16 +2,19 @@
 // leader gives them counters and removes them.
 
 import { keptResults, longestWait, maxInFlight } from "../limits.js";
-import type { Entry, Store } from "../store/store.js";
+import { readOutbox, tableOf, type Entry, type Store } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { getOrAdd, steadyTime } from "../util/basics.js";
-import { interrupted, rethrowRetryable, toProblem, type ParleyError } from "../wire/errors.js";
-import { storedOf } from "../wire/messages.js";
+import { interrupted, ParleyError, rethrowRetryable, toProblem } from "../wire/errors.js";
+import { userId } from "../wire/ids.js";
+import type { Answers } from "../wire/json.js";
+import { pick, storedOf } from "../wire/messages.js";
 import { forNode } from "../wire/older_nodes.js";
-import type { HistoryPage, Message, Stored } from "../wire/types.js";
-import type { Emit } from "./contract.js";
+import type { HistoryPage, Message } from "../wire/types.js";
+import type { Emit, Options } from "./contract.js";
 import { findSent } from "./find_sent.js";
 import { inSendingOrder, Outgoing } from "./outgoing.js";
+import type { SealedConversations } from "./sealed_conversations.js";
 import type { Session } from "./session.js";
 
 export type Author = Pick<Message, "sender" | "sender_id">;
@@ -20,10 +23,19 @@ export type Author = Pick<Message, "sender" | "sender_id">;
 export const messageOf = ({ fields, conversation, time }: Entry, author: Author): Message =>
   ({ ...fields, ...author, type: "message", conversation, time, seq: 0, ordinal: 0 });
 
+export const hasContent = ({ member, fields }: Pick<Entry, "member" | "fields">): boolean =>
+  member === "send" || fields.change === "edit";
+
+/** The fields that the node gets. It needs the references of a sealed message for threads and for mentions. */
+const outerFields = ({ fields, sealed }: Entry): Entry["fields"] =>
+  sealed ? { ...pick(fields, ["target", "change", "reply_to", "mentions", "forwarded"]), ...{ sealed } } : fields;
+
 export class Sender {
   #session: Session;
   #store: Store;
   #writer: Writer;
+  #sealed: SealedConversations;
+  #seals: boolean;
   #author: Author;
   #emit: Emit;
   #onStored: (message: Message) => void;
@@ -33,12 +45,14 @@ export class Sender {
   #inFlight = new Set<Entry>();
   #loads = 0;
 
-  constructor(session: Session, store: Store, writer: Writer, author: Author, emit: Emit,
+  constructor(session: Session, store: Store, writer: Writer, sealed: SealedConversations, options: Options, emit: Emit,
     onStored: (message: Message) => void) {
     this.#session = session;
     this.#store = store;
     this.#writer = writer;
-    this.#author = author;
+    this.#sealed = sealed;
+    this.#seals = !!options.sealing;
+    this.#author = { sender: options.user, sender_id: userId(options.user) };
     this.#emit = emit;
     this.#onStored = onStored;
   }
@@ -50,7 +64,7 @@ export class Sender {
     do {
       this.#loads = 1;
       const taken = new Set(this.#taken);
-      const entries = await this.#store.read("outbox");
+      const entries = await readOutbox(this.#store, this.#seals);
       for (const entry of inSendingOrder(entries.filter(x => !x.refused && !taken.has(x.key)))) {
         this.#taken.add(entry.key);
         getOrAdd(this.#queues, entry.conversation, () => new Outgoing()).entries.add({ ...entry });
@@ -65,7 +79,8 @@ export class Sender {
       if (!queue.entries.size)
         this.#queues.delete(id);
       while (this.#session.online && this.#inFlight.size < maxInFlight) {
-        const next = queue.next(this.#inFlight, this.#session.identity.devices[0]!, steadyTime());
+        const next = queue.next(this.#inFlight, this.#session.identity.devices[0]!, steadyTime(),
+          !this.#sealed.isPlain(id));
         if (!next)
           break;
         void this.#attempt(queue, ...next);
@@ -77,13 +92,19 @@ export class Sender {
     this.#inFlight.add(entry);
     try {
       const orphaned = entry.device && entry.device !== this.#session.identity.devices[0];
+      if (!orphaned && hasContent(entry) && (entry.fields.file?.key || !this.#sealed.isPlain(entry.conversation)))
+        await this.#seal(entry);
       const message = await (orphaned ? findSent(this.#session, entry) : this.#send(entry, previous));
       if (message)
-        this.#finish(queue, entry, message);
+        this.#finish(queue, entry, entry.sealed ? await this.#sealed.open(message) : message);
       else
         entry.device = entry.counter = undefined;
     } catch (thrown) {
       const error = thrown as ParleyError;
+      if (error.code === "stale_keys") // It is sealed anew, under the same counter.
+        entry.sealed = undefined;
+      if (error.code === "sealed_only")
+        this.#sealed.add(entry.conversation);
       if (error.retryable && !(error.code === "too_fast" && error.retryAfterMs > longestWait)) {
         entry.delayed = error.code;
         this.#save(entry);
@@ -100,9 +121,28 @@ export class Sender {
     this.pump();
   }
 
+  /** Seals an entry if its conversation is sealed. It keeps those bytes until the node has answered them. */
+  async #seal(entry: Entry): Promise<void> {
+    const { online } = this.#session;
+    const { file } = entry.fields;
+    const sealed = await this.#sealed.check(entry.conversation);
+    if (file && sealed !== !!file.key)
+      throw new ParleyError("malformed", `the file is ${sealed ? "not " : ""}encrypted: send it with sendFile`);
+    if (sealed && this.#seals && !entry.guarded) {
+      void this.#writer.write(["outbox", entry.key]);
+      entry.guarded = true;
+      this.#save(entry);
+    }
+    if (sealed)
+      entry.sealed ??= await this.#sealed.seal(entry);
+    if (online !== this.#session.online)
+      throw interrupted();
+  }
+
   async #send(entry: Entry, previous: number): Promise<Message> {
     const { online, identity, features } = this.#session;
-    const { conversation, member, fields, peer } = entry;
+    const { conversation, member, peer } = entry;
+    const fields = outerFields(entry);
     const device = entry.device = identity.devices[0]!;
     entry.tried = this.#session.now();
     if (!entry.counter)
@@ -113,20 +153,21 @@ export class Sender {
     if (!await this.#writer.write())
       throw interrupted();
     const address = member === "send" ? { to: peer ? `@${peer}` : conversation } : { conversation };
-    const { seq, time } = await online!.request<Stored>(member,
+    const { seq, time, repeated } = await online!.request<Answers["send"]>(member,
       forNode(features, member, { ...fields, ...address, counter, previous }));
+    const mayBePlain = entry.sealed && repeated; // An attempt from before the sealing may be the stored one.
     // Only the node has the link to a file, the count of a reaction, and the message of a recalled reaction.
-    const page = seq && (fields.file || fields.reaction || fields.change === "recall")
+    const page = seq && (entry.fields.file || fields.reaction || fields.change === "recall" || mayBePlain)
       ? await online!.request<HistoryPage>("history", { conversation, from: seq, to: seq }).catch(rethrowRetryable)
       : undefined;
     return page?.messages[0] ?? {
-      ...messageOf(entry, this.#author), type: member === "send" ? "message" : "revision",
+      ...messageOf({ ...entry, fields }, this.#author), type: member === "send" ? "message" : "revision",
       seq, time, client_id: { device, counter: `${counter}` },
     } as Message;
   }
 
   #save({ ...entry }: Entry): void {
-    void this.#writer.write(["outbox", entry.key, entry]);
+    void this.#writer.write([tableOf(entry), entry.key, entry]);
     this.#writer.after(() => this.#emit("entry", entry));
   }
 
@@ -140,7 +181,7 @@ export class Sender {
       this.#onStored(message);
     }
     if (message || entry.member === "revise") { // A refused message stays for its author.
-      void this.#writer.write(["outbox", key]);
+      void this.#writer.write([tableOf(entry), key]);
       this.#writer.after(() => this.#emit("done", [key, message]));
     }
     this.#writer.after(() => this.#taken.delete(key));

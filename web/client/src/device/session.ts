@@ -158,7 +158,7 @@ export class Session {
       this.#failures = 0;
       this.#credentials = this.#options.anew = undefined;
       this.online = this.#connection;
-      this.#owner.state({ name: "online", text: "online", url });
+      this.#owner.state({ name: "online", text: "online", url, ...this.#options.sealing && { seals: true } });
     } else if (member === "closing" || (member === "error" && !this.online)) {
       if (member === "closing" && value.elsewhere[0]) {
         this.#learn(value.elsewhere);

@@ -11,6 +11,8 @@ export interface State {
   retryIn?: number;
   /** Offline or refused: the reason. */
   code?: ErrorCode;
+  /** @internal Online: the leading tab has the option `sealing`. */
+  seals?: true;
 }
 
 export const connecting: State = { name: "connecting", text: "connecting" };

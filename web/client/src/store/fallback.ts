@@ -4,7 +4,7 @@ import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { memory } from "./memory.js";
 import {
-  clearing, StoreDeleted, userTables, type Change, type Entry, type Rows, type Store, type Table,
+  clearing, sealingTables, StoreDeleted, userTables, type Change, type Entry, type Rows, type Store, type Table,
 } from "./store.js";
 
 export class FallbackStore extends Emitter<{ saved: Change[]; failed: undefined; deleted: undefined }>
@@ -21,7 +21,7 @@ export class FallbackStore extends Emitter<{ saved: Change[]; failed: undefined;
 
   async read<T extends Table>(table: T, prefix?: string): Promise<Rows[T][]> {
     const rows = await this.#attempt(store => store.read(table, prefix));
-    if (rows && ["identity", "cursors", "outbox"].includes(table))
+    if (rows && ["identity", "cursors", "outbox", "sealed_outbox"].includes(table))
       void this.copy.save([[table],
         ...rows.map(row => [table, (row as Entry).key ?? (row as Rows["cursors"])[0] ?? "me", row])] as Change[]);
     return rows ?? this.copy.read(table, prefix);
@@ -30,7 +30,7 @@ export class FallbackStore extends Emitter<{ saved: Change[]; failed: undefined;
   async save(changes: Change[], fence?: string): Promise<boolean> {
     if (await this.#attempt(store => store.save(changes, fence)) === false)
       return false;
-    const copied = changes.filter(([table]) => this.failed || table !== "messages");
+    const copied = changes.filter(([table]) => table !== "keys" && (this.failed || table !== "messages"));
     void this.copy.save(copied);
     this.emit("saved", copied);
     return true;
@@ -38,8 +38,10 @@ export class FallbackStore extends Emitter<{ saved: Change[]; failed: undefined;
 
   /** Deletes the user's data, also from a store that has failed. */
   async clear(): Promise<void> {
-    void this.copy.save(clearing(userTables));
-    await this.#real.then(store => store.save(clearing(userTables))).catch(ignore);
+    for (const tables of [userTables, sealingTables]) { // A program's own store may lack the second ones.
+      void this.copy.save(clearing(tables));
+      await this.#real.then(store => store.save(clearing(tables))).catch(ignore);
+    }
   }
 
   /** A database keeps deleted rows in its files until it is deleted itself. */
@@ -52,11 +54,13 @@ export class FallbackStore extends Emitter<{ saved: Change[]; failed: undefined;
       return;
     this.failed = true;
     this.emit("failed", undefined);
-    // Rows that are no longer updated would send and hand over messages again after a reload. Only the login stays.
+    // Rows that are no longer updated would send and hand over messages again after a reload.
+    // Only the login and the keys stay.
     this.#real.then(async store => {
       const [identity] = await this.copy.read("identity");
       await store.save(clearing(userTables));
       await store.save([["identity", "me", identity && { ...identity, since: 0 }]]);
+      await store.save([["sealed_outbox"]]);
     }).catch(ignore);
   }
 

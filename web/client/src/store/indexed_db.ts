@@ -1,17 +1,30 @@
 import { Database, resultOf } from "./database.js";
-import { userTables, type Store } from "./store.js";
+import { sealingTables, userTables, type Store, type Table } from "./store.js";
 
 const tables = [...userTables, "terms"];
+
+/**
+ * The object store of a table, and what its keys begin with there. The tables for sealing share an object store, in
+ * keys above all that a read of it covers. A new object store would need an upgrade, which a suspended tab holds up,
+ * and the logout of a tab with an earlier release would not empty it.
+ */
+const placeOf = (table: Table): [string, string] =>
+  sealingTables.includes(table) ? ["size", `~${table} `] : [table, ""];
+
+const startingWith = (prefix: string) => IDBKeyRange.bound(prefix, prefix + "~");
 
 /** A store in the browser's database. Transactions commit without a callback, so a frozen tab blocks no other. */
 export function indexedDb(name: string, erasable = false): Store {
   const database = new Database(name, tables, erasable);
   return {
-    read: (table, prefix = "") => database.run([table], "readonly", transaction => {
-      const request = transaction.objectStore(table).getAll(IDBKeyRange.bound(prefix, prefix + "~"));
-      transaction.commit();
-      return resultOf(request) as Promise<never[]>;
-    }),
+    read(table, prefix = "") {
+      const [place, start] = placeOf(table);
+      return database.run([place], "readonly", transaction => {
+        const request = transaction.objectStore(place).getAll(startingWith(start + prefix));
+        transaction.commit();
+        return resultOf(request) as Promise<never[]>;
+      });
+    },
     save(changes, fence) {
       return database.run(tables, "readwrite", async transaction => {
         const terms = transaction.objectStore("terms");
@@ -20,13 +33,14 @@ export function indexedDb(name: string, erasable = false): Store {
           terms.delete(fence);
         }
         for (const [table, key, value] of changes) {
-          const rows = transaction.objectStore(table);
+          const [place, start] = placeOf(table);
+          const rows = transaction.objectStore(place);
           if (!key)
-            rows.clear();
+            rows.delete(startingWith(start));
           else if (value === undefined)
-            rows.delete(key);
+            rows.delete(start + key);
           else
-            rows.put(value, key);
+            rows.put(value, start + key);
         }
         transaction.commit();
         const { type } = await new Promise<Event>(resolve => transaction.oncomplete = transaction.onabort = resolve);

@@ -2,7 +2,7 @@
 
 import type { State } from "../device/state.js";
 import type { ErrorCode, Problem } from "../wire/errors.js";
-import type { Content, ConversationInfo, Message, Revision, Stored } from "../wire/types.js";
+import type { Content, ConversationInfo, Message, Revision, SealedBody, Stored } from "../wire/types.js";
 
 export interface Identity {
   /** A login with the same word is the same device. */
@@ -23,6 +23,8 @@ export interface Identity {
   behind?: boolean;
   /** The last state of the device, for a tab that inherits the lead and has missed it. */
   state?: State;
+  /** The conversations that the device has seen sealed. */
+  sealed?: string[];
 }
 
 /** A message or a revision in the outbox. It keeps its counter and its body until the node has stored it. */
@@ -46,12 +48,20 @@ export interface Entry {
   delayed?: ErrorCode;
   /** Refused for good. It stays until it is dropped. */
   refused?: Problem;
+  /** It may be for a sealed conversation, so it lies in `sealed_outbox`. */
+  guarded?: boolean;
+  /** What leaves in the place of its content. */
+  sealed?: SealedBody;
 }
 
 export interface Rows {
   identity: Identity;
   cursors: [conversation: string, held: number, head: number];
   outbox: Entry;
+  /** A leading tab without the option `sealing` would send these entries as plain text, so it does not read them. */
+  sealed_outbox: Entry;
+  /** The secrets of sealed conversations. Only the leading tab reads them. */
+  keys: unknown;
   /** The last entries that were stored, for a tab that missed the event. */
   results: [key: string, stored: Stored];
   list: ConversationInfo;
@@ -64,8 +74,17 @@ export interface Rows {
 
 export type Table = keyof Rows;
 
-/** All tables with data of the user. */
+/** The tables with data of the user that every store has. */
 export const userTables: Table[] = ["identity", "cursors", "outbox", "results", "list", "messages", "size"];
+
+/** The tables that only the option `sealing` needs. */
+export const sealingTables: Table[] = ["sealed_outbox", "keys"];
+
+export const tableOf = (entry: Entry): "outbox" | "sealed_outbox" => entry.guarded ? "sealed_outbox" : "outbox";
+
+/** The entries of both outboxes at one moment. */
+export const readOutbox = async (store: Store, withSealed: boolean): Promise<Entry[]> =>
+  (await Promise.all([store.read("outbox"), withSealed ? store.read("sealed_outbox") : []])).flat();
 
 /** Writes a row. Without a value it deletes the row, and without a key all rows of the table. */
 export type Change = { [T in Table]: [table: T, key?: string, value?: Rows[T]] }[Table];

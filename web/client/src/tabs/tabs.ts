@@ -22,6 +22,10 @@ type Post =
   | [kind: "saved", changes: Change[]]
   | [kind: "outbox" | "wake" | "failed" | "logout", nothing?: undefined];
 
+const otherLeader: Problem = {
+  code: "retry", text: "a tab that cannot seal leads this device: show this tab, or close that one", retryable: true,
+};
+
 export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
   state = connecting;
   #name: string;
@@ -213,7 +217,10 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
 
   #setState(leader: string, state: State): void {
     const changed = state.name !== this.state.name || leader !== this.#leader || this.#unsure;
-    this.#unsure = !leader;
+    const takesOver = state.name === "online" && !state.seals && !!this.#options.sealing && !isHidden();
+    if (takesOver) // A leader that cannot seal would hold up this tab's messages.
+      this.#election?.join(true);
+    this.#unsure = !leader || takesOver;
     this.#leader = leader;
     this.state = state;
     this.#dispatch();
@@ -227,7 +234,9 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
     else if (this.state.name === "online" && !this.#unsure && (!this.#device || this.#device.session.online))
       this.#requests.dispatch(this.#leader, call => this.#device
         ? this.#serve(call, answer => this.#requests.answer(answer))
-        : this.post("call", [this.#leader, call]));
+        : call[1] === "sealing" && !this.state.seals // An earlier release would pass a recovery key on to the node.
+          ? this.#requests.answer([call[0], undefined, otherLeader])
+          : this.post("call", [this.#leader, call]));
   }
 
   #serve([id, member, fields]: Call, reply: (answer: Answer) => void): void {

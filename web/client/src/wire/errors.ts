@@ -1,7 +1,8 @@
 import type * as json from "./json.js";
 
-/** The codes of docs/reference/errors.md, and three of the library. Later nodes may add others. */
-export type ErrorCode = Exclude<json.ErrorCode, "none"> | "offline" | "closed" | "logged_out";
+/** The codes of docs/reference/errors.md, and those of the library. Later nodes may add others. */
+export type ErrorCode = Exclude<json.ErrorCode, "none"> | "offline" | "closed" | "logged_out"
+  | "not_set_up" | "wrong_recovery_key" | "identity_changed" | "store_failed";
 
 /** An error as plain data, as on the wire. */
 export interface Problem extends Partial<Omit<json.Error, "code">> {
@@ -36,6 +37,9 @@ export const toProblem = (x: ParleyError): Problem => ({
 /** The request may or may not have been carried out. */
 export const interrupted = (cause?: Error): ParleyError =>
   new ParleyError("retry", `the connection broke${cause?.message ? `: ${cause.message}` : ""}`, true);
+
+export const noModule: Problem =
+  { code: "sealed_only", text: "sealed conversations need the module parley-chat/sealed, which is not loaded" };
 
 /** For `catch`: turns a final refusal into undefined. */
 export function rethrowRetryable(error: ParleyError): undefined {

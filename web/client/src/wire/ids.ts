@@ -56,3 +56,6 @@ export const userId = (name: string): string => hash("user:" + normalize(name));
 /** Of the chat between these two, who may be the same. */
 export const directId = (one: string, other: string): string =>
   hash("direct:", [one, other].map(userId).sort().join("").match(/../g)!.map(byte => parseInt(byte, 16)));
+
+/** Requests name a conversation by its id, or a direct chat as "@bob". */
+export const conversationId = (user: string, to: string): string => to.startsWith("@") ? directId(user, to) : to;

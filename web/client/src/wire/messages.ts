@@ -1,20 +1,22 @@
 // Pure functions on messages.
 
 import { eventKinds } from "./json.js";
-import type { Content, Gone, Message, Revision, Stored } from "./types.js";
+import type { Content, Gone, Message, Revision, Said, Stored } from "./types.js";
 
-/** Gives the type "unknown" to a message of a later release. */
+/** Gives the type "unknown" to a message of a later release, and removes the marks that only the library may set. */
 export function markUnknown(x: Message | undefined): void {
+  delete (x as Said | undefined)?.protection;
+  delete (x as Said | undefined)?.unreadable;
   if (x?.type && !(x.type === "event" ? eventKinds.includes(x.event_kind)
     : x.type === "revision" ? ["edit", "recall", "react", "unreact"].includes(x.change)
       : x.type === "message" || x.type === "tombstone"))
     x.type = "unknown";
 }
 
-const pick = <T, K extends keyof T>(x: T, keys: K[]): Pick<T, K> =>
+export const pick = <T, K extends keyof T>(x: T, keys: K[]): Pick<T, K> =>
   Object.fromEntries(keys.filter(key => x[key] !== undefined).map(key => [key, x[key]])) as Pick<T, K>;
 
-const headerOf = (x: Message) =>
+export const headerOf = (x: Message) =>
   pick(x, ["conversation", "seq", "ordinal", "time", "sender", "sender_id", "client_id"]);
 
 export const storedOf = (x: Stored): Stored => pick(x, ["conversation", "seq", "time"]);
@@ -48,8 +50,10 @@ export function revised(target: Message, x: Revision): Message {
   if (x.change === "recall")
     return tombstone(target, "recalled");
   if (x.change === "edit")
-    return target.edited! >= x.seq ? target : {
-      ...headerOf(target), ...pick(target, ["type", "reactions"]), ...bodyOf(x), ...referencesOf(x), edited: x.seq,
+    // A sealed edit proves its own sender, and must not speak for another one.
+    return target.edited! >= x.seq || (x.protection && x.sender_id !== target.sender_id) ? target : {
+      ...headerOf(target), ...pick(target, ["type", "reactions"]), ...bodyOf(x), ...referencesOf(x),
+      ...pick(x, ["protection", "unreadable"]), edited: x.seq,
     };
   const reactions = { ...target.reactions, [x.reaction!]: x.count! };
   if (!x.count)

@@ -4,9 +4,9 @@ import type { Problem } from "./errors.js";
 import type * as json from "./json.js";
 
 export type {
-  Access, Audience, Contact, ContentMessage as Said, EventKind, File as FileRef, HistoryAccess, Invitation,
+  Access, Audience, Contact, EventKind, File as FileRef, HistoryAccess, Invitation,
   Link as RoomLink, Location as Place, Member, MembersPage, Piece, Presence, Privacy, Profile, Reason, Receipt, Report,
-  Retention, RevisionMessage as Revision, Role, Room as RoomInfo, Visibility,
+  Retention, Role, Room as RoomInfo, Sealed as SealedBody, Visibility,
 } from "./json.js";
 
 /** Only the fields `K` are required, so that a program that builds such an object need not give the others. */
@@ -28,7 +28,25 @@ export type Picture = Pick<json.File, "width" | "height" | "preview">;
 
 /** What somebody writes: a text, a file, a place, or a kind and a body of your own. */
 export type Content =
-  Pick<json.ContentMessage, Exclude<keyof json.ContentMessage & keyof json.SendRequest, "interrupted">>;
+  Pick<json.ContentMessage, Exclude<keyof json.ContentMessage & keyof json.SendRequest, "interrupted" | "sealed">>;
+
+/** Why a sealed message has no content here. */
+export interface Unreadable {
+  why: "no_module" | "not_set_up" | "no_key" | "outside" | "invalid" | "duplicate" | "store_failed";
+  /** A line for the user, in English. */
+  text: string;
+}
+
+/** What the library adds to the messages and edits of a sealed conversation. */
+export interface Protected {
+  /** `untrusted`: signed under an identity that this device has not accepted. `plain`: not encrypted. */
+  protection?: "sealed" | "untrusted" | "plain" | "unreadable";
+  unreadable?: Unreadable;
+}
+
+export type Said = json.ContentMessage & Protected;
+
+export type Revision = json.RevisionMessage & Protected;
 
 /** A change of a room, in its timeline or in its log. Only JSON has the English phrases `event` and `access`. */
 export interface Happened extends Omit<json.EventMessage, "event" | "access" | "until"> {
@@ -46,7 +64,7 @@ export interface Unknown extends json.UnknownMessage {
   text?: undefined;
 }
 
-export type Message = json.ContentMessage | Happened | json.RevisionMessage | Gone | Unknown;
+export type Message = Said | Happened | Revision | Gone | Unknown;
 
 /** A conversation in the user's list. */
 export interface ConversationInfo extends Omit<json.Conversation, "last" | "data" | "member_data"> {

@@ -1,0 +1,35 @@
+// How the messages of a sealed conversation are marked. Only the library sets these marks, never a node.
+
+import { headerOf, pick } from "./messages.js";
+import type { Message, Revision, Said, Unreadable } from "./types.js";
+
+const lines: Record<Unreadable["why"], string> = {
+  no_module: "This message is encrypted, and this program has no module to open it.",
+  not_set_up: "This message is encrypted. Enter your recovery key to read it on this device.",
+  no_key: "This message was not encrypted for this device. Your recovery key may open it.",
+  outside: "This device has lost the keys of the conversation. Repair it to read new messages.",
+  invalid: "This message is damaged or forged.",
+  duplicate: "This message repeats another one.",
+  store_failed: "This message is encrypted, and the store with the keys has failed.",
+};
+
+export const hasContent = (x: Message): x is Said | Revision =>
+  x.type === "message" || (x.type === "revision" && x.change === "edit");
+
+export const isSealed = (x?: Message): x is Said | Revision => !!x && hasContent(x) && !!x.sealed;
+
+/** A record without the content and the references that the node gave. */
+export const envelopeOf = <T extends Said | Revision>(x: T): T => ({
+  ...headerOf(x), ...pick(x as Said, ["type", "edited", "reactions", "reaction_records"]),
+  ...pick(x as Revision, ["target", "change"]),
+}) as Message as T;
+
+export const unreadable = <T extends Said | Revision>(x: T, why: Unreadable["why"]): T =>
+  ({ ...envelopeOf(x), protection: "unreadable", unreadable: { why, text: lines[why] } });
+
+/** Marks a message that no module has opened. */
+export function marked<T extends Message>(x: T, inSealedConversation: boolean): T {
+  if (!hasContent(x) || x.protection)
+    return x;
+  return x.sealed ? unreadable(x, "no_module") : inSealedConversation ? { ...x, protection: "plain" } : x;
+}
