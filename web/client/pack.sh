@@ -16,6 +16,8 @@ build capnp_node.ts capnp_node.js esm node
 build capnp_node.ts capnp_node.cjs cjs node
 build growing.ts growing.js esm browser
 build growing.ts growing.cjs cjs node
+build sealed.ts sealed.js esm browser
+build sealed.ts sealed.cjs cjs node
 ../node_modules/.bin/tsc -p . --noCheck --noEmit false --declaration --emitDeclarationOnly --outDir dist/types
 # Types of CommonJS can be imported by both kinds of modules.
 echo '{ "type": "commonjs" }' >dist/types/package.json

@@ -1,0 +1,194 @@
+// Brings the group of one conversation up to date before this device writes there. No other step commits, because a
+// commit shows that its user is online. The caller takes turns with the key log.
+//
+//   follow the log -> look at the members' devices -> do they differ from the group? -- no --> write
+//         ^                                                  | yes
+//         +------------ `done` or `stale_keys` <--------- commit
+
+import { toBase64 } from "../capnp/base64.js";
+import type { Port } from "../device/sealing_contract.js";
+import { lookLasts, maxCommitRounds, renewAfter, sealAgainAfter } from "../limits.js";
+import { ParleyError } from "../wire/errors.js";
+import { directId, userId } from "../wire/ids.js";
+import type { UserKeys } from "../wire/json.js";
+import { bytesOf, unlessRefused } from "./bad_input.js";
+import { beginGroup, changeGroup, clashing, historyCopies } from "./commits.js";
+import type { KeyLog, Pending, Summary } from "./key_log.js";
+import { equal, hex, unhex, type Bytes } from "./mls/bytes.js";
+import { members, type Changes, type Committed, type Group } from "./mls/group.js";
+import type { Member } from "./mls/identity.js";
+import { checkPackage } from "./mls/packages.js";
+import type { OwnKeys } from "./own_keys.js";
+import { isUnaccepted, type People } from "./people.js";
+
+/** What the conversations of a device share. */
+export interface Context {
+  user: string;
+  port: Port;
+  own: OwnKeys;
+  people: People;
+}
+
+/** The users for whom a message is written. */
+interface Audience {
+  names: string[];
+  /** The other user of a direct chat. */
+  peer?: string;
+}
+
+const belongsTo = (device: Member, user: UserKeys) => hex(device.user) === user.user_id
+  && toBase64(device.identity) === user.identity && user.keys.includes(toBase64(device.key));
+
+export const notSetUp = (): ParleyError =>
+  new ParleyError("not_set_up", "this device needs the current recovery key for sealed conversations");
+
+export class GroupKeeper {
+  #context: Context;
+  #log: KeyLog;
+  /** When the group of this epoch last matched the members' devices. */
+  #looked = { epoch: 0, time: 0 };
+  /** Packages in base64 that have made a commit fail. */
+  #clashing = new Set<string>();
+
+  constructor(context: Context, log: KeyLog) {
+    this.#context = context;
+    this.#log = log;
+  }
+
+  /** Returns the group to write with. With `repair` it is a new one. */
+  async prepare(peer: string | undefined, repair = false): Promise<{ epoch: number; group: Group }> {
+    await this.#context.own.settled;
+    if (!this.#context.own.device)
+      throw notSetUp();
+    for (let round = 0; round < maxCommitRounds; ++round) {
+      const log = await this.#log.follow();
+      const { epoch } = log;
+      const audience = this.audience(log, peer);
+      const group = repair ? undefined : this.#log.groupAt(epoch);
+      if (this.#log.state.pending?.request.base !== epoch) {
+        const next = await this.#nextCommit(log, audience, group);
+        if (!next)
+          return { epoch, group: group! };
+        await this.#log.setPending(await this.#pendingOf(next, log, audience));
+        if (await this.#submit())
+          repair = false;
+      } else {
+        await this.#submit();
+      }
+    }
+    throw new ParleyError("retry", "the keys of the conversation keep changing", true, sealAgainAfter);
+  }
+
+  /** A direct chat has only its two users, whatever the node lists. Its id proves which they are. */
+  audience(log: Summary, peer?: string): Audience {
+    const { user } = this.#context;
+    const isPeer = (name: string) => directId(user, name) === this.#log.conversation;
+    if (peer && !isPeer(peer))
+      throw new ParleyError("no_keys", "the other user of this chat has no keys");
+    peer ??= log.members.find(isPeer);
+    return { peer, names: [...new Set([user, ...peer ? [peer] : log.members])] };
+  }
+
+  /** Undefined if the group is right as it is. */
+  async #nextCommit(log: Summary, audience: Audience, group?: Group): Promise<Committed | undefined> {
+    const now = this.#context.port.now();
+    const serves = group && !log.stale && now < this.#log.state.joined!.leafSince + renewAfter;
+    if (serves && log.epoch === this.#looked.epoch && now >= this.#looked.time && now < this.#looked.time + lookLasts)
+      return void this.#needAccepted(audience);
+    const wanted = await this.#look(audience);
+    const changes = group && await this.#changes(members(group), wanted, audience);
+    if (serves && !changes!.add[0] && !changes!.remove[0])
+      return void (this.#looked = { epoch: log.epoch, time: now });
+    return (changes && await changeGroup(group, changes)) ?? this.#newGroup(wanted, audience);
+  }
+
+  async #newGroup(wanted: UserKeys[], audience: Audience): Promise<Committed> {
+    const [device, id] = [this.#context.own.device!, unhex(this.#log.conversation)];
+    const { add } = await this.#changes([], wanted, audience);
+    const made = await beginGroup(device, id, add);
+    if (made)
+      return made;
+    (await clashing(device, id, add)).forEach(x => this.#clashing.add(toBase64(x)));
+    throw new ParleyError("retry", "a member has a key package that does not fit the others", true, sealAgainAfter);
+  }
+
+  /** The node's keys of the audience. */
+  async #look(audience: Audience): Promise<UserKeys[]> {
+    const { user, own, people } = this.#context;
+    const wanted = await people.ask(audience.names, { conversation: this.#log.conversation });
+    const self = wanted.find(x => x.name === user);
+    const isListed = self?.identity === own.identity && self?.keys.includes(toBase64(own.device!.key));
+    if (!isListed && await own.standing() !== "ready")
+      throw notSetUp();
+    this.#needAccepted(audience);
+    return wanted.filter(x => x.name !== user || x.identity === own.identity);
+  }
+
+  #needAccepted({ names }: Audience): void {
+    const name = names.find(x => isUnaccepted(this.#context.people.named(x)));
+    if (name)
+      throw new ParleyError("identity_changed", `the verified identity of ${name} has changed`, true, sealAgainAfter);
+  }
+
+  /** What separates these devices from the wanted ones. This device is neither added nor removed. */
+  async #changes(present: Member[], wanted: UserKeys[], audience: Audience): Promise<Changes> {
+    const ownKey = this.#context.own.device!.key;
+    const staying = present.filter(x => equal(x.key, ownKey) || wanted.some(user => belongsTo(x, user)));
+    const keys = new Set([ownKey, ...staying.map(x => x.key)].map(toBase64));
+    const lacking = wanted.filter(user => user.keys.some(key => !keys.has(key)));
+    const users = new Set([userId(this.#context.user), ...staying.map(x => hex(x.user))]);
+    const add = [];
+    for (const [device, encoded] of await this.#packagesOf(lacking, keys))
+      if (keys.size < keys.add(toBase64(device.key)).size) {
+        add.push(encoded);
+        users.add(hex(device.user));
+      }
+    if (audience.peer && !users.has(userId(audience.peer)))
+      throw new ParleyError("no_keys", `${audience.peer} has no device with keys`);
+    return { add, remove: present.filter(x => !staying.includes(x)).map(x => x.key) };
+  }
+
+  /** The valid packages of these users, except those of the `present` device keys. */
+  async #packagesOf(users: UserKeys[], present: Set<string>): Promise<[Member, Bytes][]> {
+    const { people, port } = this.#context;
+    const found: [Member, Bytes][] = [];
+    for (const { name, keys, packages } of
+      await people.ask(users.map(x => x.name), { conversation: this.#log.conversation, packages: true }))
+      for (const [i, text] of packages.entries()) {
+        const device = !present.has(keys[i]!) && !this.#clashing.has(text)
+          && await unlessRefused(() => checkPackage(bytesOf(text), port.now()));
+        if (device && belongsTo(device, users.find(x => x.name === name)!))
+          found.push([device, bytesOf(text)]);
+      }
+    return found;
+  }
+
+  async #pendingOf({ group, commit, welcome }: Committed, log: Summary, { peer }: Audience): Promise<Pending> {
+    const { conversation } = this.#log;
+    return {
+      group: toBase64(group),
+      device: toBase64(this.#context.own.device!.key),
+      request: {
+        to: peer ? `@${peer}` : conversation, base: log.epoch, head: log.head, commit: toBase64(commit),
+        welcome: toBase64(welcome), copies: await historyCopies(group, unhex(conversation)),
+      },
+    };
+  }
+
+  /** Returns whether the node has accepted the pending commit now. Without an answer the commit stays pending. */
+  async #submit(): Promise<boolean> {
+    try {
+      await this.#context.port.request("commit", this.#log.state.pending!.request);
+      return true;
+    } catch (thrown) {
+      const { code, retryable } = thrown as ParleyError;
+      if (retryable && code !== "stale_keys" && code !== "too_fast")
+        throw thrown;
+      await this.#log.follow(); // The log has the commit if an earlier attempt was accepted.
+      await this.#log.setPending(undefined);
+      if (code !== "stale_keys")
+        throw thrown;
+      return false;
+    }
+  }
+}

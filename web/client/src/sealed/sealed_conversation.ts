@@ -1,0 +1,102 @@
+// One sealed conversation on one device: it seals content, and opens records.
+
+import { toBase64 } from "../capnp/base64.js";
+import { rethrowRetryable } from "../wire/errors.js";
+import { userId } from "../wire/ids.js";
+import { envelopeOf, unreadable } from "../wire/protection.js";
+import type { Content, Revision, Said, SealedBody, Unreadable } from "../wire/types.js";
+import { bytesOf, unlessRefused } from "./bad_input.js";
+import { fromFrame, toFrame } from "./content.js";
+import { GroupKeeper, type Context } from "./group_keeper.js";
+import { KeyLog } from "./key_log.js";
+import { open, seal, type Opened } from "./mls/body.js";
+import { hex, need, refusing, unhex, type Bytes } from "./mls/bytes.js";
+import { epochKey } from "./mls/group.js";
+import { pause } from "./mls/pace.js";
+import { Repeats } from "./repeats.js";
+import { Turns } from "./turns.js";
+
+/** The name that a node gives as the sender when the account is gone. */
+const deletedUser = "(deleted)";
+
+/** In history an edited message has the body of its last edit. */
+export const seqOfBody = (x: Said | Revision): number => (x as Said).edited ?? x.seq;
+
+export class SealedConversation {
+  /** For `log` and `keeper`. */
+  readonly turns = new Turns();
+  readonly keeper: GroupKeeper;
+  #context: Context;
+  #repeats: Repeats;
+
+  private constructor(context: Context, readonly log: KeyLog, repeats: Repeats) {
+    this.#context = context;
+    this.#repeats = repeats;
+    this.keeper = new GroupKeeper(context, log);
+  }
+
+  static async load(context: Context, id: string): Promise<SealedConversation> {
+    const { port, own } = context;
+    return new SealedConversation(context, await KeyLog.load(id, port, own), await Repeats.load(id, port));
+  }
+
+  async write(peer: string | undefined, content: Content, target: number): Promise<SealedBody> {
+    const frame = toFrame(content);
+    return this.turns.take(async () => {
+      const { epoch, group } = await this.keeper.prepare(peer);
+      const place = { conversation: unhex(this.log.conversation), target };
+      const body = toBase64(seal(epochKey(group), this.#context.own.device!, place, frame));
+      return { epoch, body, ...content.file && { files: [{ sha256: content.file.sha256, size: content.file.size }] } };
+    });
+  }
+
+  /** Rejects only with an error of the network or the store. */
+  async read<T extends Said | Revision>(record: T): Promise<T> {
+    const opened = await this.open(record);
+    if (typeof opened === "string")
+      return unreadable(record, opened);
+    const content = await unlessRefused(() => contentOf(opened.content, record));
+    if (!content)
+      return unreadable(record, "invalid");
+    if (this.#repeats.isRepeat(hex(opened.check), seqOfBody(record)))
+      return unreadable(record, "duplicate");
+    const trusted = await this.#context.people
+      .accepts(record.sender_id, record.sender, toBase64(opened.author.identity), this.log.conversation);
+    return { ...envelopeOf(record), ...content, protection: trusted ? "sealed" : "untrusted" };
+  }
+
+  /** Decrypts a record, and verifies what it says about its sender and its target. */
+  async open(record: Said | Revision): Promise<Opened | Unreadable["why"]> {
+    const { sender, sender_id, seq } = record;
+    const { epoch, body } = record.sealed!;
+    const key = this.log.keyOf(epoch) ?? await this.#fetchKey(epoch);
+    if (typeof key === "string")
+      return key;
+    await pause();
+    const target = record.type === "revision" ? record.target : record.edited ? seq : 0;
+    return await unlessRefused(() => refusing(() => {
+      need(sender === deletedUser || userId(sender) === sender_id, "the name is another user's");
+      return open(key, bytesOf(body), { conversation: unhex(this.log.conversation), target, sender: unhex(sender_id) });
+    })) ?? "invalid";
+  }
+
+  #fetchKey(epoch: number): Promise<Bytes | Unreadable["why"]> {
+    return this.turns.take(async () => {
+      await this.#context.own.settled;
+      if (!this.#context.own.device)
+        return "not_set_up";
+      if (!this.log.keyOf(epoch) && epoch > this.log.state.after)
+        await this.log.follow().catch(rethrowRetryable);
+      const { joined, after } = this.log.state;
+      return this.log.keyOf(epoch) ?? (epoch === after && joined?.epoch !== epoch ? "outside" : "no_key");
+    });
+  }
+}
+
+/** A file must be one that the record lists, because the node guards only those. Only the sender forwards. */
+function contentOf(frame: Bytes, { sealed, sender }: Said | Revision): Content {
+  const { file, forwarded, ...rest } = fromFrame(frame);
+  const listed = file && sealed!.files?.find(x => x.sha256 === file.sha256 && x.size === file.size);
+  need(!file || listed, "the record does not list the file");
+  return { ...rest, ...file && { file: { ...file, url: listed!.url } }, ...forwarded === sender && { forwarded } };
+}

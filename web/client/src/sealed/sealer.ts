@@ -1,0 +1,170 @@
+// The rules of sealed conversations for one device. It uses nothing but its port, so a test can play the node, the
+// store and the clock. A call that rejects with a retryable error may be repeated.
+
+import { toBase64 } from "../capnp/base64.js";
+import type { Address, Port, SealerServices } from "../device/sealing_contract.js";
+import { maxSecrets } from "../limits.js";
+import { getOrAdd } from "../util/basics.js";
+import { ParleyError, rethrowRetryable } from "../wire/errors.js";
+import { userId } from "../wire/ids.js";
+import type { MessageSecretInput } from "../wire/json.js";
+import type { Content, ConversationInfo, Revision, Said, SealedBody } from "../wire/types.js";
+import { evidenceOf } from "./evidence.js";
+import { notSetUp, type Context } from "./group_keeper.js";
+import type { KeyLog } from "./key_log.js";
+import { parseRecoveryKey } from "./mls/identity.js";
+import { OwnKeys } from "./own_keys.js";
+import { fingerprintOf, isUnaccepted, isVerified, People } from "./people.js";
+import { SealedConversation, seqOfBody } from "./sealed_conversation.js";
+import { standingLines, type GroupStatus, type IdentityStatus, type KeysStatus } from "./status.js";
+import { Turns } from "./turns.js";
+
+export async function openSealer(user: string, port: Port): Promise<Sealer> {
+  return new Sealer({ user, port, own: await OwnKeys.load(user, port), people: await People.load(user, port) });
+}
+
+export class Sealer implements SealerServices {
+  #context: Context;
+  #conversations = new Map<string, Promise<SealedConversation>>();
+  /** For the steps that go through all conversations. */
+  #turns = new Turns();
+
+  constructor(context: Context) {
+    this.#context = context;
+  }
+
+  // -- the device's keys -------------------------------------------------------------------------
+
+  async keys(): Promise<KeysStatus> {
+    const { user, own } = this.#context;
+    const state = await own.standing();
+    const { identity } = own;
+    const fingerprint = identity && fingerprintOf({ id: userId(user), identity });
+    return { state, text: standingLines[state], fingerprint };
+  }
+
+  async setUp(text: string, replace: boolean): Promise<void> {
+    const { user, port, own, people } = this.#context;
+    const recoveryKey = parseRecoveryKey(text);
+    if (!recoveryKey)
+      throw new ParleyError("malformed", "a recovery key has 32 letters and digits");
+    await this.#turns.take(async () => {
+      if (own.device) // A new identity comes with new packages, which open no earlier Welcome.
+        await this.#inEachLog(log => log.follow());
+      await own.setUp(recoveryKey, replace);
+      await people.note(user, own.identity!);
+      await this.#inEachLog(log => log.openCopies()).finally(() => port.changed(true));
+    });
+  }
+
+  /** Does what is due, which is mostly nothing. It commits nowhere. */
+  upkeep(): Promise<void> {
+    const { port, own } = this.#context;
+    return this.#turns.take(async () => {
+      if (own.isSecondLookDue) {
+        if ((await this.#inEachLog(log => log.openCopies())).includes(true))
+          port.changed(true);
+        await own.forgetHistoryKey();
+      }
+      if (own.isRenewalDue && await own.standing() === "ready") {
+        await this.#inEachLog(async (log, { conversation, first_seq }) => {
+          await log.follow();
+          const { messages } = await port.request("history", { conversation, from: 1, limit: 1 });
+          await log.forgetBefore(messages[0]?.seq ?? first_seq);
+        });
+        await own.renew();
+      }
+    });
+  }
+
+  // -- conversations -----------------------------------------------------------------------------
+
+  async seal({ conversation, peer }: Address, repair = false): Promise<void> {
+    const { turns, keeper } = await this.#conversation(conversation);
+    await turns.take(() => keeper.prepare(peer, repair));
+  }
+
+  repair(address: Address): Promise<void> {
+    return this.seal(address, true);
+  }
+
+  /** `target` is the seq that an edit changes, else 0. It commits first if the group has to change. */
+  async write({ conversation, peer }: Address, content: Content, target: number): Promise<SealedBody> {
+    return (await this.#conversation(conversation)).write(peer, content, target);
+  }
+
+  /** The record with its content, or marked as unreadable. */
+  async read<T extends Said | Revision>(record: T): Promise<T> {
+    return (await this.#conversation(record.conversation)).read(record);
+  }
+
+  /** For a report of these messages. Each secret opens one record. */
+  async secrets(conversation: string, seqs: number[]): Promise<MessageSecretInput[]> {
+    const secrets = [];
+    for (const record of await evidenceOf(this.#context.port, conversation, seqs)) {
+      const opened = await (await this.#conversation(conversation)).open(record);
+      if (typeof opened !== "string")
+        secrets.push({ seq: seqOfBody(record), secret: toBase64(opened.secret) });
+    }
+    return secrets.slice(0, maxSecrets);
+  }
+
+  async group({ conversation, peer }: Address): Promise<GroupStatus> {
+    const { own, people } = this.#context;
+    if (!own.device)
+      throw notSetUp();
+    const { turns, log, keeper } = await this.#conversation(conversation);
+    const summary = await turns.take(() => log.follow());
+    const { names } = keeper.audience(summary, peer);
+    const listed = await people.ask(names, { conversation });
+    const { roster = {}, changes } = log.state;
+    const nameOf = (id: string) => people.get(id)?.name ?? "";
+    const identityChanges = [...new Set([...Object.keys(roster), ...names.map(userId)])].flatMap(user_id =>
+      people.get(user_id)?.changes.map(time => ({ time, user_id, what: "identity_changed" as const })) ?? []);
+    return {
+      outside: !!summary.epoch && !!summary.members[0] && !log.groupAt(summary.epoch),
+      readers: Object.entries(roster).map(([user_id, devices]) => ({
+        user_id, name: nameOf(user_id), devices: devices.length,
+        verified: devices.every(x => x.identity === people.get(user_id)?.verified),
+      })),
+      withoutKeys: names.filter(name => !listed.find(x => x.name === name)?.keys[0]),
+      unaccepted: names.filter(name => isUnaccepted(people.named(name))),
+      changes: [...changes, ...identityChanges].map(x => ({ ...x, name: nameOf(x.user_id) }))
+        .sort((a, b) => a.time - b.time),
+    };
+  }
+
+  // -- people ------------------------------------------------------------------------------------
+
+  /** The user's own fingerprint is that of this device, whatever the node has. */
+  async identity(name: string): Promise<IdentityStatus | undefined> {
+    const { people } = this.#context;
+    await people.ask([name]).catch(rethrowRetryable);
+    const person = people.named(name);
+    return person
+      && { fingerprint: fingerprintOf(person), verified: isVerified(person), unaccepted: isUnaccepted(person) };
+  }
+
+  accept(name: string, fingerprint: string, verified: boolean): Promise<void> {
+    return this.#context.people.accept(name, fingerprint, verified);
+  }
+
+  #conversation(id: string): Promise<SealedConversation> {
+    return getOrAdd(this.#conversations, id, () => SealedConversation.load(this.#context, id));
+  }
+
+  /** Runs a step for each sealed conversation in the user's list. One that the node refuses holds up no other. */
+  async #inEachLog<T>(step: (log: KeyLog, row: ConversationInfo) => Promise<T>): Promise<(T | undefined)[]> {
+    const results = [];
+    let page: string | undefined;
+    do {
+      const answer = await this.#context.port.request("conversations", { which: "all", limit: 256, page });
+      results.push(...await Promise.all(answer.conversations.filter(row => row.sealed).map(async row => {
+        const { turns, log } = await this.#conversation(row.conversation);
+        return turns.take(() => step(log, row)).catch(rethrowRetryable);
+      })));
+      page = answer.next;
+    } while (page);
+    return results;
+  }
+}
