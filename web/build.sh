@@ -1,7 +1,7 @@
 #!/bin/sh
-# Makes the web chat one file and the library another, and a compressed copy of each:
+# Makes one file each of the web chat, the library and its module for sealed conversations, and compressed copies:
 #
-#   web/build.sh ESBUILD CHAT.html LIBRARY.js
+#   web/build.sh ESBUILD CHAT.html LIBRARY.js SEALED.js
 set -eu
 cd "$(dirname "$0")/chat"
 esbuild=$1
@@ -17,4 +17,5 @@ bundle() {
   printf '</script>\n'
 } >"$2"
 bundle ../client/src/index.ts --format=esm >"$3"
-gzip -9nkf "$2" "$3"
+bundle ../client/src/sealed.ts --format=esm >"$4"
+gzip -9nkf "$2" "$3" "$4"

@@ -12,6 +12,7 @@
 
 PARLEY_EMBED(parley_chat, CHAT_PAGE);
 PARLEY_EMBED(parley_library, LIBRARY);
+PARLEY_EMBED(parley_sealed, SEALED_LIBRARY);
 
 namespace parley {
 
@@ -21,6 +22,10 @@ page_bytes chat_page() noexcept {
 
 page_bytes client_library() noexcept {
   return {{parley_library_plain, parley_library_packed}, {parley_library_packed, parley_library_end}};
+}
+
+page_bytes sealed_library() noexcept {
+  return {{parley_sealed_plain, parley_sealed_packed}, {parley_sealed_packed, parley_sealed_end}};
 }
 
 } // namespace parley

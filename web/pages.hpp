@@ -16,4 +16,7 @@ page_bytes chat_page() noexcept;
 /// The JavaScript library: one module.
 page_bytes client_library() noexcept;
 
+/// The library's module for sealed conversations. Pages load it on demand.
+page_bytes sealed_library() noexcept;
+
 } // namespace parley
