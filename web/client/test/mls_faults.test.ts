@@ -24,10 +24,12 @@ test("removing a single member brings a new secret", async () => {
 test("a Welcome opens whose parents list different unmerged leaves", async () => {
   const [a, b, c, d, e, f, g, h] = await devices("a", "b", "c", "d", "e", "f", "g", "h");
   await begin(a, b, c, d, e, f);
-  await a.commit({ remove: [d] });
-  const { welcome } = await a.commit({ add: [g, h] }); // One in each half of the tree.
-  await g.join(welcome);
+  await e.apply((await a.commit({ remove: [d] })).commit);
+  const { commit, welcome } = await a.commit({ add: [g, h] }); // One in each half of the tree.
+  await Promise.all([e.apply(commit), g.join(welcome)]);
   assert.equal(g.epochKey, a.epochKey);
+  await d.join((await e.commit({ remove: [f], add: [d] })).welcome); // The root no longer lists g, and its child does.
+  assert.equal(d.epochKey, e.epochKey);
 });
 
 // Two devices with the same fault would agree. So the case compares with the secrets that the path must have.
