@@ -7,6 +7,9 @@ parley_test(NAME mls_test SOURCES sealed/mls_test.cpp LIBS parley_mls_sanitized)
 parley_test(NAME mls_vectors_test SOURCES sealed/vectors_test.cpp
   LIBS parley_mls nlohmann_json::nlohmann_json ARGS --log_level=test_suite)
 set_tests_properties(mls_vectors_test PROPERTIES SKIP_REGULAR_EXPRESSION "is skipped because")
+add_executable(sealed-device sealed/device.cpp)
+target_compile_options(sealed-device PRIVATE ${TEST_OPTIONS})
+target_link_libraries(sealed-device PRIVATE parley_keyring parley_json)
 parley_test(NAME checker_test
   SOURCES checker_test.cpp checker_contacts_test.cpp checker_memberships_test.cpp
     checker_receipts_test.cpp checker_revisions_test.cpp checker_trims_test.cpp checker_unread_test.cpp

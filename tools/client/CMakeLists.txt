@@ -2,7 +2,7 @@
 
 find_path(ASIO_INCLUDE_DIR asio.hpp REQUIRED)
 
-add_subdirectory(sealed/mls)
+add_subdirectory(sealed)
 
 add_library(parley_client STATIC
   client.cpp connection.cpp engine.cpp engine_growing.cpp engine_presence.cpp engine_receive.cpp

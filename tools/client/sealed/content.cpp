@@ -1,0 +1,106 @@
+#include "tools/client/sealed/content.hpp"
+
+#include "schema/identity.hpp"
+#include "schema/json/app_data.hpp"
+#include "schema/limits.hpp"
+
+#include <cmath>
+#include <utility>
+
+namespace parley::sealing {
+
+namespace {
+
+ec check_text(std::string_view text, size_t most, bool may_be_empty = true) {
+  if (text.size() > most)
+    return ec::too_large;
+  return is_utf8(text) && (may_be_empty || !text.empty()) ? ec::none : ec::bad_text;
+}
+
+ec first_of(std::initializer_list<ec> codes) {
+  auto found = std::find_if(codes.begin(), codes.end(), [](ec x) { return x != ec::none; });
+  return found == codes.end() ? ec::none : *found;
+}
+
+ec unless(bool holds, ec code) {
+  return holds ? ec::none : code;
+}
+
+struct thing_check {
+  const wire::content& whole;
+
+  ec operator()(std::monostate) const {
+    if (whole.kind.empty())
+      return check_text(whole.body, limits::text_bytes, false);
+    return first_of({check_text(whole.kind, limits::kind_bytes),
+                     unless(whole.body.size() <= limits::text_bytes, ec::too_large)});
+  }
+
+  ec operator()(const wire::file& x) const {
+    return first_of({check_text(x.name, limits::file_name_bytes, false),
+                     check_text(x.type, limits::file_type_bytes),
+                     unless(x.preview.size() <= limits::preview_bytes, ec::too_large),
+                     unless(x.hash.size() == limits::file_hash_bytes, ec::malformed)});
+  }
+
+  ec operator()(const wire::location& x) const {
+    auto on_earth = std::abs(x.latitude) <= 90 && std::abs(x.longitude) <= 180;
+    return first_of({check_text(x.label, limits::title_bytes), unless(on_earth, ec::malformed)});
+  }
+
+  ec operator()(const wire::sealed&) const {
+    return ec::malformed;
+  }
+};
+
+ec check_composed(const wire::content_extra& x) {
+  auto is_name = [](std::string_view name) { return normalize_name(name).has_value(); };
+  return first_of({unless(!x.nested && !x.interrupted, ec::malformed),
+                   unless(x.mentions.size() <= limits::mentions_per_message, ec::too_large),
+                   unless(std::all_of(x.mentions.begin(), x.mentions.end(), is_name), ec::bad_name),
+                   unless(x.forwarded.empty() || is_name(x.forwarded), ec::bad_name),
+                   unless(x.data.size() <= limits::data_bytes, ec::too_large),
+                   unless(x.data.empty() || wire::is_app_data(x.data), ec::malformed)});
+}
+
+} // namespace
+
+const wire::content* content_of(const wire::message& x) {
+  if (auto revised = std::get_if<wire::revised>(&x.body))
+    return &revised->content;
+  if (auto revision = std::get_if<wire::revision>(&x.body))
+    return revision->kind == wire::revision_kind::edit ? &revision->content : nullptr;
+  return std::get_if<wire::content>(&x.body);
+}
+
+wire::content* content_of(wire::message& x) {
+  return const_cast<wire::content*>(content_of(std::as_const(x)));
+}
+
+const wire::file* file_in(const wire::content& x) {
+  return x.extra ? std::get_if<wire::file>(&x.extra->thing) : nullptr;
+}
+
+wire::error check_inner(const wire::content& x) {
+  if (auto file = file_in(x); file != nullptr && file->key.size() != limits::sealing_key_bytes)
+    return wire::make_error(ec::sealed_only, "the file was not encrypted; upload it again");
+  const wire::content_extra nothing;
+  auto& extra = x.extra ? *x.extra : nothing;
+  auto code = first_of({check_composed(extra), std::visit(thing_check{x}, extra.thing)});
+  return code == ec::none ? wire::error{} : wire::make_error(code);
+}
+
+wire::content around(const wire::content& inner, uint64_t epoch, std::string_view body) {
+  wire::sealed sealed{epoch, body};
+  if (auto file = file_in(inner))
+    sealed.files.push_back({file->hash, file->size});
+  wire::content_extra extra{std::move(sealed)};
+  if (inner.extra) {
+    extra.reply_to = inner.extra->reply_to;
+    extra.mentions = inner.extra->mentions;
+    extra.forwarded = inner.extra->forwarded;
+  }
+  return {{}, {}, std::make_shared<const wire::content_extra>(std::move(extra))};
+}
+
+} // namespace parley::sealing

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "schema/wire.hpp"
+
+// The content inside a sealed body, and what stands around it for the node.
+
+namespace parley::sealing {
+
+/// The content of a message, of an edit, or of what a message has become; else null.
+wire::content* content_of(wire::message& x);
+const wire::content* content_of(const wire::message& x);
+
+/// Null if the content is no file.
+const wire::file* file_in(const wire::content& x);
+
+/// The node cannot look inside a body, so writers and readers make its checks of a content. A file
+/// also needs its key, and a sealed content inside another one is refused.
+wire::error check_inner(const wire::content& x);
+
+/// The sealed content with what the node needs of `inner`: reply, mentions, forward and file.
+wire::content around(const wire::content& inner, uint64_t epoch, std::string_view body);
+
+} // namespace parley::sealing
