@@ -179,6 +179,7 @@ status node::rule_web(const node_options& options) {
   for (auto rules : {&dir_->web, &dir_->web_behind_proxy}) {
     rules->chat = chat;
     rules->library = {"text/javascript", client_library().plain, client_library().packed};
+    rules->sealed_library = {"text/javascript", sealed_library().plain, sealed_library().packed};
     rules->sign_in_url = options.sign_in_url;
     rules->request_key = request_key;
     rules->address = advertised_web(options, dir_->advertised);

@@ -42,7 +42,8 @@ class Walk(unittest.TestCase):
         self.assertEqual(self.walked, {f"{y.upper()} {x}" for x in paths for y in paths[x]})
 
     def node_itself(self) -> None:
-        for path in ("/", "/parley-1.js", "/v1/limits", "/v1/route", "/healthz", "/readyz",
+        for path in ("/", "/parley-1.js", "/parley-sealed.js", "/v1/limits", "/v1/route",
+                     "/healthz", "/readyz",
                      "/docs/api"):
             self.go("", f"GET {path}")
 

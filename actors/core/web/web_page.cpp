@@ -62,7 +62,7 @@ std::string web_page::policy(const std::vector<std::string>& nodes) const {
   for (auto& x : nodes)
     others += " " + x + " ws" + x.substr(std::string_view{"http"}.size());
   return "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
-         "script-src "
+         "script-src 'self' "
          + script_ + "; style-src " + style_ + "; img-src 'self' blob: data:" + others
          + "; media-src 'self' blob:" + others + "; connect-src 'self'" + others;
 }

@@ -28,6 +28,7 @@ struct web_rules {
   std::function<bool()> all_ready{};                 ///< And all shards have leaders.
   std::shared_ptr<const web_page> chat{};            ///< For who has no client; none: not here.
   web_file library{};                                ///< For pages.
+  web_file sealed_library{};                         ///< Its module for sealed conversations.
   std::string sign_in_url{}; ///< Where the chat sends people for a JSON Web Token.
 
   bool trusts(std::string_view address) const;

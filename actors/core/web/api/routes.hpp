@@ -13,6 +13,7 @@ class http_call;
 
 /// Pages of any origin may load it. The number rises when programs must change.
 inline constexpr std::string_view library_path = "/parley-1.js";
+inline constexpr std::string_view sealed_library_path = "/parley-sealed.js";
 
 /// Who may use a route. The handler checks a ticket, and logs in if there is none.
 enum class caller : uint8_t { anyone, user, user_or_ticket };
