@@ -337,37 +337,73 @@ void conversation_requests::show_page(const waiting_request& x, const selection&
     if (with_data)
       queries.push_back(query::of_row(keys::member(id, state_.id)));
   }
-  io_.load(std::move(queries), [this, x, what, with_data](const rows& found) {
-    wire::conversations_page page{{}, what.more, what.total};
-    if (what.sums)
-      sum_up(std::get<wire::list_conversations>(x.what.body), page);
-    size_t each = with_data ? 4 : 3;
-    std::deque<listed_data> data;
-    std::vector<frame> lasts;
-    size_t bytes = 0;
-    for (size_t i = 0; i < what.ids.size(); ++i) {
-      auto& last = lasts.emplace_back();
-      auto results = std::span{found.results}.subspan(each * i, each);
-      auto& known = state_.list.at(what.ids[i]);
-      learn_first(known, results[2]);
-      if (!results[0].empty() && keys::seq_at_end(results[0][0].key.bytes()) >= known.first)
-        last = results[0][0].value;
-      if (!last.empty() && !results[1].empty())
-        last = tombstone_of(last, {wire::tombstone_kind::hidden, 0});
-      auto& own = data.emplace_back(with_data ? data_in(results[2], results[3]) : listed_data{});
-      bytes += last.size_bytes() + own.of_room.size() + own.of_member.size();
-      if (bytes > limits::page_bytes) {
-        page.more = true;
-        break;
-      }
-      auto state = describe(what.ids[i], state_.list.at(what.ids[i]));
-      state.last = last.bytes();
-      state.data = own.of_room;
-      state.member_data = own.of_member;
-      page.conversations.push_back(state);
-    }
-    io_.answer_from_memory(x, std::move(page));
+  io_.load(queries, [this, x, what, queries](const rows& found) {
+    complete_lasts(what, queries, found,
+                   [this, x, what](const rows& complete) { answer_page(x, what, complete); });
   });
+}
+
+/// A replica on this node may lag behind the head that its room has told, most of all after a
+/// start. Its leader is asked then. If that fails, the page shows the older message.
+void conversation_requests::complete_lasts(const selection& what, const std::vector<query>& asked,
+                                           const rows& found,
+                                           const std::function<void(const rows&)>& then) {
+  std::vector<size_t> places;
+  std::vector<query> again;
+  for (size_t i = 0; i < what.ids.size(); ++i) {
+    auto at = i * (asked.size() / what.ids.size());
+    auto& known = state_.list.at(what.ids[i]);
+    learn_first(known, found.results[at + 2]);
+    auto head = known.last_visible();
+    auto& last = found.results[at];
+    auto have = last.empty() ? 0 : keys::seq_at_end(last[0].key.bytes());
+    if (have < head && head >= known.first) {
+      places.push_back(at);
+      again.push_back(asked[at]);
+    }
+  }
+  if (again.empty())
+    return then(found);
+  auto replace = [complete = found, places, then](const rows& latest) mutable {
+    for (size_t i = 0; i < places.size() && latest.code == ec::none; ++i)
+      complete.results[places[i]] = latest.results[i];
+    then(complete);
+  };
+  io_.load_elsewhere(std::move(again), replace, true);
+}
+
+void conversation_requests::answer_page(const waiting_request& x, const selection& what,
+                                        const rows& found) {
+  auto with_data =
+    wire::has_extra(std::get<wire::list_conversations>(x.what.body).with, wire::with_data);
+  wire::conversations_page page{{}, what.more, what.total};
+  if (what.sums)
+    sum_up(std::get<wire::list_conversations>(x.what.body), page);
+  size_t each = with_data ? 4 : 3;
+  std::deque<listed_data> data;
+  std::vector<frame> lasts;
+  size_t bytes = 0;
+  for (size_t i = 0; i < what.ids.size(); ++i) {
+    auto& last = lasts.emplace_back();
+    auto results = std::span{found.results}.subspan(each * i, each);
+    auto& known = state_.list.at(what.ids[i]);
+    if (!results[0].empty() && keys::seq_at_end(results[0][0].key.bytes()) >= known.first)
+      last = results[0][0].value;
+    if (!last.empty() && !results[1].empty())
+      last = tombstone_of(last, {wire::tombstone_kind::hidden, 0});
+    auto& own = data.emplace_back(with_data ? data_in(results[2], results[3]) : listed_data{});
+    bytes += last.size_bytes() + own.of_room.size() + own.of_member.size();
+    if (bytes > limits::page_bytes) {
+      page.more = true;
+      break;
+    }
+    auto state = describe(what.ids[i], state_.list.at(what.ids[i]));
+    state.last = last.bytes();
+    state.data = own.of_room;
+    state.member_data = own.of_member;
+    page.conversations.push_back(state);
+  }
+  io_.answer_from_memory(x, std::move(page));
 }
 
 void conversation_requests::sum_up(const wire::list_conversations& asked,

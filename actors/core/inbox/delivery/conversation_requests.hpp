@@ -55,6 +55,9 @@ private:
   selection select(const wire::list_conversations& what) const;
   std::vector<conversation_id> shown_and_not_counted() const;
   void show_page(const waiting_request& x, const selection& what);
+  void complete_lasts(const selection& what, const std::vector<query>& asked, const rows& found,
+                      const std::function<void(const rows&)>& then);
+  void answer_page(const waiting_request& x, const selection& what, const rows& found);
   void sum_up(const wire::list_conversations& asked, wire::conversations_page& page) const;
 
   inbox_state& state_;
