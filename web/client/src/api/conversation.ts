@@ -10,6 +10,7 @@ import { noModule } from "../wire/errors.js";
 import { normalize, userId } from "../wire/ids.js";
 import type { Answers, MemberList } from "../wire/json.js";
 import { bodyOf, changesPast, clientId, pick, referencesOf } from "../wire/messages.js";
+import { marked } from "../wire/protection.js";
 import type {
   Ban, Content, ConversationInfo, Data, Extras, Happened, Invitation, ListRow, Member, Message, OneOf, Profile, Readers,
   Reason, Receipt, Requests, Role, RoomLink, Said, Stored, Unknown,
@@ -293,8 +294,8 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   /** @internal */
   update(info: ConversationInfo): void {
-    this.info = info;
     this.sealed ||= !!info.sealed;
+    this.info = this.sealed && info.last ? { ...info, last: marked(info.last, true) } : info;
     if (info.kind === "direct")
       this.peer = info.title;
     this.#announce();

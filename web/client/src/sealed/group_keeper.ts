@@ -8,6 +8,7 @@
 import { toBase64 } from "../capnp/base64.js";
 import type { Port } from "../device/sealing_contract.js";
 import { lookLasts, maxCommitRounds, renewAfter, sealAgainAfter } from "../limits.js";
+import { getOrAdd } from "../util/basics.js";
 import { ParleyError } from "../wire/errors.js";
 import { directId, userId } from "../wire/ids.js";
 import type { UserKeys } from "../wire/json.js";
@@ -17,6 +18,7 @@ import type { KeyLog, Pending, Summary } from "./key_log.js";
 import { equal, hex, unhex, type Bytes } from "./mls/bytes.js";
 import { members, type Changes, type Committed, type Group } from "./mls/group.js";
 import type { Member } from "./mls/identity.js";
+import { paced } from "./mls/pace.js";
 import { checkPackage } from "./mls/packages.js";
 import type { OwnKeys } from "./own_keys.js";
 import { isUnaccepted, type People } from "./people.js";
@@ -36,7 +38,7 @@ interface Audience {
   peer?: string;
 }
 
-const belongsTo = (device: Member, user: UserKeys) => hex(device.user) === user.user_id
+const belongsTo = (device: Member, user?: UserKeys) => hex(device.user) === user?.user_id
   && toBase64(device.identity) === user.identity && user.keys.includes(toBase64(device.key));
 
 export const notSetUp = (): ParleyError =>
@@ -49,6 +51,7 @@ export class GroupKeeper {
   #looked = { epoch: 0, time: 0 };
   /** Packages in base64 that have made a commit fail. */
   #clashing = new Set<string>();
+  #directIds = new Map<string, string>(); // By name.
 
   constructor(context: Context, log: KeyLog) {
     this.#context = context;
@@ -82,7 +85,8 @@ export class GroupKeeper {
   /** A direct chat has only its two users, whatever the node lists. Its id proves which they are. */
   audience(log: Summary, peer?: string): Audience {
     const { user } = this.#context;
-    const isPeer = (name: string) => directId(user, name) === this.#log.conversation;
+    const isPeer = (name: string) =>
+      getOrAdd(this.#directIds, name, () => directId(user, name)) === this.#log.conversation;
     if (peer && !isPeer(peer))
       throw new ParleyError("no_keys", "the other user of this chat has no keys");
     peer ??= log.members.find(isPeer);
@@ -96,7 +100,7 @@ export class GroupKeeper {
     if (serves && log.epoch === this.#looked.epoch && now >= this.#looked.time && now < this.#looked.time + lookLasts)
       return void this.#needAccepted(audience);
     const wanted = await this.#look(audience);
-    const changes = group && await this.#changes(members(group), wanted, audience);
+    const changes = group && await this.#changes(await paced(members)(group), wanted, audience);
     if (serves && !changes!.add[0] && !changes!.remove[0])
       return void (this.#looked = { epoch: log.epoch, time: now });
     return (changes && await changeGroup(group, changes)) ?? this.#newGroup(wanted, audience);
@@ -133,7 +137,8 @@ export class GroupKeeper {
   /** What separates these devices from the wanted ones. This device is neither added nor removed. */
   async #changes(present: Member[], wanted: UserKeys[], audience: Audience): Promise<Changes> {
     const ownKey = this.#context.own.device!.key;
-    const staying = present.filter(x => equal(x.key, ownKey) || wanted.some(user => belongsTo(x, user)));
+    const byId = new Map(wanted.map(x => [x.user_id, x]));
+    const staying = present.filter(x => equal(x.key, ownKey) || belongsTo(x, byId.get(hex(x.user))));
     const keys = new Set([ownKey, ...staying.map(x => x.key)].map(toBase64));
     const lacking = wanted.filter(user => user.keys.some(key => !keys.has(key)));
     const users = new Set([userId(this.#context.user), ...staying.map(x => hex(x.user))]);
@@ -157,7 +162,7 @@ export class GroupKeeper {
       for (const [i, text] of packages.entries()) {
         const device = !present.has(keys[i]!) && !this.#clashing.has(text)
           && await unlessRefused(() => checkPackage(bytesOf(text), port.now()));
-        if (device && belongsTo(device, users.find(x => x.name === name)!))
+        if (device && belongsTo(device, users.find(x => x.name === name)))
           found.push([device, bytesOf(text)]);
       }
     return found;
@@ -166,11 +171,11 @@ export class GroupKeeper {
   async #pendingOf({ group, commit, welcome }: Committed, log: Summary, { peer }: Audience): Promise<Pending> {
     const { conversation } = this.#log;
     return {
-      group: toBase64(group),
+      group: await paced(toBase64)(group),
       device: toBase64(this.#context.own.device!.key),
       request: {
         to: peer ? `@${peer}` : conversation, base: log.epoch, head: log.head, commit: toBase64(commit),
-        welcome: toBase64(welcome), copies: await historyCopies(group, unhex(conversation)),
+        welcome: await paced(toBase64)(welcome), copies: await historyCopies(group, unhex(conversation)),
       },
     };
   }

@@ -11,7 +11,7 @@ import { bytesOf, unlessRefused } from "./bad_input.js";
 import { unhex, type Bytes } from "./mls/bytes.js";
 import { apply, epochKey, join, members, ownLeafKey, type Group } from "./mls/group.js";
 import { openCopy } from "./mls/identity.js";
-import { pause } from "./mls/pace.js";
+import { paced, pause } from "./mls/pace.js";
 import type { OwnKeys } from "./own_keys.js";
 import { changesBetween, rosterOf, type GroupChange, type Roster } from "./roster.js";
 
@@ -157,13 +157,13 @@ export class KeyLog {
       await this.#save({ after: epoch, roster: before, changes }, await this.#copyOf(entry));
     } else {
       const [group, device] = next;
-      const leaf = toBase64(ownLeafKey(group));
+      const leaf = toBase64(await paced(ownLeafKey)(group));
       const leafSince = leaf === joined?.leaf ? joined.leafSince : this.#port.now();
-      const roster = rosterOf(members(group));
+      const roster = rosterOf(await paced(members)(group));
       await this.#save({
-        after: epoch, joined: { epoch, group: toBase64(group), device, leaf, leafSince }, roster,
+        after: epoch, joined: { epoch, group: await paced(toBase64)(group), device, leaf, leafSince }, roster,
         changes: [...changes, ...before ? changesBetween(before, roster, epoch) : []].slice(-keptChanges),
-      }, [{ epoch, head, key: toBase64(epochKey(group)) }]);
+      }, [{ epoch, head, key: toBase64(await paced(epochKey)(group)) }]);
     }
     this.#port.changed(false);
   }

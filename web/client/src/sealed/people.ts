@@ -3,6 +3,7 @@
 
 import type { Port } from "../device/sealing_contract.js";
 import { namesPerKeys, namesPerPackages } from "../limits.js";
+import { getOrAdd } from "../util/basics.js";
 import { ParleyError, rethrowRetryable } from "../wire/errors.js";
 import { userId } from "../wire/ids.js";
 import type { UserKeys } from "../wire/json.js";
@@ -38,6 +39,7 @@ export class People {
   #all: Map<string, Person>;
   /** Identities that have signed messages, and were not the node's when it was asked. */
   #doubted = new Set<string>();
+  #ids = new Map<string, string>(); // By name: hashing fifty names costs more than sealing a message.
   #turns = new Turns();
 
   private constructor(user: string, port: Port, all: Person[]) {
@@ -54,8 +56,12 @@ export class People {
     return this.#all.get(id);
   }
 
+  idOf(name: string): string {
+    return getOrAdd(this.#ids, name, () => userId(name));
+  }
+
   named(name: string): Person | undefined {
-    return this.#all.get(userId(name));
+    return this.#all.get(this.idOf(name));
   }
 
   /** The node's keys of those among these users who have an identity. It notes the identities of the other users. */
@@ -66,7 +72,7 @@ export class People {
       const asked = names.slice(at, at + size);
       const { users } = await this.#port.request("keys", { names: asked, ...about });
       found.push(...asked.flatMap(name => users.find(x => x.name === name && x.identity) ?? [])
-        .map(x => ({ ...x, user_id: userId(x.name) })));
+        .map(x => ({ ...x, user_id: this.idOf(x.name) })));
     }
     for (const { name, identity } of found)
       if (name !== this.#user)
@@ -77,7 +83,7 @@ export class People {
   /** Takes this as the current identity of a user. */
   note(name: string, identity: string): Promise<void> {
     return this.#turns.take(async () => {
-      const id = userId(name);
+      const id = this.idOf(name);
       const known = this.#all.get(id);
       if (!known)
         await this.#save({ id, name, identity, accepted: [identity], changes: [] });

@@ -2,7 +2,6 @@
 
 import { toBase64 } from "../capnp/base64.js";
 import { rethrowRetryable } from "../wire/errors.js";
-import { userId } from "../wire/ids.js";
 import { envelopeOf, unreadable } from "../wire/protection.js";
 import type { Content, Revision, Said, SealedBody, Unreadable } from "../wire/types.js";
 import { bytesOf, unlessRefused } from "./bad_input.js";
@@ -75,7 +74,7 @@ export class SealedConversation {
     await pause();
     const target = record.type === "revision" ? record.target : record.edited ? seq : 0;
     return await unlessRefused(() => refusing(() => {
-      need(sender === deletedUser || userId(sender) === sender_id, "the name is another user's");
+      need(sender === deletedUser || this.#context.people.idOf(sender) === sender_id, "the name is another user's");
       return open(key, bytesOf(body), { conversation: unhex(this.log.conversation), target, sender: unhex(sender_id) });
     })) ?? "invalid";
   }
