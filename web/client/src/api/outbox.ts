@@ -45,6 +45,8 @@ export class Outbox {
       this.#saved = this.#store.save([[tableOf(entry), key, entry]]).then(() => this.#tabs.broadcast("outbox"));
       if (entry.refused)
         this.#tabs.emit("entry", entry);
+      if (entry.member === "revise") // Only a refused message stays for its author.
+        this.drop(key);
     });
     result.catch(ignore); // A caller need not wait: refusals are events, too.
     return result;

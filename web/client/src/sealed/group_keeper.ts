@@ -112,8 +112,11 @@ export class GroupKeeper {
     const made = await beginGroup(device, id, add);
     if (made)
       return made;
-    (await clashing(device, id, add)).forEach(x => this.#clashing.add(toBase64(x)));
-    throw new ParleyError("retry", "a member has a key package that does not fit the others", true, sealAgainAfter);
+    const refused = await clashing(device, id, add);
+    if (!refused[0])
+      throw new ParleyError("no_keys", "the key packages of the members make no group");
+    refused.forEach(x => this.#clashing.add(toBase64(x)));
+    return this.#newGroup(wanted, audience);
   }
 
   /** The node's keys of the audience. */

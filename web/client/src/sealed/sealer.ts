@@ -69,8 +69,8 @@ export class Sealer implements SealerServices {
       if (own.isRenewalDue && await own.standing() === "ready") {
         await this.#inEachLog(async (log, { conversation, first_seq }) => {
           await log.follow();
-          const { messages } = await port.request("history", { conversation, from: 1, limit: 1 });
-          await log.forgetBefore(messages[0]?.seq ?? first_seq);
+          const { messages, more } = await port.request("history", { conversation, from: 1, limit: 1 });
+          await log.forgetBefore(messages[0]?.seq ?? (more ? 0 : first_seq));
         });
         await own.renew();
       }
