@@ -12,6 +12,7 @@ lives=5000   # Of each kind, in a simulation.
 rounds=20    # With real processes.
 cuts=1000    # Of the JavaScript library's connections.
 kills=20     # Of the leading node, while a webhook is told.
+schedules=200 # Of sealed conversations, on a model of the node.
 seconds=60   # Of each fuzzer.
 
 campaign() { # HOW-MANY TEST ARGUMENTS...
@@ -19,6 +20,11 @@ campaign() { # HOW-MANY TEST ARGUMENTS...
   shift 2
   echo "campaign: $test, $many from seed $PARLEY_FIRST_SEED on"
   PARLEY_SEEDS=$many "build/tests/$test" "$@"
+}
+
+sealed_schedules() { # HOW-MANY WHERE
+  echo "campaign: $1 schedules of sealed conversations on $2, from seed $PARLEY_FIRST_SEED on"
+  PARLEY_SEEDS=$1 web/test/run.sh client/test/sealed_schedules.test.ts --test-name-pattern="on $2"
 }
 
 clusters() {
@@ -39,6 +45,8 @@ processes() {
     echo "campaign: $cuts cuts for bots in $place"
     PARLEY_CUTS=$cuts web/test/run.sh client/test/${place}_bots.test.ts
   done
+  sealed_schedules $schedules 'a model'
+  sealed_schedules $rounds 'three nodes'
   for way in ws wss json; do
     echo "campaign: promises over $way"
     tools/bench/promises.sh 10 100 5 $way

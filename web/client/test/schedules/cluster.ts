@@ -1,0 +1,111 @@
+// Three real nodes for the schedules. Each device has a bare connection, so the schedule sees every request.
+
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer, type AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import type { Node } from "../../../test/node.js";
+import { jwtOf, startJwtNode } from "../../../test/users.js";
+import { eventually, until } from "../../../test/wait.js";
+import { backoff, delay, ignore } from "../../src/util/basics.js";
+import { Connection } from "../../src/wire/connection.js";
+import { interrupted } from "../../src/wire/errors.js";
+import { openSocket } from "../../src/wire/node_socket.js";
+import type { Login, Service } from "./service.js";
+
+async function freePorts(count: number): Promise<number[]> {
+  const servers = Array.from({ length: count }, () => createServer().listen(0, "127.0.0.1"));
+  await Promise.all(servers.map(x => once(x, "listening")));
+  const ports = servers.map(x => (x.address() as AddressInfo).port);
+  await Promise.all(servers.map(x => once(x.close(), "close")));
+  return ports;
+}
+
+export class Cluster implements Service {
+  #folder = mkdtempSync(join(tmpdir(), "parley-schedules-"));
+  #nodes: Node[] = [];
+  #connections = new Set<Connection>();
+  /** Counts connections, which go to each node in turn. */
+  #turn = 0;
+
+  async start(): Promise<this> {
+    const key = join(this.#folder, "cluster.key");
+    writeFileSync(key, randomBytes(32).toString("hex"), { mode: 0o600 });
+    const all = (await freePorts(3)).map((port, i) => `${i + 1}=127.0.0.1:${port}`).join();
+    this.#nodes = await Promise.all(["1", "2", "3"].map(number =>
+      startJwtNode("--sealed", "--node", number, "--nodes", all, "--cluster-key", key)));
+    for (const { url } of this.#nodes)
+      await until(async () =>
+        (await (await fetch(`${url}/v1/limits`)).json() as { features: string[] }).features.includes("sealed"));
+    return this;
+  }
+
+  async login(name: string): Promise<Login> {
+    let proof: object = { jwt: jwtOf(name), device: randomBytes(8).toString("hex") };
+    let connection: Connection | undefined;
+    const connect = async () => {
+      const fresh = this.#connect(() => connection = connection === fresh ? undefined : connection);
+      fresh.request("hello", { agent: "schedules", user: name }).catch(ignore);
+      const session = await fresh.request<{ token?: string; device: string }>("login", { name, ...proof })
+        .catch((error: Error) => {
+          fresh.close();
+          throw interrupted(error);
+        });
+      proof = session.token ? { token: session.token } : proof;
+      connection = fresh;
+      return session.device;
+    };
+    const device = await eventually(connect);
+    const request = async (member: string, fields: object) => {
+      if (!connection)
+        await connect();
+      return connection!.request(member, fields);
+    };
+    const revoke = async () => {
+      const other = await this.login(name);
+      await eventually(() => other.request("revoke", { devices: [device] }));
+    };
+    return { request, revoke };
+  }
+
+  pause(failures: number): Promise<void> {
+    return delay(backoff(failures) / 4);
+  }
+
+  async killLeader<T>(room: string, meanwhile: () => Promise<T>): Promise<T> {
+    // Only the leader of a room's shard inspects it.
+    const leader = await eventually(() =>
+      Promise.any(this.#nodes.map(node => node.parleyctl("inspect", "room", room).then(() => node))));
+    const outcome = meanwhile();
+    outcome.catch(ignore);
+    await delay(3 * Math.random()); // The request may be anywhere on its way.
+    await leader.kill();
+    await leader.start();
+    return outcome;
+  }
+
+  /** Ends the connections of a schedule. */
+  disconnect(): void {
+    this.#connections.forEach(x => x.close());
+  }
+
+  async remove(): Promise<void> {
+    this.disconnect();
+    await Promise.all(this.#nodes.map(node => node.remove()));
+    rmSync(this.#folder, { recursive: true });
+  }
+
+  #connect(onClose: () => void): Connection {
+    const { port } = this.#nodes[this.#turn++ % this.#nodes.length]!;
+    const connection: Connection =
+      new Connection(openSocket(`ws://127.0.0.1:${port}/v1/stream`, "parley.json.1"), ignore, () => {
+        this.#connections.delete(connection);
+        onClose();
+      });
+    this.#connections.add(connection);
+    return connection;
+  }
+}

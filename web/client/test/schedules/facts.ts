@@ -1,0 +1,156 @@
+// What has happened in a schedule, and what follows from it: which device must read a message, which must not, and
+// when a new group has a reason. Repairs hide faults, so a new group without a reason is one.
+
+import assert from "node:assert/strict";
+
+import { lookLasts } from "../../src/limits.js";
+import type { HistoryCopyInput } from "../../src/wire/json.js";
+import type { Requests, Revision, Said } from "../../src/wire/types.js";
+import type { Program, Rows } from "./devices.js";
+import type { Login } from "./service.js";
+
+export interface User {
+  name: string;
+  recoveryKey: string;
+  /** Those that are not retired. */
+  devices: Device[];
+}
+
+export interface Device {
+  user: User;
+  login: Login;
+  program: Program;
+  rows: Rows;
+  counter: number;
+  /** The recovery keys that it was given. */
+  recoveryKeys: string[];
+  /** The step in which it was set up. */
+  since: number;
+  /** The epochs from before its setup. */
+  copied: number[];
+  /** When it was revoked, or its user's identity was replaced elsewhere. */
+  retired?: number;
+}
+
+export interface Written {
+  text: string;
+  record: Said | Revision;
+  time: number;
+  writer: Device;
+  /** The members, with their recovery keys at that time. */
+  members: Map<User, string>;
+  /** Those whose history must have it. */
+  recipients: Set<User>;
+  /** Devices that had lost the group through no fault of their own. */
+  excused: Set<Device>;
+}
+
+/** A Welcome stands alone only for a new group. Else the commit's own MLS epoch, behind the group id, tells. */
+const beginsGroup = ({ commit }: Requests["commit"]) =>
+  !commit || Buffer.from(commit, "base64").readBigUInt64BE(37) === 0n;
+
+export const describe = ({ user, since, program }: Device): string =>
+  `${user.name}'s device of step ${since} in ${program.language}`;
+
+export const nameOf = (x: { commit?: string; welcome?: string }): string => `${x.commit ?? ""} ${x.welcome ?? ""}`;
+
+export class Conversation {
+  /** By body. */
+  readonly written = new Map<string, Written>();
+  /** By the name of a commit. */
+  readonly copies = new Map<string, HistoryCopyInput[]>();
+  /** The epochs that each device was told of. */
+  readonly told = new Map<Device, Set<number>>();
+  /** The epoch after which each device has last asked for entries. */
+  readonly followed = new Map<Device, number>();
+  blocker: User | undefined;
+  /** Whether retention may have deleted messages. */
+  trimmed = false;
+  /** Devices that the newest group certainly has. */
+  #inGroup = new Set<Device>();
+  /** Devices that have a leaf, and cannot follow the log. Only a new group helps them. */
+  #astray = new Set<Device>();
+  /** By the name of a commit: the devices that it certainly has. */
+  #proposed = new Map<string, Set<Device>>();
+  /** By device: the step of its earliest command that may have left a pending commit, and whether one was a repair. */
+  #unfinished = new Map<Device, { since: number; repair: boolean }>();
+
+  constructor(readonly id: string, readonly members: Set<User>, readonly isDirect: boolean) {}
+
+  get devices(): Device[] {
+    return [...this.members].flatMap(x => x.devices);
+  }
+
+  begin(device: Device, step: number, repair: boolean): void {
+    const before = this.#unfinished.get(device);
+    this.#unfinished.set(device, { since: before?.since ?? step, repair: repair || !!before?.repair });
+  }
+
+  finish(device: Device): void {
+    this.#unfinished.delete(device);
+  }
+
+  /** Checks a commit when it first leaves its device. Returns what kind it is, or undefined for a repeat. */
+  propose(device: Device, commit: Requests["commit"]): string | undefined {
+    if (this.#proposed.has(nameOf(commit)))
+      return;
+    const { since, repair } = this.#unfinished.get(device) ?? assert.fail("a device commits without being asked");
+    this.#proposed.set(nameOf(commit), new Set(this.devices.filter(x => x.since < since)));
+    this.copies.set(nameOf(commit), commit.copies ?? []);
+    if (!beginsGroup(commit))
+      return commit.welcome ? "commits that add" : "other commits";
+    const reason = !commit.base ? "sealing" : repair ? "repair" : this.#astray.has(device) ? "a disturbed log"
+      : !this.#inGroup.has(device) ? "a new device" : undefined;
+    return `new groups for ${reason ?? assert.fail(`${describe(device)} begins a group without a reason`)}`;
+  }
+
+  /** The newest entry of the log is this commit. */
+  accept(commit: Requests["commit"]): void {
+    const proposed = this.#proposed.get(nameOf(commit));
+    if (!proposed) // It is garbage.
+      return this.devices.forEach(x => this.#astray.add(x));
+    this.#inGroup = proposed;
+    if (beginsGroup(commit))
+      this.#astray.clear();
+  }
+
+  /** Keeps what `restore` needs. */
+  snapshot(): () => void {
+    const [inGroup, astray] = [this.#inGroup, new Set(this.#astray)];
+    return () => {
+      this.#inGroup = inGroup;
+      astray.forEach(x => this.#astray.add(x));
+    };
+  }
+
+  /** The device has a new key, which no group has yet. */
+  replace(device: Device): void {
+    [this.#inGroup, ...this.#proposed.values()].forEach(devices => devices.delete(device));
+  }
+
+  /** A device that was told of an entry may have crashed before it saved it, so only a later request shows this. */
+  hasFollowed(device: Device, epoch: number): boolean {
+    return (this.followed.get(device) ?? 0) >= epoch;
+  }
+
+  /** The device cannot follow the log to its end. */
+  lose(device: Device): void {
+    this.#astray.add(device);
+  }
+
+  write(writer: Device, text: string, record: Said | Revision, time: number): void {
+    this.written.set(record.sealed!.body, {
+      text, record, time, writer, members: new Map([...this.members].map(x => [x, x.recoveryKey])),
+      recipients: new Set([...this.members].filter(x => x !== this.blocker)),
+      excused: new Set([...this.#astray].filter(x => x !== writer)),
+    });
+  }
+}
+
+/** A device reads what was written for its user under one of its recovery keys, also before its own time. */
+export const mustRead = (device: Device, x: Written): boolean =>
+  device.recoveryKeys.includes(x.members.get(device.user)!) && !x.excused.has(device);
+
+/** A device that is revoked before a commit has added it keeps the epoch that it opened by a history copy. */
+export const mustNotRead = (device: Device, x: Written): boolean => !x.members.has(device.user)
+  || (x.time >= (device.retired ?? Infinity) + lookLasts && !device.copied.includes(x.record.sealed!.epoch));

@@ -1,0 +1,21 @@
+// What a schedule needs of Parley. A model and a real cluster both give it.
+
+export interface Login {
+  /** A request of the wire. Rejects with a ParleyError. */
+  request(member: string, fields: object): Promise<unknown>;
+  /** Ends the device's login. */
+  revoke(): Promise<void>;
+}
+
+export interface Service {
+  /** Each login is a new device. */
+  login(user: string): Promise<Login>;
+  /** Waits before a request is repeated. */
+  pause(failures: number): Promise<void>;
+  /** Kills the node that leads a room while `meanwhile` runs, and starts it again. */
+  killLeader?<T>(room: string, meanwhile: () => Promise<T>): Promise<T>;
+  /** Takes a conversation back to a time since its members last changed. Returns what is lost. */
+  restore?(conversation: string, choose: (count: number) => number): { epochs: number[]; bodies: string[] };
+  /** Lets time pass. Returns the epochs of the entries that are deleted for their age. */
+  age?(now: number): number[];
+}
