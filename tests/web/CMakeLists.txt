@@ -13,8 +13,9 @@ foreach(FILE ${FILES})
     ENVIRONMENT PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 endforeach()
 
-add_test(NAME web_client_conversations_tcp_test
-  COMMAND ${WEB}/test/run.sh client/test/conversations.test.ts)
-set_tests_properties(web_client_conversations_tcp_test PROPERTIES LABELS process TIMEOUT 400
-  RESOURCE_LOCK pages
-  ENVIRONMENT "PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PARLEY_TRANSPORT=tcp")
+foreach(NAME conversations sealed)
+  add_test(NAME web_client_${NAME}_tcp_test COMMAND ${WEB}/test/run.sh client/test/${NAME}.test.ts)
+  set_tests_properties(web_client_${NAME}_tcp_test PROPERTIES LABELS process TIMEOUT 400
+    RESOURCE_LOCK pages
+    ENVIRONMENT "PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PARLEY_TRANSPORT=tcp")
+endforeach()
