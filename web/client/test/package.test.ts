@@ -17,6 +17,7 @@ import { defer, suite } from "../../test/suite.js";
 import { User } from "../../test/users.js";
 import { becomes, timeout, until } from "../../test/wait.js";
 import { connect as connectChat } from "../src/node.js";
+import * as sealed from "../src/sealed.js";
 
 const password = "correct horse";
 const cwd = mkdtempSync(join(tmpdir(), "parley-package-"));
@@ -25,7 +26,7 @@ const npm = (...words: string[]) => run("npm", ...words, "--silent", "--offline"
 
 writeFileSync(join(cwd, "package.json"), "{}");
 npm("install", "--no-audit", `./${npm("pack", resolve("client")).trim()}`);
-const node = await new Node().start();
+const node = await new Node(["--sealed"]).start();
 const ada = await User.create(node, "ada", password);
 
 async function startTlsProxy(): Promise<string> {
@@ -96,13 +97,30 @@ suite("the package", () => node.remove().then(() => rmSync(cwd, { recursive: tru
     await becomes(() => ada.textsWith(assistant), ["why?", "You asked: why?"]);
   });
 
+  it("runs the README's example of a sealed chat", async () => {
+    const [, source] = /## Sealed conversations[^]*?```js\n([^]*?)```/.exec(readFileSync("client/README.md", "utf8"))!;
+    writeFileSync(join(cwd, "sealed.mjs"), source!);
+    await Promise.all(["cyd", "dan"].map(name => User.create(node, name, password)));
+    const dan = connectChat(node.url, { user: "dan", login: () => ({ password }), sealing: () => sealed });
+    defer(() => dan.close());
+    await new sealed.Sealing(dan).setUp(sealed.newRecoveryKey());
+    const output = execFileSync(process.execPath,
+      ["--experimental-global-webcrypto", "sealed.mjs", node.url, "cyd", "dan"],
+      { cwd, encoding: "utf8", timeout, env: { ...process.env, PASSWORD: password } });
+    assert.ok(output.includes((await new sealed.Sealing(dan).keys()).fingerprint!));
+    await becomes(() => dan.with("cyd").last?.text, "for your eyes only");
+  });
+
   it("has types for ESM and CommonJS, and a program ends after close", () => {
     const program = `import { connect } from "parley-chat";
       import { capnp } from "parley-chat/capnp";
+      import { Sealing } from "parley-chat/sealed";
+      const sealing = () => import("parley-chat/sealed");
       const ways =
         [["${node.url}", {}], ["${node.url}", { socket: capnp }], ["parley://127.0.0.1:${node.port}", {}]] as const;
       for (const [url, options] of ways) {
-        const chat = connect(url, { user: "ada", login: () => ({ password: "${password}" }), ...options });
+        const chat = connect(url, { user: "ada", login: () => ({ password: "${password}" }), sealing, ...options });
+        new Sealing(chat).on("change", () => undefined);
         // @ts-expect-error There is no such event.
         chat.on("nothing", () => undefined);
         chat.with("ada").send("note").then(({ seq }) => console.log(seq.toFixed())).then(() => chat.close());
