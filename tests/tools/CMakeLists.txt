@@ -3,10 +3,16 @@ parley_test(NAME receive_order_test SOURCES receive_order_test.cpp LIBS parley_c
 parley_test(NAME client_test
   SOURCES client_test.cpp client_rules_test.cpp growing_test.cpp token_store_test.cpp
   LIBS parley_client)
-parley_test(NAME mls_test SOURCES sealed/mls_test.cpp LIBS parley_mls_sanitized)
+parley_test(NAME mls_test SOURCES sealed/golden_test.cpp sealed/mls_test.cpp
+  LIBS parley_mls_sanitized nlohmann_json::nlohmann_json)
+target_compile_definitions(mls_test PRIVATE
+  GOLDEN_BYTES="${CMAKE_SOURCE_DIR}/tests/schema/recorded/sealed.json")
 parley_test(NAME mls_vectors_test SOURCES sealed/vectors_test.cpp
   LIBS parley_mls nlohmann_json::nlohmann_json ARGS --log_level=test_suite)
 set_tests_properties(mls_vectors_test PROPERTIES SKIP_REGULAR_EXPRESSION "is skipped because")
+parley_test(NAME keyring_test
+  SOURCES sealed/engine_test.cpp sealed/key_file_test.cpp sealed/keyring_test.cpp
+  LIBS parley_client parley_keyring)
 add_executable(sealed-device sealed/device.cpp)
 target_compile_options(sealed-device PRIVATE ${TEST_OPTIONS})
 target_link_libraries(sealed-device PRIVATE parley_keyring parley_json)

@@ -44,7 +44,7 @@ public:
   }
 
   /// Ends the last connection, and takes the next one up to its login.
-  wire::login let_in(device_id as = {7}) {
+  wire::login let_in(device_id as = {7}, user_id user = {1, 1}) {
     cut();
     run_until("the client connects", [this] {
       asio::error_code nobody;
@@ -54,7 +54,7 @@ public:
     link_.set_option(asio::ip::tcp::no_delay{true});
     answer(next<wire::hello>().number, welcome);
     auto login = next<wire::login>();
-    answer(login.number, wire::session{{1, 1}, as, "token", 1});
+    answer(login.number, wire::session{user, as, "token", 1});
     return login;
   }
 

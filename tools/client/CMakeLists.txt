@@ -5,22 +5,24 @@ find_path(ASIO_INCLUDE_DIR asio.hpp REQUIRED)
 add_subdirectory(sealed)
 
 add_library(parley_client STATIC
-  client.cpp connection.cpp engine.cpp engine_growing.cpp engine_presence.cpp engine_receive.cpp
+  client.cpp connection.cpp engine.cpp engine_growing.cpp engine_keys.cpp engine_opening.cpp
+  engine_presence.cpp engine_receive.cpp engine_sealing.cpp
   engine_session.cpp engine_takeover.cpp engine_tokens.cpp growing_reader.cpp growing_writer.cpp
-  json_texts.cpp receive_order.cpp secret_file.cpp send_queue.cpp token_store.cpp transfer.cpp)
+  json_texts.cpp receive_order.cpp secret_file.cpp send_queue.cpp token_store.cpp transfer.cpp
+  transfer_sealed.cpp)
 # Without the last, whether Asio allocates with aligned_alloc or operator new
 # depends on what a file includes before it, and one may free the other's.
 target_compile_definitions(parley_client PUBLIC
   ASIO_STANDALONE ASIO_NO_DEPRECATED ASIO_DISABLE_STD_ALIGNED_ALLOC)
 target_include_directories(parley_client SYSTEM PUBLIC ${ASIO_INCLUDE_DIR})
 target_link_libraries(parley_client PUBLIC parley_schema parley_tls parley_websocket Threads::Threads
-  PRIVATE parley_framing parley_json)
+  PRIVATE parley_framing parley_json parley_keyring)
 target_compile_features(parley_client PUBLIC cxx_std_20)
 add_library(Parley::client ALIAS parley_client)
 
 # All of it in one archive, to be installed.
 add_library(parley-client STATIC)
-foreach(PART client framing json schema tls websocket)
+foreach(PART client framing json keyring mls schema sealing tls websocket)
   target_sources(parley-client PRIVATE $<TARGET_OBJECTS:parley_${PART}>)
   add_dependencies(parley-client parley_${PART})
 endforeach()

@@ -10,6 +10,11 @@ std::string draw_link_code() {
   return make_token().substr(0, limits::link_code_bytes);
 }
 
+std::string draw_recovery_key() {
+  return std::string{
+    sealing::recovery_key_text(sealing::random_bytes(sealing::recovery_key_bytes))};
+}
+
 client::client(asio::io_context& context, options how, events& app)
     : context_(context), engine_(std::make_unique<engine>(context, std::move(how), app)) {
   // nop
@@ -55,7 +60,7 @@ sending client::revise(conversation_id in, wire::revision what) {
 }
 
 void client::ask(const wire::client_body& what, answer_handler done) {
-  engine_->ask(what, std::move(done));
+  engine_->request(what, std::move(done));
 }
 
 void client::set_away(bool away) {
@@ -80,6 +85,65 @@ void client::make_link(conversation_id room, uint32_t seconds, uint32_t uses,
   auto code = draw_link_code();
   request<wire::links>(wire::change_links{room, wire::link_change::make, code, seconds, uses},
                        std::move(done));
+}
+
+void client::keys(handler<own_keys> done) {
+  engine_->with_keys([done = std::move(done)](sealing::keyring& keys) { keys.own_keys(done); });
+}
+
+void client::set_up_keys(std::string_view recovery_key, handler<own_keys> done) {
+  engine_->set_up_keys(sealing::bytes{recovery_key}, false, std::move(done));
+}
+
+void client::replace_keys(std::string_view recovery_key, handler<own_keys> done) {
+  engine_->set_up_keys(sealing::bytes{recovery_key}, true, std::move(done));
+}
+
+void client::seal(conversation_id room, handler<group_view> done) {
+  engine_->change_group(&sealing::keyring::prepare, room, std::move(done));
+}
+
+void client::seal_with(std::string_view user, handler<group_view> done) {
+  if (auto chat = engine_->chat_with(user))
+    seal(*chat, std::move(done));
+  else
+    done(wire::make_error(ec::bad_name), {});
+}
+
+void client::repair(conversation_id in, handler<group_view> done) {
+  engine_->change_group(&sealing::keyring::repair, in, std::move(done));
+}
+
+void client::readers_of(conversation_id id, handler<group_view> done) {
+  engine_->with_keys([to = engine_->destination_of(id), done = std::move(done)](
+                       sealing::keyring& keys) { keys.readers_of(to, done); });
+}
+
+void client::identity_of(std::string_view user, handler<identity> done) {
+  engine_->with_keys([name = std::string{user}, done = std::move(done)](sealing::keyring& keys) {
+    keys.identity_of(name, done);
+  });
+}
+
+void client::trust(std::string_view user, std::string_view fingerprint, bool verified,
+                   handler<wire::done> done) {
+  engine_->trust(std::string{user}, std::string{fingerprint}, verified, std::move(done));
+}
+
+bool client::is_sealed(conversation_id id) const {
+  return engine_->keys().is_sealed(id);
+}
+
+protection client::protection_of(const wire::message& x) const {
+  return engine_->protection_of(x);
+}
+
+size_t client::awaiting_trust() const noexcept {
+  return engine_->awaiting_trust();
+}
+
+bool client::renews_keys() const noexcept {
+  return engine_->renews_keys();
 }
 
 bool client::online() const noexcept {

@@ -76,6 +76,10 @@ struct options {
 
   /// Logs in, and registers the account if there is none.
   bool create_if_missing = false;
+
+  /// Where this device keeps its keys for sealed conversations. By default `tokens` says where;
+  /// without both they last as long as the client.
+  std::filesystem::path key_file{};
 };
 
 /// What became of a call of `send`.
@@ -95,6 +99,9 @@ using answer_handler = std::function<void(const wire::server_body&)>;
 
 /// Random bytes for wire::change_links.
 std::string draw_link_code();
+
+/// Random, in 8 groups of 4 letters and digits. Nothing stores it: its user must.
+std::string draw_recovery_key();
 
 /// Stays online as far as the network allows. Messages are sent in order,
 /// repeated until the server stored them or refused them for good, and received
@@ -185,6 +192,13 @@ public:
   /// the next try goes on.
   void download(conversation_id in, seq_t seq, const std::filesystem::path& to,
                 handler<file_ref> done);
+
+  /// As `upload`, but encrypts the file if the conversation is sealed.
+  void upload_for(conversation_id to, const std::filesystem::path& path, handler<attachment> done);
+
+  /// As `download`, which also decrypts, but says more of what was written.
+  void save_file(conversation_id in, seq_t seq, const std::filesystem::path& to,
+                 handler<saved_file> done);
 
   /// Makes the file that a message names one's own, so that other messages can name it.
   void keep_file(conversation_id in, seq_t seq, handler<wire::file_state> done);
@@ -344,7 +358,8 @@ public:
     request<wire::invitations_page>(what, std::move(done));
   }
 
-  /// Asks moderators to look at messages, a room or a user.
+  /// Asks moderators to look at messages, a room or a user. In a sealed conversation this
+  /// discloses the messages, their edits and the five before each: tell the user first.
   void report(const wire::report& what, handler<wire::done> done) {
     request<wire::done>(what, std::move(done));
   }
@@ -353,6 +368,47 @@ public:
   void reports(handler<wire::reports> done) {
     request<wire::reports>(wire::list_reports{}, std::move(done));
   }
+
+  // -- sealed conversations ---------------------------------------------------------
+  // Once a device has keys, sending, editing and reading work there as anywhere. What cannot be
+  // sealed is refused, and never sent plain. These need a node that names wire::feature_sealed.
+
+  void keys(handler<own_keys> done);
+
+  /// Gives this device keys, and opens the user's history. The first device passes a key from
+  /// `draw_recovery_key`, after it has shown it. `wrong_credentials`: the user has another key.
+  void set_up_keys(std::string_view recovery_key, handler<own_keys> done);
+
+  /// The same for a user who has lost the recovery key. Other devices then need the new one, and
+  /// only those that have keys now can read what was written until now.
+  void replace_keys(std::string_view recovery_key, handler<own_keys> done);
+
+  /// Encrypts a conversation from now on, for good. Needs a node that names wire::feature_sealing.
+  void seal(conversation_id room, handler<group_view> done);
+  void seal_with(std::string_view user, handler<group_view> done);
+
+  /// Begins a new group with the devices of all members, for a device that is outside.
+  void repair(conversation_id in, handler<group_view> done);
+
+  void readers_of(conversation_id id, handler<group_view> done);
+  void identity_of(std::string_view user, handler<identity> done);
+
+  /// Accepts the user's identity if it has this fingerprint, as verified or not.
+  void trust(std::string_view user, std::string_view fingerprint, bool verified,
+             handler<wire::done> done);
+
+  /// Whether this device has ever seen the conversation sealed.
+  bool is_sealed(conversation_id id) const;
+
+  /// Of a message, during the event or handler that brought it. Asked later, every content in a
+  /// sealed conversation counts as `plain`.
+  protection protection_of(const wire::message& x) const;
+
+  /// Of the unacknowledged messages, those that wait for a call of `trust`.
+  size_t awaiting_trust() const noexcept;
+
+  /// Whether the device is renewing its keys. A program that runs only briefly waits for that.
+  bool renews_keys() const noexcept;
 
   bool online() const noexcept;
 

@@ -22,16 +22,12 @@ constexpr size_t send_overhead = 192;
 /// No retry is sooner than this, whatever the server advises.
 constexpr auto shortest_retry = std::chrono::milliseconds{20};
 
-time_us wall_clock() {
-  auto now = std::chrono::system_clock::now().time_since_epoch();
-  return std::chrono::duration_cast<std::chrono::microseconds>(now).count();
-}
-
 } // namespace
 
 engine::engine(asio::io_context& context, options how, events& app)
     : context_(context), options_(std::move(how)), app_(app), timer_(context),
       token_(options_.token), ping_after_(limits::ping_after),
+      keys_(normalize_name(options_.name).value_or(""), *this),
       random_(static_cast<std::minstd_rand::result_type>(random_number())) {
   if (auto name = normalize_name(options_.name)) {
     options_.name = *std::move(name);
@@ -52,13 +48,22 @@ sending engine::send(conversation_id to, wire::content what) {
 }
 
 sending engine::send_to(std::string_view user, wire::content what) {
+  auto chat = chat_with(user);
+  if (!chat)
+    return {ec::bad_name, {}, 0};
+  auto& c = conversation_of(*chat);
+  if (c.in.held() == 0)
+    c.peer = c.with;
+  return enqueue(c, std::move(what));
+}
+
+std::optional<conversation_id> engine::chat_with(std::string_view user) {
   auto peer = normalize_name(user);
   if (!peer)
-    return {ec::bad_name, {}, 0};
+    return std::nullopt;
   auto& c = conversation_of(direct_conversation(user_, user_of(*peer)));
-  if (c.in.held() == 0)
-    c.peer = *std::move(peer);
-  return enqueue(c, std::move(what));
+  c.with = *std::move(peer);
+  return c.id;
 }
 
 bool engine::fits(const wire::content& x) const noexcept {
@@ -80,7 +85,7 @@ sending engine::enqueue(conversation& c, wire::content what) {
   auto bytes = what.body.size() + what.kind.size();
   if (!has_place(bytes))
     return {ec::no_credit, c.id, 0};
-  auto counter = c.out.push(std::string{what.kind}, std::string{what.body}, wall_clock());
+  auto counter = c.out.push(std::string{what.kind}, std::string{what.body}, wall_time());
   return queued(c, bytes, counter);
 }
 
@@ -90,7 +95,7 @@ sending engine::enqueue(conversation& c, frame special) {
     return {ec::too_large, c.id, 0}; // A node ends the connection for it, each time it comes.
   if (!has_place(bytes))
     return {ec::no_credit, c.id, 0};
-  return queued(c, bytes, c.out.push(std::move(special), wall_clock()));
+  return queued(c, bytes, c.out.push(std::move(special), wall_time()));
 }
 
 bool engine::has_place(size_t bytes) const noexcept {
@@ -107,35 +112,49 @@ sending engine::queued(conversation& c, size_t bytes, uint64_t counter) {
 
 void engine::send_answered(conversation& c, uint64_t counter, const wire::server_body& body) {
   auto now = std::chrono::steady_clock::now();
-  auto gone = [this](const std::optional<send_queue::message>& x) {
-    if (x) {
-      --unacknowledged_;
-      unacknowledged_bytes_ -= x->bytes();
-    }
-    return x.has_value();
-  };
   if (auto sent = std::get_if<wire::sent>(&body)) {
     c.peer.clear();
     if (sent->seq != 0)
       c.in.sent(sent->seq, now);
-    if (gone(c.out.acknowledged(counter)))
+    if (uncount(c, c.out.acknowledged(counter)))
       app_.on_sent({c.id, counter, sent->seq, sent->time});
     deliver_waiting(c);
   } else {
     auto unknown = wire::make_error(ec::internal, "the answer is of another kind");
     auto error = std::get_if<wire::error>(&body);
     auto& why = error == nullptr ? unknown : *error;
+    if (why.code == ec::sealed_only)
+      keys_.saw_sealed({c.id});
+    if (why.code == ec::stale_keys) {
+      c.out.unseal_from(counter);
+      c.prepared = false;
+    }
     if (is_waited_out(why)) {
       auto pause = std::max<std::chrono::milliseconds>(
         std::chrono::milliseconds{why.retry_after_ms}, shortest_retry);
       c.out.postponed(counter, now + pause);
       wake_at(now + pause);
       app_.on_error(why);
-    } else if (gone(c.out.refused(counter))) {
-      app_.on_send_refused(c.id, counter, why);
+    } else {
+      refuse_send(c, counter, why);
     }
   }
   make_ready(c);
+}
+
+void engine::refuse_send(conversation& c, uint64_t counter, const wire::error& why) {
+  if (uncount(c, c.out.refused(counter)))
+    app_.on_send_refused(c.id, counter, why);
+}
+
+/// Whether a message has left the queue.
+bool engine::uncount(conversation& c, const std::optional<send_queue::message>& gone) {
+  if (!gone)
+    return false;
+  --unacknowledged_;
+  unacknowledged_bytes_ -= gone->bytes();
+  c.prepared = c.prepared && c.out.size() != 0;
+  return true;
 }
 
 void engine::ask(const wire::client_body& what, answer_handler done, bool internal) {
@@ -191,12 +210,12 @@ void engine::send_messages(steady_time now) {
   while (!ready_.empty()) {
     auto& c = *ready_.front();
     auto next = c.out.peek(now);
-    if (next == nullptr) {
+    if (next == nullptr || !may_leave(c, *next)) {
       c.ready = false;
       ready_.pop_front();
       continue;
     }
-    auto bytes = next->bytes() + c.peer.size() + send_overhead;
+    auto bytes = std::max(next->bytes(), next->sealed.size_bytes()) + c.peer.size() + send_overhead;
     if (!has_credit(bytes))
       return;
     auto out = c.out.take(now);
@@ -212,7 +231,7 @@ void engine::send_acks() {
   wire::ack body;
   for (auto c : std::exchange(ack_due_, {})) {
     c->ack_due = false;
-    if (auto seq = c->in.take_ack())
+    if (auto seq = c->unopened.empty() ? c->in.take_ack() : std::nullopt)
       body.cursors.push_back({c->id, *seq});
   }
   if (!body.cursors.empty())
@@ -236,6 +255,11 @@ bool engine::has_feature(std::string_view name) const {
 }
 
 // -- time -----------------------------------------------------------------------
+
+time_us engine::wall_time() {
+  auto now = std::chrono::system_clock::now().time_since_epoch();
+  return std::chrono::duration_cast<std::chrono::microseconds>(now).count();
+}
 
 void engine::wake_at(steady_time at) {
   if (at >= wakes_at_)
@@ -274,6 +298,7 @@ void engine::woken() {
                                     : received_at_ + ping_after_);
   for (auto& [id, c] : conversations_)
     look_after(*c, now);
+  keep_keys_up();
 }
 
 void engine::look_after(conversation& c, steady_time now) {

@@ -5,6 +5,7 @@
 #include "tools/client/growing_reader.hpp"
 #include "tools/client/growing_writer.hpp"
 #include "tools/client/receive_order.hpp"
+#include "tools/client/sealed/keyring.hpp"
 #include "tools/client/send_queue.hpp"
 
 #include <asio/steady_timer.hpp>
@@ -30,11 +31,14 @@ namespace parley::client {
 ///   engine_takeover.cpp  going on as another device
 ///   engine_presence.cpp  who is online, and whether one is oneself
 ///   engine_growing.cpp   messages that grow
+///   engine_keys.cpp      the keyring's requests, setting up and upkeep
+///   engine_sealing.cpp   nothing plain leaves for a sealed conversation
+///   engine_opening.cpp   what comes from one is decrypted
 ///
 ///   start -> connect -> hello -> (register) -> login -> online -+
 ///              ^                                                |
 ///              +--------- pause, doubling, jitter <-- failure --+
-class engine final : private connection::owner {
+class engine final : private connection::owner, private sealing::keyring::host {
 public:
   engine(asio::io_context& context, options how, events& app);
   ~engine();
@@ -57,6 +61,35 @@ public:
   /// An `internal` request is forgotten when the connection breaks.
   void ask(const wire::client_body& what, answer_handler done, bool internal = false);
 
+  /// As `ask`, for the application: seals and opens what has to be.
+  void request(const wire::client_body& what, answer_handler done);
+
+  using group_change = void (sealing::keyring::*)(const sealing::destination&,
+                                                  const sealing::keyring::then&);
+
+  /// After the first login, which decides where the keys are.
+  void with_keys(const std::function<void(sealing::keyring&)>& use);
+  void set_up_keys(sealing::bytes recovery_key, bool replace, handler<own_keys> done);
+  void change_group(group_change how, conversation_id id, handler<group_view> done);
+  void trust(std::string user, std::string fingerprint, bool verified, handler<wire::done> done);
+  protection protection_of(const wire::message& x) const;
+  size_t awaiting_trust() const noexcept;
+
+  /// Calls `then` when `keys().is_sealed` can be relied on, which may take a request.
+  void learn_sealing(conversation_id id, std::function<void()> then);
+
+  /// Nothing if `user` is no name.
+  std::optional<conversation_id> chat_with(std::string_view user);
+  sealing::destination destination_of(conversation_id id);
+
+  const sealing::keyring& keys() const noexcept {
+    return keys_;
+  }
+
+  bool renews_keys() const noexcept {
+    return keeps_up_;
+  }
+
   void set_away(bool away);
   void watch(const std::vector<std::string>& names, answer_handler done);
   void unwatch(const std::vector<std::string>& names);
@@ -74,7 +107,7 @@ public:
   }
 
   size_t unanswered() const noexcept {
-    return pending_.size() + requests_.size() + unacknowledged_ + ending_writers();
+    return pending_.size() + requests_.size() + unacknowledged_ + ending_writers() + key_waits_;
   }
 
   seq_t held(conversation_id id) const;
@@ -94,6 +127,14 @@ private:
     bool reading = false;
     bool searching = false;     ///< For what a former device sent ...
     steady_time in_doubt_until; ///< ... which may arrive until then.
+
+    std::string with;                          ///< The other user of a direct chat, if known.
+    bool probed = false;                       ///< Was asked on this connection if it is sealed.
+    std::vector<std::function<void()>> probes; ///< Wait for that answer.
+    bool awaits_keys = false;                  ///< Nothing is sent meanwhile.
+    bool held = false;                         ///< What it awaits is that an identity is accepted.
+    bool prepared = false;                     ///< The key log was followed for what is queued.
+    std::deque<frame> unopened;                ///< In order; the first one waits for its key.
   };
 
   /// A request that is not answered: a send, or something with a handler.
@@ -110,6 +151,9 @@ private:
     frame bytes;
     pending how;
   };
+
+  /// The protection of the messages that the application is looking at.
+  using marks = std::map<std::pair<conversation_id, seq_t>, protection>;
 
   void on_connected() override;
   void on_frame(std::string_view bytes) override;
@@ -144,8 +188,9 @@ private:
   void send_answered(conversation& c, uint64_t counter, const wire::server_body& body);
   void pushed(const wire::server_frame& x, std::string_view bytes);
   void received(const wire::message& x, std::string_view bytes);
-  void hand_over(const wire::message& x);
+  void hand_over(conversation& c, const wire::message& x);
   void deliver_waiting(conversation& c);
+  void owe_ack(conversation& c);
   void read_missing(conversation& c, steady_time now);
   void history_came(conversation& c, receive_order::range hole, const wire::server_body& body);
 
@@ -170,11 +215,39 @@ private:
   void resume_growing();
   void pause_growing();
 
+  // The keyring.
+  void ask_node(const wire::client_body& what, answer_handler done) override;
+  time_us wall_time() override;
+  void keys_changed(const key_change& x) override;
+  void open_keys();
+  void keep_keys_up();
+  void list_sealed(conversation_id after, std::vector<conversation_id> found,
+                   const handler<std::vector<conversation_id>>& done);
+  void later(std::chrono::milliseconds pause, std::function<void()> work);
+
+  // Sealing.
+  bool knows_sealing(const conversation& c) const;
+  bool may_leave(conversation& c, const send_queue::message& x);
+  void clear_way(conversation& c);
+  void prepared(conversation& c, uint64_t counter, const wire::error& outcome);
+  void resume(conversation& c);
+  void resume_held();
+  void ask_unless_sealed(conversation_id id, const wire::client_body& what, answer_handler done);
+  void report(const wire::report& what, answer_handler done);
+
+  // Opening.
+  void note(const wire::conversation& x, std::vector<conversation_id>& sealed);
+  void open_next(conversation& c);
+  void open_answer(const wire::server_body& body, const answer_handler& done);
+  void show(marks shown, const std::function<void()>& tell);
+
   // Sending.
   sending enqueue(conversation& c, wire::content what);
   sending enqueue(conversation& c, frame special);
   bool fits(const wire::content& x) const noexcept;
   bool has_place(size_t bytes) const noexcept;
+  void refuse_send(conversation& c, uint64_t counter, const wire::error& why);
+  bool uncount(conversation& c, const std::optional<send_queue::message>& gone);
   sending queued(conversation& c, size_t bytes, uint64_t counter);
   void turn_soon();
   void turn();
@@ -239,6 +312,14 @@ private:
   growing_reader growing_;
   asio::steady_timer growing_timer_{context_};
   steady_time grows_at_ = steady_time::max();
+
+  sealing::keyring keys_;
+  bool keys_open_ = false;
+  std::vector<std::function<void(sealing::keyring&)>> await_login_;
+  size_t key_waits_ = 0; ///< Calls that wait for the login or for a pause.
+  bool keeps_up_ = false;
+  steady_time next_upkeep_; ///< At the earliest, after one that failed.
+  marks marks_;
 
   bool away_ = false;
   std::set<std::string> watched_;

@@ -97,6 +97,8 @@ size_t engine::ending_writers() const noexcept {
 // -- reading ----------------------------------------------------------------------------------
 
 void engine::piece_came(const wire::piece& x) {
+  if (keys_.is_sealed(x.conversation))
+    return; // No member writes pieces there.
   auto news = growing_.take(x, received_at_);
   grow_at(received_at_ + limits::growing_forgotten_after);
   if (news.ask) {
@@ -145,7 +147,9 @@ void engine::look_after_growing() {
     if (at == writers_.end() || !online())
       continue;
     if (auto next = at->second.take(now))
-      ask(*next, [this, counter](const wire::server_body& body) { grow_answered(counter, body); });
+      ask_unless_sealed(
+        at->second.conversation(), *next,
+        [this, counter](const wire::server_body& body) { grow_answered(counter, body); });
     else
       grow_at(at->second.wakes_at());
   }

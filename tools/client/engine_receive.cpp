@@ -2,6 +2,7 @@
 
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
+#include "tools/client/sealed/content.hpp"
 
 #include <algorithm>
 
@@ -41,6 +42,9 @@ void engine::pushed(const wire::server_frame& x, std::string_view bytes) {
   if (auto message = std::get_if<wire::message>(&x.body)) {
     received(*message, bytes);
   } else if (auto info = std::get_if<wire::conversation>(&x.body)) {
+    std::vector<conversation_id> sealed;
+    note(*info, sealed);
+    keys_.saw_sealed(sealed);
     auto& c = conversation_of(info->id);
     if (info->next != 0) {
       c.in.stay_begins(info->next, received_at_);
@@ -87,12 +91,9 @@ void engine::received(const wire::message& x, std::string_view bytes) {
   auto& c = conversation_of(x.conversation);
   c.touched = ++touches_;
   auto verdict = c.in.push(x.seq, bytes, received_at_);
-  if (!c.ack_due) {
-    c.ack_due = true;
-    ack_due_.push_back(&c);
-  }
+  owe_ack(c);
   if (verdict == receive_order::verdict::deliver) {
-    hand_over(x);
+    hand_over(c, x);
     deliver_waiting(c);
   } else if (verdict == receive_order::verdict::wait) {
     read_missing(c, received_at_);
@@ -102,25 +103,36 @@ void engine::received(const wire::message& x, std::string_view bytes) {
 }
 
 /// To the node, what this client wrote as a former device is another device's.
-void engine::hand_over(const wire::message& x) {
+void engine::hand_over(conversation& c, const wire::message& x) {
   end_growing(x);
-  if (x.counter == 0 || !former_devices_.contains(x.device))
-    app_.on_message(x);
+  if (sealing::is_sealing_event(x))
+    keys_.saw_sealed({x.conversation});
+  if (x.counter != 0 && former_devices_.contains(x.device))
+    return;
+  if (c.unopened.empty() && sealing::sealed_in(x) == nullptr)
+    return app_.on_message(x);
+  c.unopened.push_back(wire::encode_answer(0, x));
+  if (c.unopened.size() == 1)
+    open_next(c);
 }
 
 void engine::deliver_waiting(conversation& c) {
   while (auto next = c.in.next(received_at_)) {
     if (auto x = wire::decode_server(*next))
-      hand_over(std::get<wire::message>(x->body));
-    if (!c.ack_due && online()) {
-      c.ack_due = true;
-      ack_due_.push_back(&c);
-    }
+      hand_over(c, std::get<wire::message>(x->body));
+    owe_ack(c);
+  }
+}
+
+void engine::owe_ack(conversation& c) {
+  if (!c.ack_due && online()) {
+    c.ack_due = true;
+    ack_due_.push_back(&c);
   }
 }
 
 void engine::read_missing(conversation& c, steady_time now) {
-  if (c.reading || !online())
+  if (c.reading || !online() || !c.unopened.empty())
     return;
   auto hole = c.in.missing(now);
   if (!hole) {
@@ -160,7 +172,7 @@ void engine::history_came(conversation& c, receive_order::range hole,
       skip_to(message->seq);
       auto own = message->device == device_ && message->counter != 0;
       if (c.in.read(message->seq, record, now) == receive_order::verdict::deliver && !own)
-        hand_over(*message);
+        hand_over(c, *message);
     }
     if (page->records.empty() && page->head >= hole.to)
       skip_to(hole.to + 1);
@@ -168,10 +180,7 @@ void engine::history_came(conversation& c, receive_order::range hole,
     skip_to(hole.to + 1);
   }
   deliver_waiting(c);
-  if (!c.ack_due && online()) {
-    c.ack_due = true;
-    ack_due_.push_back(&c);
-  }
+  owe_ack(c);
   read_missing(c, now);
 }
 

@@ -208,12 +208,16 @@ void engine::logged_in(const wire::session& x) {
   if (!x.token.empty())
     token_ = x.token;
   token_accepted();
+  open_keys();
   for (auto& [id, c] : conversations_)
     make_ready(*c);
   wake_at(received_at_ + ping_after_);
   resume_growing();
   app_.on_session(x);
   presence_forgotten();
+  for (auto& use : std::exchange(await_login_, {}))
+    use(keys_);
+  keep_keys_up();
   turn_soon();
 }
 
@@ -293,7 +297,7 @@ void engine::drop_connection() {
   for (auto& [id, c] : conversations_) {
     c->out.disconnected();
     c->in.disconnected();
-    c->ready = c->ack_due = c->reading = false;
+    c->ready = c->ack_due = c->reading = c->probed = false;
   }
   ready_.clear();
   ack_due_.clear();
@@ -307,7 +311,7 @@ void engine::drop_connection() {
 std::vector<wire::cursor> engine::resume_cursors() const {
   std::vector<const conversation*> known;
   for (auto& [id, c] : conversations_)
-    if (c->in.held() > 0)
+    if (c->in.held() > 0 && c->unopened.empty()) // A cursor acknowledges.
       known.push_back(c.get());
   auto count = std::min(known.size(), resume_limit);
   std::partial_sort(known.begin(), known.begin() + static_cast<ptrdiff_t>(count), known.end(),

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "schema/wire.hpp"
+#include "tools/client/sealed/trust.hpp"
 
 #include <chrono>
 #include <iostream>
@@ -59,7 +60,8 @@ public:
 
   /// The next message of its conversation, from anyone but this device; or a change
   /// of an earlier one, or a tombstone (wire::message::body). Being
-  /// called is the delivery: it is acknowledged afterwards.
+  /// called is the delivery: it is acknowledged afterwards. A sealed message comes decrypted;
+  /// `client::protection_of` says how far to believe it.
   virtual void on_message(const wire::message&) {}
 
   /// An own message is stored, and stands at this place; or is told in a live room.
@@ -121,6 +123,15 @@ public:
 
   /// Messages from <= seq <= to are not to be had any more.
   virtual void on_gap(conversation_id, seq_t /*from*/, seq_t /*to*/) {}
+
+  /// Who can read a sealed conversation has changed, or somebody's identity has. Show it.
+  virtual void on_keys_changed(const key_change&) {}
+
+  /// Messages for a sealed conversation wait until `client::trust` accepts a changed identity. By
+  /// default it is reported on standard error.
+  virtual void on_send_held(conversation_id, const wire::error& why) {
+    std::cerr << "parley: not sent yet: " << why.text << '\n';
+  }
 
   /// The server closes the connection; `on_offline` or `on_refused` follows.
   virtual void on_closing(const wire::error&) {}

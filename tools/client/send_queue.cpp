@@ -41,6 +41,19 @@ std::optional<send_queue::outgoing> send_queue::take(steady_time now) {
   return outgoing{next.counter, index == 0 ? 0 : messages_[index - 1].counter, &next};
 }
 
+void send_queue::seal(uint64_t counter, frame request, uint64_t epoch) {
+  auto& x = messages_.at(find(counter));
+  x.sealed = std::move(request);
+  x.epoch = epoch;
+}
+
+void send_queue::unseal_from(uint64_t counter) {
+  auto first = find(counter);
+  for (auto i = first; i < messages_.size(); ++i)
+    if (messages_[i].epoch == messages_[first].epoch)
+      messages_[i].sealed = {};
+}
+
 std::optional<send_queue::message> send_queue::acknowledged(uint64_t counter) {
   return remove(counter);
 }

@@ -23,9 +23,9 @@ using steady_time = std::chrono::steady_clock::time_point;
 ///               +-- disconnected --+   (all of them)
 ///
 /// A message keeps its counter and its body for life, so the server can tell a
-/// repeat. `previous` is computed anew each time: it names the nearest message
-/// before it that is not acknowledged, so nothing can overtake that one and
-/// nothing waits for one that was refused for good.
+/// repeat; it is sealed anew only after the server has refused its epoch. `previous` is computed
+/// anew each time: it names the nearest message before it that is not acknowledged, so nothing can
+/// overtake that one and nothing waits for one that was refused for good.
 class send_queue {
 public:
   struct message {
@@ -36,6 +36,8 @@ public:
     frame special{}; ///< Instead of kind and body, if it is there: a whole request.
     std::optional<steady_time> left_at{}; ///< For the first time.
     device_id left_as{};                  ///< A former device, under which it may have been stored.
+    frame sealed{};     ///< Goes out in the place of all the above, if it is there.
+    uint64_t epoch = 0; ///< Of `sealed`.
 
     size_t bytes() const noexcept {
       return kind.size() + body.size() + special.size_bytes();
@@ -63,6 +65,12 @@ public:
 
   /// The message that `take` would return; does not mark it.
   const message* peek(steady_time now) const;
+
+  /// `request` is like `special`, with the content sealed in this epoch.
+  void seal(uint64_t counter, frame request, uint64_t epoch);
+
+  /// The server has refused the message's epoch, so none of the later ones of that epoch is stored.
+  void unseal_from(uint64_t counter);
 
   /// Removes the message; nothing if it is not there.
   std::optional<message> acknowledged(uint64_t counter);

@@ -16,12 +16,13 @@ inline frame request_of(uint64_t number, conversation_id to, std::string_view pe
     if constexpr (requires { body.user; })
       body.user = peer;
   };
-  if (x.what->special.empty()) {
+  auto& whole = x.what->sealed.empty() ? x.what->special : x.what->sealed;
+  if (whole.empty()) {
     wire::send body{to, {}, 0, 0, {x.what->kind, x.what->body}};
     fill(body);
     return wire::encode(wire::client_frame{number, std::move(body)});
   }
-  auto kept = wire::decode_client(x.what->special);
+  auto kept = wire::decode_client(whole);
   if (auto send = std::get_if<wire::send>(&kept->body))
     fill(*send);
   else

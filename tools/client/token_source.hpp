@@ -2,6 +2,7 @@
 
 #include "schema/address.hpp"
 
+#include <filesystem>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,6 +38,11 @@ public:
 
   /// The token is worth nothing there.
   virtual void refused(const node_identity& node, std::string_view token) = 0;
+
+  /// Where the device keeps its keys for sealed conversations there. Empty: in memory only.
+  virtual std::filesystem::path key_file(const node_identity&) const {
+    return {};
+  }
 };
 
 } // namespace parley::client

@@ -148,6 +148,16 @@ void token_store::accepted(const node_identity& node, std::string_view token) {
     write(*known);
 }
 
+std::filesystem::path token_store::key_file(const node_identity& node) const {
+  auto place = node.deployment.empty() ? to_text(node.at) : to_hex(node.deployment);
+  auto file_of = [&](const std::string& device) {
+    return who_.folder / (who_.user + "@" + place + "." + device + ".keys");
+  };
+  std::error_code ignored;
+  auto own = file_of(who_.device);
+  return who_.reads_as.empty() || exists(own, ignored) ? own : file_of(who_.reads_as);
+}
+
 /// Of another deployment, it may still be good there.
 void token_store::refused(const node_identity& node, std::string_view token) {
   std::erase_if(kept_, [&](const entry& x) {

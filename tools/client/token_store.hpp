@@ -10,6 +10,7 @@ namespace parley::client {
 ///
 ///   USER@DEPLOYMENT.DEVICE.token     the token in hexadecimal; then, a line each,
 ///                                    "deployment ID" and "node HOST:PORT"
+///   USER@DEPLOYMENT.DEVICE.keys      its keys for sealed conversations, once it has any
 ///
 /// A token is trusted to an address that it came from, that stands in one list of nodes with
 /// such an address, or that the deployment named. Whose file names no nodes has them in its
@@ -21,6 +22,7 @@ public:
     std::string user;
     std::string device;
     std::vector<address> nodes; ///< The list that this program was given.
+    std::string reads_as{};     ///< Another device, whose keys it reads with if it has none.
   };
 
   explicit token_store(owner who);
@@ -29,6 +31,7 @@ public:
   void named(const node_identity& node) override;
   void accepted(const node_identity& node, std::string_view token) override;
   void refused(const node_identity& node, std::string_view token) override;
+  std::filesystem::path key_file(const node_identity& node) const override;
 
   /// Whether there is any token for this device.
   bool empty() const noexcept {

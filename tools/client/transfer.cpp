@@ -125,13 +125,16 @@ void upload::end(const wire::error& why) {
 // -- download -----------------------------------------------------------------------
 
 download::download(client& node, asio::io_context& context, std::weak_ptr<size_t> all,
-                   conversation_id in, seq_t seq, std::filesystem::path to, handler<file_ref> done)
+                   conversation_id in, seq_t seq, std::filesystem::path to,
+                   handler<saved_file> done)
     : transfer(node, context, std::move(all)), in_(in), seq_(seq), to_(std::move(to)),
       part_(to_.string() + ".part"), done_(std::move(done)) {
   // nop
 }
 
 void download::go_on() {
+  if (decryption_)
+    return decrypt_some();
   if (known_ && have_ == file_.size)
     return check_some();
   if (known_) {
@@ -157,6 +160,9 @@ void download::go_on() {
 
 /// What an edit named last is what the message names.
 void download::found(const wire::message& x) {
+  how_ = node_.protection_of(x);
+  if (is_unreadable(how_))
+    return finish(wire::make_error(ec::no_keys, "this device cannot read the message"));
   auto revised = std::get_if<wire::revised>(&x.body);
   auto content = revised != nullptr ? &revised->content : std::get_if<wire::content>(&x.body);
   auto extra = content != nullptr ? content->extra.get() : nullptr;
@@ -167,6 +173,7 @@ void download::found(const wire::message& x) {
   if (revised != nullptr && revised->edited != 0)
     seq_ = revised->edited;
   file_ = *ref;
+  key_ = file->key;
   known_ = true;
   open_part();
 }
@@ -238,12 +245,36 @@ void download::check_some() {
     std::filesystem::remove(part_, failed);
     return finish(wire::make_error(ec::bad_file));
   }
-  std::filesystem::rename(part_, to_, failed);
+  if (key_.empty())
+    return put_in_place(part_);
+  decrypt_some();
+}
+
+/// Nothing stands under the file's name before its last piece has proved it whole.
+void download::decrypt_some() {
+  std::filesystem::path decrypted = part_.string() + ".plain";
+  if (!decryption_)
+    decryption_.emplace(sealing::file_cipher::decrypting(key_), part_, decrypted);
+  auto outcome = decryption_->step();
+  if (!outcome)
+    return soon();
+  std::error_code ignored;
+  std::filesystem::remove(part_, ignored);
+  if (outcome->code == ec::none)
+    return put_in_place(decrypted);
+  std::filesystem::remove(decrypted, ignored);
+  finish(*outcome);
+}
+
+void download::put_in_place(const std::filesystem::path& whole) {
+  std::error_code failed;
+  std::filesystem::rename(whole, to_, failed);
   finish(failed ? local_error("cannot rename the file") : wire::error{});
 }
 
 void download::end(const wire::error& why) {
-  done_(why, file_);
+  auto size = key_.empty() ? file_.size : sealing::file_cipher::plain_size(file_.size);
+  done_(why, {file_, size, how_});
 }
 
 // -- keeping ------------------------------------------------------------------------
@@ -272,6 +303,13 @@ void client::upload(const std::filesystem::path& path, handler<file_ref> done) {
 
 void client::download(conversation_id in, seq_t seq, const std::filesystem::path& to,
                       handler<file_ref> done) {
+  save_file(in, seq, to, [done = std::move(done)](const wire::error& why, const saved_file& x) {
+    done(why, x.file);
+  });
+}
+
+void client::save_file(conversation_id in, seq_t seq, const std::filesystem::path& to,
+                       handler<saved_file> done) {
   std::make_shared<parley::client::download>(*this, context_, transfers_, in, seq, to,
                                              std::move(done))
     ->go_on();

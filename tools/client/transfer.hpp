@@ -2,6 +2,7 @@
 
 #include "schema/file_ref.hpp"
 #include "schema/identity.hpp"
+#include "schema/sealed/file_cipher.hpp"
 #include "tools/client/client.hpp"
 
 #include <asio/steady_timer.hpp>
@@ -58,6 +59,21 @@ private:
   bool ended_ = false;
 };
 
+/// Runs a file through a cipher into another one, a step at a time.
+class file_conversion {
+public:
+  file_conversion(sealing::file_cipher cipher, const std::filesystem::path& from,
+                  const std::filesystem::path& to);
+
+  /// Nothing while there is more to do.
+  std::optional<wire::error> step();
+
+private:
+  sealing::file_cipher cipher_;
+  std::ifstream in_;
+  std::ofstream out_;
+};
+
 class upload final : public transfer {
 public:
   upload(client& node, asio::io_context& context, std::weak_ptr<size_t> all,
@@ -80,10 +96,33 @@ private:
   size_t in_flight_ = 0;
 };
 
+/// Encrypts a file into a temporary one if its conversation is sealed, and uploads that.
+class sealing_upload final : public transfer {
+public:
+  sealing_upload(client& node, asio::io_context& context, std::weak_ptr<size_t> all,
+                 conversation_id to, std::filesystem::path path, handler<attachment> done);
+  ~sealing_upload() override;
+
+  void go_on() override;
+
+private:
+  void end(const wire::error& why) override;
+  void begin();
+  void put(const std::filesystem::path& path);
+
+  conversation_id to_;
+  std::filesystem::path plain_;
+  std::filesystem::path encrypted_;
+  handler<attachment> done_;
+  sealing::bytes key_;
+  std::optional<file_conversion> encryption_;
+  file_ref file_;
+};
+
 class download final : public transfer {
 public:
   download(client& node, asio::io_context& context, std::weak_ptr<size_t> all, conversation_id in,
-           seq_t seq, std::filesystem::path to, handler<file_ref> done);
+           seq_t seq, std::filesystem::path to, handler<saved_file> done);
 
   void go_on() override;
 
@@ -95,12 +134,14 @@ private:
   void ask_some();
   void heard_piece(const wire::file_piece& x);
   void check_some();
+  void decrypt_some();
+  void put_in_place(const std::filesystem::path& whole);
 
   conversation_id in_;
   seq_t seq_;
   std::filesystem::path to_;
   std::filesystem::path part_;
-  handler<file_ref> done_;
+  handler<saved_file> done_;
   file_ref file_;
   bool known_ = false;
   bool resumed_ = false; ///< Something was there before.
@@ -110,6 +151,9 @@ private:
   std::map<uint64_t, std::string> early_;
   sha256 hash_;
   uint64_t hashed_ = 0;
+  protection how_ = protection::none;
+  sealing::bytes key_; ///< Empty if the file is plain.
+  std::optional<file_conversion> decryption_;
 };
 
 class keeping final : public transfer {

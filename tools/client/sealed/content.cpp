@@ -77,6 +77,16 @@ wire::content* content_of(wire::message& x) {
   return const_cast<wire::content*>(content_of(std::as_const(x)));
 }
 
+const wire::sealed* sealed_in(const wire::message& x) {
+  auto content = content_of(x);
+  return content == nullptr ? nullptr : content->as_sealed();
+}
+
+bool is_sealing_event(const wire::message& x) {
+  auto event = std::get_if<wire::event>(&x.body);
+  return event != nullptr && event->kind == wire::event_kind::sealed;
+}
+
 const wire::file* file_in(const wire::content& x) {
   return x.extra ? std::get_if<wire::file>(&x.extra->thing) : nullptr;
 }

@@ -10,6 +10,12 @@ namespace parley::sealing {
 wire::content* content_of(wire::message& x);
 const wire::content* content_of(const wire::message& x);
 
+/// Null if the message has no content, or a plain one.
+const wire::sealed* sealed_in(const wire::message& x);
+
+/// Whether this is the event that tells of a room that it was sealed.
+bool is_sealing_event(const wire::message& x);
+
 /// Null if the content is no file.
 const wire::file* file_in(const wire::content& x);
 

@@ -43,7 +43,7 @@ struct verified_record {
 
 /// Makes every check that needs no state, and puts the inner content in the place of the outer.
 verified_record verify_record(wire::message x, view secret) {
-  auto outer = *content_of(x)->as_sealed();
+  auto outer = *sealed_in(x);
   auto opened = open_body(secret, x.conversation, outer.body);
   need(opened.sender.user == x.sender, "a message has another sender");
   need(x.sender_name == deleted_name || user_of(x.sender_name) == x.sender,
@@ -65,7 +65,7 @@ verified_record verify_record(wire::message x, view secret) {
 void keyring::read(const frame& record, const handler<opened_record>& done) {
   auto x = message_in(record);
   saw_sealed({x.conversation});
-  find_key(x.conversation, content_of(x)->as_sealed()->epoch,
+  find_key(x.conversation, sealed_in(x)->epoch,
            [this, record, done](const wire::error& search) { open_record(record, search, done); });
 }
 
@@ -85,7 +85,7 @@ void keyring::find_key(conversation_id id, uint64_t epoch, const then& done) {
 void keyring::open_record(const frame& record, const wire::error& search,
                           const handler<opened_record>& done) {
   auto x = message_in(record);
-  auto& outer = *content_of(x)->as_sealed();
+  auto& outer = *sealed_in(x);
   auto& keys = conversation(x.conversation).epoch_keys;
   auto key = keys.find(outer.epoch);
   if (key == keys.end())

@@ -26,8 +26,7 @@ namespace {
 std::optional<wire::message> sealed_message(std::string_view record, conversation_id in) {
   auto decoded = wire::decode_server(record);
   auto x = decoded ? std::get_if<wire::message>(&decoded->body) : nullptr;
-  auto content = x != nullptr ? content_of(*x) : nullptr;
-  if (content == nullptr || content->as_sealed() == nullptr || x->conversation != in)
+  if (x == nullptr || sealed_in(*x) == nullptr || x->conversation != in)
     return std::nullopt;
   return *x;
 }

@@ -74,6 +74,8 @@ void keyring::next_round(const preparing& x) {
     if (!log.is_member)
       return x->done(final_error(
         ec::not_member, "you are not a member, or the room has too many members to be sealed"));
+    if (x->repairs && !is_sealed(x->to.id))
+      return x->done(final_error(ec::unchanged, "the conversation is not sealed"));
     if (state_.pending.contains(x->to.id))
       return send_pending(x);
     if (!x->repairs && is_cleared(x->to.id, log))

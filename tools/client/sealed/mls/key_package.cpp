@@ -35,6 +35,7 @@ void key_package::check_usable(uint64_t now_seconds) const {
   auto trial = random_bytes();
   shared_secret(trial, init_key);
   shared_secret(trial, device.encryption_key);
+  shared_secret(trial, owner::of(device.credential).history_key);
 }
 
 own_package own_package::make(const author& by, lifetime valid) {

@@ -23,7 +23,7 @@ struct key_package {
   bytes reference() const;
 
   /// What a device checks before it adds the package: the profile, the lifetime, and that secrets
-  /// can be encrypted to both keys. Receivers of the commit check only the profile.
+  /// can be encrypted to its keys. Receivers of the commit check only the profile.
   void check_usable(uint64_t now_seconds) const;
 };
 
