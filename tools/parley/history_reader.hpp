@@ -2,9 +2,11 @@
 
 #include "schema/frame.hpp"
 #include "schema/wire.hpp"
+#include "tools/client/sealed/trust.hpp"
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 
 namespace parley::chat {
 
@@ -22,8 +24,14 @@ public:
 
   wire::read_history next() const;
 
-  /// Whether there is more to ask for.
-  [[nodiscard]] bool take(const wire::history_page& page);
+  using judge = std::function<client::protection(const wire::message&)>;
+
+  /// Whether there is more to ask for. The client knows the protection of a page's messages only
+  /// while it hands the page over, so `protection_of` is asked now.
+  [[nodiscard]] bool take(const wire::history_page& page, const judge& protection_of = {});
+
+  /// Oldest first.
+  void for_each(const std::function<void(const wire::message&, client::protection)>& use) const;
 
   /// Each a server frame with a message, oldest first.
   const std::deque<frame>& records() const noexcept {
@@ -39,6 +47,7 @@ private:
   wire::read_history next_;
   uint32_t wanted_;
   std::deque<frame> records_;
+  std::deque<client::protection> protections_; ///< Of these.
   bool more_ = false;
 };
 

@@ -2,6 +2,7 @@
 
 #include "schema/text/text_file.hpp"
 #include "tools/client/secret_file.hpp"
+#include "tools/render/render.hpp"
 
 #include <cstdio>
 #include <utility>
@@ -21,13 +22,14 @@ status login::start(bool create, bool reconnect) {
 status login::credentials(bool create, client::options& with) {
   way_ = way::other;
   if (!how_.token_file.empty() && !create) {
+    with.key_file = how_.token_file.string() + ".keys";
     with.token = client::read_token(how_.token_file).value_or("");
     return with.token.empty()
              ? status{ec::wrong_credentials, how_.token_file.string() + " holds no token"}
              : status{};
   }
   tokens_ = std::make_shared<client::token_store>(
-    client::token_store::owner{how_.state_dir, how_.user, how_.device, how_.nodes});
+    client::token_store::owner{how_.state_dir, how_.user, how_.device, how_.nodes, how_.reads_as});
   with.tokens = tokens_;
   if (create || tokens_->empty())
     return ask_credentials(with);
@@ -66,6 +68,11 @@ void login::logged_in() {
   auto file = tokens_ ? tokens_->unwritten() : std::filesystem::path{};
   if (!file.empty() && file != std::exchange(complained_, file))
     std::fprintf(stderr, "parley: cannot write %s\n", file.c_str());
+}
+
+client::protection login::protection_of_last(const wire::conversation& x) const {
+  auto last = last_of(x);
+  return last ? client_->protection_of(*last) : client::protection::none;
 }
 
 status login::retry(const status& why) {

@@ -8,6 +8,7 @@
 
 #include "tools/client/connect_options.hpp"
 #include "tools/parley/safety_words.hpp"
+#include "tools/parley/sealed_words.hpp"
 #include "tools/parley/time_text.hpp"
 #include "tools/render/render.hpp"
 #include "tools/text/suggestion.hpp"
@@ -128,12 +129,15 @@ options parse_options(int argc, char** argv) {
   connect.add_to(app);
   app.add_option("--user", result.user, "Your name");
   app.add_option("--password-file", result.password_file, "File whose first line is the password");
+  app.add_option("--recovery-key-file", result.recovery_key_file,
+                 "File whose first line is the recovery key, for `keys add`");
   app.add_option("--jwt-file", result.jwt_file,
                  "File with a JSON Web Token, instead of a password");
   app.add_option("--token-file", result.token_file,
                  "File with a token, as a node makes one for its services, instead of a password");
-  app.add_option("--state-dir", result.state_dir,
-                 "Where tokens are kept; by default $XDG_CONFIG_HOME/parley or ~/.config/parley");
+  app.add_option(
+    "--state-dir", result.state_dir,
+    "Where tokens and keys are kept; by default $XDG_CONFIG_HOME/parley or ~/.config/parley");
   app.add_option("--device", result.device, "Word that tells this device from your others");
   std::string kind;
   app.add_option("--kind", kind, "What this device is: mobile, desktop, web or bot")
@@ -146,6 +150,8 @@ options parse_options(int argc, char** argv) {
     auto command = app.add_subcommand(name, help);
     command->callback([&result, what, device] {
       result.what = what;
+      if (result.device.empty() && what == action::listen)
+        result.reads_as = "cli";
       if (result.device.empty())
         result.device = device;
     });
@@ -226,6 +232,30 @@ options parse_options(int argc, char** argv) {
     ->delimiter(',')
     ->allow_extra_args(false);
   report->add_option("--about", result.about, "The name of a user to report");
+  report->footer(std::string{report_discloses});
+  auto keys =
+    add("keys", "Sets up this device for sealed conversations, or prints your fingerprint",
+        action::keys, "cli");
+  keys
+    ->add_option("change", result.word,
+                 "create: prints a new recovery key; add: takes yours, from --recovery-key-file or "
+                 "PARLEY_RECOVERY_KEY; replace: as create, if yours is lost")
+    ->check(CLI::IsMember({"create", "add", "replace"}));
+  add_target(*keys, result);
+  keys->footer("With --to or --room it prints who can read that conversation.");
+  auto seal = add("seal", "Encrypts a conversation end to end, for good", action::seal, "cli");
+  add_target(*seal, result);
+  seal->footer(std::string{what_is_protected} + "\n" + std::string{what_is_not_protected});
+  add_target(*add("repair", "Makes new keys for a sealed conversation that this device cannot read",
+                  action::repair, "cli"),
+             result);
+  auto verify =
+    add("verify", "Prints somebody's fingerprint, or confirms the one that they gave you",
+        action::verify, "cli");
+  verify->add_option("name", result.to, "A user's name")->required();
+  auto digits = verify->add_option("fingerprint", result.with.words, "Its 40 digits");
+  verify->add_flag("--accept", result.accept, "Accepts a changed fingerprint without comparing it")
+    ->excludes(digits);
   auto broadcast = add("broadcast", "Sends a text to everybody who has an account, as a service",
                        action::broadcast, "cli");
   broadcast->add_option("text", result.text, "The text; - reads standard input")->required();
@@ -403,7 +433,8 @@ options parse_options(int argc, char** argv) {
     result.what == action::send || result.what == action::send_file || result.what == action::save
     || result.what == action::history || result.what == action::change_conversation
     || result.what == action::change_message || result.what == action::hide_message
-    || result.what == action::readers
+    || result.what == action::readers || result.what == action::seal
+    || result.what == action::repair
     || (result.what == action::report && (result.about.empty() || !result.seqs.empty()))
     || (result.what == action::change_room && result.word != "create" && result.word != "enter");
   auto no_target = needs_target && result.to.empty() && result.room.empty();

@@ -45,7 +45,11 @@ enum class action {
   import_account,
   invitations,
   privacy,
-  report
+  report,
+  keys,
+  seal,
+  repair,
+  verify
 };
 
 struct options {
@@ -56,10 +60,12 @@ struct options {
   std::string user;
   std::filesystem::path password_file;
   std::filesystem::path new_password_file;
-  std::filesystem::path jwt_file;                    ///< With a JSON Web Token, instead.
-  std::filesystem::path token_file;                  ///< With a token, instead.
-  std::filesystem::path state_dir;                   ///< Default ~/.config/parley.
-  std::string device;                                ///< Each word is a device with its own token.
+  std::filesystem::path recovery_key_file;
+  std::filesystem::path jwt_file;   ///< With a JSON Web Token, instead.
+  std::filesystem::path token_file; ///< With a token, instead.
+  std::filesystem::path state_dir;  ///< Default ~/.config/parley.
+  std::string device;               ///< Each word is a device with its own token.
+  std::string reads_as;             ///< The device whose keys this one reads with if it has none.
   wire::device_kind kind = wire::device_kind::other; ///< Of that device.
   std::string to;                                    ///< A user's name.
   std::string room; ///< A room's id, or the start of it or its title.
@@ -67,7 +73,7 @@ struct options {
   uint64_t reply_to = 0;             ///< The message that a text answers.
   std::vector<std::string> mentions; ///< Who is to notice it.
   wire::revision_kind revision = wire::revision_kind::recall;
-  std::string word;           ///< What to do to a room ...
+  std::string word;           ///< What to do with keys; or to a room ...
   room_words with;            ///< ... and how. Also the words of `privacy`.
   uint64_t counter = 0;       ///< Of a broadcast; 0: a new one.
   bool follow = false;        ///< Waits for more.
@@ -86,6 +92,7 @@ struct options {
   wire::report_reason reason = wire::report_reason::other; ///< Of a report ...
   std::vector<seq_t> seqs;                                 ///< ... of these messages ...
   std::string about;                                       ///< ... or this user.
+  bool accept = false; ///< An identity, without comparing its fingerprint.
   bool json = false;
   bool growing = false; ///< A text is written in pieces; or pieces are printed.
   uint64_t count = 0;   ///< Messages to wait for; 0: any number.

@@ -16,20 +16,31 @@ status read_secret(const std::filesystem::path& file, secret& out) {
   return done;
 }
 
+status find_secret(const std::filesystem::path& file, const char* variable,
+                   const std::string& prompt, const char* otherwise, secret& out) {
+  if (!file.empty())
+    return read_secret(file, out);
+  std::optional<std::string> said;
+  if (auto given = std::getenv(variable))
+    said = given;
+  else
+    said = ask_secret(prompt);
+  if (!said)
+    return {ec::wrong_credentials, otherwise};
+  out = {*said, *said};
+  return {};
+}
+
 } // namespace
 
 status find_password(const options& how, secret& out) {
-  if (!how.password_file.empty())
-    return read_secret(how.password_file, out);
-  std::optional<std::string> said;
-  if (auto given = std::getenv("PARLEY_PASSWORD"))
-    said = given;
-  else
-    said = ask_secret("Password of " + how.user);
-  if (!said)
-    return {ec::wrong_credentials, "no password: use --password-file or PARLEY_PASSWORD"};
-  out = {*said, *said};
-  return {};
+  return find_secret(how.password_file, "PARLEY_PASSWORD", "Password of " + how.user,
+                     "no password: use --password-file or PARLEY_PASSWORD", out);
+}
+
+status find_recovery_key(const options& how, secret& out) {
+  return find_secret(how.recovery_key_file, "PARLEY_RECOVERY_KEY", "Recovery key of " + how.user,
+                     "no recovery key: use --recovery-key-file or PARLEY_RECOVERY_KEY", out);
 }
 
 status find_new_password(const options& how, std::string& out) {

@@ -20,7 +20,10 @@ struct secret {
 /// From --password-file, PARLEY_PASSWORD, or the terminal. Blocks while somebody types.
 status find_password(const options& how, secret& out);
 
-/// A new one: from --new-password-file, or typed twice.
+/// From --recovery-key-file, PARLEY_RECOVERY_KEY, or the terminal.
+status find_recovery_key(const options& how, secret& out);
+
+/// A new password: from --new-password-file, or typed twice.
 status find_new_password(const options& how, std::string& out);
 
 } // namespace parley::chat

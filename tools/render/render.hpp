@@ -2,6 +2,7 @@
 
 #include "schema/json/json.hpp"
 #include "schema/json/words.hpp"
+#include "tools/client/sealed/trust.hpp"
 #include "tools/text/printable.hpp"
 
 #include <optional>
@@ -30,11 +31,18 @@ std::string to_time(time_us time);
 /// has a backslash before it.
 std::string to_text(const wire::message& x);
 
+/// The same behind a warning, if one is due; or why the message cannot be read.
+std::string to_text(const wire::message& x, client::protection how);
+
 /// "ID  room  general  (12 unread, 1 for you)  (pinned)  13:02:33 ada: hello"
-std::string to_text(const wire::conversation& x);
+/// `last` is the protection of its last message.
+std::string to_text(const wire::conversation& x, client::protection last = {});
 
 /// The same for somebody who reads: "17e0a1b2  room     general  (12 unread, 1 for you)  ..."
-std::string to_short_text(const wire::conversation& x);
+std::string to_short_text(const wire::conversation& x, client::protection last = {});
+
+/// Nothing if the row has none. Its views point into the row's.
+std::optional<wire::message> last_of(const wire::conversation& x);
 
 /// What is unread in all: "12 unread, 3 muted, 1 for you"
 std::string sums_of(const wire::conversations_page& x);

@@ -12,11 +12,6 @@ namespace {
 /// Bytes of the last message that a line has room for.
 constexpr size_t preview_bytes = 48;
 
-std::optional<wire::server_frame> last_of(const wire::conversation& x) {
-  auto found = x.last.empty() ? std::nullopt : wire::decode_server(x.last);
-  return found && std::holds_alternative<wire::message>(found->body) ? found : std::nullopt;
-}
-
 /// The first line of it, or the beginning of that.
 std::string preview(const std::string& text) {
   auto end = std::min(text.find('\n'), text.size());
@@ -32,8 +27,14 @@ std::string until(time_us end) {
 
 } // namespace
 
+std::optional<wire::message> last_of(const wire::conversation& x) {
+  auto found = x.last.empty() ? std::nullopt : wire::decode_server(x.last);
+  auto message = found ? std::get_if<wire::message>(&found->body) : nullptr;
+  return message == nullptr ? std::nullopt : std::optional{*message};
+}
+
 /// All but the id and the kind.
-static std::string state_of(const wire::conversation& x) {
+static std::string state_of(const wire::conversation& x, client::protection how) {
   auto result = printable(x.title);
   if (x.unread > 0)
     result += "  (" + std::to_string(x.unread) + " unread";
@@ -43,30 +44,30 @@ static std::string state_of(const wire::conversation& x) {
     result += ")";
   if (x.last_seq != 0)
     result += x.kind == wire::conversation_kind::direct ? "  (blocked)" : "  (left)";
+  if (x.sealed)
+    result += "  (sealed)";
   if (x.pinned)
     result += "  (pinned)";
   if (x.muted_until > now())
     result += "  (" + until(x.muted_until) + ")";
   if (x.hidden)
     result += "  (hidden)";
-  if (auto last = last_of(x)) {
-    auto& message = std::get<wire::message>(last->body);
-    result += "  " + to_time(message.time) + " " + std::string{message.sender_name} + ": "
-              + preview(to_text(message));
-  }
+  if (auto last = last_of(x))
+    result += "  " + to_time(last->time) + " " + std::string{last->sender_name} + ": "
+              + preview(to_text(*last, how));
   return result;
 }
 
-std::string to_text(const wire::conversation& x) {
+std::string to_text(const wire::conversation& x, client::protection last) {
   std::string kind{name_of(x.kind)};
   kind.resize(std::string_view{"direct"}.size(), ' ');
-  return to_text(x.id) + "  " + kind + "  " + state_of(x);
+  return to_text(x.id) + "  " + kind + "  " + state_of(x, last);
 }
 
-std::string to_short_text(const wire::conversation& x) {
+std::string to_short_text(const wire::conversation& x, client::protection last) {
   std::string kind{x.kind == wire::conversation_kind::direct ? "private" : name_of(x.kind)};
   kind.resize(std::string_view{"private"}.size(), ' ');
-  return to_text(x.id).substr(0, 8) + "  " + kind + "  " + state_of(x);
+  return to_text(x.id).substr(0, 8) + "  " + kind + "  " + state_of(x, last);
 }
 
 std::string sums_of(const wire::conversations_page& x) {

@@ -1,5 +1,7 @@
 #include "tools/render/render.hpp"
 
+#include "schema/sealed/file_cipher.hpp"
+
 #include <algorithm>
 #include <array>
 #include <cstdio>
@@ -75,7 +77,8 @@ struct thing_line {
   }
 
   std::string operator()(const wire::file& x) const {
-    return "[file " + printable(x.name) + ", " + std::to_string(x.size) + " bytes]";
+    auto size = x.key.empty() ? x.size : sealing::file_cipher::plain_size(x.size);
+    return "[file " + printable(x.name) + ", " + std::to_string(size) + " bytes]";
   }
 
   std::string operator()(const wire::location& x) const {
@@ -166,6 +169,29 @@ struct line_of {
 
 std::string to_text(const wire::message& x) {
   return std::visit(line_of{x.sender_name}, x.body);
+}
+
+std::string to_text(const wire::message& x, client::protection how) {
+  switch (how) {
+    case client::protection::none:
+    case client::protection::sealed:
+      return to_text(x);
+    case client::protection::untrusted:
+      return "(signed by keys that you never accepted) " + to_text(x);
+    case client::protection::plain:
+      return "(not encrypted) " + to_text(x);
+    case client::protection::not_set_up:
+      return "* unreadable: this device has no keys; `keys add` takes your recovery key";
+    case client::protection::no_key:
+      return "* unreadable: this device lacks the key of that time; `keys add` may bring it";
+    case client::protection::outside:
+      return "* unreadable: this device is not among the readers; try `keys add`, or `repair`";
+    case client::protection::duplicate:
+      return "* not shown: a copy of another message";
+    case client::protection::invalid:
+      break;
+  }
+  return "* unreadable: damaged or forged";
 }
 
 } // namespace parley::chat

@@ -26,15 +26,19 @@ namespace {
 /// Who leaves waits so long for answers to what was sent.
 constexpr auto last_words_within = std::chrono::seconds{3};
 
+constexpr auto look_again_after = std::chrono::milliseconds{50};
+
 /// A send that waits longer is worth a line.
 constexpr uint32_t noticeable_ms = 1000;
 
 class console final : private client::events, private commands::host {
 public:
   explicit console(const options& how)
-      : login_(context_, how, *this), screen_(how.user), commands_(how, login_, screen_, *this),
-        user_(how.user), by_tls_(how.tls != nullptr), signals_(context_, SIGINT, SIGTERM, SIGHUP),
-        patience_(context_) {
+      : login_(context_, how, *this),
+        screen_(how.user,
+                [this](conversation_id id) { return login_.started() && login_->is_sealed(id); }),
+        commands_(how, login_, screen_, *this), user_(how.user), by_tls_(how.tls != nullptr),
+        signals_(context_, SIGINT, SIGTERM, SIGHUP), patience_(context_), next_look_(context_) {
     wait_for_signals();
   }
 
@@ -108,12 +112,19 @@ private:
   }
 
   bool is_settled() const {
-    return !login_.started() || (login_->unanswered() == 0 && commands_.unsent() == 0);
+    return !login_.started()
+           || (login_->unanswered() == login_->awaiting_trust() && commands_.unsent() == 0);
   }
 
+  /// Looks again by itself: no command hears when the client's own requests are answered.
   void quit_when_settled() {
     if (is_settled())
-      end();
+      return end();
+    next_look_.expires_after(look_again_after);
+    next_look_.async_wait([this](const asio::error_code& error) {
+      if (!error)
+        quit_when_settled();
+    });
   }
 
   /// Waits a moment for what is on its way, unless it is told twice.
@@ -186,11 +197,11 @@ private:
   }
 
   void on_message(const wire::message& x) override {
-    screen_.show(x);
+    screen_.show(x, login_->protection_of(x));
   }
 
   void on_live(const wire::message& x) override {
-    screen_.show_live(x);
+    screen_.show_live(x, login_->protection_of(x));
   }
 
   void on_growing(const client::growing_text& x, std::string_view) override {
@@ -213,6 +224,15 @@ private:
   void on_send_refused(conversation_id, uint64_t, const wire::error& why) override {
     screen_.say("! not sent: " + to_text(why));
     settled();
+  }
+
+  void on_send_held(conversation_id, const wire::error& why) override {
+    screen_.say("! not sent yet: " + printable(why.text) + " (/verify)");
+    settled();
+  }
+
+  void on_keys_changed(const client::key_change& x) override {
+    screen_.show(x);
   }
 
   void on_conversation(const wire::conversation& x) override {
@@ -267,6 +287,7 @@ private:
   bool worked_ = false; ///< The connection, once.
   asio::signal_set signals_;
   asio::steady_timer patience_;
+  asio::steady_timer next_look_;
   std::string last_trouble_;
   bool interrupted_ = false; ///< By the last key.
   bool ended_ = false;       ///< The input; the program follows.

@@ -3,6 +3,7 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "tools/parley/sealed_words.hpp"
 #include "tools/render/render.hpp"
 
 #include <algorithm>
@@ -110,22 +111,28 @@ void commands::history(const command& x) {
 void commands::read_messages(const std::shared_ptr<history_reader>& reader,
                              const std::function<void(const history_reader&)>& use) {
   ask<wire::history_page>(reader->next(), [this, reader, use](const wire::history_page& page) {
-    if (reader->take(page))
+    if (reader->take(page, [this](const wire::message& x) { return node_->protection_of(x); }))
       return read_messages(reader, use);
-    for (auto& record : reader->records())
-      if (auto old = wire::decode_server(record))
-        view_.show(std::get<wire::message>(old->body));
+    reader->for_each(
+      [this](const wire::message& x, client::protection how) { view_.show(x, how); });
     use(*reader);
   });
+}
+
+void commands::show_record(std::string_view record) {
+  if (auto decoded = wire::decode_server(record))
+    if (auto x = std::get_if<wire::message>(&decoded->body))
+      view_.show(*x, node_->protection_of(*x));
 }
 
 void commands::search(const command& x) {
   if (!view_.here())
     return view_.say("! in what? Start with /msg NAME or /room ROOM");
+  if (node_.started() && node_->is_sealed(view_.here()->id))
+    return view_.say("! " + std::string{sealed_has_no_search});
   ask<wire::found>(wire::search{view_.here()->id, x.line}, [this](const wire::found& page) {
     for (auto at = page.records.rbegin(); at != page.records.rend(); ++at)
-      if (auto old = wire::decode_server(*at))
-        view_.show(std::get<wire::message>(old->body));
+      show_record(*at);
     if (page.next != 0)
       view_.say("  there may be older ones");
   });

@@ -152,6 +152,29 @@ private:
   /// Says so if there is no conversation on the screen.
   bool is_in_room();
 
+  // Sealed conversations (sealed_commands.cpp).
+  void keys(const command& x);
+  void create_keys(const command&);
+  void add_keys(const command& x);
+  void replace_keys(const command& x);
+  void seal(const command&);
+  void repair(const command&);
+  void verify(const command& x);
+  void make_keys(bool replace);
+  void trust(client::identity whom, const std::string& said);
+  void show_readers(const client::group_view& x);
+
+  /// Whether a report may go out. In a sealed conversation the first try only says what it shows.
+  bool agrees_to_disclose(const command& x, conversation_id in);
+
+  /// Says so if nobody is logged in, or if `needs_place` and no conversation is on the screen.
+  bool can_ask(bool needs_place);
+
+  /// A handler for a call of the client, which says what went wrong. The next lines wait for it.
+  template <class Result>
+  client::handler<Result> in_turn(std::function<void(const Result&)> use,
+                                  std::function<void()> failed = {});
+
   // Contacts (contact_commands.cpp).
   void contact(const command& x);
   void withdraw(const command& x);
@@ -231,6 +254,8 @@ private:
   void read_messages(const std::shared_ptr<history_reader>& reader,
                      const std::function<void(const history_reader&)>& use);
 
+  void show_record(std::string_view record);
+
   /// Asks for a change of a room, and says the verb when it is done.
   void change(const wire::client_body& what, const std::string& verb);
 
@@ -253,6 +278,7 @@ private:
   size_t files_ = 0;          ///< On their way.
   size_t turns_ = 0;          ///< Answers that will say so.
   std::optional<place> back_; ///< After lines that were meant for a place that there is not.
+  std::string warned_report_; ///< The last report that was only explained.
   bool knows_rooms_ = false;
   bool was_here_ = false; ///< Logged in before.
 };

@@ -44,7 +44,8 @@ void commands::list(wire::conversation_list which, bool only_unread) {
         if (only_unread && one.unread == 0)
           continue;
         ++*shown;
-        view_.say("  " + (view_.is_terminal() ? to_short_text(one) : to_text(one)));
+        auto last = node_.protection_of_last(one);
+        view_.say("  " + (view_.is_terminal() ? to_short_text(one, last) : to_text(one, last)));
       }
       if (page.more && !page.conversations.empty())
         return true;
@@ -64,8 +65,9 @@ void commands::settle(const command& x) {
   if (!what)
     return view_.say("! /chat pin, unpin, mute [MINUTES], unmute, hide or show");
   what->id = view_.here()->id;
-  ask<wire::conversation>(
-    *what, [this](const wire::conversation& now) { view_.say("  " + to_text(now)); });
+  ask<wire::conversation>(*what, [this](const wire::conversation& now) {
+    view_.say("  " + to_text(now, node_.protection_of_last(now)));
+  });
 }
 
 void commands::read(const command&) {

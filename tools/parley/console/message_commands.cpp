@@ -2,6 +2,7 @@
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "tools/parley/console/commands.hpp"
+#include "tools/parley/sealed_words.hpp"
 #include "tools/render/render.hpp"
 
 #include <cstdlib>
@@ -72,12 +73,13 @@ void commands::write_file(const command& x) {
   if (!is_utf8(name))
     return view_.say("! " + printable(name) + ": the name of the file is not UTF-8; rename it");
   ++files_;
-  node_->upload(
-    path, [this, name, to = *view_.here()](const wire::error& error, const file_ref& file) {
+  node_->upload_for(
+    view_.here()->id, path,
+    [this, name, to = *view_.here()](const wire::error& error, const client::attachment& put) {
       --files_;
       if (error.code != ec::none)
         return view_.say("! " + printable(name) + ": " + printable(error.text));
-      check(send_to(to, with({}, {wire::file{name, {}, file.size, file.hash_bytes()}})).code);
+      check(send_to(to, with({}, {file_named(name, put)})).code);
       program_.settled();
     });
 }
@@ -89,14 +91,17 @@ void commands::save(const command& x) {
     return;
   if (path.empty())
     return view_.say("! /save N PATH");
-  node_->download(view_.here()->id, *seq, path,
-                  [this, path](const wire::error& error, const file_ref& file) {
-                    if (error.code != ec::none)
-                      view_.say("! " + path + ": " + printable(error.text));
-                    else
-                      view_.say("  saved " + path + ", " + std::to_string(file.size) + " bytes");
-                    program_.settled();
-                  });
+  node_->save_file(view_.here()->id, *seq, path,
+                   [this, path](const wire::error& error, const client::saved_file& file) {
+                     if (error.code != ec::none)
+                       view_.say("! " + path + ": " + printable(error.text));
+                     else
+                       view_.say("  saved " + path + ", " + std::to_string(file.size) + " bytes");
+                     if (auto warning = warning_about(file);
+                         error.code == ec::none && !warning.empty())
+                       view_.say("! " + warning);
+                     program_.settled();
+                   });
 }
 
 void commands::write_location(const command& x) {
@@ -173,8 +178,7 @@ void commands::versions(const command& x) {
   ask<wire::versions_page>(wire::read_versions{view_.here()->id, *seq},
                            [this](const wire::versions_page& page) {
                              for (auto record : page.records)
-                               if (auto old = wire::decode_server(record))
-                                 view_.show(std::get<wire::message>(old->body));
+                               show_record(record);
                            });
 }
 
@@ -220,7 +224,7 @@ void commands::forward(const command& x) {
       auto content = now       ? &now->content
                      : message ? std::get_if<wire::content>(&message->body)
                                : nullptr;
-      if (content == nullptr)
+      if (content == nullptr || content->as_sealed() != nullptr)
         return view_.say("! there is nothing to send on");
       // The label has the user's own name, because the node cannot check another author.
       wire::content_extra extra{.forwarded = how_.user};

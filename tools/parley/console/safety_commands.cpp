@@ -208,6 +208,8 @@ void commands::report(const command& x, size_t reason_at, wire::report what) {
       all.append(all.empty() ? "" : ", ").append(name);
     return view_.say("! why? One of " + all);
   }
+  if (!agrees_to_disclose(x, what.conversation))
+    return;
   auto text = x.text_after(reason_at + 1);
   what.text = text;
   ask<wire::done>(what, [this](const wire::done&) { view_.say("  reported"); });

@@ -1,6 +1,7 @@
 #include "tools/parley/console/screen.hpp"
 
 #include "schema/identity.hpp"
+#include "tools/parley/sealed_words.hpp"
 #include "tools/render/render.hpp"
 #include "tools/text/fold.hpp"
 
@@ -47,7 +48,8 @@ bool mentions(const wire::message& x, std::string_view user) {
 
 } // namespace
 
-screen::screen(std::string user) : user_(std::move(user)) {
+screen::screen(std::string user, std::function<bool(conversation_id)> is_sealed)
+    : user_(std::move(user)), is_sealed_(std::move(is_sealed)) {
   // nop
 }
 
@@ -99,7 +101,7 @@ void screen::complain(const std::string& why) {
     std::fprintf(stderr, "parley: %s\n", why.c_str());
 }
 
-void screen::show(const wire::message& x) {
+void screen::show(const wire::message& x, client::protection how) {
   names_.learn(x.sender_name);
   if (auto event = std::get_if<wire::event>(&x.body);
       event != nullptr && event->kind == wire::event_kind::renamed) {
@@ -109,12 +111,20 @@ void screen::show(const wire::message& x) {
   saw(x.conversation, x.seq);
   auto& read = receipts_[x.conversation][x.sender].read;
   read = std::max(read, x.seq); // Who answers has read.
-  say(head(x, " #" + std::to_string(x.seq)) + to_text(x));
+  say(head(x, " #" + std::to_string(x.seq)) + to_text(x, how));
 }
 
-void screen::show_live(const wire::message& x) {
+void screen::show(const client::key_change& x) {
+  auto is_here = !x.conversation || (here_ && here_->id == x.conversation);
+  auto alarms = x.what == client::key_change::kind::identity_changed;
+  say((alarms ? "! " : "  * ") + (is_here ? "" : room_tag(x.conversation) + " ")
+      + to_text(x, user_));
+  refresh_prompt();
+}
+
+void screen::show_live(const wire::message& x, client::protection how) {
   names_.learn(x.sender_name);
-  say(head(x, {}) + to_text(x));
+  say(head(x, {}) + to_text(x, how));
 }
 
 void screen::show_growing(const client::growing_text& x) {
@@ -237,6 +247,8 @@ void screen::refresh_prompt() {
     where += " in " + paint(text::look::room, room_tag(here_->id));
   else if (here_)
     where += " to " + here_->peer + " " + paint(text::look::personal, "(private)");
+  if (here_ && is_sealed_(here_->id))
+    where += " " + paint(text::look::personal, "(sealed)");
   terminal_->prompt(where
                     + (online_ ? "> " : " " + paint(text::look::trouble, "(offline)") + "> "));
 }

@@ -26,7 +26,7 @@ struct place {
 /// folded; a pipe gets the lines of always.
 class screen {
 public:
-  explicit screen(std::string user);
+  screen(std::string user, std::function<bool(conversation_id)> is_sealed);
 
   /// From now on somebody can type. Before, lines only go out.
   void open(asio::io_context& context, terminal::events app);
@@ -44,12 +44,13 @@ public:
   /// What went wrong: in the chat, or on standard error before it begins.
   void complain(const std::string& why);
 
-  void show(const wire::message& x);
+  void show(const wire::message& x, client::protection how);
+  void show(const client::key_change& x);
   void show(const client::sent_message& x);
   void show(const wire::receipt& x);
   void show(const wire::typing& x);
   void show(const wire::dropped& x);
-  void show_live(const wire::message& x);
+  void show_live(const wire::message& x, client::protection how);
 
   /// On a terminal the ends of growing messages stand above the prompt. A pipe gets only what is
   /// stored.
@@ -94,6 +95,7 @@ private:
   void pin_growing();
 
   std::string user_;
+  std::function<bool(conversation_id)> is_sealed_;
   bool rich_ = is_interactive();
   bool colours_ = rich_ && text::wants_colour();
   std::unique_ptr<terminal> terminal_;

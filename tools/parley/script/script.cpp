@@ -76,12 +76,23 @@ const script::row script::table[] = {
   {action::invitations, &script::invitations},
   {action::privacy, &script::privacy},
   {action::report, &script::report},
+  {action::keys, &script::keys},
+  {action::seal, &script::seal},
+  {action::repair, &script::repair},
+  {action::verify, &script::verify},
 };
 
 std::string to_line(nlohmann::json x) {
   if (auto end = x.find("muted_until"); end != x.end() && end->is_string())
     *end = wire::for_ever; // Released programs read a number.
   return x.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+nlohmann::json to_json(const wire::message& x, client::protection how) {
+  auto result = to_json(x);
+  if (how != client::protection::none)
+    result["protection"] = word_of(how);
+  return result;
 }
 
 script::script(const options& how)
@@ -108,7 +119,9 @@ status script::carry_out() {
     return done;
   auto found = std::find_if(std::begin(table), std::end(table),
                             [this](const row& x) { return x.what == how_.what; });
-  return (this->*found->run)();
+  auto done = (this->*found->run)();
+  wait([this] { return !login_->online() || !login_->renews_keys(); }, how_.timeout);
+  return done;
 }
 
 // -- coming and going -----------------------------------------------------------------
@@ -202,14 +215,14 @@ status script::find_target(conversation_id& out) {
   return done.ok() ? directory_.find(how_.room, out) : done;
 }
 
-void script::print(const wire::message& x) {
+void script::print(const wire::message& x, client::protection how) {
   ++printed_;
   if (how_.json)
-    std::cout << to_line(to_json(x)) << std::endl;
+    std::cout << to_line(to_json(x, how)) << std::endl;
   else
     std::cout << text::fold(to_time(x.time) + " " + to_text(x.conversation).substr(0, 8) + " #"
                               + std::to_string(x.seq) + " " + std::string{x.sender_name} + ": "
-                              + to_text(x),
+                              + to_text(x, how),
                             columns_)
               << std::endl;
   if (!std::cout)
@@ -217,8 +230,18 @@ void script::print(const wire::message& x) {
 }
 
 void script::print(std::string_view record) {
-  if (auto x = wire::decode_server(record))
-    print(std::get<wire::message>(x->body));
+  if (auto decoded = wire::decode_server(record))
+    if (auto x = std::get_if<wire::message>(&decoded->body))
+      print(*x, login_->protection_of(*x));
+}
+
+void script::print(const wire::conversation& x) {
+  auto last = login_.protection_of_last(x);
+  auto line = to_json(x);
+  if (last != client::protection::none)
+    line["last"]["protection"] = word_of(last);
+  std::cout << (how_.json ? to_line(std::move(line)) : text::fold(to_text(x, last), columns_))
+            << "\n";
 }
 
 int run_script(const options& how) {

@@ -28,6 +28,7 @@ namespace parley::chat {
 ///   script_rooms.cpp       conversations and rooms
 ///   script_people.cpp      contacts, presence, profiles
 ///   script_safety.cpp      logs, waves, links, invitations, privacy, reports
+///   script_sealed.cpp      keys, sealing, fingerprints
 ///   script_account.cpp     devices, passwords, and what services do
 ///
 /// A command that takes long gives up the turn of its device (device_turn.hpp) when it is
@@ -58,9 +59,6 @@ private:
   status settle(const client::sending& begun);
   status read_text();
 
-  template <class Begin>
-  status transfer(Begin begin);
-
   status listen();
   status history();
   status search();
@@ -85,6 +83,13 @@ private:
   status invitations();
   status privacy();
   status report();
+
+  status keys();
+  status make_keys(bool replace);
+  status print_readers();
+  status seal();
+  status repair();
+  status verify();
 
   status contacts();
   status change_contact();
@@ -119,6 +124,11 @@ private:
   template <class Answer, class Request, class Use>
   status ask_pages(Request next, Use use);
 
+  /// Gives `begin` a handler for a call of the client, and waits until that has set `out`; in time,
+  /// or for ever if `seconds` is 0.
+  template <class Result, class Begin>
+  status call(Result& out, Begin begin, double seconds);
+
   bool refused();
   void come_back();
 
@@ -127,8 +137,9 @@ private:
   /// The conversation that --to or --room names.
   status find_target(conversation_id& out);
 
-  void print(const wire::message& x);
+  void print(const wire::message& x, client::protection how);
   void print(std::string_view record);
+  void print(const wire::conversation& x);
   void print_piece(const client::growing_text& x, std::string_view added, bool over);
 
   /// As a line, or as JSON with --json.
@@ -143,6 +154,8 @@ private:
   void on_live(const wire::message& x) override;
   void on_growing(const client::growing_text& x, std::string_view added) override;
   void on_growing_over(const client::growing_text& x) override;
+  void on_keys_changed(const client::key_change& x) override;
+  void on_send_held(conversation_id, const wire::error& why) override;
   void on_sent(const client::sent_message& x) override;
   void on_send_refused(conversation_id, uint64_t, const wire::error& why) override;
 
@@ -165,14 +178,18 @@ private:
   bool said_more_ = false;
   uint64_t printed_ = 0;
   client::sent_message sent_;
-  file_ref file_;            ///< That was transferred.
-  std::vector<frame> early_; ///< Came between the login and `listen`.
+
+  /// Came between the login and `listen`.
+  std::vector<std::pair<frame, client::protection>> early_;
 };
 
 int run_script(const options& how);
 
 /// Whatever bytes the texts have.
 std::string to_line(nlohmann::json x);
+
+/// Has "protection" in a sealed conversation.
+nlohmann::json to_json(const wire::message& x, client::protection how);
 
 // -- templates ------------------------------------------------------------------------
 
@@ -212,6 +229,20 @@ status script::ask(const wire::client_body& what, Use use) {
     wait([] { return false; }, pause);
   }
   return result;
+}
+
+template <class Result, class Begin>
+status script::call(Result& out, Begin begin, double seconds) {
+  auto answer = std::make_shared<std::optional<std::pair<status, Result>>>();
+  begin([answer](const wire::error& error, const Result& x) {
+    answer->emplace(status{error.code, printable(error.text)}, x);
+  });
+  if (!wait([&] { return answer->has_value() || refused(); }, seconds))
+    return {ec::retry, "no answer in time"};
+  if (!failure_.ok())
+    return failure_;
+  out = std::move((*answer)->second);
+  return (*answer)->first;
 }
 
 template <class Answer, class Request, class Use>

@@ -4,6 +4,7 @@
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "tools/parley/history_reader.hpp"
+#include "tools/parley/sealed_words.hpp"
 
 #include <algorithm>
 #include <cstdio>
@@ -17,8 +18,8 @@ namespace parley::chat {
 
 status script::listen() {
   listening_ = true;
-  for (auto& x : std::exchange(early_, {}))
-    print(x.bytes());
+  for (auto& [record, how] : std::exchange(early_, {}))
+    print(std::get<wire::message>(wire::decode_server(record)->body), how);
   auto over = [this] {
     return !failure_.ok() || (how_.count != 0 && printed_ >= how_.count) || !std::cout;
   };
@@ -37,14 +38,14 @@ void script::on_message(const wire::message& x) {
   if (how_.what != action::listen)
     return;
   if (listening_)
-    print(x);
+    print(x, login_->protection_of(x));
   else
-    early_.push_back(wire::encode_answer(0, x));
+    early_.emplace_back(wire::encode_answer(0, x), login_->protection_of(x));
 }
 
 void script::on_live(const wire::message& x) {
   if (how_.what == action::listen)
-    print(x);
+    print(x, login_->protection_of(x));
 }
 
 void script::on_growing(const client::growing_text& x, std::string_view added) {
@@ -76,14 +77,14 @@ status script::history() {
   what.until = how_.until;
   what.shared = login_->has_feature(wire::feature_apps);
   history_reader reader{what};
+  auto judge = [this](const wire::message& x) { return login_->protection_of(x); };
   for (auto more = true; more;) {
     auto done = ask<wire::history_page>(
-      reader.next(), [&](const wire::history_page& page) { more = reader.take(page); });
+      reader.next(), [&](const wire::history_page& page) { more = reader.take(page, judge); });
     if (!done.ok())
       return done;
   }
-  for (auto& record : reader.records())
-    print(record.bytes());
+  reader.for_each([this](const wire::message& x, client::protection how) { print(x, how); });
   if (reader.has_more())
     say_more();
   return {};
@@ -106,7 +107,7 @@ status script::search() {
   if (auto done = load_directory(); !done.ok())
     return done;
   for (auto id : directory_.all())
-    if (auto done = search_in(id); !done.ok())
+    if (auto done = search_in(id); !done.ok() && done.code != ec::sealed_only)
       return done;
   return {};
 }
@@ -126,6 +127,8 @@ status script::search_in(conversation_id where) {
   });
   if (more)
     say_more();
+  if (done.code == ec::sealed_only)
+    done.text = sealed_has_no_search;
   if (done.code == ec::bad_text && is_utf8(how_.text))
     done.text = printable(how_.text) + ": search looks for words, and there is no letter or digit";
   return done;
@@ -252,11 +255,11 @@ status script::export_messages(conversation_id of) {
   wire::read_history what{of, 1, 0, 0};
   what.since = how_.since;
   what.until = how_.until;
-  return ask_pages<wire::history_page>(what, [](const auto& page, auto& next) {
+  return ask_pages<wire::history_page>(what, [this](const auto& page, auto& next) {
     for (auto record : page.records)
       if (auto x = wire::decode_server(record)) {
         auto& message = std::get<wire::message>(x->body);
-        std::cout << to_line(to_json(message)) << "\n";
+        std::cout << to_line(to_json(message, login_->protection_of(message))) << "\n";
         next.from = message.seq + 1;
       }
     return page.more && !page.records.empty();

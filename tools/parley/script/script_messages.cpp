@@ -3,6 +3,7 @@
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "schema/text/text_file.hpp"
+#include "tools/parley/sealed_words.hpp"
 
 #include <poll.h>
 #include <unistd.h>
@@ -126,18 +127,6 @@ status script::broadcast() {
 
 // -- files ----------------------------------------------------------------------------
 
-/// Waits as long as it takes: a file may be large.
-template <class Begin>
-status script::transfer(Begin begin) {
-  auto result = std::make_shared<std::pair<bool, status>>();
-  begin([this, result](const wire::error& error, const file_ref& file) {
-    file_ = file;
-    *result = {true, {error.code, printable(error.text)}};
-  });
-  wait([&] { return result->first || refused(); }, 0);
-  return failure_.ok() ? result->second : failure_;
-}
-
 status script::send_file() {
   auto name = how_.path.filename().string();
   if (!is_utf8(name)) // A node says so too, but only when it has all of the file.
@@ -145,10 +134,11 @@ status script::send_file() {
   conversation_id to;
   if (auto done = find_target(to); !done.ok())
     return done;
-  auto done = transfer([this](auto then) { login_->upload(how_.path, then); });
+  client::attachment put;
+  auto done = call(put, [&](auto then) { login_->upload_for(to, how_.path, then); }, 0);
   if (!done.ok())
     return done;
-  wire::content_extra extra{wire::file{name, {}, file_.size, file_.hash_bytes()}};
+  wire::content_extra extra{file_named(name, put)};
   return send(to, {{}, {}, std::make_shared<const wire::content_extra>(std::move(extra))});
 }
 
@@ -156,7 +146,11 @@ status script::save() {
   conversation_id in;
   if (auto done = find_target(in); !done.ok())
     return done;
-  return transfer([this, in](auto then) { login_->download(in, how_.from, how_.path, then); });
+  client::saved_file saved;
+  auto done = call(saved, [&](auto then) { login_->save_file(in, how_.from, how_.path, then); }, 0);
+  if (auto warning = warning_about(saved); done.ok() && !warning.empty())
+    std::cerr << "parley: " << warning << '\n';
+  return done;
 }
 
 // -- changing -------------------------------------------------------------------------

@@ -12,7 +12,7 @@ status script::list() {
   return ask_pages<wire::conversations_page>(first, [this](const auto& page, auto& next) {
     for (auto& x : page.conversations) {
       if (!how_.unread || x.unread != 0)
-        print_value(x);
+        print(x);
       next.after = x.id;
       next.active = x.active;
       next.pinned = x.pinned;

@@ -2,6 +2,7 @@
 
 #include "schema/codec.hpp"
 #include "tools/parley/safety_words.hpp"
+#include "tools/parley/sealed_words.hpp"
 #include "tools/parley/time_text.hpp"
 #include "tools/parley/wave.hpp"
 
@@ -106,7 +107,10 @@ status script::report() {
   if (!how_.to.empty() || !how_.room.empty())
     if (auto done = find_target(what.conversation); !done.ok())
       return done;
-  return ask<wire::done>(what);
+  auto done = ask<wire::done>(what);
+  if (done.ok() && login_->is_sealed(what.conversation))
+    std::cerr << "parley: " << report_discloses << '\n';
+  return done;
 }
 
 } // namespace parley::chat
