@@ -51,7 +51,8 @@ test("the commit secret follows the last node of the path if the root is blank",
 test("a commit with two bad Adds leaves no rejection unhandled", async () => {
   const [ada, bob, ...ghosts] = await devices("ada", "bob", "eve", "mal");
   await begin(ada, bob);
-  const packages = await Promise.all(ghosts.map(x => makePackage({ ...x.keys, credential: ada.keys.credential }, Date.now())));
+  const packages =
+    await Promise.all(ghosts.map(x => makePackage({ ...x.keys, credential: ada.keys.credential }, Date.now())));
   const additions = packages.map(x => ({ proposalType: "add", add: { keyPackage: readPackage(x.encoded) } }));
   await assert.rejects(bob.apply((await uncheckedCommit(ada.state, additions)).commit), Refusal);
   await new Promise(setImmediate); // The test runner fails the case for an unhandled rejection.

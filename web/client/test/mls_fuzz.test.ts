@@ -96,7 +96,8 @@ test("a mutated package is refused, or else every member accepts its commit", as
   const [ada, bob, eve] = await devices("ada", "bob", "eve");
   await begin(ada, bob);
   const check = (x: Bytes) => checkPackage(x, Date.now()).then(() => x);
-  const add = async (x: Bytes) => group.apply(bob.group, (await group.commit(ada.group, { remove: [], add: [x] })).commit);
+  const add = async (x: Bytes) =>
+    group.apply(bob.group, (await group.commit(ada.group, { remove: [], add: [x] })).commit);
   await fuzz(() => mutate(eve.own.encoded), check);
   for (const change of [{ leaf: mutate }, { whole: mutate }])
     await fuzz(() => forgePackage(eve, change), check, add);
@@ -111,7 +112,8 @@ test("no mutated body opens, and one with a right signature keeps its author", a
   const cipher = [deriveSecret(secretOf(epochKey, body), "key"), new Uint8Array(12)] as const;
   const plain = decrypt(...cipher, encrypted);
   const bodyOf = (x: Bytes) => join(salt, check, encrypt(...cipher, x));
-  const signed = (said: Bytes) => join(sign(device.seed, labelled("parley message", join(conversation, check, said))), said);
+  const signed = (said: Bytes) =>
+    join(sign(device.seed, labelled("parley message", join(conversation, check, said))), said);
   const read = (x: Bytes) => open(epochKey, x, place);
   await fuzz(() => mutate(body), read);
   await fuzz(() => bodyOf(mutate(plain)), read);

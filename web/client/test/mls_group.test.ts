@@ -78,7 +78,8 @@ test("a bad package is refused by itself, in a commit and in a Welcome", async (
     [forgePackage(eve, { leaf: replacing("0200010200030000020001", "02000104000300010000020001") }), /capabilities/],
     [unsigned.encoded, /credential has a bad signature/],
   ] as const;
-  for (const [bad, why] of [...badLeaves, [forgePackage(eve, { whole: extended }), /package has an extension/] as const]) {
+  const badWhole = [forgePackage(eve, { whole: extended }), /package has an extension/] as const;
+  for (const [bad, why] of [...badLeaves, badWhole]) {
     await assert.rejects(checkPackage(bad, Date.now()), why);
     await assert.rejects(bob.apply((await uncheckedCommit(ada.state, adding(bad))).commit), why);
   }

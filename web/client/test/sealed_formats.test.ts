@@ -99,7 +99,9 @@ test("the pieces of a file cannot be cut off, swapped or added", async () => {
   const { key, cipher } = await encryptFile(plainFile(3 * 65536));
   const piece = (i: number) => cipher.slice(i * 65552, (i + 1) * 65552);
   const emptyLast = new Blob([encrypt(key, unhex("000000000000000000000101"), none)]);
-  for (const pieces of [[], [piece(0), piece(1)], [piece(1), piece(0), piece(2)], [cipher, piece(2)], [piece(0), emptyLast]])
+  for (const pieces of [
+    [], [piece(0), piece(1)], [piece(1), piece(0), piece(2)], [cipher, piece(2)], [piece(0), emptyLast],
+  ])
     await assert.rejects(decryptFile(key, new Blob(pieces)), Refusal);
 });
 

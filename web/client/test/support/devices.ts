@@ -67,8 +67,8 @@ export async function begin(founder: Device, ...others: Device[]): Promise<Bytes
 
 /** A commit that has passed none of Parley's checks. */
 export async function uncheckedCommit(state: mls.ClientState, extraProposals: mls.Proposal[], cipherSuite = suite) {
-  const { commit, welcome, newState } =
-    await mls.createCommit({ state, cipherSuite }, { extraProposals, wireAsPublicMessage: true, ratchetTreeExtension: true });
+  const { commit, welcome, newState } = await mls.createCommit({ state, cipherSuite },
+    { extraProposals, wireAsPublicMessage: true, ratchetTreeExtension: true });
   return { commit: mls.encodeMlsMessage(commit), welcome: welcome ? encodeWelcome(welcome) : none, newState };
 }
 
@@ -89,10 +89,12 @@ export function forgeCommit(state: mls.GroupState, commit: Bytes, change: Change
 }
 
 /** Changes the GroupInfo or the GroupSecrets in a Welcome for `to`, and signs and encrypts them anew. */
-export function forgeWelcome(by: Device, to: Device, encoded: Bytes, change: { info?: Change; secrets?: Change }): Bytes {
+export function forgeWelcome(by: Device, to: Device, encoded: Bytes, change: { info?: Change; secrets?: Change }):
+  Bytes {
   const welcome = readMessage(encoded).welcome!;
   const newMember = hash(labelled("KeyPackage Reference", to.own.encoded));
-  const { kemOutput, ciphertext } = welcome.secrets.find(x => hex(x.newMember) === hex(newMember))!.encryptedGroupSecrets;
+  const { kemOutput, ciphertext } =
+    welcome.secrets.find(x => hex(x.newMember) === hex(newMember))!.encryptedGroupSecrets;
   const secrets =
     decryptWith(to.own.secrets.slice(0, 32), kemOutput, ciphertext, labelled("Welcome", welcome.encryptedGroupInfo));
   const secret = deriveSecret(extract(readGroupSecrets(secrets).joinerSecret, new Uint8Array(32)), "welcome");

@@ -88,7 +88,8 @@ function keyAndNonce(agreed: Bytes, bothKeys: Bytes, info: Bytes): [Bytes, Bytes
   const context = join(Uint8Array.of(0), labelledExtract(hpkeId, none, "psk_id_hash", none),
     labelledExtract(hpkeId, none, "info_hash", info));
   const secret = labelledExtract(hpkeId, shared, "secret", none);
-  return [labelledExpand(hpkeId, secret, "key", context, 32), labelledExpand(hpkeId, secret, "base_nonce", context, 12)];
+  const key = labelledExpand(hpkeId, secret, "key", context, 32);
+  return [key, labelledExpand(hpkeId, secret, "base_nonce", context, 12)];
 }
 
 export function encryptTo(publicKey: Bytes, x: Bytes, info: Bytes): { enc: Bytes; ct: Bytes } {
