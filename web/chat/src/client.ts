@@ -1,3 +1,5 @@
 export * from "../../client/src/index.js";
 export { Growing, type GrowingText } from "../../client/src/growing.js";
 export { Database, resultOf } from "../../client/src/store/database.js";
+export type { GroupStatus, KeysStatus, Sealing } from "../../client/src/sealed.js";
+export type SealedModule = typeof import("../../client/src/sealed.js");

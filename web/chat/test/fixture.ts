@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 
 import type { Browser, BrowserContextOptions } from "playwright-core";
 
-import { connect, type Chat } from "../../client/src/node.js";
+import { connect, type Chat, type Options } from "../../client/src/node.js";
+import * as sealed from "../../client/src/sealed.js";
 import { openBrowser } from "../../test/browser.js";
 import { Node } from "../../test/node.js";
 import { defer } from "../../test/suite.js";
@@ -18,7 +19,7 @@ export class Fixture {
   private constructor(readonly node: Node, readonly browser: Browser) {}
 
   static async start(options: string[] = []): Promise<Fixture> {
-    return new Fixture(...await Promise.all([new Node(["--search", ...options]).start(), openBrowser()]));
+    return new Fixture(...await Promise.all([new Node(["--search", "--sealed", ...options]).start(), openBrowser()]));
   }
 
   readonly stop = async (): Promise<void> => {
@@ -27,12 +28,21 @@ export class Fixture {
   };
 
   /** A device of this user in the test's process. The first one registers the user. */
-  async client(name: string): Promise<Chat> {
+  async client(name: string, options?: Partial<Options>): Promise<Chat> {
     await this.register(name);
-    const chat = connect(this.node.url, { user: name, login: () => Promise.resolve({ password }) });
+    const chat = connect(this.node.url, { user: name, login: () => Promise.resolve({ password }), ...options });
     defer(() => chat.close());
     await until(() => chat.state.name === "online");
     return chat;
+  }
+
+  /** The same with keys for sealed conversations. */
+  async clientWithKeys(name: string, recoveryKey = sealed.newRecoveryKey()) {
+    const chat = await this.client(name, { sealing: () => sealed });
+    const sealing = new sealed.Sealing(chat);
+    await sealing.setUp(recoveryKey);
+    const replaceKey = () => sealing.setUp(sealed.newRecoveryKey(), { replace: true });
+    return Object.assign(chat, { keys: sealing, recoveryKey, replaceKey });
   }
 
   /** A fresh browser profile. The test fails if its page throws, breaks the CSP or asks another host. */
@@ -67,6 +77,19 @@ export class Fixture {
     await toAda.send("hello");
     await ada.openChat(bob.user);
     return { ada, bob, toAda };
+  }
+
+  /** Like `pair`, but both have keys, and bob has sealed the chat before he wrote. */
+  async sealedPair() {
+    const number = ++this.pairs;
+    const [ada, bob] = await Promise.all([this.signedIn(`ada${number}`), this.clientWithKeys(`bob${number}`)]);
+    const recoveryKey = await ada.setUpEncryption();
+    const toAda = bob.with(ada.name);
+    await bob.keys.seal(toAda);
+    await toAda.send("hello");
+    await ada.openChat(bob.user);
+    await ada.sees(".message", "hello");
+    return { ada, bob, toAda, recoveryKey };
   }
 
   /** Until the test ends. */

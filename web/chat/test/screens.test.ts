@@ -37,8 +37,8 @@ function misfits(): string[] {
     }).map(element => element.outerHTML.slice(0, 120));
 }
 
-/** The names of the product, of languages, users, browsers and emoji. */
-const sameInAllLanguages = /Parley|English|[a-z]+\.x|Chrome, \w+|:[\w+-]+:/g;
+/** The names of the product, of languages, users, browsers and emoji, and recovery keys. */
+const sameInAllLanguages = /Parley|English|[a-z]+\.x|Chrome, \w+|:[\w+-]+:|(?:[A-Z2-7]{4}-?){4}/g;
 
 suite("every screen", fixture.stop, () => {
   test("axe finds no violation, in light and in dark", async () => {

@@ -1,6 +1,7 @@
 // Saves pictures of every screen, to look at them:
 //
-//   OUT=folder [CHAT_LANGUAGE=zh] [SCREENS='list|conversation'] web/test/run.sh chat/test/screenshots.ts
+//   OUT=folder [CHAT_LANGUAGE=zh] [SCREENS='list|conversation'] [WIDTHS=1400,390] \
+//     web/test/run.sh chat/test/screenshots.ts
 
 import { test } from "node:test";
 
@@ -9,7 +10,7 @@ import { zh } from "../src/texts/zh.js";
 import { Fixture } from "./fixture.js";
 import { tour } from "./tour.js";
 
-const { OUT = "../build/screenshots", CHAT_LANGUAGE = "en", SCREENS = "" } = process.env;
+const { OUT = "../build/screenshots", CHAT_LANGUAGE = "en", SCREENS = "", WIDTHS = "1400,800,360" } = process.env;
 const fixture = await Fixture.start();
 
 suite("screenshots", fixture.stop, () => {
@@ -22,7 +23,7 @@ suite("screenshots", fixture.stop, () => {
       if (!new RegExp(SCREENS).test(screen))
         return;
       await page.mouse.move(0, 0);
-      for (const width of [1400, 800, 360])
+      for (const width of WIDTHS.split(",").map(Number))
         for (const colorScheme of ["light", "dark"] as const) {
           await page.setViewportSize({ width, height: 780 });
           await page.emulateMedia({ colorScheme });

@@ -2,6 +2,7 @@
 
 import type { TextKey } from "../src/texts/en.js";
 import { times, type Fixture } from "./fixture.js";
+import { paintPicture } from "./picture.js";
 import { createSample } from "./sample.js";
 import type { Visitor } from "./visitor.js";
 
@@ -81,6 +82,8 @@ export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen:
   await overlay("wave", ".newcomers li");
   await visitor.press("Escape");
 
+  await tourOfEncryption(fixture, visitor, screen, { words, suffix });
+
   const many = await times(40, () => bob.with(ada.user).send(words("Hello?")));
   await visitor.go(`#chat/@${bob.user}/${many.at(-1)!.seq}`);
   await screen("skipped", ".skipped");
@@ -110,4 +113,76 @@ export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen:
   await fixture.node.start();
   await ada.request("revoke", { others: true });
   await screen("sign-in", ".sign-in .notice");
+}
+
+async function tourOfEncryption(fixture: Fixture, visitor: Visitor,
+  screen: (name: string, selector: string) => Promise<void>,
+  { words, suffix }: { words: (text: string) => string; suffix: string }): Promise<void> {
+  const { page } = visitor;
+  const [mei, lin] =
+    await Promise.all([fixture.clientWithKeys(`mei${suffix}`), fixture.clientWithKeys(`lin${suffix}`)]);
+  await lin.setProfile({ display_name: words("Lin Sato") });
+  const toAda = mei.with(visitor.name);
+  await toAda.send(words("Shall we go on in private?"));
+  await visitor.go(`#chat/@${mei.user}`);
+  await visitor.sees(".message", words("in private"));
+  await visitor.click("chatOptions");
+  await visitor.choose("encryptChat");
+  await screen("sealed-start", ".encryption .primary");
+  await visitor.click("createKey");
+  await screen("sealed-recovery-key", ".recovery-key");
+  const recoveryKey = (await page.locator(".recovery-key").textContent())!;
+  await visitor.checkbox("keySaved").check();
+  await visitor.click("continue");
+  await visitor.button("seal").waitFor();
+  await screen("sealed-turn-on", ".limits");
+  await visitor.click("seal");
+  await visitor.sees(".reader");
+  await visitor.click("close");
+  const { buffer } = await paintPicture(page);
+  const file = (name: string, type: string) => Object.assign(new Blob([new Uint8Array(buffer)], { type }), { name });
+  await toAda.sendFile(file(words("ridge.png"), "image/png"), { width: 900, height: 450 });
+  await toAda.sendFile(file(words("Tickets.pdf"), "application/pdf"));
+  await visitor.write(words("Thank you! The door code is 4711."));
+  await visitor.sees(".picture img");
+  await screen("sealed-chat", ".own:not(.waiting)");
+  await visitor.act(words("Tickets.pdf"), "reportMessage");
+  await screen("sealed-report", "dialog .notice");
+  await visitor.press("Escape");
+  await visitor.click("encrypted");
+  await visitor.click("verify");
+  await screen("sealed-fingerprints", ".verified");
+  await visitor.click("close");
+
+  await mei.replaceKey();
+  await toAda.send(words("I have a new phone."));
+  await screen("sealed-changed", ".encryption-notice");
+  await visitor.click("review");
+  await screen("sealed-review", ".reader .notice");
+  await visitor.click("acceptUnverified");
+  await visitor.click("close");
+
+  const room = await lin.createRoom(words("Family"), [visitor.name, mei.user, `noor${suffix}`]);
+  await lin.keys.seal(room);
+  await room.send(words("Who brings the cake?"));
+  await visitor.go(`#chat/${room.id}`);
+  await visitor.sees(".message", words("cake"));
+  await visitor.click("encrypted");
+  await screen("sealed-room", ".without-keys");
+  await visitor.click("close");
+  await visitor.go("");
+  await visitor.click("settings");
+  await visitor.tab("encryption");
+  await screen("sealed-settings", ".own-fingerprint");
+  await visitor.press("Escape");
+
+  await (await fixture.clientWithKeys(visitor.name, recoveryKey)).replaceKey();
+  await visitor.click("thatWasMe");
+  await visitor.go(`#chat/${room.id}`);
+  await visitor.button("enterKey").waitFor();
+  await screen("sealed-locked", ".encryption-notice");
+  await visitor.click("enterKey");
+  await visitor.enterRecoveryKey(recoveryKey);
+  await screen("sealed-enter-key", ".encryption .error");
+  await visitor.click("close");
 }

@@ -118,6 +118,31 @@ export class Visitor {
     await this.click(button);
   }
 
+  /** Where the page offers it. Returns the key. */
+  async createRecoveryKey(button: "createKey" | "replaceKey" = "createKey"): Promise<string> {
+    await this.click(button);
+    const key = (await this.page.locator(".recovery-key").textContent())!;
+    await this.checkbox("keySaved").check();
+    await this.click("continue");
+    await this.seesNo(".recovery-key");
+    return key;
+  }
+
+  /** In the settings. Returns the recovery key. */
+  async setUpEncryption(): Promise<string> {
+    await this.click("settings");
+    await this.tab("encryption");
+    const key = await this.createRecoveryKey();
+    await this.sees(".own-fingerprint");
+    await this.click("close");
+    return key;
+  }
+
+  async enterRecoveryKey(key: string): Promise<void> {
+    await this.field("recoveryKey").fill(key);
+    await this.click("unlock");
+  }
+
   async openChat(title: string): Promise<void> {
     await this.row(title).click();
     await this.sees(".pane h2", title);

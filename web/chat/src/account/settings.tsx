@@ -2,6 +2,7 @@ import { Fragment, h } from "preact";
 
 import type { Profile } from "../client.js";
 import { Avatar } from "../people/avatar.js";
+import { EncryptionSettings } from "../sealed/settings.js";
 import { account } from "../state/account.js";
 import { server } from "../state/server.js";
 import { useSession } from "../state/session.js";
@@ -19,11 +20,13 @@ import { Preferences } from "./preferences.js";
 import { PrivacySettings } from "./privacy.js";
 
 export function Settings() {
+  const { list } = useSession();
+  const encrypts = server.features.includes("sealing") || list.rows().some(row => row.sealed);
   return (
     <Dialog title={t("settings")}>
       <Tabs panels={{
-        profile: <OwnProfile />, privacy: <PrivacySettings />, general: <Preferences />, devices: <Devices />,
-        account: <Account />,
+        profile: <OwnProfile />, privacy: <PrivacySettings />, encryption: encrypts && <EncryptionSettings />,
+        general: <Preferences />, devices: <Devices />, account: <Account />,
       }} />
     </Dialog>
   );
@@ -64,15 +67,17 @@ export function Devices() {
   return <>
     <ErrorLine error={error} />
     <ul>
-      {devices.map(({ device, label, current, online, last_used, address }) => <li key={device} class="person">
-        <div class="lines">
-          <strong>{label || t("unnamedDevice")}</strong>
-          <small>{current ? t("thisDevice") : online ? t("online") : t("lastSeen", dateAndTime(last_used))}</small>
-          {address && <small><bdi>{address}</bdi></small>}
-        </div>
-        <Button label={t("logOut")}
-          action={() => attempt(current ? account.signOut() : revoke({ devices: [device] }))} />
-      </li>)}
+      {devices.map(({ device, label, current, online, last_used, address, has_keys }) =>
+        <li key={device} class="person">
+          <div class="lines">
+            <strong>{label || t("unnamedDevice")}</strong>
+            <small>{current ? t("thisDevice") : online ? t("online") : t("lastSeen", dateAndTime(last_used))}</small>
+            {has_keys && <small>{t("hasKeys")}</small>}
+            {address && <small><bdi>{address}</bdi></small>}
+          </div>
+          <Button label={t("logOut")}
+            action={() => attempt(current ? account.signOut() : revoke({ devices: [device] }))} />
+        </li>)}
     </ul>
     {devices.length > 2 && <Button label={t("logOutOthers")} action={() => attempt(revoke({ others: true }))} />}
   </>;

@@ -149,7 +149,8 @@ export function Composer({ room, task, setTask, editLast, sent }: Props) {
         <div class="grow" data-text={text}>
           {/* With autocomplete, the browser saves the text with its session. */}
           <textarea ref={input} rows={1} value={text} dir={text ? "auto" : undefined} enterkeyhint="send"
-            autocomplete="off" placeholder={t("message")} aria-label={t("message")} {...completion.inputProps}
+            autocomplete="off" placeholder={t(conversation.sealed ? "encryptedMessage" : "message")}
+            aria-label={t("message")} {...completion.inputProps}
             onInput={event => change(event.currentTarget.value)} onKeyDown={onKeyDown} onPaste={onPaste} />
         </div>
         <IconButton icon="smile" label={t("emoji")} onClick={() => openOverlay(() => <EmojiPicker pick={insert} />)} />

@@ -6,6 +6,7 @@ import { openChatMenu } from "../list/chat_menu.js";
 import { ChatAvatar } from "../people/avatar.js";
 import { deletedName } from "../people/names.js";
 import { RoomDetails } from "../room/details.js";
+import { maySeal } from "../sealed/hooks.js";
 import type { Room } from "../state/room.js";
 import { navigate } from "../state/route.js";
 import { server } from "../state/server.js";
@@ -17,11 +18,14 @@ import { Icon, IconButton } from "../ui/icon.js";
 import { pointOf, type MenuItem } from "../ui/menu.js";
 import { openOverlay } from "../ui/overlays.js";
 
-export function Header({ room, writable, searching, toggleSearch }:
-  { room: Room; writable: boolean; searching: boolean; toggleSearch: () => void }) {
+/** What can be open beside the messages. */
+export type Panel = "search" | "encryption";
+
+export function Header({ room, writable, panel, toggle }:
+  { room: Room; writable: boolean; panel: Panel | undefined; toggle: (panel: Panel) => void }) {
   const session = useSession();
   const { conversation, details } = room;
-  const { peer, info } = conversation;
+  const { peer, info, sealed } = conversation;
   const name = peer !== deletedName && peer;
   useEffect(() => name ? session.people.watch(name) : undefined, [name]);
   const isLive = info?.kind === "live";
@@ -31,6 +35,8 @@ export function Header({ room, writable, searching, toggleSearch }:
   const openDetails = () => openOverlay(() => <RoomDetails room={room} />);
   const sendOriginals: MenuItem = writable && !isLive && ["file", t("sendOriginals"), () =>
     chooseFiles({ multiple: true }, files => session.uploads.add(conversation, files, { original: true }))];
+  const seal: MenuItem = writable && maySeal(room) && panel !== "encryption"
+    && ["lock", t("encryptChat"), () => toggle("encryption")];
   return <>
     <header class="bar">
       <IconButton icon="back" label={t("back")} onClick={() => navigate("")} />
@@ -39,12 +45,14 @@ export function Header({ room, writable, searching, toggleSearch }:
         <h2>{session.titleOf(conversation)}</h2>
         <small><bdi>{facts.filter(Boolean).join(" · ")}</bdi></small>
       </div>
-      {server.features.includes("search") && info && !isLive
-        && <IconButton icon="search" label={t("search")} aria-expanded={searching} onClick={toggleSearch} />}
+      {server.features.includes("search") && info && !isLive && !sealed && <IconButton icon="search"
+        label={t("search")} aria-expanded={panel === "search"} onClick={() => toggle("search")} />}
+      {sealed && <IconButton icon="lock" label={t("encrypted")} aria-expanded={panel === "encryption"}
+        onClick={() => toggle("encryption")} />}
       {isMember && <IconButton icon="info" label={t("roomDetails")} badge={room.asking.length + Number(room.isOffered)}
         onClick={openDetails} />}
       <IconButton icon="more" label={t("chatOptions")}
-        onClick={event => openChatMenu(pointOf(event), session, conversation, [sendOriginals])} />
+        onClick={event => openChatMenu(pointOf(event), session, conversation, [seal, sendOriginals])} />
     </header>
     {isMember && details?.announcement && <button class="announcement" onClick={openDetails}>
       <Icon name="announce" label={t("announcement")} /><span dir="auto">{details.announcement}</span>

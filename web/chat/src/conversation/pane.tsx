@@ -1,15 +1,18 @@
 import { h } from "preact";
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 
 import { isSilent, type Conversation, type Shown } from "../client.js";
 import { Composer, focusComposer, type Task } from "../composer/composer.js";
 import { deletedName } from "../people/names.js";
+import { lacksKey, OpenEncryption, useEncryption } from "../sealed/hooks.js";
+import { EncryptionNotice } from "../sealed/notice.js";
+import { EncryptionPanel } from "../sealed/panel.js";
 import { inBackground, throttle } from "../state/background.js";
 import { isMuted } from "../state/chat_list.js";
 import { Room } from "../state/room.js";
 import { useSession } from "../state/session.js";
 import { t, type TextKey } from "../texts/index.js";
-import { Header } from "./header.js";
+import { Header, type Panel } from "./header.js";
 import { Search } from "./search.js";
 import { Timeline } from "./timeline.js";
 import { Typing } from "./typing.js";
@@ -28,7 +31,10 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
   const room = useRoom(conversation, messages);
   const [task, setTask] = useState<Task>();
   const [sends, setSends] = useState(0);
-  const [searching, setSearching] = useState(false);
+  const [panel, setPanel] = useState<Panel>();
+  const { sealed } = conversation;
+  const encryption = useEncryption(room, sealed || panel === "encryption");
+  const locked = sealed && encryption.status !== undefined && encryption.status.state !== "ready";
 
   const editLast = () => {
     const message = messages.filter(item => item.type === "message")
@@ -36,19 +42,32 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
     if (message && view.atEnd)
       setTask({ kind: "edit", message });
   };
+  const openEncryption = useCallback(() => setPanel("encryption"), []);
+  const closePanel = () => {
+    setPanel(undefined);
+    focusComposer();
+  };
   const readOnly = people.isBlocked(conversation.peer ?? "") ? "youBlocked" : whyReadOnly(room, messages);
+  const writable = !readOnly && !locked;
   return (
     <section class="pane" aria-label={session.titleOf(conversation)}>
       <div class="conversation">
-        <Header room={room} writable={!readOnly} searching={searching}
-          toggleSearch={() => setSearching(!searching)} />
-        <Timeline room={room} view={view} all={all} messages={messages} sends={sends}
-          begin={readOnly ? undefined : setTask} />
-        <Typing conversation={conversation} />
-        {readOnly ? <p class="read-only" role="status">{t(readOnly)}</p>
-          : <Composer room={room} task={task} setTask={setTask} editLast={editLast} sent={() => setSends(sends + 1)} />}
+        <Header room={room} writable={writable} panel={panel}
+          toggle={which => setPanel(which === panel ? undefined : which)} />
+        <OpenEncryption.Provider value={openEncryption}>
+          <Timeline room={room} view={view} all={all} messages={messages} sends={sends}
+            begin={writable ? setTask : undefined} changes={encryption.group?.changes} />
+          <Typing conversation={conversation} />
+          {sealed && (!readOnly || locked)
+            && <EncryptionNotice conversation={conversation} encryption={encryption} />}
+        </OpenEncryption.Provider>
+        {readOnly && <p class="read-only" role="status">{t(readOnly)}</p>}
+        {writable && <Composer room={room} task={task} setTask={setTask} editLast={editLast}
+          sent={() => setSends(sends + 1)} />}
       </div>
-      {searching && <Search conversation={conversation} close={() => { setSearching(false); focusComposer(); }} />}
+      {panel === "search" && !sealed && <Search conversation={conversation} close={closePanel} />}
+      {panel === "encryption" && <EncryptionPanel conversation={conversation} encryption={encryption}
+        lacksOldKeys={messages.some(lacksKey)} close={closePanel} />}
     </section>
   );
 }

@@ -46,7 +46,7 @@ export function Search({ conversation, close }: { conversation: Conversation; cl
     openChat(conversation, seq);
   };
   return (
-    <section class="search" role="search" ref={panel}
+    <section class="side-panel search" role="search" ref={panel}
       onKeyDown={event => event.key === "Escape" && !isComposing(event) ? close() : navigateResults(event)}>
       <div class="bar">
         <SearchBox label={t("search")} value={text} change={text => setQuery({ text, before: 0 })} />

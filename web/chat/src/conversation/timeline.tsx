@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
 
-import type { Shown } from "../client.js";
+import type { GroupStatus, Shown } from "../client.js";
 import { focusComposer, type Task } from "../composer/composer.js";
 import { MessageRow } from "../message/row.js";
 import type { Room } from "../state/room.js";
@@ -19,6 +19,8 @@ interface Props extends Contents {
   room: Room;
   /** Missing where the user cannot write. */
   begin?: (task: Task) => void;
+  /** Of a sealed conversation's readers, oldest first. */
+  changes?: GroupStatus["changes"];
 }
 
 const groupGapUs = 5 * 60e6;
@@ -28,7 +30,7 @@ function continues(before: Shown | undefined, message: Shown): boolean {
 }
 
 /** The list is one stop for the Tab key. Arrows go from message to message. */
-export function Timeline({ room, begin, ...contents }: Props) {
+export function Timeline({ room, begin, changes = [], ...contents }: Props) {
   const { chat, people } = useSession();
   const { conversation } = room;
   const { messages } = contents;
@@ -39,11 +41,16 @@ export function Timeline({ room, begin, ...contents }: Props) {
     .find(item => item.seq > readBefore && item.type !== "event" && item.sender !== chat.user);
   const bySeq = new Map(messages.map(item => [item.seq, item]));
   const wording = locale() + people.version;
+  const changesBetween = (after: number, upTo: number) => changes.filter(({ time }) => after < time && time <= upTo)
+    .map(({ time, user_id, name, what }) => <li key={`${time} ${user_id} ${what}`} class={`event change ${what}`}>
+      {t(`change_${what}`, name ? people.nameOf(name) : t("unknownPerson"))}
+    </li>);
 
   const rows = messages.flatMap((message, at) => {
     const before = messages[at - 1];
     const startsDay = !before || dayOf(before.time) !== dayOf(message.time);
     return [
+      ...before ? changesBetween(before.time, message.time) : [],
       startsDay && <li key={`day ${message.key}`} class="day"><h3>{dayName(message.time)}</h3></li>,
       message === firstUnread && <li key="unread" class="unread-line">{t("unreadLine")}</li>,
       <MessageRow key={message.key} room={room} message={message} begin={begin} wording={wording}
@@ -65,7 +72,8 @@ export function Timeline({ room, begin, ...contents }: Props) {
         {!moving && messages.length === 0 && <Empty text={t("noMessages")} />}
         <ol aria-label={t("messages")} aria-busy={moving} class={conversation.peer ? "" : "with-authors"}
           onKeyDown={event => event.key === "Escape" ? focusComposer() : moveFocus(event, "[data-seq]")}>
-          {rows}{contents.view.atEnd && <GrowingRows conversation={conversation} writable={!!begin} />}
+          {rows}{contents.view.atEnd && changesBetween(messages.at(-1)?.time ?? 0, Infinity)}
+          {contents.view.atEnd && <GrowingRows conversation={conversation} writable={!!begin} />}
         </ol>
       </div>
       {!atEnd && <button class="button to-end" onClick={() => { go("end"); focusComposer(); }}>

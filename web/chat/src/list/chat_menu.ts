@@ -18,5 +18,5 @@ export function openChatMenu(at: Point, session: Session, conversation: Conversa
     [info.hidden ? "eye" : "hide", t(info.hidden ? "unhideChat" : "hideChat"), () => change({ hidden: !info.hidden })],
   ];
   openMenu(at, [...first, ...items, ...peer ? contactItems(session, peer)
-    : [reportItem("reportRoom", (reason, text) => conversation.report(reason, { text }))]]);
+    : [reportItem("reportRoom", (reason, text) => conversation.report(reason, { text }), conversation.sealed)]]);
 }

@@ -21,16 +21,18 @@ export function useFilteredChats(rows: Conversation[], filter: string): Conversa
   return filter ? rows.filter(row => matches(filter, row.title, session.titleOf(row))) : rows;
 }
 
-export function ChatPicker({ title, pick }: { title: string; pick: (conversation: Conversation) => void }) {
+export function ChatPicker({ title, pick, onlySealed }:
+  { title: string; pick: (conversation: Conversation) => void; onlySealed?: boolean }) {
   const session = useSession();
   const { list } = session;
   const close = useClose();
   const [filter, setFilter] = useState("");
-  const rows = useFilteredChats([...list.rows(), ...list.rows(true)], filter);
+  const rows = useFilteredChats([...list.rows(), ...list.rows(true)].filter(x => x.sealed || !onlySealed), filter);
   return (
     <Dialog title={title}>
       <div class="stack picker" onKeyDown={navigateResults}>
         <SearchBox label={t("filterChats")} value={filter} change={setFilter} autofocus />
+        {onlySealed && <small>{t("forwardsOnlySealed")}</small>}
         <LongList items={rows} loadMore={list.hasMore && (() => inBackground(list.loadMore()))} row={row =>
           <li key={row.id}>
             <button class="row" onClick={() => { close(); pick(row); }}>

@@ -28,6 +28,7 @@ export function ChatRow({ conversation, isOpen, isTabStop }:
         <div class="lines">
           <div>
             <strong>{session.titleOf(conversation)}</strong>
+            {conversation.sealed && <Icon name="lock" label={t("encrypted")} />}
             {muted && <Icon name="mute" label={t("muted")} />}
             {pinned && <Icon name="pin" label={t("pinned")} />}
             {active > 0 && <time>{shortTime(active)}</time>}

@@ -41,11 +41,12 @@ export function openMessageMenu(at: Point, { room, message, own, begin }: Subjec
     writable && own && text !== undefined && ["edit", t("edit"), () => begin({ kind: "edit", message })],
     text !== undefined && ["copy", t("copyText"), () => copy(selected && text.includes(selected) ? selected : text)],
     stored && ["link", t("copyLink"), () => copy(absoluteLink(`#chat/${conversation.id}/${seq}`))],
-    !message.waiting && ["forward", t("forward"), () => openOverlay(() =>
-      <ChatPicker title={t("forward")} pick={to => attempt(conversation.forward(message, to), t("forwarded"))} />)],
+    !message.waiting && !message.unreadable && ["forward", t("forward"), () => openOverlay(() =>
+      <ChatPicker title={t("forward")} onlySealed={conversation.sealed}
+        pick={to => attempt(conversation.forward(message, to), t("forwarded"))} />)],
     stored && ["checks", t("readers"),
       () => openOverlay(() => <Readers conversation={conversation} message={message} />)],
-    !own && reportItem("reportMessage", report),
+    !own && reportItem("reportMessage", report, conversation.sealed),
     room.isAdmin && Object.keys(message.reactions ?? {}).length > 0 && ["close", t("removeReaction"),
       () => openOverlay(() => <ReactionRemover conversation={conversation} message={message} />)],
     stored && ["hide", t("hide"),

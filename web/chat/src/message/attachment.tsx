@@ -1,4 +1,4 @@
-import { h } from "preact";
+import { Fragment, h } from "preact";
 import { useState } from "preact/hooks";
 
 import type { FileRef } from "../client.js";
@@ -6,17 +6,16 @@ import { useSession } from "../state/session.js";
 import { fileSize } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Dialog } from "../ui/dialog.js";
-import { Icon } from "../ui/icon.js";
+import { Icon, type IconName } from "../ui/icon.js";
 import { openOverlay } from "../ui/overlays.js";
 import { isPicture, previewUrl } from "../ui/pictures.js";
 
 const maxSide = 320;
 const minSide = 48;
 
-export function Attachment({ file, tabIndex }: { file: FileRef; tabIndex?: number }) {
-  const { chat } = useSession();
+/** `url` is missing while the message waits. */
+export function Attachment({ file, url, tabIndex }: { file: FileRef; url: string | undefined; tabIndex?: number }) {
   const { name, type } = file;
-  const url = file.url && chat.link(file.url);
   const [brokenUrl, setBrokenUrl] = useState("");
   const onError = () => setBrokenUrl(url ?? "");
   const usable = url !== brokenUrl;
@@ -28,19 +27,26 @@ export function Attachment({ file, tabIndex }: { file: FileRef; tabIndex?: numbe
       {usable && type.startsWith("video/") && <video {...player} preload="metadata" />}
       {usable && type.startsWith("audio/") && <audio {...player} preload="none" />}
       <a class="file" href={url} download={name} target="_blank" tabIndex={tabIndex}>
-        <Icon name="file" />
-        <span class="lines"><strong>{name}</strong><small>{fileSize(file.size)}</small></span>
+        <FileLabel file={file} icon="file" />
       </a>
     </div>
   );
 }
 
+export function FileLabel({ file: { name, size }, icon }: { file: FileRef; icon: IconName }) {
+  return <>
+    <Icon name={icon} />
+    <span class="lines"><strong>{name}</strong><small>{fileSize(size)}</small></span>
+  </>;
+}
+
 /** The frame has its final size before the picture loads. A picture of unknown size is fitted into a fixed frame. */
-function Picture({ file, tabIndex, onError }: { file: FileRef; tabIndex?: number; onError: () => void }) {
+export function Picture({ file, tabIndex, onError }: { file: FileRef; tabIndex?: number; onError?: () => void }) {
   const { pictures } = useSession();
   const [loaded, setLoaded] = useState(false);
   const onLoad = () => {
-    pictures.keep(file.url!, file.size);
+    if (!file.key) // The address of a decrypted picture is not used again.
+      pictures.keep(file.url!, file.size);
     setLoaded(true);
   };
   const sides = [file.width || maxSide, file.height || maxSide * 0.75];

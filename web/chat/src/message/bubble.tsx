@@ -1,12 +1,15 @@
 import { h } from "preact";
+import { useContext } from "preact/hooks";
 
 import type { Conversation, Message, Said, Shown } from "../client.js";
 import type { Task } from "../composer/composer.js";
+import { SealedAttachment } from "../sealed/attachment.js";
+import { lacksKey, OpenEncryption } from "../sealed/hooks.js";
 import { chatPath } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { clock } from "../texts/format.js";
 import { errorText, t } from "../texts/index.js";
-import { contentText, summary } from "../texts/summary.js";
+import { contentText, summary, warningOf } from "../texts/summary.js";
 import { useLoad } from "../ui/hooks.js";
 import { Icon } from "../ui/icon.js";
 import { Attachment } from "./attachment.js";
@@ -34,20 +37,28 @@ export function stateText(message: Shown): string {
 }
 
 export function Bubble(props: MessageProps & { quoted: Shown | undefined }) {
-  const { people: { nameOf } } = useSession();
+  const { chat, people: { nameOf } } = useSession();
   const { message, tabIndex } = props;
   const { file, location, forwarded } = message;
   const text = contentText(message, nameOf);
   const state = stateOf(message);
+  const warning = warningOf(message);
+  const openEncryption = useContext(OpenEncryption);
   return (
-    <div class="bubble">
+    <div class={message.unreadable ? "bubble unreadable" : "bubble"}>
+      {warning && <small class={`protection ${warning}`}>
+        <Icon name={warning === "plain" ? "unlocked" : "alert"} />{t(warning)}
+      </small>}
       {forwarded && <small class="forwarded">
         <Icon name="forward" />{forwarded === message.sender ? t("forwarded") : t("forwardedFrom", nameOf(forwarded))}
       </small>}
       {message.reply_to && <Quote {...props} />}
-      {file ? <Attachment file={file} tabIndex={tabIndex} />
-        : location ? <a href={`geo:${location.latitude},${location.longitude}`} tabIndex={tabIndex}>{text}</a>
-          : <RichText text={text} mentions={message.mentions} tabIndex={tabIndex} />}
+      {file?.key ? <SealedAttachment key={file.sha256} file={file} tabIndex={tabIndex} />
+        : file ? <Attachment file={file} url={file.url && chat.link(file.url)} tabIndex={tabIndex} />
+          : location ? <a href={`geo:${location.latitude},${location.longitude}`} tabIndex={tabIndex}>{text}</a>
+            : <RichText text={text} mentions={message.mentions} tabIndex={tabIndex} />}
+      {lacksKey(message)
+        && <button class="link" tabIndex={tabIndex} onClick={openEncryption}>{t("enterKey")}</button>}
       <small class="meta">
         {message.edited && <button tabIndex={tabIndex} onClick={() => openVersions(props)}>{t("edited")}</button>}
         {message.interrupted && <em>{t("interrupted")}</em>}
@@ -84,8 +95,8 @@ function Quote({ conversation, message, quoted, tabIndex }: MessageProps & { quo
 export function Refusal({ message, begin }: { message: Shown & Said; begin?: (task: Task) => void }) {
   const { chat } = useSession();
   const { key, refused, delayed } = message.waiting!;
-  if (!refused && delayed === "too_fast")
-    return <small role="status">{t("waitsForTurn")}</small>;
+  if (!refused && (delayed === "too_fast" || delayed === "identity_changed"))
+    return <small role="status">{t(delayed === "too_fast" ? "waitsForTurn" : "waitsForReview")}</small>;
   if (!refused)
     return delayed === "storage_full" ? <p class="error" role="alert">{t("error_storage_full")}</p> : null;
   return (

@@ -8,15 +8,16 @@ import { Field, Form, type FormValue } from "../ui/form.js";
 import type { MenuItem } from "../ui/menu.js";
 import { openOverlay, toast, useClose } from "../ui/overlays.js";
 
+type Subject = "reportMessage" | "reportRoom" | "reportPerson";
 type Send = (reason: Reason, text: string) => Promise<void>;
 
 const reasons: Reason[] = ["spam", "abuse", "threat", "sexual", "minor", "illegal", "other"];
 
-export function reportItem(subject: "reportMessage" | "reportRoom" | "reportPerson", send: Send): MenuItem {
-  return ["alert", t(subject), () => openOverlay(() => <Report title={t(subject)} send={send} />)];
+export function reportItem(subject: Subject, send: Send, sealed: boolean): MenuItem {
+  return ["alert", t(subject), () => openOverlay(() => <Report subject={subject} send={send} sealed={sealed} />)];
 }
 
-function Report({ title, send }: { title: string; send: Send }) {
+function Report({ subject, send, sealed }: { subject: Subject; send: Send; sealed: boolean }) {
   const close = useClose();
   const submit = async (value: FormValue) => {
     await send(value("reason") as Reason, value("text").trim());
@@ -24,8 +25,9 @@ function Report({ title, send }: { title: string; send: Send }) {
     toast(t("reported"));
   };
   return (
-    <Dialog title={title}>
+    <Dialog title={t(subject)}>
       <p>{t("reportLead")}</p>
+      {sealed && <p class="notice">{t(subject === "reportMessage" ? "discloses_message" : "discloses_chat")}</p>}
       <Form button={t("sendReport")} submit={submit}>
         <Select name="reason" label={t("reason")} options={reasons.map(reason => [reason, t(`reason_${reason}`)])} />
         <Field name="text" label={t("reportText")} multiline />

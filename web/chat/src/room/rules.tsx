@@ -75,8 +75,9 @@ function OwnerRules({ room }: { room: Room }) {
     <Select label={t("access")} value={access} options={accessOptions()}
       change={value => attempt(room.change({ access: value }))} />
     {conversation.info?.kind !== "live" && <>
-      {server.features.includes("apps") && <Checkbox label={t("shareHistory")} hint={t("shareHistoryHint")}
-        checked={history === "shared"} change={on => attempt(room.change({ history: on ? "shared" : "joined" }))} />}
+      {server.features.includes("apps") && !room.conversation.sealed
+        && <Checkbox label={t("shareHistory")} hint={t("shareHistoryHint")}
+          checked={history === "shared"} change={on => attempt(room.change({ history: on ? "shared" : "joined" }))} />}
       <Select label={t("keepFor")} value={keep.seconds} change={limit("seconds")}
         options={secondsOptions("noLimit", [1, 7, 30, 365].map(days => days * 86_400), keep.seconds)} />
       <Select label={t("keepAtMost")} value={keep.messages} change={limit("messages")}

@@ -3,6 +3,7 @@
 import { Chat, memory, ParleyError, type Credentials, type Options } from "../client.js";
 import { errorCode, t } from "../texts/index.js";
 import { closeOverlays, toast } from "../ui/overlays.js";
+import { loadSealedModule } from "./keys.js";
 import { redraw } from "./redraw.js";
 import { navigate } from "./route.js";
 import { loadLimits, userOfJwt } from "./server.js";
@@ -99,7 +100,8 @@ class Account {
         this.#forgetUser();
       this.#end(revoked ? "revoked" : code);
       // The outbox, the cursors and the device's ids stay: the next login sends each waiting message once.
-      void chat.close().then(() => chat.store.save([["messages"], ["list"], ["size"]]));
+      const cleared = ["messages", "list", "size", ...revoked ? ["keys"] as const : []] as const;
+      void chat.close().then(() => chat.store.save(cleared.map(table => [table])));
     });
     redraw();
   }
@@ -120,7 +122,7 @@ class Account {
 }
 
 function open(options: Options): Chat {
-  return new Chat(location.origin, { ...options, erasable: true, label: deviceLabel() });
+  return new Chat(location.origin, { ...options, erasable: true, label: deviceLabel(), sealing: loadSealedModule });
 }
 
 /** As in "Firefox, Linux". The order matters: browsers name their ancestors, too. */

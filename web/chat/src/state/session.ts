@@ -9,6 +9,7 @@ import { ChatList } from "./chat_list.js";
 import { Drafts } from "./drafts.js";
 import { Invitations } from "./invitations.js";
 import { KeptPictures } from "./kept_pictures.js";
+import { Keys } from "./keys.js";
 import { People } from "./people.js";
 import { redraw } from "./redraw.js";
 import { Uploads } from "./uploads.js";
@@ -18,9 +19,10 @@ export class Session {
   readonly list: ChatList;
   readonly people: People;
   readonly drafts: Drafts;
-  readonly uploads: Uploads;
+  readonly uploads = new Uploads();
   readonly invitations: Invitations;
   readonly growing: Growing;
+  readonly keys: Keys;
   readonly pictures = new KeptPictures();
   /** Logins that the user has not looked at yet, by device id. */
   readonly newDevices = new Map<string, Device>();
@@ -29,9 +31,9 @@ export class Session {
     this.list = new ChatList(chat);
     this.people = new People(chat);
     this.drafts = new Drafts(chat.user);
-    this.uploads = new Uploads(chat);
     this.invitations = new Invitations(chat);
     this.growing = new Growing(chat);
+    this.keys = new Keys(chat);
     chat.on("device_added", device => {
       this.newDevices.set(device.device, device);
       redraw();

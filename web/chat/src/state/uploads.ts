@@ -1,7 +1,6 @@
-import type { Chat, Conversation } from "../client.js";
+import type { Conversation } from "../client.js";
 import { withoutMetadata } from "../photos/strip.js";
 import { measurePicture } from "../ui/pictures.js";
-import { inBackground } from "./background.js";
 import { redraw } from "./redraw.js";
 
 export interface Upload {
@@ -26,8 +25,6 @@ export class Uploads {
   #queue = Promise.resolve();
   #lastId = 0;
 
-  constructor(private readonly chat: Chat) {}
-
   add(conversation: Conversation, files: File[], options: Options): void {
     for (const file of files) {
       const upload = { id: ++this.#lastId, conversation, file, progress: 0, controller: new AbortController() };
@@ -49,17 +46,19 @@ export class Uploads {
 
   async #send(upload: Upload, { reply_to, original }: Options): Promise<void> {
     const { conversation, controller: { signal } } = upload;
-    const onProgress = (fraction: number) => {
-      upload.progress = fraction;
-      redraw();
-    };
     try {
       const file = original ? upload.file : await withoutMetadata(upload.file);
-      const [picture, stored] = await Promise.all([
-        measurePicture(file), this.chat.upload(file, { signal, onProgress }),
-      ]);
-      signal.throwIfAborted();
-      inBackground(conversation.send({ reply_to, file: { ...stored, ...picture } }));
+      const picture = await measurePicture(file);
+      // Once the node has the file, its message is in the outbox and shows its own state.
+      await new Promise<void>((uploaded, fail) => {
+        const onProgress = (fraction: number) => {
+          upload.progress = fraction;
+          redraw();
+          if (fraction === 1)
+            uploaded();
+        };
+        conversation.sendFile(file, { ...picture, reply_to, signal, onProgress }).catch(fail);
+      });
       this.all.delete(upload);
     } catch (error) {
       upload.error = error;

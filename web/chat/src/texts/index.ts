@@ -7,6 +7,8 @@ import { zh } from "./zh.js";
 
 export type { TextKey };
 
+type ErrorName = { [Key in TextKey]: Key extends `error_${infer Name}` ? Name : never }[TextKey];
+
 export const languages: Record<string, Texts> = { en, zh };
 
 const languageOf = (tag: string) => tag.split("-")[0]!;
@@ -57,6 +59,12 @@ export function errorText(error: unknown): string {
 }
 
 /** An error of the page itself, which has a text like those of the node. */
-export function pageError(code: "bad_picture" | "damaged_photo" | "no_permission"): Error {
+export function pageError(code: ErrorName): Error {
   return Object.assign(new Error(code), { code });
 }
+
+/** For `catch`, where a code has another meaning than its usual text. */
+export const reworded = (codes: Record<string, ErrorName>) => (error: unknown): never => {
+  const code = codes[errorCode(error)];
+  throw code ? pageError(code) : error;
+};

@@ -8,10 +8,17 @@ type NameOf = (user: string) => string;
 
 const namesShown = 5;
 
-/** A forwarded text is labelled, because it stands beside the name of somebody who may not have written it. */
+/** For a message of a sealed conversation that is less protected than the lock suggests. */
+export function warningOf(message: Message): "plain" | "untrusted" | undefined {
+  const protection = "protection" in message && message.protection;
+  return protection === "plain" || protection === "untrusted" ? protection : undefined;
+}
+
+/** Some texts are labelled, because they stand beside the name of somebody who may not have written them. */
 export function summary(message: Message, nameOf: NameOf): string {
-  const text = contentText(message, nameOf);
-  return "forwarded" in message && message.forwarded ? t("authorAndText", t("forwarded"), text) : text;
+  const labels = ["forwarded" in message && message.forwarded ? "forwarded" as const : undefined, warningOf(message)];
+  return labels.reduce((text, label) => label ? t("authorAndText", t(label), text) : text,
+    contentText(message, nameOf));
 }
 
 export function contentText(message: Message, nameOf: NameOf): string {
@@ -23,6 +30,8 @@ export function contentText(message: Message, nameOf: NameOf): string {
     return t("unknownMessage");
   if (message.type === "revision" && message.change !== "edit")
     return message.change === "react" ? t("reacted", message.reaction!) : t(`revision_${message.change}`);
+  if (message.unreadable)
+    return t(`unreadable_${message.unreadable.why}`);
   const { text, file, location } = message;
   return text ?? file?.name ?? (location ? location.label || t("location") : t("unknownMessage"));
 }

@@ -28,6 +28,7 @@ export const icons = {
   keys: "M3 6h18v12H3zM7 10h.1M12 10h.1M17 10h.1M8 14h8",
   leave: "M10 4H5v16h5M16 8l4 4-4 4M20 12H10",
   link: "m9 15 6-6M11 6l1-1a5 5 0 0 1 7 7l-1 1M13 18l-1 1a5 5 0 0 1-7-7l1-1",
+  lock: "M5 11h14v10H5zM8 11V7a4 4 0 0 1 8 0v4",
   more: "M5 11a1 1 0 1 0 .01 0M12 11a1 1 0 1 0 .01 0M19 11a1 1 0 1 0 .01 0",
   mute: `${bell}M3 3l18 18`,
   people: "M9 4a4 4 0 1 0 .01 0M2 20c1-6 13-6 14 0M17 5a4 4 0 0 1 0 6M19 16q2.5 1 3 4",
@@ -40,6 +41,7 @@ export const icons = {
   shield: "m12 3 8 3c0 8-2 12-8 15-6-3-8-7-8-15z",
   smile: `${ring}M9 10v.1M15 10v.1M8.5 14.5q3.5 3 7 0`,
   trash: "M4 7h16M9 7V4h6v3M6 7l1 13h10l1-13",
+  unlocked: "M5 11h14v10H5zM8 11V7a4 4 0 0 1 7.7-1.5",
   up: "m5 15 7-7 7 7",
 };
 

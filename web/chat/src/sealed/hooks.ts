@@ -1,0 +1,43 @@
+import { createContext } from "preact";
+
+import type { GroupStatus, KeysStatus, Sealing, Shown } from "../client.js";
+import { deletedName } from "../people/names.js";
+import type { Room } from "../state/room.js";
+import { server } from "../state/server.js";
+import { useSession } from "../state/session.js";
+import { useLoad } from "../ui/hooks.js";
+
+/** Opens the encryption panel of the conversation around a component. */
+export const OpenEncryption = createContext<() => void>(() => undefined);
+
+/** Asks the module, and asks again after each change. */
+export function useSealing<Value>(ask: (sealing: Sealing) => Promise<Value>, inputs: unknown[] = [], wanted = true) {
+  const { keys, online } = useSession();
+  return useLoad(async () => wanted ? ask(await keys.sealing()) : undefined, [wanted, keys.version, online, ...inputs]);
+}
+
+/** What this device knows of a conversation's encryption. Only a device that is ready has a group. */
+export interface Encryption {
+  status?: KeysStatus;
+  group?: GroupStatus;
+  error?: unknown;
+}
+
+export function useEncryption(room: Room, wanted: boolean): Encryption {
+  const { conversation } = room;
+  const { value: status, error } = useSealing(sealing => sealing.keys(), [], wanted);
+  const hasGroup = conversation.sealed && status?.state === "ready";
+  const group = useSealing(sealing => sealing.group(conversation), [room.version], hasGroup);
+  return { status, group: group.value, error: error ?? group.error };
+}
+
+/** The recovery key may open such a message. */
+export const lacksKey = (message: Shown): boolean =>
+  message.type === "message" && ["no_key", "outside"].includes(message.unreadable?.why ?? "");
+
+/** In a room that a backend manages, every member may once the backend allows it. */
+export function maySeal({ conversation: { sealed, peer, info }, details, isAdmin }: Room): boolean {
+  if (sealed || !server.features.includes("sealing") || info?.kind === "live" || peer === deletedName)
+    return false;
+  return Boolean(peer ?? (details?.managed ? details.sealable && !info?.last_seq : isAdmin));
+}
