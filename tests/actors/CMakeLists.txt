@@ -18,7 +18,8 @@ parley_test(NAME room_test
           core/room/members/roster_test.cpp core/timeline/search_terms_test.cpp
           core/room/room_backend_test.cpp core/room/room_shared_history_test.cpp
           core/room/room_app_settings_test.cpp core/room/room_import_test.cpp
-  LIBS parley_core parley_persistence)
+          core/room/room_sealed_test.cpp
+  LIBS parley_core parley_persistence parley_sealing)
 target_compile_definitions(room_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 
 parley_test(NAME inbox_test
@@ -88,7 +89,7 @@ parley_test(NAME webhook_actors_test SOURCES webhook_actors_test.cpp LIBS parley
 
 parley_test(NAME who_learns_test
   SOURCES who_learns_test.cpp closed_account_test.cpp erasing_format_9_test.cpp privacy_test.cpp
-          app_test.cpp
+          app_test.cpp sealed_test.cpp
   LIBS parley_actors parley_json LABELS actors)
 target_compile_definitions(who_learns_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 

@@ -39,6 +39,7 @@ const std::array<std::string_view, 8> texts{"hello",
                                             too_long};
 
 constexpr std::string_view api_key = "the key of a backend";
+constexpr std::string_view sealing_key = "a public key of thirty-two bytes";
 
 constexpr auto steps_of_life = 2000;
 
@@ -56,7 +57,7 @@ struct babbler : client_fixture {
 
   explicit babbler(uint64_t seed) : random(seed) {
     dir->agreed_format = record::format_version;
-    dir->search = dir->notices = true;
+    dir->search = dir->notices = dir->sealing = true;
     for (size_t i = 0; i < users; ++i)
       make_account(i);
     conversations = {{1, 2}, {}};
@@ -156,6 +157,8 @@ struct babbler : client_fixture {
     else if (chance(30))
       extra->thing =
         wire::file{"a.png", one_of(texts), number(), "a hash of thirty-two bytes ....."};
+    else if (chance(20))
+      extra->thing = wire::sealed{number(), one_of(texts)};
     result.extra = std::move(extra);
     return result;
   }
@@ -188,7 +191,7 @@ struct babbler : client_fixture {
   }
 
   wire::client_body body() {
-    switch (below(64)) {
+    switch (below(68)) {
       case 0:
         return wire::hello{chance(95) ? wire::protocol_version : 7, "babbler", name()};
       case 1:
@@ -374,6 +377,15 @@ struct babbler : client_fixture {
                           : wire::pull{number()};
       case 62:
         return wire::settle{number(), one_of(texts)};
+      case 63:
+        return wire::set_keys{sealing_key, chance(50), sealing_key, one_of(texts)};
+      case 64:
+        return wire::ask_keys{some_names(), chance(50), conversation()};
+      case 65:
+        return wire::commit_keys{conversation(), chance(50) ? name() : "",
+                                 chance(80) ? 0 : number(), number(), one_of(texts)};
+      case 66:
+        return wire::read_key_log{conversation(), number(), chance(50)};
       case 60:
         return wire::change_room{.room = conversation(),
                                  .what = any(wire::room_change::directory),

@@ -37,7 +37,7 @@ struct node_with_room : client_fixture {
 
   node_with_room() {
     dir->agreed_format = record::format_version;
-    dir->search = dir->notices = dir->strangers.directory = true;
+    dir->search = dir->notices = dir->sealing = dir->strangers.directory = true;
     for (auto name : {"eve", "mia", "ada", "olga", "kit"})
       tokens[name] = import(name);
     tokens["service"] = import_service();
@@ -256,11 +256,17 @@ const std::vector<probe> probes{
   plain(wire::list_chats{}),
   plain(wire::pull{1}),
   plain(wire::settle{1, cursor}),
+  plain(wire::set_keys{hash, false, hash, "a package"}),
+  plain(wire::ask_keys{{"kit"}}),
+  {[](auto at) { return wire::commit_keys{at.room, {}, 0, at.message}; }, permission::seal},
+  {[](auto at) { return wire::read_key_log{at.room}; }},
 };
 
 bool may(standing who, const wire::client_body& what, const std::optional<permission>& in_room) {
   auto role =
     static_cast<wire::room_role>(static_cast<int>(who) - static_cast<int>(standing::member));
+  if (row_of(what).own_device && who == standing::service)
+    return false;
   switch (row_of(what).whose) {
     case right::anyone:
       return true;

@@ -20,11 +20,16 @@ using transcript = std::multiset<std::string>;
 inline const std::vector<std::string> observers{"stranger", "contact", "member",
                                                 "former",   "blocked", "admin"};
 
+inline constexpr std::string_view some_key = "a public key of thirty-two bytes";
+inline constexpr wire::set_keys keys_of_a_device{some_key, false, some_key, "a package"};
+
 /// Bob is in the hall, and not in the club. The member, the blocked one and the admin are in both,
 /// and the former member has left both. The blocked one was a contact, as Ada still is.
 struct town : client_fixture {
-  town() {
+  /// In a town that `seals`, everybody has keys, and seals each conversation before writing there.
+  explicit town(bool seals = false) : seals(seals) {
     dir->agreed_format = record::format_version;
+    dir->sealing = true;
     for (auto& name : observers)
       come(name);
     come("ada");
@@ -46,18 +51,40 @@ struct town : client_fixture {
     auto token = make_token();
     import(name, device_id{user_of(name).low}, token);
     lines[name] = log_in(name, token);
+    if (seals)
+      does(name, keys_of_a_device);
   }
 
   conversation_id make_room(uint64_t nonce, std::vector<std::string_view> members) {
     auto by_request = wire::room_access::by_request;
-    return does<wire::change>("admin", wire::create_room{nonce, "room", members, false, by_request})
-      .room;
+    auto made =
+      does<wire::change>("admin", wire::create_room{nonce, "room", members, false, by_request});
+    if (seals)
+      does("admin", wire::commit_keys{made.room, {}, 0, made.seq, "a commit"});
+    return made.room;
   }
 
   /// Returns the answer; its views dangle.
   wire::server_body ask(const std::string& who, wire::client_body what) {
+    if (auto message = std::get_if<wire::send>(&what); message != nullptr && seals)
+      seal(who, *message);
     say(lines[who], ++asked[who], std::move(what));
     return listen(who).value();
+  }
+
+  /// Commits as a device would. Nodes do not look into a body, so the text stands for one.
+  void seal(const std::string& who, wire::send& x) {
+    auto id = x.user.empty() ? x.conversation : direct_conversation(user_of(who), user_of(x.user));
+    auto follow = [&] {
+      auto answer = ask(who, wire::read_key_log{id});
+      auto log = std::get_if<wire::key_log_page>(&answer);
+      return log != nullptr ? *log : wire::key_log_page{};
+    };
+    if (auto log = follow(); log.epoch == 0 || log.stale)
+      ask(who, wire::commit_keys{x.conversation, x.user, log.epoch, log.head, "a commit"});
+    auto extra = x.content.extra ? *x.content.extra : wire::content_extra{};
+    extra.thing = wire::sealed{std::max<uint64_t>(follow().epoch, 1), x.content.body};
+    x.content = {{}, {}, std::make_shared<const wire::content_extra>(std::move(extra))};
   }
 
   template <class Answer = void>
@@ -123,6 +150,7 @@ struct town : client_fixture {
   void pry(const std::string& name) {
     auto bob = user_of("bob");
     ask(name, wire::ask_profile{"bob"});
+    ask(name, wire::ask_keys{{"bob"}, true});
     ask(name, wire::ask_presence{{"bob"}});
     ask(name, wire::read_online_times{"bob"});
     ask(name, wire::list_conversations{});
@@ -135,6 +163,7 @@ struct town : client_fixture {
                     direct_conversation(bob, user_of("ada"))}) {
       ask(name, wire::read_history{id, 1});
       ask(name, wire::read_room_log{id});
+      ask(name, wire::read_key_log{id});
       ask(name, wire::change_links{id});
       for (auto which :
            {wire::member_list::members, wire::member_list::newest, wire::member_list::asking,
@@ -147,6 +176,7 @@ struct town : client_fixture {
     }
   }
 
+  bool seals;
   std::map<std::string, caf::io::connection_handle> lines;
   std::map<std::string, uint64_t> asked;
   std::map<std::string, transcript> received;

@@ -15,8 +15,8 @@ namespace {
 /// What happens in a life; `it` is what differs.
 using story = std::function<void(town&, bool it)>;
 
-std::map<std::string, transcript> live(const story& what, bool it) {
-  town x;
+std::map<std::string, transcript> live(const story& what, bool it, bool sealed = false) {
+  town x{sealed};
   what(x, it);
   x.rest();
   for (auto& name : observers)
@@ -122,6 +122,9 @@ const std::map<std::string, story> stories{
   {"that he reported somebody", then(report_all)},
   {"what he recalled, afterwards", recall_one_of_two_texts},
   {"his devices and addresses", then(log_in_elsewhere)},
+  {"the public keys of his devices, and when he renews them", then([](town& x) {
+     x.does("bob", wire::set_keys{some_key, false, some_key, "a newer package"});
+   })},
 };
 
 std::string first_difference(const transcript& one, const transcript& other) {
@@ -144,21 +147,29 @@ std::vector<std::vector<std::string>> rows_of_the_page() {
   return rows;
 }
 
-} // namespace
-
-BOOST_AUTO_TEST_CASE(everybody_learns_what_the_page_says_and_nothing_else) {
+void compare_with_the_page(bool sealed) {
   auto rows = rows_of_the_page();
   BOOST_REQUIRE(rows.size() == stories.size());
   for (auto& row : rows) {
     BOOST_REQUIRE(row.size() == observers.size() + 1);
-    auto with = live(stories.at(row[0]), true);
-    auto without = live(stories.at(row[0]), false);
+    auto with = live(stories.at(row[0]), true, sealed);
+    auto without = live(stories.at(row[0]), false, sealed);
     for (size_t i = 0; i < observers.size(); ++i) {
       auto& name = observers[i];
       BOOST_TEST((with[name] != without[name]) == (row[i + 1] != "-"),
                  row[0] << ", " << name << ": " << first_difference(with[name], without[name]));
     }
   }
+}
+
+} // namespace
+
+BOOST_AUTO_TEST_CASE(everybody_learns_what_the_page_says_and_nothing_else) {
+  compare_with_the_page(false);
+}
+
+BOOST_AUTO_TEST_CASE(the_page_holds_in_sealed_conversations_too) {
+  compare_with_the_page(true);
 }
 
 BOOST_AUTO_TEST_CASE(who_hides_and_sends_no_receipts_is_seen_by_nobody) {

@@ -111,7 +111,7 @@ endforeach()
 # Parley inside an app. These tests import the helpers of this folder.
 foreach(NAME app_ids_test app_cluster_test backend_rooms_test backend_reading_test
     http_growing_test short_tokens_test confined_users_test app_data_test finding_test
-    app_erasing_test feeds_test agents_cluster_test full_list_test)
+    app_erasing_test feeds_test agents_cluster_test full_list_test sealed_backend_test)
   add_test(NAME ${NAME} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/apps/${NAME}.py)
   set_tests_properties(${NAME} PROPERTIES LABELS process TIMEOUT 240 ${BESIDE} ENVIRONMENT
     "PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")

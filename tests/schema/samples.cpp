@@ -36,6 +36,13 @@ wire::content sample_file() {
   return with({}, {wire::file{"a.png", "image/png", 77, "a hash of thirty-two bytes ....."}});
 }
 
+wire::content sample_sealed() {
+  return with(
+    {},
+    {wire::sealed{1'700'000'000'000'000, "\xff a body", {{"a hash of thirty-two bytes .....", 77}}},
+     3});
+}
+
 wire::content sample_place() {
   return with({}, {wire::location{48.25, -11.5, "home"}, 3, {"bob", "carol"}, "dave"});
 }
@@ -207,6 +214,13 @@ std::vector<wire::client_frame> client_samples() {
     wire::change_room{.room = room, .what = wire::room_change::data, .text = R"({"price":80})"},
     wire::change_room{.room = room, .what = wire::room_change::tags, .tags = {"sale", "bike"}},
     wire::send{room, {}, 7, 0, with({{}, "priced"}, {.data = R"({"price":80})"})},
+    wire::set_keys{"an identity", true, "a device's key", "a package"},
+    wire::ask_keys{{"alice", "bob"}, true, room},
+    wire::commit_keys{{}, "bob", then, 9, "a commit", "a Welcome", {{alice, "a copy"}}},
+    wire::read_key_log{room, then, true},
+    wire::send{room, {}, 7, 0, sample_sealed()},
+    wire::report{room, {5}, {}, wire::report_reason::abuse, {}, {{5, "a secret"}}},
+    wire::change_room{.room = room, .what = wire::room_change::sealable, .sealable = true},
   };
   std::vector<wire::client_frame> result;
   result.reserve(bodies.size());
@@ -342,6 +356,10 @@ std::vector<wire::server_frame> server_samples() {
       {{"a cursor", R"([{"data":{"webhook":3},"id":"1","time":1,"type":"webhook.test"}])"}},
       UINT64_MAX,
       40},
+    wire::keys_page{{{alice, "alice", "an identity", {"a key", "another"}, {"a package", "too"}}}},
+    wire::key_log_page{
+      then, 9, true, {"alice"}, {{then, 1, 8, alice, "a commit", "a Welcome", "a copy"}}, true},
+    wire::message{room, 5, 4, 77, alice, "alice", {7}, 77, sample_sealed()},
   };
   std::vector<wire::server_frame> result;
   result.reserve(bodies.size());

@@ -130,6 +130,9 @@ BOOST_AUTO_TEST_CASE(golden_keys) {
   BOOST_TEST(hex(keys::evidence(room, 1), 99)
              == "0045000000000000001100000000000000120000000000000001");
   BOOST_TEST(hex(keys::reports_made(bob), 99) == "005800000000000000210000000000000022");
+  BOOST_TEST(hex(keys::user_keys(bob), 99) == "004b00000000000000210000000000000022");
+  BOOST_TEST(hex(keys::key_log_entry(room, 1), 99)
+             == "0047000000000000001100000000000000120000000000000001");
   BOOST_TEST(hex(keys::unlisted(bob, room), 99)
              == "00550000000000000021000000000000002200000000000000110000000000000012");
   BOOST_TEST(hex(keys::invitation(bob, room), 99)

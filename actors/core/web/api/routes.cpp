@@ -14,7 +14,7 @@ namespace parley::core {
 namespace {
 
 constexpr std::string_view content =
-  "text? file? location? kind? body? reply_to? mentions? forwarded? data?";
+  "text? file? location? kind? body? sealed? reply_to? mentions? forwarded? data?";
 
 constexpr route table[]{
   // -- the node --

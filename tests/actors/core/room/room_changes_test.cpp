@@ -137,6 +137,11 @@ const attempt attempts[] = {
   {core::permission::close,
    [](fixture& x, auto& who) { return x.enter_by(who, wire::room_access::closed); }},
   {core::permission::pace, [](fixture& x, auto& who) { return x.set(who, room_change::slow); }},
+  {core::permission::seal,
+   [](fixture& x, auto& who) {
+     x.rules.sealing = true;
+     return x.does(who, wire::commit_keys{x.id, {}, 0, 1});
+   }},
   {core::permission::access,
    [](fixture& x, auto& who) { return x.enter_by(who, wire::room_access::by_request); }},
   {core::permission::keep, [](fixture& x, auto& who) { return x.set(who, room_change::keep); }},

@@ -275,6 +275,22 @@ async function mistakes(ada: Caller): Promise<void> {
   await ada.refused("read", { conversation: "@bob" }, { conversation: "@", seq: 1 });
 }
 
+/** Nodes do not look into keys, commits and bodies. */
+async function sealing(ada: Caller, bob: Caller): Promise<void> {
+  const key = btoa("k".repeat(32));
+  await ada.ask("set_keys", { identity: key, key, package: "/+8=", replace: true });
+  const { room } = await ada.ask("create_room", { title: "sealed", members: ["bob"], nonce: 69 });
+  await bob.ask("keys", { names: ["ada", "bob"] }, { names: ["ada"], packages: true, conversation: room });
+  const copies = [{ user_id: userId("ada"), copy: btoa("c".repeat(80)) }];
+  await ada.ask("commit", { to: room, base: 0, head: 1, commit: "AQ==", welcome: "Ag==", copies });
+  const { epoch } = await ada.ask("key_log", { conversation: room, only_copies: true }, { conversation: room });
+  await ada.ask("send", ...each({ to: room }, { sealed: { epoch, body: "Aw==" }, reply_to: 1 },
+    { sealed: { epoch, body: "Aw==", files: [{ sha256, size: 3 }] } }));
+  await ada.refused("send", ...each({ to: room }, { text: "plain" }, { sealed: { epoch: 1, body: "Aw==" } },
+    { sealed: { epoch, body: "A" } }));
+  await ada.ask("history", { conversation: room });
+}
+
 export async function everyRequest(node: Node, open: OpenSocket): Promise<Transcript> {
   const transcript: Transcript = [];
   const greeted = async () => {
@@ -292,7 +308,7 @@ export async function everyRequest(node: Node, open: OpenSocket): Promise<Transc
   }
   await eve.ask("change_password", { old: password, new: "battery staple" });
   await service.ask("login", { name: "service", token: readFileSync(`${node.dataDir}/service.token`, "utf8").trim() });
-  for (const part of [people, messages, growing, rooms, contacts, safety, mistakes])
+  for (const part of [people, messages, growing, rooms, contacts, safety, mistakes, sealing])
     await part(ada, bob);
   await services(service);
   const key = await node.addKey("app", "users", "act", "rooms", "read", "import");
