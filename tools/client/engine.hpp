@@ -238,7 +238,9 @@ private:
   // Opening.
   void note(const wire::conversation& x, std::vector<conversation_id>& sealed);
   void open_next(conversation& c);
-  void open_answer(const wire::server_body& body, const answer_handler& done);
+  void open_answer(conversation_id about, const wire::server_body& body,
+                   const answer_handler& done);
+  bool has_foreign_record(conversation_id about, const wire::server_body& body) const;
   void show(marks shown, const std::function<void()>& tell);
 
   // Sending.

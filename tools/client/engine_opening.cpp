@@ -3,6 +3,8 @@
 #include "schema/codec.hpp"
 #include "tools/client/sealed/content.hpp"
 
+#include <algorithm>
+#include <span>
 #include <utility>
 
 // What comes from a sealed conversation is decrypted before the application sees it. That may take
@@ -102,7 +104,18 @@ void engine::open_next(conversation& c) {
     deliver({}, {record, protection_of(x)});
 }
 
-void engine::open_answer(const wire::server_body& body, const answer_handler& done) {
+/// A plain record that names another conversation would stand unmarked in a sealed one.
+bool engine::has_foreign_record(conversation_id about, const wire::server_body& body) const {
+  auto is_foreign = [this](conversation_id in, std::string_view record) {
+    auto x = keys_.is_sealed(in) && !record.empty() ? decode_record(record) : std::nullopt;
+    return x && x->conversation != in;
+  };
+  return std::ranges::any_of(rows_in(body), [&](auto& row) { return is_foreign(row.id, row.last); })
+         || std::ranges::any_of(records_in(body), [&](auto x) { return is_foreign(about, *x); });
+}
+
+void engine::open_answer(conversation_id about, const wire::server_body& body,
+                         const answer_handler& done) {
   std::vector<conversation_id> sealed;
   for (auto& row : rows_in(body))
     note(row, sealed);
@@ -115,6 +128,8 @@ void engine::open_answer(const wire::server_body& body, const answer_handler& do
     has_sealed_content |= is_closed;
   }
   keys_.saw_sealed(sealed);
+  if (has_foreign_record(about, body))
+    return done(wire::make_error(ec::internal, "the node gave a message of another conversation"));
   if (!has_sealed_content)
     return show({}, [&] { done(body); });
 

@@ -156,10 +156,12 @@ size_t engine::awaiting_trust() const noexcept {
 
 void engine::request(const wire::client_body& what, answer_handler done) {
   auto logs_out = std::holds_alternative<wire::logout>(what);
-  answer_handler open = [this, logs_out, done = std::move(done)](const wire::server_body& body) {
+  answer_handler open = [this, logs_out,
+                         about = wire::conversation_of(what).value_or(conversation_id{}),
+                         done = std::move(done)](const wire::server_body& body) {
     if (logs_out && std::holds_alternative<wire::done>(body))
       keys_.forget();
-    open_answer(body, done);
+    open_answer(about, body, done);
   };
   if (auto search = std::get_if<wire::search>(&what))
     ask_unless_sealed(search->conversation, what, std::move(open));

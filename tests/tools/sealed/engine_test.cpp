@@ -195,6 +195,18 @@ BOOST_FIXTURE_TEST_CASE(a_plain_record_cannot_borrow_the_mark_of_a_sealed_one, s
   BOOST_TEST(shown == (std::vector<std::string>{"plain forged", "plain two", "sealed three"}));
 }
 
+BOOST_FIXTURE_TEST_CASE(sealed_history_has_no_record_of_another_conversation, sealed_chat) {
+  auto foreign = plain_at(2);
+  foreign.conversation = {8, 8};
+  auto record = wire::encode_answer(0, foreign);
+  auto code = ec::none;
+  ada->request<wire::history_page>(wire::read_history{chat},
+                                   [&code](const wire::error& why, auto&) { code = why.code; });
+  node.answer(node.next<wire::read_history>().number,
+              wire::history_page{chat, 2, {record.bytes()}});
+  node.run_until("the page is refused", [&code] { return code == ec::internal; });
+}
+
 BOOST_FIXTURE_TEST_CASE(a_held_message_leaves_when_the_identity_is_accepted, sealed_chat) {
   auto trust = [this](bool verified) {
     ada->trust("bob", sealing::fingerprint(user_of("bob"), keys.accounts["bob"].identity), verified,

@@ -319,6 +319,17 @@ BOOST_FIXTURE_TEST_CASE(a_message_under_an_identity_that_the_node_hides_is_marke
   BOOST_TEST(ada.read(forged) == "untrusted");
 }
 
+BOOST_FIXTURE_TEST_CASE(a_former_identity_counts_for_older_messages_only, room) {
+  auto before = bob.write("before");
+  auto after = bob.write("after");
+  BOOST_TEST(ada.read(before) == "before");
+  new_device("bob", "second", true);
+  BOOST_TEST(ada_trusts(fingerprint_of_bob(), true) == "none");
+  after.time = node.now + 1;
+  BOOST_TEST(ada.read(before) == "before");
+  BOOST_TEST(ada.read(after) == "untrusted");
+}
+
 BOOST_FIXTURE_TEST_CASE(a_key_from_a_forged_copy_is_never_written_with, room) {
   ada.write("one");
   auto known_to_node = random_bytes();
@@ -340,7 +351,7 @@ BOOST_FIXTURE_TEST_CASE(a_forged_copy_does_not_replace_a_true_key, room) {
   BOOST_TEST(bob.read(sent) == "one");
 }
 
-BOOST_FIXTURE_TEST_CASE(a_writer_gives_up_on_a_log_that_stays_stale, room) {
+BOOST_FIXTURE_TEST_CASE(a_writer_that_is_always_overtaken_gives_up, room) {
   std::function<void()> overtake = [&] {
     node.log.push_back({++node.last_epoch, node.epoch(), "garbage"});
     ada.before_commit = overtake;

@@ -86,10 +86,15 @@ struct state_reader {
 
 } // namespace
 
-void person::accept(bytes key) {
+bool person::accepts(const bytes& key, time_us written) const {
+  auto old = former.find(key);
+  return key == identity || (old != former.end() && written <= old->second);
+}
+
+void person::accept(bytes key, time_us now) {
   if (key != identity) {
     if (!identity.empty())
-      former.insert(identity);
+      former[identity] = now;
     identity = std::move(key);
     verified = false;
   }

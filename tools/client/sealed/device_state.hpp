@@ -21,16 +21,16 @@ struct kept_package {
 /// What this device accepts of one user.
 struct person {
   std::string name{};
-  bytes identity{};         ///< The one that it writes for; empty if it has seen none.
-  bool verified = false;    ///< Its fingerprint was compared.
-  bytes offered{};          ///< Another one, which the node names and nobody has accepted yet.
-  std::set<bytes> former{}; ///< Accepted before, so older messages are signed under them.
+  bytes identity{};      ///< The one that it writes for; empty if it has seen none.
+  bool verified = false; ///< Its fingerprint was compared.
+  bytes offered{};       ///< Another one, which the node names and nobody has accepted yet.
 
-  bool accepts(const bytes& key) const {
-    return key == identity || former.contains(key);
-  }
+  /// Those that were accepted before, and until when. They count for older messages only, because
+  /// a node may have made one up that a later comparison of fingerprints has put right.
+  std::map<bytes, time_us> former{};
 
-  void accept(bytes key);
+  bool accepts(const bytes& key, time_us written) const;
+  void accept(bytes key, time_us now);
 };
 
 /// A commit that the node may have accepted.

@@ -99,12 +99,14 @@ void keyring::open_record(const frame& record, const wire::error& search,
   if (is_duplicate(x, outer.body))
     return done({}, {record, protection::duplicate, secret});
 
-  auto judge = [this, opened = *verified, secret, done](const wire::error& outcome) {
-    auto accepted = person_of(opened.sender.user).accepts(opened.sender.identity);
+  auto judge = [this, opened = *verified, written = x.time, secret,
+                done](const wire::error& outcome) {
+    auto accepted = person_of(opened.sender.user).accepts(opened.sender.identity, written);
     done(outcome, {opened.record, accepted ? protection::sealed : protection::untrusted, secret});
   };
-  auto is_settled = [this, sender = verified->sender] {
-    return person_of(sender.user).accepts(sender.identity) || doubted_.contains(sender.identity);
+  auto is_settled = [this, sender = verified->sender, written = x.time] {
+    return person_of(sender.user).accepts(sender.identity, written)
+           || doubted_.contains(sender.identity);
   };
   if (is_settled() || x.sender_name == deleted_name)
     return judge({});

@@ -49,6 +49,8 @@ void keyring::set_up(view recovery_key, bool replace, std::vector<conversation_i
 /// Older groups and packages stay, so that what was written for the former device key still opens.
 void keyring::link(const user_secrets& user) {
   bytes identity{user.identity.public_key()};
+  if (state_.credential.empty())
+    state_.people.erase(user_); // Until now the node's word was all there was.
   if (!is_set_up() || owner::of(state_.credential).identity != identity) {
     state_.device = device_;
     state_.seed = random_bytes();
@@ -60,7 +62,7 @@ void keyring::link(const user_secrets& user) {
   state_.set_up_at = host_.wall_time();
   auto& me = state_.people[user_];
   me.name = name_;
-  me.accept(identity);
+  me.accept(identity, host_.wall_time());
   me.verified = true;
 }
 

@@ -78,7 +78,7 @@ void keyring::learn_identity(const std::string& name, const bytes& identity, con
   if (waits)
     x.offered = identity;
   else
-    x.accept(identity);
+    x.accept(identity, host_.wall_time());
 }
 
 const person& keyring::person_of(user_id user) const {
@@ -121,7 +121,7 @@ void keyring::trust(std::string_view name, std::string_view compared, bool verif
       matches = without_blanks(fingerprint(user, newest_identity(x))) == digits;
       if (!matches)
         return;
-      x.accept(newest_identity(x));
+      x.accept(newest_identity(x), host_.wall_time());
       x.verified = verified;
     };
     if (!change(done, accept))
@@ -161,7 +161,7 @@ client::group_view keyring::view_of(conversation_id id, const log_head& log) con
       readers.try_emplace(name, client::group_reader{name, 0, known.verified}).first->second;
     ++x.devices;
     x.verified = x.verified && who.identity == known.identity;
-    x.accepted = x.accepted && known.accepts(who.identity);
+    x.accepted = x.accepted && known.accepts(who.identity, 0);
   }
   client::group_view result{.sealed = true};
   for (auto& [name, x] : readers)
