@@ -102,7 +102,7 @@ set_tests_properties(api_document_test PROPERTIES LABELS pure TIMEOUT 60)
 # By a real Prometheus, on a real terminal, and by other implementations of WebSocket. Their
 # modules are Debian's, and so is their Python.
 foreach(NAME monitoring_test top_test browser_test http_api_test http_files_test proxies_test
-    moderation_http_test webhooks_test http_requests_test http_walk_test)
+    moderation_http_test webhooks_test http_requests_test http_walk_test sealed_clients_test)
   add_test(NAME ${NAME} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${NAME}.py)
   set_tests_properties(${NAME} PROPERTIES LABELS process TIMEOUT 240 ${BESIDE}
     ENVIRONMENT PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -249,7 +249,8 @@ class NodeThatDoesNotSeal(Town):
 def spellings(word: str) -> list[bytes]:
     """As it is, in hexadecimal, and the middle of its base64 at each of the three offsets."""
     plain = word.encode()
-    return [plain, plain.hex().encode(), *(base64.b64encode(b"x" * i + plain)[4:-4] for i in range(3))]
+    shifted = (base64.b64encode(b"x" * i + plain)[4:-4] for i in range(3))
+    return [plain, plain.hex().encode(), *shifted]
 
 
 class Needle(Town):
@@ -267,14 +268,15 @@ class Needle(Town):
             self.ada("edit", *target, seq, f"edited {needle}")
             self.ada("send-file", *target, str(file))
             self.ada.refusal("search", *target, needle)
-            self.assertEqual(self.ada.run("send", *target, "--grow", "-", typed=needle).returncode, 1)
+            grown = self.ada.run("send", *target, "--grow", "-", typed=needle)
+            self.assertIn("encrypted end to end", grown.stderr)
             without_keys = self.machine("ada")
             without_keys.refusal("send", *target, needle)
             without_keys.refusal("send-file", *target, str(file))
             without_keys.refusal("search", *target, needle)
         self.ada("seal", "--to", "eve")
-        self.ada.console("/keys add", "/msg bob", needle, f"/location 1 2 {needle}", f"/file {file}",
-                         "/forward 1 eve", "/forward 4 eve", f"/search {needle}")
+        self.ada.console("/keys add", "/msg bob", needle, f"/location 1 2 {needle}",
+                         f"/file {file}", "/forward 1 eve", "/forward 4 eve", f"/search {needle}")
         self.assertEqual(self.bob("history", "--to", "ada").count(needle), 7)
         eve("save", "--to", "ada", "2", f"{self.place}/forwarded")
         self.assertEqual((self.place / "forwarded").read_text(), needle * 10_000)
