@@ -9,6 +9,7 @@ import { startJwtNode } from "../../test/users.js";
 import { becomes, until } from "../../test/wait.js";
 import { toBase64 } from "../src/capnp/base64.js";
 import { userId, type Said } from "../src/node.js";
+import { newRecoveryKey } from "../src/sealed.js";
 import { bytesOf } from "../src/sealed/bad_input.js";
 import { join, unhex, type Bytes } from "../src/sealed/mls/bytes.js";
 import { link, makeCopy, parseRecoveryKey } from "../src/sealed/mls/identity.js";
@@ -151,6 +152,16 @@ suite("a lying node", () => node.remove(), () => {
     void toBob.send("held");
     await becomes(() => view.get()[0]?.waiting?.delayed, "identity_changed");
     assert.doesNotMatch(lies.sent, /"(commit|send)"/);
+  });
+
+  it("cannot date a message later than the end of the identity that signed it", async () => {
+    const { lies, bob, toBob, toAda } = await scene();
+    await toAda.send("old key");
+    await bob.sealing.setUp(newRecoveryKey(), { replace: true });
+    await toAda.send("new key");
+    await shows(toBob.view(), ["old key", "new key"]);
+    lies.message = x => x.time += 3600e6;
+    await shows(toBob.view(), ["(untrusted) old key", "new key"]);
   });
 
   it("stops a device by changing its own identity, and does not change the fingerprint that it shows", async () => {

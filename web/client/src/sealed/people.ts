@@ -2,11 +2,12 @@
 // unless the fingerprint was verified.
 
 import type { Port } from "../device/sealing_contract.js";
-import { namesPerKeys, namesPerPackages } from "../limits.js";
+import { clockSkew, namesPerKeys, namesPerPackages } from "../limits.js";
 import { getOrAdd } from "../util/basics.js";
 import { ParleyError, rethrowRetryable } from "../wire/errors.js";
 import { userId } from "../wire/ids.js";
 import type { UserKeys } from "../wire/json.js";
+import type { Message } from "../wire/types.js";
 import { bytesOf } from "./bad_input.js";
 import { unhex } from "./mls/bytes.js";
 import { fingerprint } from "./mls/identity.js";
@@ -18,7 +19,8 @@ export interface Person {
   name: string;
   /** The node's latest answer. */
   identity: string;
-  accepted: string[];
+  /** By identity: the time up to which it vouches for messages, in microseconds. */
+  accepted: Record<string, number>;
   /** The identity whose fingerprint the user has compared. */
   verified?: string;
   /** When the identity changed, in microseconds. */
@@ -86,20 +88,20 @@ export class People {
       const id = this.idOf(name);
       const known = this.#all.get(id);
       if (!known)
-        await this.#save({ id, name, identity, accepted: [identity], changes: [] });
+        await this.#save({ id, name, identity, accepted: this.#accepting(identity), changes: [] });
       else if (known.identity !== identity)
         await this.#save({
           ...known, identity, changes: [...known.changes.slice(-9), this.#port.now() * 1000],
-          accepted: known.verified ? known.accepted : [...new Set([...known.accepted, identity])],
+          accepted: known.verified ? known.accepted : this.#accepting(identity, known),
         });
     });
   }
 
-  /** Whether a message that is signed under this identity counts as the user's. */
-  async accepts(id: string, name: string, identity: string, conversation: string): Promise<boolean> {
-    const isAccepted = () => !!this.#all.get(id)?.accepted.includes(identity);
+  /** Whether a message that is signed under this identity counts as its sender's. */
+  async accepts({ sender, sender_id, time, conversation }: Message, identity: string): Promise<boolean> {
+    const isAccepted = () => time <= (this.#all.get(sender_id)?.accepted[identity] ?? -Infinity);
     if (!isAccepted() && !this.#doubted.has(identity)) {
-      await this.ask([name], { conversation }).catch(rethrowRetryable);
+      await this.ask([sender], { conversation }).catch(rethrowRetryable);
       this.#doubted.add(identity);
     }
     return isAccepted();
@@ -111,16 +113,24 @@ export class People {
       const known = this.named(name);
       if (!known || name === this.#user || fingerprintOf(known) !== shown)
         throw new ParleyError("conflict", `this is not the current fingerprint of ${name}`);
-      const { identity, accepted } = known;
-      await this.#save(
-        { ...known, accepted: [...new Set([...accepted, identity])], verified: verified ? identity : undefined });
+      const { identity } = known;
+      const accepted = this.#accepting(identity, known);
+      await this.#save({ ...known, accepted, verified: verified ? identity : undefined });
     });
   }
 
+  /** An earlier identity may have been the node's own, so it vouches for no message with a later date. */
+  #accepting(identity: string, known?: Person): Person["accepted"] {
+    const now = this.#port.now() * 1000 + clockSkew;
+    const earlier = Object.entries(known?.accepted ?? {}).map(([key, until]) => [key, Math.min(until, now)] as const);
+    return { ...Object.fromEntries(earlier), [identity]: Number.MAX_SAFE_INTEGER };
+  }
+
   async #save(person: Person): Promise<void> {
-    const before = this.#all.get(person.id);
+    const { identity, accepted } = person;
+    const isNewlyAccepted = accepted[identity] !== this.#all.get(person.id)?.accepted[identity];
     await this.#port.save({ [`person ${person.id}`]: person });
     this.#all.set(person.id, person);
-    this.#port.changed(this.#doubted.has(person.identity) && before?.accepted.length !== person.accepted.length);
+    this.#port.changed(isNewlyAccepted && this.#doubted.has(identity));
   }
 }

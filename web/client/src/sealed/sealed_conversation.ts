@@ -59,8 +59,7 @@ export class SealedConversation {
       return unreadable(record, "invalid");
     if (this.#repeats.isRepeat(hex(opened.check), seqOfBody(record)))
       return unreadable(record, "duplicate");
-    const trusted = await this.#context.people
-      .accepts(record.sender_id, record.sender, toBase64(opened.author.identity), this.log.conversation);
+    const trusted = await this.#context.people.accepts(record, toBase64(opened.author.identity));
     return { ...envelopeOf(record), ...content, protection: trusted ? "sealed" : "untrusted" };
   }
 
