@@ -108,6 +108,15 @@ suite("a lying node", () => node.remove(), () => {
     assert.deepEqual([said(view)[1]!.reply_to, said(view)[1]!.mentions], [undefined, undefined]);
   });
 
+  it("cannot hide the mark of a plain record in history by naming another conversation", async () => {
+    const { lies, ada, toBob, toAda } = await scene();
+    await toAda.send("one");
+    lies.message = x => Object.assign(x, { conversation: userId("elsewhere"), sealed: undefined, text: "forged" });
+    await shows(toBob.view(), ["(plain) forged"]);
+    const { messages } = await ada.chat.request<{ messages: Said[] }>("history", { conversation: toBob.id });
+    assert.equal(messages[0]!.protection, "plain");
+  });
+
   it("cannot add a device that the user has not signed", async () => {
     const { ada, bob, eve, toBob, changeKeysOf } = await scene();
     const [real, eves] = (await bob.chat.request<{ users: UserKeys[] }>("keys",
