@@ -2,10 +2,12 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 
+import type { Locator } from "playwright-core";
+
 import { addBackend } from "../../test/backend.js";
 import { tablesWith } from "../../test/browser.js";
 import { suite } from "../../test/suite.js";
-import { becomes } from "../../test/wait.js";
+import { becomes, until } from "../../test/wait.js";
 import { Fixture, times } from "./fixture.js";
 import { paintPicture } from "./picture.js";
 import type { Visitor } from "./visitor.js";
@@ -77,6 +79,34 @@ suite("sealed conversations", fixture.stop, () => {
     await bob.page.reload();
     await bob.click("encrypted");
     await bob.sees(".reader .verified");
+  });
+
+  test("the keyboard alone sets up keys and seals a chat", async () => {
+    const [joe, sam] = await Promise.all([fixture.signedIn("joe"), fixture.clientWithKeys("sam")]);
+    const tabTo = async (control: Locator) => {
+      await control.waitFor();
+      await until(async () => {
+        await joe.press("Tab");
+        return control.evaluate(x => x === document.activeElement);
+      });
+    };
+    await joe.go("#chat/@sam");
+    await joe.button("chatOptions").press("Enter");
+    await joe.sees(".menu :focus", joe.text("encryptChat"));
+    await joe.press("Enter");
+    await tabTo(joe.button("createKey"));
+    await joe.press("Enter");
+    await joe.sees("[name=saved]:focus");
+    await joe.press("Space", "Tab", "Enter");
+    await tabTo(joe.button("seal"));
+    await joe.press("Enter");
+    await tabTo(joe.button("verify"));
+    await joe.press("Enter");
+    await joe.sees(".verified");
+    await joe.press("Escape");
+    await joe.sees("textarea:focus");
+    await joe.press("h", "i", "Enter");
+    await becomes(() => sam.with("joe").last?.text, "hi");
   });
 
   test("the page loads the module only when it needs it, and again after a failure", async () => {
