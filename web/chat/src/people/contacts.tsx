@@ -61,7 +61,7 @@ export function contactItems({ chat, people }: Session, name: string): MenuItem[
     state === "contact" && ["edit", t("remark"), () => openOverlay(() => <Remark name={name} />)],
     state === "contact" && ["trash", t("removeContact"), change("remove")],
     blocked ? ["check", t("unblock"), change("unblock")] : ["ban", t("block"), change("block")],
-    reportItem("reportPerson", (reason, text) => chat.report(name, reason, text), chat.with(name).sealed),
+    reportItem("reportPerson", (reason, text) => chat.report(name, reason, text)),
   ];
 }
 

@@ -13,7 +13,7 @@ type Send = (reason: Reason, text: string) => Promise<void>;
 
 const reasons: Reason[] = ["spam", "abuse", "threat", "sexual", "minor", "illegal", "other"];
 
-export function reportItem(subject: Subject, send: Send, sealed: boolean): MenuItem {
+export function reportItem(subject: Subject, send: Send, sealed = false): MenuItem {
   return ["alert", t(subject), () => openOverlay(() => <Report subject={subject} send={send} sealed={sealed} />)];
 }
 
