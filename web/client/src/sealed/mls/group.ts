@@ -44,12 +44,13 @@ export async function found(device: DeviceKeys, conversation: Bytes): Promise<Gr
 /** Uses the one of the device's packages that the Welcome names. */
 export async function join(device: DeviceKeys, packages: OwnPackage[], conversation: Bytes, encoded: Bytes):
   Promise<Group> {
-  const { welcome } = readMessage(encoded);
+  const { welcome } = await paced(readMessage)(encoded);
   need(welcome?.cipherSuite === suite.name, "the message is no Welcome of this cipher suite");
   const named = packages.find(x => secretsFor(x, welcome));
   need(named, "the Welcome is for other devices");
   const [own, secrets] = unpack(device, named);
-  admitGroupInfo(groupInfoOf(welcome, secretsFor(named, welcome)!, secrets.initPrivateKey), conversation);
+  const info = await paced(groupInfoOf)(welcome, secretsFor(named, welcome)!, secrets.initPrivateKey);
+  await paced(admitGroupInfo)(info, conversation);
   return mls.joinGroup(welcome, own, secrets, mls.emptyPskIndex, suite, undefined, undefined, config)
     .then(save).catch(refuse);
 }
