@@ -6,4 +6,7 @@ target_link_libraries(bench-families PRIVATE parley_persistence CLI11::CLI11)
 add_executable(bench-floor floor/floor_chat.cpp floor/main.cpp)
 target_link_libraries(bench-floor PRIVATE parley_persistence parley_framing)
 
+add_executable(bench-sealed sealed.cpp)
+target_link_libraries(bench-sealed PRIVATE parley_keyring)
+
 add_subdirectory(peers)
