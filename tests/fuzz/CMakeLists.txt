@@ -33,7 +33,11 @@ set(log_record_SOURCES ${PERSISTENCE}/log/log_record.cpp ${PERSISTENCE}/disk_cip
 set_source_files_properties(${PERSISTENCE}/rocks/rocks_checksum.cpp PROPERTIES
   COMPILE_DEFINITIONS ROCKSDB_CRC32C="nothing") # RocksDB is not linked here.
 set(log_record_LIBS PkgConfig::ISAL OpenSSL::Crypto)
-set(FUZZERS client frame_decoder record peer message_row jwt web log_record)
+set(SEALED ${CMAKE_SOURCE_DIR}/tools/client/sealed)
+file(GLOB sealed_SOURCES ${CMAKE_SOURCE_DIR}/schema/sealed/*.cpp ${SEALED}/mls/*.cpp
+  ${SEALED}/content.cpp ${SEALED}/roster.cpp ${CMAKE_SOURCE_DIR}/schema/json/app_data.cpp)
+set(sealed_LIBS PkgConfig::SODIUM nlohmann_json::nlohmann_json)
+set(FUZZERS client frame_decoder record peer message_row jwt web log_record sealed)
 
 foreach(NAME ${FUZZERS})
   add_executable(corpus-${NAME} ${NAME}_fuzz.cpp take_all.cpp ${${NAME}_SOURCES})
