@@ -2,7 +2,6 @@
 // chat is sealed, shows that the search would find it.
 
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -15,16 +14,12 @@ import { test } from "node:test";
 import type { Page } from "playwright-core";
 
 import type { Chat, Conversation } from "../../client/src/index.js";
-import { bundle } from "../../test/site.js";
+import { lacksRelease, releasedBundle } from "../../test/release.js";
 import { suite } from "../../test/suite.js";
 import { becomes, until } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
 import { paintPicture } from "./picture.js";
 import { password, type Visitor } from "./visitor.js";
-
-/** A release whose library has no sealed conversations. */
-const release = "632a44256ffaa46ea9dc73dc7aee07aafb889950";
-const hasRelease = spawnSync("git", ["cat-file", "-e", release]).status === 0;
 
 const scratch = mkdtempSync(join(tmpdir(), "parley-needle-"));
 process.once("exit", () => rmSync(scratch, { recursive: true }));
@@ -91,8 +86,7 @@ async function watched(name: string, traffic: Buffer[]): Promise<Visitor> {
 
 /** As the web chat of that release did. */
 async function signInWithRelease(page: Page, user: string): Promise<void> {
-  execFileSync("tar", ["-x", "-C", scratch], { input: execFileSync("git", ["archive", release, "client/src"]) });
-  const content = bundle(join(scratch, "client/src/index.ts"), "--format=iife", "--global-name=released");
+  const content = releasedBundle("index.ts", "--format=iife", "--global-name=released");
   await page.goto(`${fixture.node.url}/parley.js`); // Any document of this origin that allows scripts.
   await page.addScriptTag({ content });
   await page.evaluate(async ({ user, password }) => {
@@ -154,8 +148,7 @@ suite("the needle", fixture.stop, () => {
       [[], [], ["traffic", "data", "backup", "hooks"]]);
   });
 
-  const skip = !hasRelease && "the history of the repository lacks the release";
-  test("is not sent by a leading tab of an earlier release", { skip }, async () => {
+  test("is not sent by a leading tab of an earlier release", { skip: lacksRelease }, async () => {
     const [needle, traffic] = [newWord(), [] as Buffer[]];
     const [ada, bob] = await Promise.all([fixture.visit(), fixture.clientWithKeys("bob2"), fixture.client("ada2")]);
     const released = await ada.page.context().newPage();
