@@ -89,11 +89,19 @@ add_library(parley_core STATIC
   core/room/requests/list_requests.cpp
   core/room/requests/member_requests.cpp
   core/room/requests/moderation_requests.cpp
+  core/room/requests/pin_requests.cpp
+  core/room/requests/reaction_requests.cpp
   core/room/requests/report_requests.cpp
   core/room/requests/revision_requests.cpp
   core/room/requests/search_requests.cpp
   core/room/requests/send_requests.cpp
   core/room/requests/settings_requests.cpp
+  core/room/requests/thread_requests.cpp
+  core/room/timeline/disappearing.cpp
+  core/room/timeline/presenter.cpp
+  core/room/timeline/redaction.cpp
+  core/room/timeline/subjects.cpp
+  core/room/timeline/threads.cpp
   core/room/timeline/retention_line.cpp
   core/room/room.cpp
   core/room/room_commands.cpp
@@ -115,6 +123,7 @@ add_library(parley_core STATIC
   core/session/request_credit.cpp
   core/session/request_route.cpp
   core/session/reserved_names.cpp
+  core/session/rich_check.cpp
   core/session/sealed_check.cpp
   core/session/session.cpp
   core/session/session_app_ids.cpp
@@ -127,6 +136,7 @@ add_library(parley_core STATIC
   core/shard/retention_sweep.cpp
   core/shard/subscriptions.cpp
   core/shard/sweep_pager.cpp
+  core/shard/timer_watch.cpp
   core/shard/watchers.cpp
   core/telemetry/meters.cpp
   core/telemetry/tracer.cpp
@@ -134,6 +144,7 @@ add_library(parley_core STATIC
   core/timeline/directories.cpp
   core/timeline/present.cpp
   core/timeline/search_terms.cpp
+  core/timeline/timer_rows.cpp
   core/cluster/file_watch.cpp)
 target_include_directories(parley_core PRIVATE ${CMAKE_BINARY_DIR})
 target_link_libraries(parley_core PUBLIC parley_schema tsl::robin_map PRIVATE parley_framing parley_json parley_sealing CapnProto::capnp PkgConfig::ICU)

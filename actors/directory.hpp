@@ -248,6 +248,7 @@ inline room_rules rules_of_rooms(const directory& x) {
           .backends = x.agreed_format >= record::format_with_apps,
           .search_prefixes = x.search_prefixes && x.agreed_format >= record::format_with_apps,
           .sealing = x.sealing,
+          .writes_fail = x.last_write != ec::none,
           .writing = x.writing,
           .keep = x.keep,
           .keep_reports = x.keep_reports};

@@ -98,12 +98,14 @@ struct room_done {
   conversation_id id;
   uint64_t handled = 0;
   bool failed = false;
+  time_us timer = 0; ///< When its first task is due; 0: it has none.
 };
 
 struct inbox_done {
   user_id id;
   uint64_t handled = 0;
   bool failed = false;
+  time_us timer = 0;
 };
 
 /// The shard let go: nothing will be sent any more. The actor quits.

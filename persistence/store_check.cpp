@@ -8,6 +8,7 @@
 #include "schema/record.hpp"
 #include "schema/rows/message_row.hpp"
 #include "schema/webhook.hpp"
+#include "schema/client/content.hpp"
 
 #include <algorithm>
 #include <span>
@@ -36,12 +37,16 @@ constexpr std::pair<char, decoder> decoders[] = {
   {'H', [](std::string_view x) { return decode_webhooks(x) != nullptr; }},
   {'K', is_a<record::user_keys>},
   {'L', is_a<record::links>},
+  {'N', is_a<record::follower>},
+  {'P', is_a<record::counter>},
   {'R', is_a<record::counter>},
   {'S', is_a<record::id_secret>},
+  {'T', is_a<record::counter>},
   {'U', is_a<record::counter>},
   {'V', [](std::string_view x) { return decode_stored_event(x).has_value(); }},
   {'W', [](std::string_view x) { return decode_places(x).has_value(); }},
   {'X', is_a<record::reports_made>},
+  {'Y', is_a<record::task>},
   {'a', is_a<record::account>},
   {'b', is_a<record::mailbox>},
   {'c', is_a<record::conversation>},
@@ -96,15 +101,6 @@ key prefix(uint8_t range, char kind) {
 
 conversation_id conversation_of(std::string_view key) {
   return keys::conversation_at_end(key.substr(0, owner_bytes));
-}
-
-/// The file that a message or an edit of one names.
-std::optional<file_ref> file_in(const wire::message& x) {
-  auto revision = std::get_if<wire::revision>(&x.body);
-  auto edit = revision != nullptr && revision->kind == wire::revision_kind::edit;
-  auto content = edit ? &revision->content : std::get_if<wire::content>(&x.body);
-  auto file = content != nullptr ? wire::file_of(*content) : std::nullopt;
-  return file ? file_ref::of(file->hash, file->size) : std::nullopt;
 }
 
 } // namespace
@@ -187,8 +183,9 @@ void store_check::look_at_messages(std::string_view key, std::string_view row) {
       return complain_(name + ": message " + std::to_string(seq) + " does not decode");
     known.head = seq;
     ++counts_.messages;
-    if (auto file = alone_ && seq >= known.first ? file_in(*message) : std::nullopt)
-      names_.push_back({message->sender, *file, id, seq});
+    if (auto content = wire::content_of(*message); content && alone_ && seq >= known.first)
+      for (auto& file : wire::refs_of(*content))
+        names_.push_back({message->sender, file, id, seq});
     row.remove_prefix(bytes.size());
   }
 }

@@ -73,6 +73,23 @@ struct Content $byHand $shape("Content") {
     # A tiny picture to show until the file is loaded.
     key @7 :Data $sparse $optional;
     # Decrypts the file. It stands only inside a sealed body, and nodes refuse it elsewhere.
+    thumbnail @8 :Thumbnail $sparse $optional;
+    durationMs @9 :UInt32 $optional;
+    # The length of a voice note or a film.
+    waveform @10 :Data $sparse $optional;
+    # The loudness of a voice note from its start to its end, in up to 64 bytes.
+  }
+
+  struct Thumbnail $json("Thumbnail") $shape("FileAddress") {
+    # A small picture of a file. It is another file of the sender.
+    type @0 :Text;
+    # As in MIME: image/webp.
+    size @1 :UInt64 $required;
+    # In bytes, up to 256 KiB.
+    hash @2 :Data $json("sha256");
+    # The SHA-256 of the bytes.
+    key @3 :Data $sparse $optional;
+    # Decrypts the thumbnail. It stands only inside a sealed body.
   }
 
   struct Location $json("Location") {
@@ -91,7 +108,7 @@ struct Content $byHand $shape("Content") {
     body @1 :Data $required $form("base64");
     # Up to 32 KiB.
     files @2 :List(Attached) $sparse $optional;
-    # The file that the body names, if there is one.
+    # The files that the body names, and then their thumbnails.
 
     struct Attached $json("SealedFile") $shape("FileAddress") {
       # An encrypted file.
@@ -114,6 +131,17 @@ struct Content $byHand $shape("Content") {
     # The sender's own name marks a forwarded message. The node drops any other name.
     data @4 :Text $sparse;
     # The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
+    attachments @5 :List(File) $sparse;
+    # Up to 10 files beside a text, which may then be empty.
+    fallback @6 :UInt32 $member("");
+    # So many bytes at the end of the text stand for the attachments, as in "\n[+2 files]". Clients that show
+    # attachments cut them off.
+    thread @7 :UInt64;
+    # The seq of the message in whose thread this one is a reply; 0: none.
+    mentionAll @8 :Bool;
+    # All members of the room are mentioned.
+    expires @9 :Int64;
+    # When the message disappears; 0: never. Only the node sets it.
   }
 }
 
@@ -133,6 +161,8 @@ struct Revision $tag("kind") $json("") {
   # In records: how many members react in this way now.
   message @6 :UInt64;
   # In records of the recall of a reaction: the seq of the message that has lost it.
+  thread @7 :UInt64;
+  # In records of the recall of a reply: the seq of the message whose thread has lost it.
 }
 
 struct Reaction $json("") {
@@ -148,6 +178,9 @@ struct Revised $json("") {
   edited @1 :UInt64;
   # The seq of the last edit; 0: there are only reactions.
   reactions @2 :List(Reaction);
+  replies @3 :UInt32;
+  lastReply @4 :UInt64;
+  # How many replies its thread has, and the seq of the last one.
 }
 
 struct Tombstone {
@@ -155,6 +188,12 @@ struct Tombstone {
   why @0 :Why;
   by @1 :UInt64 $json("");
   # The seq of the recall.
+  expired @2 :Bool $optional;
+  # It has disappeared at its time, and nobody has recalled it.
+  replies @3 :UInt32 $optional;
+  # In history: how many replies its thread has.
+  lastReply @4 :UInt64 $optional;
+  # In history: the seq of the last one.
 
   enum Why {
     # Why a message is gone.
@@ -209,13 +248,16 @@ struct Event $shape("EventValues") {
   until @3 :Int64 $optional;
   # The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link.
   role @4 :Role $json("");
-  # Of `appointed` and `invitersChanged`.
+  # Of `appointed`, `invitersChanged` and `mentionAllChanged`.
   access @5 :Access $json("");
   # Of `accessChanged`.
   keep @6 :Retention $sparse $json("");
   # Of `keepChanged`.
   seconds @7 :UInt32 $optional;
-  # The new value of `slowChanged` and `newcomersChanged`. Of `banned`: how far back messages were recalled.
+  # The new value of `slowChanged`, `newcomersChanged` and `disappearingChanged`. Of `banned`: how far back messages
+  # were recalled.
+  target @8 :UInt64 $optional;
+  # Of `pinned` and `unpinned`: the seq of the message.
 
   enum Kind {
     # What happened in a room.
@@ -276,6 +318,13 @@ struct Event $shape("EventValues") {
     # Messages are encrypted end to end from now on.
     sealableChanged @34;
     # A backend has changed whether members may seal the room.
+    pinned @35;
+    unpinned @36;
+    # The recall of a pinned message unpins it without this event.
+    mentionAllChanged @37;
+    # Another role is the lowest that may mention all members.
+    disappearingChanged @38;
+    # New messages disappear after another time, or no longer.
   }
 }
 
@@ -380,8 +429,8 @@ enum ErrorCode {
   unchanged @35;
   # The request would change nothing.
   tooMany @36;
-  # The message has as many edits or reactions as are kept (`edits_per_message`, `reactions_per_message`,
-  # `reactions_per_member`).
+  # The message has as many edits, reactions or replies as are kept (`edits_per_message`, `reactions_per_message`,
+  # `reactions_per_member`, `replies_per_thread`).
   muted @37;
   # The user may not write in this room now: the user is muted, or the room is quiet.
   banned @38;
@@ -407,7 +456,7 @@ enum ErrorCode {
   tooManyRequests @48;
   # The user has `contact_requests` open contact requests, or the room has `links_per_room` links.
   tooManyPins @49;
-  # The user has pinned `pins_per_user` conversations.
+  # The user has pinned `pins_per_user` conversations, or the room has `pins_per_room` pinned messages.
   tokenExpired @50;
   # The device was not used for `--token-days`. A login with the password makes a new token.
   revoked @51;
@@ -507,6 +556,9 @@ struct ConversationHead {
   tags @7 :List(Text) $sparse $optional;
   data @8 :Text $sparse $optional $form("json");
   directory @9 :Text $sparse $optional;
+  membersMentionAll @10 :Bool $optional;
+  disappearing @11 :UInt32 $optional;
+  # Seconds after which new messages disappear.
 }
 
 struct MemberState {
@@ -521,6 +573,8 @@ struct MemberState {
   # Messages that the member has hidden, up to 4,096.
   mutedUntil @5 :Int64 $optional $form("end_of_mute");
   data @6 :Text $sparse $optional $form("json");
+  disappearing @7 :UInt32 $optional;
+  # In a direct chat: seconds after which the user's new messages disappear.
 
   struct Stay $json("Stay") {
     # A range of seqs.
@@ -590,7 +644,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Uploads a piece of a file.
     getFile @28 :GetFile $answer("filePiece");
     # Downloads a piece of the file of a message or an edit that the user can see.
-    keepFile @29 :Cursor $answer("fileState");
+    keepFile @29 :KeepFile $answer("fileState");
     # Makes the file of a message the user's own, so that the user may send it elsewhere.
     changeContact @30 :ChangeContact $answer("change");
     # Asks for a contact, accepts, removes or blocks one.
@@ -601,7 +655,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     askPresence @33 :PresenceRequest $answer("presences");
     # Asks for the presence of users, and watches it.
     changeConversation @34 :ChangeConversation $answer("conversation");
-    # Pins, mutes or hides a conversation. It does exactly one of these, and the user's other devices are told.
+    # Pins, mutes or hides a conversation, or marks it as unread. It does exactly one of these, and the user's other
+    # devices are told.
     readers @35 :ReadersRequest $answer("readers");
     # Lists who has read a message, ordered by id.
     devices @36 :Void $answer("devices");
@@ -700,6 +755,72 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Begins a new epoch of a sealed conversation. The first commit seals it.
     keyLog @81 :KeyLogRequest $answer("keyLog");
     # Reads the commits of a conversation, oldest first.
+    pin @82 :Pin $answer("change");
+    # Pins a message of a room for all members, or unpins it. An event tells them.
+    setDisappearing @83 :SetDisappearing $answer("change");
+    # Sets after how long new messages disappear: all in a room, or the user's own in a direct chat.
+    reactions @84 :ReactionsRequest $answer("reactions");
+    # Lists who has reacted to a message and how, ordered by id.
+    threads @85 :ThreadsRequest $answer("threads");
+    # Lists the threads of a conversation that the user follows, newest root first.
+    changeThread @86 :ChangeThread $answer("thread");
+    # Marks replies of a thread as read, or follows or unfollows it. It does exactly one of these, and the user's
+    # devices are told.
+  }
+
+  struct Pin {
+    room @0 :Id;
+    seq @1 :UInt64 $required;
+    pinned @2 :Bool $required;
+    # With false the message is unpinned.
+  }
+
+  struct SetDisappearing $shape("Addressee") {
+    to :union $json("") {
+      conversation @0 :Id;
+      user @1 :Text;
+      # A direct chat. The request creates it, but nobody's list shows it before a message.
+    }
+    seconds @2 :UInt32 $required;
+    # From 10 seconds to a year, counted from sending; 0: messages stay.
+  }
+
+  struct ReactionsRequest {
+    conversation @0 :Id;
+    seq @1 :UInt64 $required;
+    after @2 :Id $json("page") $optional $form("page");
+    # Where the page before ended; none: the first page.
+    limit @3 :UInt32;
+    # At most so many users, up to 256.
+  }
+
+  struct ThreadsRequest $shape("PageBefore") {
+    conversation @0 :Id;
+    before @1 :UInt64;
+    # Only threads whose root has a lower seq; 0: from the head on.
+    limit @2 :UInt32;
+    # At most so many, up to 50.
+  }
+
+  struct ChangeThread $tag("what") {
+    conversation @0 :Id;
+    root @1 :UInt64 $required;
+    # The seq of the message that begins the thread.
+    union {
+      read @2 :UInt64;
+      # The user has read the replies up to this seq.
+      following @3 :Bool;
+      # Whether `threads` lists it. After false, no reply or mention makes the user follow it again.
+    }
+  }
+
+  struct KeepFile {
+    conversation @0 :Id;
+    seq @1 :UInt64 $required;
+    # The number of a message.
+    index @2 :UInt32 $optional;
+    thumbnail @3 :Bool $optional;
+    # As in `getFile`.
   }
 
   struct SetKeys {
@@ -736,6 +857,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     welcome @5 :Data $sparse $optional $form("base64");
     # An MLS Welcome, if devices are added. With the commit it has up to 116 KiB.
     copies @6 :List(Copy) $sparse $optional;
+    disappearing @7 :Bool $optional;
+    # As the key log says. Then the commit has no copies.
 
     struct Copy $json("HistoryCopy") {
       # The key of the new epoch, encrypted to the history key of one user.
@@ -816,6 +939,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       time @1 :Int64 $required;
       content @2 :Content $flat;
       reactions @3 :List(Reacted) $sparse $optional;
+      pinned @4 :Bool $optional;
     }
 
     struct Reacted $json("ImportedReaction") {
@@ -906,7 +1030,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       # What a `grow` does.
       piece @0;
       # Adds whole characters; an empty piece shows that the writer is still there. The answer is `grown`. The
-      # `replyTo` of the first piece holds.
+      # `replyTo` and `thread` of the first piece hold.
       end @1;
       # Has the whole message, which begins with all pieces. The answer is `sent`.
       interrupt @2;
@@ -1021,7 +1145,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # The version of this protocol: 1.
     agent @1 :Text;
     # The name of the client, for the node's log.
-    features @2 :List(Text) $member("") $json("");
+    features @2 :List(Text) $sparse $optional;
+    # With `rich`, a connection in JSON gets texts without the line that stands for their attachments.
     user @3 :Text;
     # Who is going to log in, so that `welcome` can name the nearest node; may be empty.
   }
@@ -1190,6 +1315,10 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # How many bytes stand before the piece.
     about @3 :Bool $json("");
     # Asks only what the file is: the answer has `file` and no data.
+    index @4 :UInt32 $optional;
+    # Which of the message's attachments, or of the `files` of a sealed message, from 0 on.
+    thumbnail @5 :Bool $optional;
+    # Asks for the thumbnail of that file.
   }
 
   struct Ack {
@@ -1211,7 +1340,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     tag @6 :Text $sparse $optional;
     # Only rooms with this tag. The totals follow the filters.
     unread @7 :Bool $optional;
-    # Only conversations with unread messages.
+    # Only conversations that have unread messages, or are marked as unread.
 
     enum Which $json("ConversationList") {
       # Which conversations are listed, and in which order.
@@ -1233,6 +1362,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       # The end of the mute; 0 lifts it. The largest number is for ever.
       hide @3 :Bool $member("yes") $json("hidden");
       # A hidden conversation is shown again when something is written in it.
+      markUnread @4 :UInt64 $member("seq") $json("unread_from");
+      # Marks it as unread from this seq on, until the next `read`; 0 lifts the mark. No other user learns of it.
     }
   }
 
@@ -1254,6 +1385,10 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Also the messages that the room shares with members who joined later.
     with @8 :List(Text) $sparse $optional;
     # `people` adds the profiles of the users whom the page names. `data` adds their data.
+    thread @9 :UInt64 $optional;
+    # Only the replies in the thread of the message with this seq. A page has up to 64.
+    pinned @10 :Bool $optional;
+    # Only pinned messages.
   }
 
   struct SearchRequest $shape("PageBefore") {
@@ -1333,6 +1468,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       # For API keys: the directory in which the room is listed unless it is closed; empty: none.
       sealable @17 :Bool;
       # For API keys: any member may seal the managed room. A room that is sealed stays so.
+      membersMentionAll @18 :Bool;
+      # Every member may send with `mentionAll`, and not only admins.
     }
   }
 
@@ -1548,6 +1685,47 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     batches @55 :Batches;
     keys @56 :Keys;
     keyLog @57 :KeyLog;
+    reactions @58 :ReactionsPage;
+    threads @59 :ThreadsPage;
+    thread @60 :Thread;
+    # Also a push: the user has read, followed or unfollowed a thread on some device.
+  }
+
+  struct ReactionsPage $shape("NextPage") {
+    # Some of the users who have reacted to a message.
+    conversation @0 :Id;
+    seq @1 :UInt64;
+    reactions @2 :List(Reactor);
+    more @3 :Bool $json("");
+
+    struct Reactor $json("Reactor") {
+      # How one user has reacted.
+      user @0 :Id $json("user_id");
+      name @1 :Text $json("user");
+      with @2 :List(Text);
+    }
+  }
+
+  struct Thread {
+    # A thread, as one user sees it.
+    conversation @0 :Id;
+    root @1 :UInt64;
+    # The seq of the message that begins it.
+    replies @2 :UInt32;
+    last @3 :UInt64;
+    # The seq of the last reply.
+    read @4 :UInt64;
+    # The user has read the replies up to this seq.
+    unread @5 :UInt32;
+    # How many stand behind it, counted up to 100. They add nothing to the unread messages of the conversation.
+    following @6 :Bool;
+  }
+
+  struct ThreadsPage {
+    # Some of the threads that the user follows in a conversation.
+    threads @0 :List(Thread);
+    next @1 :UInt64 $optional;
+    # The `before` of the next request; none: that was all. There may be more though this page is empty.
   }
 
   struct Keys $json("KeysPage") {
@@ -1574,12 +1752,14 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     head @1 :UInt64;
     # The seq of the last message.
     stale @2 :Bool;
-    # Members have changed since the last commit, so the next message needs another one.
+    # Members or `disappearing` have changed since the last commit, so the next message needs another one.
     members @3 :List(Text);
     # The names of the current members. Past members get none, and neither do those of a room of more than 50.
     entries @4 :List(Entry);
     more @5 :Bool;
     # There may be more entries behind the last one.
+    disappearing @6 :Bool $optional;
+    # Messages of some member disappear, so commits have no history copies.
 
     struct Entry $json("KeyLogEntry") {
       # One commit.
@@ -1682,6 +1862,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # It grows no more: it was stored, or its writer may not write any more.
     stoppable @8 :Bool $optional;
     # Readers may stop it.
+    thread @9 :UInt64 $optional;
+    # The seq of the message in whose thread it grows.
   }
 
   struct Privacy {
@@ -2018,6 +2200,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The same of the user's membership.
     sealed @19 :Bool $optional;
     # Its messages are encrypted end to end.
+    unreadFrom @20 :UInt64 $optional;
+    # The user has marked it as unread from this seq on.
 
     enum Kind {
       # What a conversation is.
@@ -2112,6 +2296,10 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # Its messages are encrypted end to end.
     sealable @16 :Bool $optional;
     # Any member may seal the managed room.
+    membersMentionAll @17 :Bool $optional;
+    # Every member may send with `mentionAll`.
+    disappearing @18 :UInt32 $optional;
+    # Seconds after which new messages of the user who asks disappear.
   }
 
   struct Receipt {

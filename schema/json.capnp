@@ -127,7 +127,7 @@ struct Shape {
 
   struct Content {
     text @0 :Text $optional;
-    # Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
+    # Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
     file @1 :Client.Content.File $optional;
     location @2 :Client.Content.Location $optional;
     kind @3 :Text $optional;
@@ -145,6 +145,16 @@ struct Shape {
     data @9 :Text $optional $form("json");
     # The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
     sealed @10 :Client.Content.Sealed $optional;
+    attachments @11 :List(Client.Content.File) $optional;
+    # Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them.
+    thread @12 :UInt64 $optional;
+    # The seq of the message in whose thread this one is a reply.
+    mentionAll @13 :Bool $optional;
+    # All members of the room are mentioned.
+    expires @14 :Int64 $optional;
+    # When the message disappears. Only the node sets it.
+    fallback @15 :UInt32 $optional;
+    # Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
   }
 
   struct FileAddress {
@@ -170,7 +180,7 @@ struct Shape {
     event @0 :Text;
     # The kind in English words, for people.
     role @1 :Client.Role $optional;
-    # Of `appointed` and `invitersChanged`.
+    # Of `appointed`, `invitersChanged` and `mentionAllChanged`.
     accessKind @2 :Client.Access $optional;
     # Of `accessChanged`.
     access @3 :Text $optional;
@@ -187,6 +197,10 @@ struct Shape {
     # In history: how many members react in each way.
     reactionRecords @3 :Text $optional $form("numbers_by_text");
     # In history: the seq of the latest reaction of each kind, by which an admin recalls it.
+    replies @4 :UInt32 $optional;
+    # In history: how many replies its thread has.
+    lastReply @5 :UInt64 $optional;
+    # In history: the seq of the last one.
   }
 
   struct Revision {
@@ -380,6 +394,8 @@ struct MessagesRequest {
   # With false, the messages that the room shares with members who joined later are left out.
   with @7 :List(Text);
   # `people` adds the profiles of the users whom the page names. `data` adds their data.
+  thread @8 :UInt64;
+  # Only the replies in the thread of the message with this seq. A page has up to 64.
 }
 
 struct RemovalRequest {
@@ -406,6 +422,10 @@ struct DownloadRequest {
   # From the `url` of a file or an `avatarUrl`. It takes the place of a token.
   v @1 :Text;
   # From an `avatarUrl`. The node ignores it; it gives each picture an address of its own.
+  index @2 :UInt32;
+  # Which of the message's attachments, from 0 on.
+  thumbnail @3 :Bool;
+  # Downloads the thumbnail of that file.
 }
 
 struct Problem {
@@ -510,7 +530,8 @@ struct WebhookBatch {
 }
 
 struct Event $json("WebhookEvent") $tag("type") {
-  # Something that happened. A webhook without content gets no text, body, file, location, reaction, data, title or label.
+  # Something that happened. A webhook without content gets no text, body, file, attachments, location, reaction, data,
+  # title or label.
   id @0 :Text;
   # A repeat of the event has the same id.
   time @1 :Int64;
@@ -605,6 +626,10 @@ struct RecallData {
   # The seq of the message that was recalled.
   change @3 :RevisionKind $optional;
   why @4 :Client.Tombstone.Why $optional;
+  thread @5 :UInt64 $optional;
+  # The seq of the message whose thread has lost this reply.
+  expired @6 :Bool $optional;
+  # The message has disappeared before its turn. One that disappears later causes no event.
 }
 
 struct RoomData {

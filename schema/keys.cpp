@@ -157,6 +157,14 @@ key hidden(conversation_id conversation, user_id user, seq_t seq) {
   return start(conversation, 'h').id(user).number(seq);
 }
 
+key reply(conversation_id conversation, seq_t root, seq_t seq) {
+  return start(conversation, 'P').number(root).number(seq);
+}
+
+key follower(conversation_id conversation, user_id user, seq_t root) {
+  return start(conversation, 'N').id(user).number(~root);
+}
+
 key posting(conversation_id conversation, uint64_t term, seq_t seq) {
   return start(conversation, 'j').number(term).number(~seq);
 }
@@ -268,6 +276,35 @@ key person_event(user_id user, webhook_id webhook, time_us time) {
 
 key dead_letter(event_source source, webhook_id webhook, uint64_t number) {
   return start(source, 'F').number(webhook.value).number(number);
+}
+
+key task(const timer_owner& owner, time_us at, uint64_t number) {
+  return std::visit([](auto id) { return start(id, 'Y'); }, owner)
+    .number(static_cast<uint64_t>(at))
+    .number(number);
+}
+
+key timer(const timer_owner& owner, time_us at) {
+  auto of = [at](auto id) { return timers(shard_of(id), at, at).from.id(id); };
+  return std::visit(of, owner).byte(static_cast<uint8_t>(owner.index()));
+}
+
+key_range tasks(const timer_owner& owner, time_us from, time_us to) {
+  return {task(owner, from, 0), task(owner, to, 0)};
+}
+
+key_range timers(shard_id shard, time_us from, time_us to) {
+  auto all = start(nobody_in(shard), 'T');
+  return {key{all}.number(static_cast<uint64_t>(from)), all.number(static_cast<uint64_t>(to))};
+}
+
+time_us time_of_timer(std::string_view key) {
+  return static_cast<time_us>(seq_at_end(key.substr(0, owner_bytes + sizeof(time_us))));
+}
+
+timer_owner owner_of_timer(std::string_view key) {
+  auto id = key.substr(0, key.size() - 1);
+  return key.back() == 0 ? timer_owner{conversation_at_end(id)} : user_at_end(id);
 }
 
 key format() {
@@ -440,6 +477,19 @@ key_range reacted(conversation_id conversation, seq_t seq) {
   return with_prefix(start(conversation, 'r').number(seq));
 }
 
+key_range reactors(conversation_id conversation, seq_t seq, user_id after) {
+  return behind(start(conversation, 'r').number(seq), after);
+}
+
+key_range replies(conversation_id conversation, seq_t root, seq_t from, seq_t to) {
+  return {reply(conversation, root, std::min(from, to + 1)), reply(conversation, root, to + 1)};
+}
+
+key_range followed(conversation_id conversation, user_id user, seq_t before) {
+  return {follower(conversation, user, before - 1),
+          with_prefix(start(conversation, 'N').id(user)).to};
+}
+
 key_range invitations(user_id user) {
   return with_prefix(start(user, 'f'));
 }
@@ -547,12 +597,14 @@ std::optional<place> place_of(std::string_view key) {
     case 'e':
     case 'q':
     case 'h':
+    case 'P':
       result.seq = seq_at_end(key);
       return result;
     case 'r':
       result.seq = seq_at_end(key.substr(0, key.size() - id));
       return result;
     case 'j':
+    case 'N':
       result.seq = ~seq_at_end(key);
       return result;
     default:

@@ -8,6 +8,7 @@
 #include <cstring>
 #include <optional>
 #include <string_view>
+#include <variant>
 
 // clang-format off
 //
@@ -32,6 +33,10 @@
 //                | 'w' conversation user                 Outsider
 //                | 'q' conversation user seq             Mention
 //                | 'h' conversation user seq             Counter (the user hid it: 1)
+//                | 'P' conversation root seq             Counter (it is a reply in that thread: 1)
+//                | 'N' conversation user -root           Follower
+//                | 'Y' owner time number                 Task
+//                | 'T' user time owner is-user           Counter (of nobody: the owner's first task is due then: 1)
 //                | 'l' conversation -index               ServerFrame (an entry of the room's log)
 //                | 'L' conversation                      Links
 //                | 'x' conversation seq                  Case (seq 0: of a room or a user)
@@ -66,15 +71,16 @@
 //                | 'i'                                   Counter (Raft: applied)
 //                | 'x'                                   Counter (Raft: rows are being replaced)
 //
-//   user, conversation, file, source          = 16 bytes
+//   user, conversation, file, source, owner   = 16 bytes
 //   device, seq, version, index, term, time   = 8 bytes
-//   -seq, -index                              = 8 bytes: the complement of the number
+//   -seq, -index, -root                       = 8 bytes: the complement of the number
 //   conversation2                             = 8 bytes: the last of a conversation
-//   name, webhook, number, epoch              = 8 bytes
+//   name, webhook, number, epoch, root        = 8 bytes
 //   directory                                 = 16 bytes: a hash of its name and of what it lists
 //   word                                      = 12 bytes: its beginning, filled up with zeros
 //   day                                       = 2 bytes: since 1970
 //   slot                                      = 1 byte: index % 256
+//   is-user                                   = 1 byte: 1 if the owner is a user, 0 if it is a conversation
 //   slot2                                     = 2 bytes: count of a user's sessions % 1024
 //
 // Numbers are big-endian and fixed width, so that the order of keys is the
@@ -168,6 +174,8 @@ key reacted(conversation_id conversation, seq_t seq, user_id user);
 key outsider(conversation_id conversation, user_id user);
 key mention(conversation_id conversation, user_id user, seq_t seq);
 key hidden(conversation_id conversation, user_id user, seq_t seq);
+key reply(conversation_id conversation, seq_t root, seq_t seq);
+key follower(conversation_id conversation, user_id user, seq_t root);
 key posting(conversation_id conversation, uint64_t term, seq_t seq);
 key room_log_entry(conversation_id room, uint64_t index);
 key links(conversation_id room);
@@ -200,6 +208,20 @@ key_range directory_entries(shard_id shard, std::string_view directory, std::str
 key webhook_places(conversation_id conversation);
 key person_event(user_id user, webhook_id webhook, time_us time);
 key dead_letter(event_source source, webhook_id webhook, uint64_t number);
+/// The conversation or the user that has a task.
+using timer_owner = std::variant<conversation_id, user_id>;
+
+key task(const timer_owner& owner, time_us at, uint64_t number);
+key timer(const timer_owner& owner, time_us at);
+
+/// The tasks of an owner, or the timers of a shard, from the time `from` on and before `to`.
+key_range tasks(const timer_owner& owner, time_us from, time_us to);
+key_range timers(shard_id shard, time_us from, time_us to);
+
+/// The time in the key of a task or a timer, and the owner in that of a timer.
+time_us time_of_timer(std::string_view key);
+timer_owner owner_of_timer(std::string_view key);
+
 key format();
 key agreed_format();
 key starts();
@@ -259,6 +281,8 @@ key_range mentions(conversation_id conversation, user_id user, seq_t from, seq_t
 key_range hidden(conversation_id conversation, user_id user, seq_t from, seq_t to);
 
 key_range reacted(conversation_id conversation, seq_t seq);
+key_range reactors(conversation_id conversation, seq_t seq, user_id after);
+key_range replies(conversation_id conversation, seq_t root, seq_t from, seq_t to);
 key_range invitations(user_id user);
 key_range unlisted(user_id user);
 key_range namings(user_id user);
@@ -274,6 +298,7 @@ key_range keepers(shard_id shard, file_id file);
 /// Newest first, from before `before` on.
 key_range room_log(conversation_id room, uint64_t before);
 key_range postings(conversation_id conversation, uint64_t term, seq_t before);
+key_range followed(conversation_id conversation, user_id user, seq_t before);
 
 /// The files of users of a shard whose ids begin with this byte: all their rows come
 /// in 256 such parts.

@@ -186,6 +186,20 @@ struct Conversation $rule("open_implies_access") {
   sealable @37 :Bool;
   # Any member may seal the managed room.
   sealing @38 :Sealing $with("sealing.epoch");
+  pins @39 :List(UInt64) $sparse;
+  # Seqs of pinned messages, in order.
+  membersMentionAll @40 :Bool;
+  disappearing @41 :UInt32;
+  # Of a room: seconds after which new messages disappear; 0: they stay.
+  disappearingBy @42 :List(Disappearing) $sparse;
+  # The same for the messages of each user of a direct chat.
+  timer @43 :Int64;
+  # The time of its first task; 0: it has none.
+
+  struct Disappearing {
+    user @0 :Id;
+    seconds @1 :UInt32;
+  }
 
   struct Sealing {
     epoch @0 :UInt64;
@@ -194,6 +208,8 @@ struct Conversation $rule("open_implies_access") {
     # The seq of the last message when that entry was written.
     oldest @2 :UInt64;
     # The epoch of the first entry that is kept.
+    switched @3 :Bool;
+    # Disappearing messages were switched on or off since the last entry.
   }
 
   enum Kind {
@@ -498,6 +514,9 @@ struct Revised {
   recalled @1 :UInt64;
   # Seq of the recall; from then on the message and its edits are tombstones.
   reactions @2 :List(Reaction);
+  replies @3 :UInt32;
+  lastReply @4 :UInt64;
+  # Of its thread, which outlives a recall.
 
   struct Reaction {
     what @0 :Text;
@@ -512,6 +531,25 @@ struct Reacted $rule("give_each_reaction_a_record") {
   with @0 :List(Text);
   records @1 :List(UInt64);
   # The seq of each; format 9 has none.
+}
+
+struct Follower {
+  # A user's part in a thread, in the conversation's shard.
+  read @0 :UInt64;
+  # The user has read the replies up to this seq.
+  following @1 :Bool;
+  unfollowed @2 :Bool;
+  # By choice, so no reply or mention makes the user follow it.
+}
+
+struct Task {
+  # What a room or an inbox has to do at a time, in its shard. The key has the time and a number.
+  kind @0 :Kind;
+
+  enum Kind {
+    expiry @0;
+    # The message whose seq is the number disappears.
+  }
 }
 
 struct Mailbox {
@@ -541,6 +579,8 @@ struct Mailbox {
     mutedUntil @1 :Int64;
     hiddenBelow @2 :UInt64;
     # Not shown while fewer messages count than these; 0: shown.
+    unreadFrom @3 :UInt64;
+    # It is marked as unread from this seq on; 0: it is not.
   }
 }
 

@@ -52,6 +52,9 @@ inline constexpr uint16_t format_with_apps = 11;
 /// Nodes that cannot read this one lack the feature `sealed`.
 inline constexpr uint16_t format_with_sealing = 11;
 
+/// Nodes that cannot read this one lack the feature `rich`.
+inline constexpr uint16_t format_with_rich_messages = 11;
+
 /// Programs that cannot read this one would ignore the store's own log, and lose its rows.
 inline constexpr uint16_t format_with_log = 11;
 
@@ -167,6 +170,13 @@ struct sealing {
   uint64_t epoch = 0;  ///< Of its last entry; 0: the conversation is not sealed.
   seq_t head = 0;      ///< The last message when that entry was written.
   uint64_t oldest = 0; ///< The epoch of the first entry that is kept.
+  bool switched = false; ///< Disappearing messages were switched on or off since the last entry.
+};
+
+/// After how long the messages of one user of a direct chat disappear.
+struct disappearing {
+  user_id user;
+  uint32_t seconds = 0;
 };
 
 struct history_copy {
@@ -225,6 +235,21 @@ struct conversation {
   seq_t imported = 0;    ///< The seq behind the imported messages, once all have come.
   bool sealable = false; ///< Any member may seal the managed room.
   record::sealing sealing{};
+  std::vector<seq_t> pins{}; ///< Seqs of pinned messages, in order.
+  bool members_mention_all = false;
+  uint32_t disappearing = 0; ///< Of a room: seconds after which new messages disappear.
+  std::vector<record::disappearing> disappearing_by{}; ///< Of a direct chat.
+  time_us timer = 0; ///< The time of its first task (core/timeline/timer_rows.hpp); 0: none.
+
+  /// Returns the seconds after which new messages of this user disappear, or 0.
+  uint32_t disappearing_for(user_id user) const noexcept {
+    auto own = std::ranges::find(disappearing_by, user, &record::disappearing::user);
+    return own == disappearing_by.end() ? disappearing : own->seconds;
+  }
+
+  bool is_disappearing() const noexcept {
+    return disappearing != 0 || !disappearing_by.empty();
+  }
 
   bool is_sealed() const noexcept {
     return sealing.epoch != 0;
@@ -462,6 +487,29 @@ struct revised {
   std::vector<seq_t> edits; ///< Oldest first.
   seq_t recalled = 0;
   std::vector<reaction> reactions;
+  uint32_t replies = 0; ///< In its thread, which outlives a recall.
+  seq_t last_reply = 0;
+
+  /// Returns true if the message is as it was stored.
+  bool empty() const noexcept {
+    return edits.empty() && recalled == 0 && reactions.empty() && replies == 0;
+  }
+};
+
+/// A user's part in a thread.
+struct follower {
+  seq_t read = 0; ///< The user has read the replies up to here.
+  bool following = false;
+  bool unfollowed = false; ///< By choice, so no reply or mention makes the user follow it.
+
+  friend bool operator==(const follower&, const follower&) = default;
+};
+
+enum class task_kind : uint16_t { expiry };
+
+/// What a room or an inbox has to do at a time. The key has the time and a number.
+struct task {
+  task_kind kind = task_kind::expiry;
 };
 
 /// How one member reacted to one message.
@@ -475,6 +523,7 @@ struct settings {
   bool pinned = false;
   time_us muted_until = 0;
   ordinal_t hidden_below = 0; ///< While fewer messages count than these.
+  seq_t unread_from = 0; ///< It is marked as unread from here on; 0: it is not.
 
   friend bool operator==(const settings&, const settings&) = default;
 };
@@ -666,6 +715,8 @@ std::vector<client_id> decode_client_ids(std::string_view bytes);
 
 frame encode(const revised& x);
 frame encode(const reacted& x);
+frame encode(const follower& x);
+frame encode(const task& x);
 frame encode(const mailbox& x);
 frame encode(const contact& x);
 frame encode(const cursor& x);

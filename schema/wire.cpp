@@ -29,11 +29,4 @@ std::optional<conversation_id> conversation_of(const client_body& x) {
     x);
 }
 
-std::optional<file> file_of(const content& x) {
-  if (auto what = x.as_sealed(); what != nullptr && !what->files.empty())
-    return file{{}, {}, what->files[0].size, what->files[0].hash};
-  auto what = x.extra ? std::get_if<file>(&x.extra->thing) : nullptr;
-  return what != nullptr ? std::optional{*what} : std::nullopt;
-}
-
 } // namespace parley::wire

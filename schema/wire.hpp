@@ -30,6 +30,18 @@ struct cursor {
   friend bool operator==(cursor, cursor) = default;
 };
 
+/// A small picture of a file, which is another file.
+struct thumbnail {
+  std::string_view type;
+  uint64_t size = 0;
+  std::string_view hash;
+  std::string_view key{}; ///< Only inside a sealed body.
+
+  bool empty() const noexcept {
+    return type.empty() && size == 0 && hash.empty() && key.empty();
+  }
+};
+
 /// A reference to a file: `hash` is its SHA-256.
 struct file {
   std::string_view name;
@@ -40,6 +52,9 @@ struct file {
   uint32_t height = 0;
   std::string_view preview{}; ///< A tiny picture.
   std::string_view key{};     ///< Only inside a sealed body.
+  wire::thumbnail thumbnail{};
+  uint32_t duration_ms = 0; ///< Of a voice note or a film.
+  std::string_view waveform{};
 };
 
 /// Degrees north and east.
@@ -73,6 +88,20 @@ struct content_extra {
   bool interrupted = false; ///< A text that grew and was not finished. Only the node sets it.
   bool stopped = false;     ///< A reader interrupted it. This is neither stored nor sent.
   std::string_view data{};  ///< The app's JSON object.
+  std::vector<wire::file> attachments{}; ///< Beside a text, which may then be empty.
+  seq_t thread = 0; ///< The message in whose thread this one is a reply.
+  bool mention_all = false;
+  time_us expires = 0; ///< When the message disappears. Only the node sets it.
+
+  /// Returns true if it has one of the fields that no edit changes.
+  bool is_rich() const noexcept {
+    return !attachments.empty() || thread != 0 || mention_all || expires != 0;
+  }
+
+  /// Returns true if something stands around the text or the thing.
+  bool is_composed() const noexcept {
+    return reply_to != 0 || !mentions.empty() || !forwarded.empty() || !data.empty() || is_rich();
+  }
 };
 
 /// A text if `kind` is empty, else a custom body; or what `extra` has. Most have
@@ -92,6 +121,28 @@ struct content {
 
   bool has_data() const noexcept {
     return extra && !extra->data.empty();
+  }
+
+  bool has_attachments() const noexcept {
+    return extra && !extra->attachments.empty();
+  }
+
+  /// Returns the seq of the message in whose thread this is a reply, or 0.
+  seq_t thread() const noexcept {
+    return extra ? extra->thread : 0;
+  }
+
+  /// Returns the time from which clients must not show or keep it, or 0.
+  time_us expires() const noexcept {
+    return extra ? extra->expires : 0;
+  }
+
+  /// Returns a copy whose extra `change` has changed.
+  template <class Change>
+  content with(Change change) const {
+    auto changed = extra ? *extra : content_extra{};
+    change(changed);
+    return {kind, body, std::make_shared<const content_extra>(std::move(changed))};
   }
 
   /// Returns null for a plain content.
@@ -150,7 +201,11 @@ enum class event_kind : uint16_t {
   tags_changed,
   directory_changed,
   sealed,
-  sealable_changed
+  sealable_changed,
+  pinned,
+  unpinned,
+  mention_all_changed,
+  disappearing_changed
 };
 
 struct event {
@@ -162,6 +217,7 @@ struct event {
   room_access access = room_access::closed;
   retention keep{};
   uint32_t seconds = 0;
+  seq_t target = 0; ///< The message that is pinned or unpinned.
 };
 
 enum class revision_kind : uint16_t { edit, recall, react, unreact };
@@ -174,6 +230,7 @@ struct revision {
   std::string_view reaction{}; ///< Of the other two.
   uint32_t count = 0;          ///< In records: of those who react so.
   seq_t message = 0; ///< In records of the recall of a reaction: which message has lost it.
+  seq_t thread = 0; ///< In records of the recall of a reply: which thread has lost it.
 };
 
 struct reaction {
@@ -187,6 +244,8 @@ struct revised {
   wire::content content;
   seq_t edited = 0; ///< Seq of the last edit, or 0.
   std::vector<reaction> reactions{};
+  uint32_t replies = 0; ///< In its thread.
+  seq_t last_reply = 0;
 };
 
 enum class tombstone_kind : uint16_t { recalled, hidden };
@@ -195,6 +254,9 @@ enum class tombstone_kind : uint16_t { recalled, hidden };
 struct tombstone {
   tombstone_kind why = tombstone_kind::recalled;
   seq_t by = 0; ///< Seq of the recall.
+  bool expired = false; ///< It has disappeared at its time, and nobody has recalled it.
+  uint32_t replies = 0; ///< In history: those of its thread.
+  seq_t last_reply = 0;
 };
 
 /// A union member that this side does not know.
@@ -240,6 +302,7 @@ struct conversation {
   std::string_view data{};
   std::string_view member_data{};
   bool sealed = false;
+  seq_t unread_from = 0; ///< The user has marked it as unread from here on.
 };
 
 struct error {
@@ -273,6 +336,7 @@ struct hello {
   uint32_t version = protocol_version;
   std::string_view agent;
   std::string_view user; ///< Who is going to log in; may be empty.
+  std::vector<std::string_view> features{};
 };
 
 struct register_account {
@@ -395,7 +459,7 @@ struct list_conversations {
   bool unread = false;    ///< Only conversations with unread messages.
 };
 
-enum class conversation_change : uint16_t { pin, mute, hide };
+enum class conversation_change : uint16_t { pin, mute, hide, mark_unread };
 
 /// Of such a mute nobody sees the end.
 inline constexpr time_us for_ever = INT64_MAX;
@@ -406,6 +470,7 @@ struct change_conversation {
   conversation_change what = conversation_change::pin;
   bool yes = false;
   time_us until = 0; ///< Of mute.
+  seq_t seq = 0; ///< Of mark_unread; 0 lifts the mark.
 };
 
 struct read_history {
@@ -418,6 +483,8 @@ struct read_history {
   time_us until = 0;   ///< 0: whenever.
   bool shared = false; ///< Also what the room shares with members who joined later.
   extras with{};
+  seq_t thread = 0; ///< Only the replies in the thread of this message.
+  bool pinned = false; ///< Only pinned messages.
 };
 
 struct create_room {
@@ -499,7 +566,8 @@ enum class room_change : uint16_t {
   data,
   tags,
   directory,
-  sealable
+  sealable,
+  members_mention_all
 };
 
 struct change_room {
@@ -514,6 +582,7 @@ struct change_room {
   history_access history = history_access::joined;
   std::vector<std::string_view> tags{};
   bool sealable = false;
+  bool members_mention_all = false;
 };
 
 enum class member_change : uint16_t { ban, unban, role, mute, approve, refuse, data };
@@ -569,12 +638,16 @@ struct get_file {
   seq_t seq = 0;
   uint64_t offset = 0;
   bool about = false; ///< Only what it is.
+  uint32_t index = 0; ///< Which of the attachments.
+  bool thumbnail = false;
 };
 
 /// Makes the file that a message names one's own.
 struct keep_file {
   conversation_id conversation;
   seq_t seq = 0;
+  uint32_t index = 0; ///< Which of the attachments.
+  bool thumbnail = false;
 };
 
 enum class contact_change : uint16_t {
@@ -851,6 +924,8 @@ struct conversation_head {
   std::vector<std::string_view> tags{};
   std::string_view data{};
   std::string_view directory{};
+  bool members_mention_all = false;
+  uint32_t disappearing = 0;
 };
 
 /// `last` is 0 while it lasts.
@@ -868,6 +943,7 @@ struct member_state {
   std::vector<seq_t> hidden{};
   time_us muted_until = 0;
   std::string_view data{};
+  uint32_t disappearing = 0; ///< In a direct chat.
 };
 
 struct imported_reaction {
@@ -880,6 +956,7 @@ struct imported_message {
   time_us time = 0;
   wire::content content{};
   std::vector<imported_reaction> reactions{};
+  bool pinned = false;
 };
 
 struct imported_ban {
@@ -955,12 +1032,50 @@ struct commit_keys {
   std::string_view commit{};
   std::string_view welcome{};
   std::vector<history_copy> copies{};
+  bool disappearing = false; ///< As the key log says.
 };
 
 struct read_key_log {
   conversation_id conversation;
   uint64_t after = 0; ///< An epoch.
   bool only_copies = false;
+};
+
+/// Pins a message of a room, or unpins it.
+struct pin_message {
+  conversation_id room;
+  seq_t seq = 0;
+  bool pinned = false;
+};
+
+/// For a conversation, or for the chat with a user if `user` is not empty.
+struct set_disappearing {
+  conversation_id conversation;
+  std::string_view user;
+  uint32_t seconds = 0; ///< 0: messages stay.
+};
+
+struct list_reactions {
+  conversation_id conversation;
+  seq_t seq = 0;
+  user_id after{};
+  uint32_t limit = 0;
+};
+
+struct list_threads {
+  conversation_id conversation;
+  seq_t before = 0; ///< 0: from the head on.
+  uint32_t limit = 0;
+};
+
+enum class thread_change : uint16_t { read, following };
+
+struct change_thread {
+  conversation_id conversation;
+  seq_t root = 0;
+  thread_change what = thread_change::read;
+  seq_t read = 0;
+  bool following = false;
 };
 
 using client_body = one_of<std::variant<
@@ -974,7 +1089,7 @@ using client_body = one_of<std::variant<
   change_links, read_room_log, list_invitations, report, list_reports, grow, read_growing, resolve,
   get_room, put_user, issue_token, ask_people, find_people, find_rooms, list_blocks, stop_growing,
   import_batch, export_page, list_chats, pull, settle, set_keys, ask_keys, commit_keys,
-  read_key_log>>;
+  read_key_log, pin_message, set_disappearing, list_reactions, list_threads, change_thread>>;
 
 struct client_frame {
   uint64_t request = 0;
@@ -1060,6 +1175,9 @@ inline constexpr std::string_view feature_sealed = "sealed";
 
 /// A node that names this one also lets users seal conversations that are not sealed yet.
 inline constexpr std::string_view feature_sealing = "sealing";
+
+/// A node that names this one has what docs/build/messages.md describes.
+inline constexpr std::string_view feature_rich = "rich";
 
 struct session {
   user_id user;
@@ -1265,6 +1383,8 @@ struct members_page {
   std::vector<user_profile> people{};
   bool sealed = false;
   bool sealable = false;
+  bool members_mention_all = false;
+  uint32_t disappearing = 0; ///< Seconds after which new messages of the user disappear.
 };
 
 struct receipt {
@@ -1440,6 +1560,7 @@ struct piece {
   seq_t reply_to = 0;
   bool over = false; ///< It grows no more.
   bool stoppable = false;
+  seq_t thread = 0;
 };
 
 struct short_token {
@@ -1501,10 +1622,41 @@ struct key_log_entry {
 struct key_log_page {
   uint64_t epoch = 0; ///< 0: the conversation is not sealed.
   seq_t head = 0;
-  bool stale = false; ///< Members have changed since the last commit.
+  bool stale = false; ///< Members or `disappearing` have changed since the last commit.
   std::vector<std::string_view> members{};
   std::vector<key_log_entry> entries{};
   bool more = false;
+  bool disappearing = false; ///< Commits have no history copies.
+};
+
+/// How one user has reacted to a message.
+struct reactor {
+  user_id user;
+  std::string_view name;
+  std::vector<std::string_view> with;
+};
+
+struct reactions_page {
+  conversation_id conversation;
+  seq_t seq = 0;
+  std::vector<reactor> reactions{};
+  bool more = false;
+};
+
+/// A thread, as one user sees it.
+struct thread {
+  conversation_id conversation;
+  seq_t root = 0;
+  uint32_t replies = 0;
+  seq_t last = 0;
+  seq_t read = 0;
+  uint32_t unread = 0; ///< Up to limits::unread_replies_counted.
+  bool following = false;
+};
+
+struct threads_page {
+  std::vector<thread> threads; ///< Newest root first.
+  seq_t next = 0; ///< `before` of the next request; 0: that was all.
 };
 
 using server_body = one_of<std::variant<
@@ -1514,7 +1666,7 @@ using server_body = one_of<std::variant<
   readers_page, live_message, dropped, devices, user_profile, online_times, found, notices_page,
   proof, accounts_page, rooms_page, privacy, invitation, invitations_page, links, room_log_page,
   logged, device_added, reports, grown, piece, resolved, room, app_user, short_token, profiles,
-  imported, exported, feed_batches, keys_page, key_log_page>>;
+  imported, exported, feed_batches, keys_page, key_log_page, reactions_page, threads_page, thread>>;
 
 struct server_frame {
   uint64_t request = 0;
@@ -1532,9 +1684,6 @@ const login* login_in(const client_body& x);
 
 /// The conversation that a request names by its id: its room answers.
 std::optional<conversation_id> conversation_of(const client_body& x);
-
-/// Returns the file that a content names. That of a sealed one has only its hash and size.
-std::optional<file> file_of(const content& x);
 
 /// The error with the words and the advice that belong to `code`.
 error make_error(ec code, std::string_view text = {});

@@ -110,7 +110,10 @@ private:
     carry(self, *dir, as, std::move(out));
     auto& shard = dir->shard(shard_of(id));
     if (core->failed() || core->idle(now)) {
-      self->send(shard, typename Traits::done{id, handled, core->failed()});
+      typename Traits::done last{id, handled, core->failed()};
+      if constexpr (requires { core->timer(); })
+        last.timer = core->timer();
+      self->send(shard, last);
     } else if (auto next = core->next_deadline(); next < armed) {
       armed = next;
       caf::anon_send(shard, typename Traits::wake{id, next});

@@ -140,8 +140,8 @@ void shard_state::handle(const fenced& x) {
 
 template <class Done>
 void shard_state::done(const Done& x) {
-  core->done(x.id, x.handled, x.failed);
-  say_who_is_awake();
+  core->done(x.id, x.handled, x.failed, x.timer);
+  arm_timer();
 }
 
 void shard_state::crashed(const caf::actor_addr& who) {

@@ -83,6 +83,10 @@ uint64_t digest_of(const wire::content& x) {
   all.add(x.extra->forwarded);
   if (x.has_data())
     all.add(x.extra->data);
+  if (!x.extra->attachments.empty() || x.extra->thread != 0 || x.extra->mention_all)
+    all.add(x.extra->thread).add(uint64_t{x.extra->mention_all});
+  for (auto& file : x.extra->attachments)
+    thing_adder{all}(file);
   return all.digest(content_kind);
 }
 

@@ -1,6 +1,7 @@
 #include "schema/codec.hpp"
 
 #include "schema/client.mapping.hpp"
+#include "schema/client/content.hpp"
 
 #include <algorithm>
 #include <array>
@@ -74,7 +75,11 @@ bool get_extra(Content::Reader in, content& x, content_extra& extra) {
       auto around = in.getComposed();
       auto inner = around.getContent();
       extra.nested = inner.isComposed();
-      return extra.nested || (get_extra(inner, x, extra) && mapping::get(around, extra));
+      if (!extra.nested && !(get_extra(inner, x, extra) && mapping::get(around, extra)))
+        return false;
+      if (!extra.attachments.empty())
+        x.body.remove_suffix(std::min<size_t>(around.getFallback(), x.body.size()));
+      return true;
   }
   return false;
 }
@@ -106,14 +111,18 @@ bool get_fields(Content::Reader in, content& x) {
 }
 
 void put_fields(Content::Builder out, const content& x) {
-  auto extra = x.extra.get();
-  if (extra == nullptr
-      || (extra->reply_to == 0 && extra->mentions.empty() && extra->forwarded.empty()
-          && extra->data.empty()))
+  if (!x.extra || !x.extra->is_composed())
     return put_plain(out, x);
   auto around = out.initComposed();
-  put_plain(around.initContent(), x);
-  mapping::put(around, *extra);
+  if (x.has_attachments() && x.is_text()) {
+    auto line = fallback_line(x.extra->attachments.size(), !x.body.empty());
+    auto text = std::string{x.body} + line;
+    put_plain(around.initContent(), {{}, text, x.extra});
+    around.setFallback(count_of(line));
+  } else {
+    put_plain(around.initContent(), x);
+  }
+  mapping::put(around, *x.extra);
 }
 
 } // namespace schema

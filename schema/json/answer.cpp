@@ -28,6 +28,11 @@ void write_next_page(json& out, const readers_page& x) {
     write_value(out, "next", x.readers.back().user);
 }
 
+void write_next_page(json& out, const reactions_page& x) {
+  if (x.more && !x.reactions.empty())
+    write_value(out, "next", x.reactions.back().user);
+}
+
 void write_next_page(json& out, const contacts_page& x) {
   if (x.more && !x.contacts.empty())
     write_value(out, "next", x.contacts.back().user);
@@ -107,6 +112,8 @@ PARLEY_TO_JSON(piece, Piece)
 PARLEY_TO_JSON(presence, Presence)
 PARLEY_TO_JSON(privacy, Privacy)
 PARLEY_TO_JSON(report_made, Report)
+PARLEY_TO_JSON(reactor, Reactor)
+PARLEY_TO_JSON(thread, Thread)
 PARLEY_TO_JSON(user_profile, Profile)
 
 #undef PARLEY_TO_JSON

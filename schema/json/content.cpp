@@ -2,6 +2,7 @@
 
 #include <memory>
 #include <utility>
+#include <algorithm>
 
 // What a message says, in requests and in answers.
 
@@ -26,6 +27,14 @@ void read_file_address(fields& in, sealed_file&) {
   in.get<std::string_view>("url");
 }
 
+void write_file_address(nlohmann::json&, const thumbnail&) {
+  // As above.
+}
+
+void read_file_address(fields& in, thumbnail&) {
+  in.get<std::string_view>("url");
+}
+
 void write_content(nlohmann::json& out, const content& x) {
   if (x.extra) {
     if (x.extra->reply_to != 0)
@@ -38,6 +47,14 @@ void write_content(nlohmann::json& out, const content& x) {
       out["interrupted"] = true;
     if (x.has_data())
       write_json(out, "data", x.extra->data);
+    if (x.has_attachments())
+      write_objects<in_json::File>(out, "attachments", x.extra->attachments);
+    if (x.extra->thread != 0)
+      out["thread"] = x.extra->thread;
+    if (x.extra->mention_all)
+      out["mention_all"] = true;
+    if (x.extra->expires != 0)
+      out["expires"] = x.extra->expires;
     if (auto what = std::get_if<file>(&x.extra->thing))
       return write_object<in_json::File>(out, "file", *what);
     if (auto where = std::get_if<location>(&x.extra->thing))
@@ -58,7 +75,11 @@ void read_content(fields& in, content& x) {
                       in.get<seq_t>("reply_to"),
                       in.get<std::vector<std::string_view>>("mentions"),
                       user_in(in, "forwarded")};
-  auto what = in.only_of({"text", "kind", "file", "location", "sealed"});
+  read_objects<in_json::File>(in, "attachments", extra.attachments);
+  auto things = {"text", "kind", "file", "location", "sealed"};
+  auto is_bare = !extra.attachments.empty()
+                 && std::ranges::none_of(things, [&in](auto name) { return in.has(name); });
+  auto what = is_bare ? "text" : in.only_of({"text", "kind", "file", "location", "sealed"});
   if (what == "text") {
     read_value(in, "text", x.body);
   } else if (what == "kind") {
@@ -73,9 +94,12 @@ void read_content(fields& in, content& x) {
   }
   extra.interrupted = in.get<bool>("interrupted");
   read_json(in, "data", extra.data);
-  auto plain = extra.thing.index() == 0 && extra.reply_to == 0 && extra.mentions.empty()
-               && extra.forwarded.empty() && !extra.interrupted && extra.data.empty();
-  if (!plain)
+  read_value(in, "thread", extra.thread);
+  read_value(in, "mention_all", extra.mention_all);
+  read_exact_time(in, "expires", extra.expires);
+  if (auto fallback = in.get<uint32_t>("fallback"); !extra.attachments.empty())
+    x.body.remove_suffix(std::min<size_t>(fallback, x.body.size()));
+  if (extra.thing.index() != 0 || extra.interrupted || extra.is_composed())
     x.extra = std::make_shared<const content_extra>(std::move(extra));
 }
 

@@ -197,5 +197,7 @@ void read_picture_size(fields& in, file& x);
 
 void write_file_address(nlohmann::json& out, const sealed_file& x);
 void read_file_address(fields& in, sealed_file& x);
+void write_file_address(nlohmann::json& out, const thumbnail& x);
+void read_file_address(fields& in, thumbnail& x);
 
 } // namespace parley::wire

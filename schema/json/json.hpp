@@ -30,6 +30,8 @@ nlohmann::json to_json(const invitation& x);
 nlohmann::json to_json(const link& x);
 nlohmann::json to_json(const report_made& x);
 nlohmann::json to_json(const piece& x);
+nlohmann::json to_json(const reactor& x);
+nlohmann::json to_json(const thread& x);
 
 /// What an answer or push says, and what the member of client.capnp is called, in snake_case.
 struct named_json {

@@ -12,7 +12,7 @@ namespace parley::wire {
 
 void write_event_values(nlohmann::json& out, const event& x) {
   out["event"] = phrase_of(x.kind);
-  if (x.kind == event_kind::appointed || x.kind == event_kind::inviters_changed)
+  if (x.kind == event_kind::appointed || x.kind == event_kind::inviters_changed || x.kind == event_kind::mention_all_changed)
     out["role"] = name_of(x.role);
   if (x.kind == event_kind::access_changed) {
     out["access"] = phrase_of(x.access);
@@ -53,6 +53,8 @@ struct body_writer {
       return write_content(out, x.content);
     if (x.message != 0)
       out["message"] = x.message;
+    if (x.thread != 0)
+      out["thread"] = x.thread;
     if (x.kind == revision_kind::recall)
       return;
     out["reaction"] = x.reaction;
@@ -63,6 +65,8 @@ struct body_writer {
     (*this)(x.content);
     if (x.edited != 0)
       out["edited"] = x.edited;
+    if (x.replies != 0)
+      out.update({{"replies", x.replies}, {"last_reply", x.last_reply}});
     for (auto& y : x.reactions) {
       out["reactions"][std::string{y.what}] = y.count;
       if (y.record != 0)
@@ -88,11 +92,15 @@ void read_revision(fields& in, revision& x) {
   read_value(in, "reaction", x.reaction);
   read_value(in, "count", x.count);
   read_value(in, "message", x.message);
+  if (x.kind == revision_kind::recall)
+    read_value(in, "thread", x.thread);
 }
 
 void read_revised(fields& in, revised& x) {
   read_content(in, x.content);
   read_value(in, "edited", x.edited);
+  read_value(in, "replies", x.replies);
+  read_value(in, "last_reply", x.last_reply);
   if (in.has("reactions"))
     for (auto& [what, count] : in.object("reactions").items())
       x.reactions.push_back({in.keep(what), count.get<uint32_t>()});
@@ -124,7 +132,7 @@ void read_message_body(fields& in, message& x) {
     read_revision(in, x.body.emplace<revision>());
   else if (type == "tombstone")
     in_json::Tombstone::read(in, x.body.emplace<tombstone>());
-  else if (in.has("edited") || in.has("reactions"))
+  else if (in.has("edited") || in.has("reactions") || in.has("replies"))
     read_revised(in, x.body.emplace<revised>());
   else
     read_content(in, x.body.emplace<content>());

@@ -7,6 +7,7 @@
 #include "tools/client/events.hpp"
 #include "tools/client/growing_message.hpp"
 #include "tools/client/token_source.hpp"
+#include "schema/client/content.hpp"
 
 #include <asio/io_context.hpp>
 
@@ -87,6 +88,12 @@ struct sending {
   ec code = ec::none; ///< `no_credit`: too much is unacknowledged.
   conversation_id conversation;
   uint64_t counter = 0; ///< Comes back in `on_sent` or `on_send_refused`.
+};
+
+/// One of the attachments of a message, or its thumbnail.
+struct which_file {
+  uint32_t index = 0;
+  bool thumbnail = false;
 };
 
 /// Hears one answer: an error with code `none` and what was asked for, or the
@@ -367,6 +374,56 @@ public:
   /// Those that the user made.
   void reports(handler<wire::reports> done) {
     request<wire::reports>(wire::list_reports{}, std::move(done));
+  }
+
+  // -- attachments, threads, pins and disappearing messages ---------------------------
+  // These need a node that names wire::feature_rich. A send has `attachments`, `thread` and
+  // `mention_all` in its wire::content_extra, and wire::read_history reads a thread or the pins.
+  // The application drops a message at its `expires`: no record tells of that.
+
+  /// As the functions above, for one of several files.
+  void save_file(conversation_id in, seq_t seq, which_file which, const std::filesystem::path& to,
+                 handler<saved_file> done);
+  void keep_file(conversation_id in, seq_t seq, which_file which, handler<wire::file_state> done);
+
+  /// As `grow`, for a reply in the thread of `root`.
+  [[nodiscard]] growing_message grow_in_thread(conversation_id to, seq_t root);
+
+  /// Lists the threads that the user follows.
+  void threads(const wire::list_threads& what, handler<wire::threads_page> done) {
+    request<wire::threads_page>(what, std::move(done));
+  }
+
+  void follow_thread(conversation_id in, seq_t root, bool yes, handler<wire::thread> done) {
+    request<wire::thread>(wire::change_thread{in, root, wire::thread_change::following, 0, yes},
+                          std::move(done));
+  }
+
+  /// Marks the replies up to `seq` as read.
+  void read_thread(conversation_id in, seq_t root, seq_t seq, handler<wire::thread> done) {
+    request<wire::thread>(wire::change_thread{in, root, wire::thread_change::read, seq},
+                          std::move(done));
+  }
+
+  void pin_message(conversation_id room, seq_t seq, bool yes, handler<wire::change> done) {
+    request<wire::change>(wire::pin_message{room, seq, yes}, std::move(done));
+  }
+
+  /// Lists who has reacted to a message.
+  void reactions(const wire::list_reactions& what, handler<wire::reactions_page> done) {
+    request<wire::reactions_page>(what, std::move(done));
+  }
+
+  /// Marks the conversation as unread on all devices, until the next wire::read.
+  void mark_unread(conversation_id id, seq_t from, handler<wire::conversation> done) {
+    request<wire::conversation>(
+      wire::change_conversation{.id = id, .what = wire::conversation_change::mark_unread, .seq = from},
+      std::move(done));
+  }
+
+  /// Lets new messages disappear: all in a room, or the user's own in a direct chat.
+  void set_disappearing(const wire::set_disappearing& what, handler<wire::change> done) {
+    request<wire::change>(what, std::move(done));
   }
 
   // -- sealed conversations ---------------------------------------------------------

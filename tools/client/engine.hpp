@@ -116,6 +116,12 @@ public:
 private:
   enum class phase { stopped, pausing, connecting, greeting, online };
 
+  /// What the message said for which the edit with this counter waits to be sealed.
+  struct edited_message {
+    uint64_t counter = 0;
+    frame content{};
+  };
+
   struct conversation {
     conversation_id id;
     std::string peer; ///< Sends name this user until the conversation exists.
@@ -134,6 +140,7 @@ private:
     bool awaits_keys = false;                  ///< Nothing is sent meanwhile.
     bool held = false;                         ///< What it awaits is that an identity is accepted.
     bool prepared = false;                     ///< The key log was followed for what is queued.
+    edited_message edited;
     std::deque<frame> unopened;                ///< In order; the first one waits for its key.
   };
 
@@ -229,6 +236,7 @@ private:
   bool knows_sealing(const conversation& c) const;
   bool may_leave(conversation& c, const send_queue::message& x);
   void clear_way(conversation& c);
+  void read_edited(conversation& c, uint64_t counter, seq_t target);
   void prepared(conversation& c, uint64_t counter, const wire::error& outcome);
   void resume(conversation& c);
   void resume_held();

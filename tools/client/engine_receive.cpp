@@ -53,6 +53,8 @@ void engine::pushed(const wire::server_frame& x, std::string_view bytes) {
     app_.on_conversation(*info);
   } else if (auto hidden = std::get_if<wire::hidden>(&x.body)) {
     app_.on_hidden(*hidden);
+  } else if (auto thread = std::get_if<wire::thread>(&x.body)) {
+    app_.on_thread(*thread);
   } else if (auto typing = std::get_if<wire::typing>(&x.body)) {
     app_.on_typing(*typing);
   } else if (auto live = std::get_if<wire::live_message>(&x.body)) {

@@ -45,7 +45,7 @@ std::optional<unsent_content> content_in(const send_queue::message& x) {
 wire::error obstacle(const wire::content& x, bool sealed) {
   if (sealed)
     return sealing::check_inner(x);
-  if (auto file = sealing::file_in(x); file != nullptr && !file->key.empty())
+  if (std::ranges::any_of(wire::files_of(x), [](auto& file) { return !file.key.empty(); }))
     return wire::make_error(ec::forbidden, "an encrypted file goes into sealed conversations only");
   return {};
 }
@@ -94,7 +94,12 @@ bool engine::may_leave(conversation& c, const send_queue::message& x) {
   if (knows_sealing(c) && obstacle(what->content, is_sealed).code == ec::none) {
     if (!is_sealed)
       return true;
-    if (auto made = c.prepared ? keys_.seal({c.id, what->target}, what->content) : std::nullopt) {
+    auto is_whole = what->target == 0 || c.edited.counter == x.counter;
+    if (auto first = what->target != 0 && is_whole ? wire::decode_content(c.edited.content) : std::nullopt)
+      what->content = wire::after_edit(*first, what->content);
+    else
+      what->content = wire::simplified(what->content);
+    if (auto made = c.prepared && is_whole ? keys_.seal({c.id, what->target}, what->content) : std::nullopt) {
       auto outer = sealing::around(what->content, made->epoch, made->body);
       auto request = what->target == 0
                        ? special_send(c.id, outer)
@@ -120,8 +125,30 @@ void engine::clear_way(conversation& c) {
     return prepared(c, next->counter, why);
   if (!is_sealed)
     return resume(c);
+  if (what->target != 0 && c.edited.counter != next->counter)
+    return read_edited(c, next->counter, what->target);
   keys_.prepare(destination_of(c.id), [this, in = &c, counter = next->counter](
                                         const auto& outcome) { prepared(*in, counter, outcome); });
+}
+
+/// History shows only the body of the last edit, so that has to repeat the message's attachments.
+/// The node refuses the edit of a message that it does not show.
+void engine::read_edited(conversation& c, uint64_t counter, seq_t target) {
+  auto take = [this, in = &c, counter](const wire::server_body& body) {
+    if (auto error = std::get_if<wire::error>(&body))
+      return prepared(*in, counter, *error);
+    auto page = std::get_if<wire::history_page>(&body);
+    auto record = page != nullptr && !page->records.empty() ? wire::decode_server(page->records[0]) : std::nullopt;
+    auto message = record ? std::get_if<wire::message>(&record->body) : nullptr;
+    auto content = message != nullptr ? wire::content_of(*message) : nullptr;
+    if (content != nullptr && content->as_sealed() != nullptr && !content->as_sealed()->files.empty())
+      return prepared(*in, counter, wire::make_error(ec::no_keys, "this device cannot read the message"));
+    auto is_sealed = content != nullptr && protection_of(*message) != protection::plain;
+    in->edited = {counter, is_sealed ? wire::encode_content(*content) : frame{}};
+    resume(*in);
+  };
+  ask_node(wire::read_history{c.id, target, target, 1},
+           [this, id = c.id, take](const wire::server_body& body) { open_answer(id, body, take); });
 }
 
 void engine::prepared(conversation& c, uint64_t counter, const wire::error& outcome) {

@@ -26,6 +26,7 @@ struct growing_text {
   seq_t reply_to = 0;
   std::string text{}; ///< All of it so far.
   bool stoppable = false;
+  seq_t thread = 0; ///< The message in whose thread it grows.
 };
 
 /// The longest pause that the client waits out when the node says `too_fast`.
@@ -79,6 +80,9 @@ public:
 
   /// The user hid these messages, on this device or another one.
   virtual void on_hidden(const wire::hidden&) {}
+
+  /// The user has read, followed or unfollowed a thread, on this device or another one.
+  virtual void on_thread(const wire::thread&) {}
 
   /// Somebody is writing: worth showing for some seconds.
   virtual void on_typing(const wire::typing&) {}

@@ -2,6 +2,7 @@
 
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
+#include "schema/client/content.hpp"
 
 #include <asio/post.hpp>
 
@@ -125,9 +126,9 @@ void upload::end(const wire::error& why) {
 // -- download -----------------------------------------------------------------------
 
 download::download(client& node, asio::io_context& context, std::weak_ptr<size_t> all,
-                   conversation_id in, seq_t seq, std::filesystem::path to,
+                   conversation_id in, seq_t seq, which_file which, std::filesystem::path to,
                    handler<saved_file> done)
-    : transfer(node, context, std::move(all)), in_(in), seq_(seq), to_(std::move(to)),
+    : transfer(node, context, std::move(all)), in_(in), seq_(seq), which_(which), to_(std::move(to)),
       part_(to_.string() + ".part"), done_(std::move(done)) {
   // nop
 }
@@ -158,20 +159,21 @@ void download::go_on() {
                           });
 }
 
-/// What an edit named last is what the message names.
+/// What an edit named last is what the message names. Only a sealed edit repeats attachments.
 void download::found(const wire::message& x) {
   how_ = node_.protection_of(x);
   if (is_unreadable(how_))
     return finish(wire::make_error(ec::no_keys, "this device cannot read the message"));
   auto revised = std::get_if<wire::revised>(&x.body);
-  auto content = revised != nullptr ? &revised->content : std::get_if<wire::content>(&x.body);
-  auto extra = content != nullptr ? content->extra.get() : nullptr;
-  auto file = extra != nullptr ? std::get_if<wire::file>(&extra->thing) : nullptr;
-  auto ref = file != nullptr ? file_ref::of(file->hash, file->size) : std::nullopt;
+  auto content = std::holds_alternative<wire::revision>(x.body) ? nullptr : wire::content_of(x);
+  auto file = content != nullptr ? wire::file_at(*content, which_.index, which_.thumbnail) : std::nullopt;
+  auto ref = file ? file_ref::of(file->hash, file->size) : std::nullopt;
   if (!ref)
     return finish(wire::make_error(ec::unknown_file));
-  if (revised != nullptr && revised->edited != 0)
+  if (revised != nullptr && revised->edited != 0 && (!content->has_attachments() || !file->key.empty()))
     seq_ = revised->edited;
+  auto all = wire::files_of(*content);
+  index_ = static_cast<uint32_t>(std::ranges::find(all, file->hash, &wire::file::hash) - all.begin());
   file_ = *ref;
   key_ = file->key;
   known_ = true;
@@ -204,7 +206,7 @@ void download::begin_anew() {
 void download::ask_some() {
   constexpr uint64_t piece = limits::file_piece_bytes;
   while (next_ < file_.size && next_ / piece - have_ / piece < pieces_in_flight) {
-    ask<wire::file_piece>(wire::get_file{in_, seq_, next_},
+    ask<wire::file_piece>(wire::get_file{in_, seq_, next_, false, index_},
                           [this](const wire::file_piece& x) { heard_piece(x); });
     next_ = (next_ / piece + 1) * piece;
   }
@@ -280,13 +282,13 @@ void download::end(const wire::error& why) {
 // -- keeping ------------------------------------------------------------------------
 
 keeping::keeping(client& node, asio::io_context& context, std::weak_ptr<size_t> all,
-                 conversation_id in, seq_t seq, handler<wire::file_state> done)
-    : transfer(node, context, std::move(all)), in_(in), seq_(seq), done_(std::move(done)) {
+                 conversation_id in, seq_t seq, which_file which, handler<wire::file_state> done)
+    : transfer(node, context, std::move(all)), in_(in), seq_(seq), which_(which), done_(std::move(done)) {
   // nop
 }
 
 void keeping::go_on() {
-  ask<wire::file_state>(wire::keep_file{in_, seq_},
+  ask<wire::file_state>(wire::keep_file{in_, seq_, which_.index, which_.thumbnail},
                         [this](const wire::file_state&) { finish({}); });
 }
 
@@ -310,13 +312,22 @@ void client::download(conversation_id in, seq_t seq, const std::filesystem::path
 
 void client::save_file(conversation_id in, seq_t seq, const std::filesystem::path& to,
                        handler<saved_file> done) {
-  std::make_shared<parley::client::download>(*this, context_, transfers_, in, seq, to,
+  save_file(in, seq, {}, to, std::move(done));
+}
+
+void client::save_file(conversation_id in, seq_t seq, which_file which, const std::filesystem::path& to,
+                       handler<saved_file> done) {
+  std::make_shared<parley::client::download>(*this, context_, transfers_, in, seq, which, to,
                                              std::move(done))
     ->go_on();
 }
 
 void client::keep_file(conversation_id in, seq_t seq, handler<wire::file_state> done) {
-  std::make_shared<keeping>(*this, context_, transfers_, in, seq, std::move(done))->go_on();
+  keep_file(in, seq, {}, std::move(done));
+}
+
+void client::keep_file(conversation_id in, seq_t seq, which_file which, handler<wire::file_state> done) {
+  std::make_shared<keeping>(*this, context_, transfers_, in, seq, which, std::move(done))->go_on();
 }
 
 } // namespace parley::client

@@ -122,7 +122,7 @@ private:
 class download final : public transfer {
 public:
   download(client& node, asio::io_context& context, std::weak_ptr<size_t> all, conversation_id in,
-           seq_t seq, std::filesystem::path to, handler<saved_file> done);
+           seq_t seq, which_file which, std::filesystem::path to, handler<saved_file> done);
 
   void go_on() override;
 
@@ -139,6 +139,8 @@ private:
 
   conversation_id in_;
   seq_t seq_;
+  which_file which_;
+  uint32_t index_ = 0; ///< Among all files and thumbnails of the message.
   std::filesystem::path to_;
   std::filesystem::path part_;
   handler<saved_file> done_;
@@ -159,7 +161,7 @@ private:
 class keeping final : public transfer {
 public:
   keeping(client& node, asio::io_context& context, std::weak_ptr<size_t> all, conversation_id in,
-          seq_t seq, handler<wire::file_state> done);
+          seq_t seq, which_file which, handler<wire::file_state> done);
 
   void go_on() override;
 
@@ -168,6 +170,7 @@ private:
 
   conversation_id in_;
   seq_t seq_;
+  which_file which_;
   handler<wire::file_state> done_;
 };
 

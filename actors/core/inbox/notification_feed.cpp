@@ -40,10 +40,10 @@ void notification_feed::on(const absence_note& x) {
   if (!wanted || people_.has_blocked(sender)
       || (x.what.users.front().only_mentioned && !may_mention))
     return io_.commit({}, confirm);
-  query mentions{keys::mentions(x.conversation, state_.id, box.read_seq + 1, x.what.seq),
-                 limits::noticed_mentions};
-  io_.load({mentions}, [this, x, confirm](const rows& found) {
-    write(x, count_welcome(found.results[0], state_, people_), confirm);
+  std::vector<query> mentions;
+  add_mention_queries(x.conversation, state_.id, box.read_seq + 1, x.what.seq, limits::noticed_mentions, mentions);
+  io_.load(std::move(mentions), [this, x, confirm](const rows& found) {
+    write(x, count_welcome(found.results, limits::noticed_mentions, state_, people_), confirm);
   });
 }
 

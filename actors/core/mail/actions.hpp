@@ -19,6 +19,12 @@ struct moment {
   time_us trusted() const noexcept {
     return wall - leap;
   }
+
+  /// Returns when to look at a timer that is due `at`. The wall clock may be set until then.
+  std::chrono::microseconds look_at_timer(time_us at) const noexcept {
+    std::chrono::microseconds left{std::max<time_us>(at - trusted(), 0)};
+    return steady + std::min<std::chrono::microseconds>(left, limits::timer_looked_at_every);
+  }
 };
 
 /// A point in steady time that is never reached.

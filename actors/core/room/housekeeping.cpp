@@ -101,6 +101,7 @@ void housekeeping::delete_some(const rows& found) {
   x.title = x.announcement = x.creator = x.offered_to = x.key = x.data = x.directory = {};
   x.titled_by = {};
   x.titled_before.clear();
+  x.pins.clear();
   x.access = wire::room_access::closed;
   x.open = x.managed = false;
   log_.put_conversation();

@@ -24,6 +24,10 @@ enum class permission : uint8_t {
   close, ///< The entrance.
   pace,  ///< Slow mode, newcomers, and who may invite.
   seal,  ///< Turn on end-to-end encryption.
+  pin,
+  mention_all,
+  disappear, ///< Set after how long messages disappear.
+  open_mention_all, ///< To all members.
   access,
   keep,    ///< How long messages are kept.
   share,   ///< The history, with members who join later.
@@ -58,6 +62,10 @@ inline constexpr std::array<permission_row, static_cast<size_t>(permission::coun
   {permission::pace, "set slow mode, the wait of newcomers and who invites",
    wire::room_role::admin},
   {permission::seal, "seal the room", wire::room_role::admin},
+  {permission::pin, "pin and unpin messages", wire::room_role::admin},
+  {permission::mention_all, "mention all members", wire::room_role::admin},
+  {permission::disappear, "let messages disappear", wire::room_role::admin},
+  {permission::open_mention_all, "let members mention all", wire::room_role::owner},
   {permission::access, "say how one enters", wire::room_role::owner},
   {permission::keep, "say how long messages are kept", wire::room_role::owner},
   {permission::share, "share the history", wire::room_role::owner},

@@ -28,16 +28,21 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
       away_(state_, log_, online_), kept_(state_, log_, reads_),
       trail_(state_, log_, reads_, online_), pace_(state_, log_), cases_(state_, log_, reads_),
       chores_(state_, log_, reads_, cases_), backfill_(state_, log_, reads_),
-      sends_(state_, log_, checks_, results_, away_, online_, pace_),
-      growing_(state_, log_, results_, online_, pace_, sends_),
-      revisions_(state_, log_, reads_, checks_, results_, pace_, trail_),
+      subjects_(state_, log_, reads_), redaction_(state_, log_, reads_, results_, subjects_),
+      threads_(state_, log_, reads_, subjects_),
+      sends_(state_, log_, checks_, results_, away_, online_, pace_, threads_),
+      growing_(state_, log_, results_, online_, pace_, sends_, threads_),
+      revisions_(state_, log_, subjects_, redaction_, checks_, results_, pace_, trail_),
       contacts_(state_, log_, checks_), members_(state_, log_, checks_, trail_),
       moderation_(state_, log_, checks_, trail_), settings_(state_, log_, kept_, trail_),
       lists_(state_, log_, reads_), history_(state_, log_, reads_), search_(state_, log_, reads_),
       files_(state_, log_, reads_), links_(state_, log_, reads_, checks_, members_, trail_),
       reports_(state_, log_, reads_, checks_, cases_),
-      imports_(state_, log_, reads_, checks_, kept_), exports_(state_, log_, reads_),
+      imports_(state_, log_, reads_, checks_, kept_, subjects_, threads_), exports_(state_, log_, reads_),
       leases_(state_, log_, places_), key_log_(state_, log_, reads_, checks_, sends_),
+      pins_(state_, log_, subjects_), reactions_(state_, log_, reads_),
+      followers_(state_, log_, reads_, threads_),
+      expiry_(state_, log_, reads_, redaction_, sends_, key_log_),
       verdicts_(state_, log_, reads_, cases_),
       wipes_(state_, log_, reads_, [this](const origin& by, std::span<const seq_t> targets) {
         return revisions_.recall_by_order(by, targets);
@@ -152,6 +157,8 @@ void room::load(const rows& found) {
   for (auto user : online_)
     state_.out->inboxes.push_back(
       {user, head{state_.id, state_.head, state_.ordinal, state_.last_time}});
+  expiry_.follow_timer();
+  expiry_.look();
   kept_.look();
 }
 
@@ -216,7 +223,7 @@ void room::on(const receipt& x) {
 
 void room::on(const wipe_order& x) {
   if (wipes_.idle())
-    before_wipe_ = backlog_.size();
+    before_chore_ = backlog_.size();
   wipes_.take(x);
   growing_.drop(*x.what);
   run();
@@ -253,6 +260,8 @@ void room::on(const tick&) {
   growing_.tick(backlog_);
   if (loaded_ && state_.now.steady >= kept_.deadline())
     kept_.look();
+  if (expiry_.look())
+    before_chore_ = backlog_.size();
   checks_.ask_again();
   run();
 }
@@ -270,13 +279,13 @@ void room::write_cursors() {
 
 std::chrono::microseconds room::next_deadline() const {
   return std::min({cursors_.deadline(), sends_.deadline(), kept_.deadline(), checks_.deadline(),
-                   places_.deadline(), growing_.deadline(), last_used_ + patience()});
+                   places_.deadline(), growing_.deadline(), expiry_.deadline(), last_used_ + patience()});
 }
 
 bool room::idle(moment now) const {
   return loaded_ && backlog_.empty() && log_.in_flight() == 0 && !log_.ends_lazily()
          && reads_.size() == 0 && !kept_.owes_reclaiming() && cursors_.size() == 0 && wipes_.idle()
-         && growing_.empty() && places_.deadline() == never
+         && !expiry_.is_due() && growing_.empty() && places_.deadline() == never
          && now.steady >= last_used_ + patience();
 }
 
@@ -289,20 +298,12 @@ std::chrono::microseconds room::patience() const {
 
 // -- requests -----------------------------------------------------------------------------
 
-/// A wipe and the requests take turns: one step of it, then all requests that waited meanwhile.
 void room::run() {
   if (state_.due != 0 && !failed())
     imports_.end_if_given_up();
-  while (loaded_ && kept_.has_looked() && !failed() && !log_.is_busy()) {
-    if (before_wipe_ == 0 && !wipes_.idle() && !backfill_.is_owed() && !state_.is_importing()) {
-      if (!wipes_.step())
-        break;
-      before_wipe_ = backlog_.size();
-    } else if (!decide_next()) {
-      break;
-    }
+  while (loaded_ && kept_.has_looked() && !failed() && !log_.is_busy() && take_turn())
     log_.flush_if_complete();
-  }
+  expiry_.follow_timer();
   log_.flush();
   if (state_.due != 0 || (state_.conversation && state_.conversation->dissolved))
     chores_.look(!kept_.owes_reclaiming());
@@ -312,12 +313,34 @@ void room::run() {
     backfill_.begin();
 }
 
+room::turn room::next_turn() const {
+  if (before_chore_ != 0)
+    return turn::requests;
+  if (expiry_.is_due())
+    return turn::tasks;
+  return wipes_.idle() || backfill_.is_owed() || state_.is_importing() ? turn::requests : turn::wipe;
+}
+
+/// Chores and requests take turns: one step of a chore, then all requests that waited meanwhile.
+/// Returns false if there is nothing to do, or it waits.
+bool room::take_turn() {
+  if (turn_ == turn::requests)
+    turn_ = next_turn();
+  if (turn_ == turn::requests)
+    return decide_next();
+  if (!(turn_ == turn::tasks ? expiry_.step() : wipes_.step()))
+    return false;
+  turn_ = turn::requests;
+  before_chore_ = backlog_.size();
+  return true;
+}
+
 bool room::decide_next() {
   if (backlog_.empty() || !ready(backlog_.front()))
     return false;
   decide(backlog_.front());
   backlog_.pop_front();
-  before_wipe_ -= before_wipe_ != 0;
+  before_chore_ -= before_chore_ != 0;
   checks_.forget();
   return true;
 }
@@ -399,7 +422,7 @@ void room::fail(ec code) {
   for (auto& x : backlog_)
     log_.refuse(x, code);
   backlog_.clear();
-  before_wipe_ = 0;
+  before_chore_ = 0;
   reads_.fail(code);
 }
 

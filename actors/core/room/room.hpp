@@ -31,6 +31,10 @@
 #include "actors/core/room/timeline/exactly_once.hpp"
 #include "actors/core/room/timeline/retention_line.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
+#include "actors/core/room/requests/pin_requests.hpp"
+#include "actors/core/room/requests/reaction_requests.hpp"
+#include "actors/core/room/requests/thread_requests.hpp"
+#include "actors/core/room/timeline/disappearing.hpp"
 
 #include <map>
 #include <vector>
@@ -82,6 +86,11 @@ public:
   /// When the next tick is due.
   std::chrono::microseconds next_deadline() const;
 
+  /// Returns when its first task is due, or 0. Its shard wakes it then.
+  time_us timer() const noexcept {
+    return state_.timer();
+  }
+
   /// Nothing is on its way, and nobody has used it for a while.
   bool idle(moment now) const;
 
@@ -104,6 +113,9 @@ private:
     std::vector<stored_message> messages;
     size_t bytes = 0;
   };
+
+  /// Who may read and write. A chore keeps its turn while it waits for rows.
+  enum class turn : uint8_t { requests, tasks, wipe };
 
   /// What came before the room was loaded, and may have woken it.
   struct early_events {
@@ -129,6 +141,8 @@ private:
 
   /// Decides requests as far as is known what they need.
   void run();
+  turn next_turn() const;
+  bool take_turn();
   bool decide_next();
   bool ready(const waiting_request& x);
   void decide(const waiting_request& x);
@@ -140,7 +154,7 @@ private:
   auto ask_all(F f) {
     return f(sends_, revisions_, contacts_, members_, moderation_, settings_, lists_, history_,
              search_, files_, links_, reports_, trail_, growing_, imports_, exports_, leases_,
-             key_log_);
+             key_log_, pins_, reactions_, followers_, expiry_);
   }
 
   void release(pending_append& done, untold& news);
@@ -160,7 +174,8 @@ private:
   // Each step reads the first of these, which are prefetched (limits::actor_prefetch_bytes).
   bool loaded_ = false;
   fifo<waiting_request> backlog_;
-  size_t before_wipe_ = 0; ///< Requests that are decided before the next step of a wipe.
+  turn turn_ = turn::requests;
+  size_t before_chore_ = 0; ///< Requests that are decided before the next tasks, or step of a wipe.
   std::chrono::microseconds last_used_{};
 
   room_state state_;
@@ -179,6 +194,9 @@ private:
   housekeeping chores_;
   backfill backfill_;
 
+  subjects subjects_;
+  redaction redaction_;
+  threads threads_;
   send_requests sends_;
   grow_requests growing_;
   revision_requests revisions_;
@@ -196,6 +214,10 @@ private:
   export_requests exports_;
   lease_requests leases_;
   key_log_requests key_log_;
+  pin_requests pins_;
+  reaction_requests reactions_;
+  thread_requests followers_;
+  disappearing expiry_;
   case_commands verdicts_;
   wipes wipes_;
 

@@ -54,7 +54,7 @@ size_t room::footprint() const noexcept {
          + online_.size() * sizeof(user_id)
          + results_.senders().size()
              * (sizeof(exactly_once::sender) + node + 64 * sizeof(record::client_id))
-         + revisions_.size() * (sizeof(record::revised) + node)
+         + subjects_.size() * (sizeof(record::revised) + node)
          + growing_.size() * limits::text_bytes + backlog_.size() * sizeof(waiting_request)
          + log_.in_flight() * sizeof(pending_append);
 }
@@ -195,9 +195,13 @@ void room::show_message(uint64_t ticket, const inspect_message& which) {
                       has.called("received-by"),
                       lacks.called("not-received-by"),
                       read.called("read-by")};
-      auto content = content_of(*message);
-      if (auto file = content != nullptr ? file_in(*content) : std::nullopt)
-        result.facts.push_back({"sha256", to_hex(file->hash_bytes())});
+      facts hashes;
+      for (auto& file : files_in(*message))
+        hashes.push_back({"sha256", to_hex(file.hash_bytes())});
+      if (hashes.size() == 1)
+        result.facts.push_back(hashes.front());
+      else if (!hashes.empty())
+        result.facts.push_back({"files", fact::list{hashes.size()}, hashes});
     }
     state_.out->outcomes.push_back(std::move(result));
   });

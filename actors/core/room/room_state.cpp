@@ -147,7 +147,7 @@ bool room_state::is_open_to_service(const waiting_request& x) const {
   if (std::holds_alternative<wire::revise>(body))
     return !is_vacant();
   if (wire::is_any<wire::read_history, wire::read_versions, wire::search, wire::get_file,
-                   wire::export_page, wire::settle>(body))
+                   wire::export_page, wire::settle, wire::list_reactions>(body))
     return is_read_by(*x.from);
   return is_managed_by(*x.from);
 }
@@ -163,6 +163,8 @@ bool room_state::is_hidden_from(const waiting_request& x) const {
     return step->user.empty() && !x.from->is_service();
   if (auto commit = std::get_if<wire::commit_keys>(&body))
     return commit->user.empty();
+  if (auto setting = std::get_if<wire::set_disappearing>(&body); setting && !setting->user.empty())
+    return false;
   if (x.from->is_service() && is_open_to_service(x))
     return false;
   if (auto report = std::get_if<wire::report>(&body); report != nullptr && !report->conversation)

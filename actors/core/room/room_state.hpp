@@ -70,9 +70,16 @@ struct room_state {
     return is_direct() || members.last_change() <= seq;
   }
 
-  /// Returns true if members have changed since the last commit of a sealed conversation.
+  /// Returns true if a sealed conversation has other members than at its last commit, or
+  /// disappearing messages were switched since.
   bool has_stale_keys() const noexcept {
-    return is_sealed() && !has_same_members_since(conversation->sealing.head);
+    return is_sealed()
+           && (conversation->sealing.switched || !has_same_members_since(conversation->sealing.head));
+  }
+
+  /// Returns the time of the first task, or 0.
+  time_us timer() const noexcept {
+    return conversation ? conversation->timer : 0;
   }
 
   size_t most_members() const noexcept {
@@ -127,6 +134,13 @@ struct room_state {
 
   /// Whether the user may do that here; the code says why not.
   ec allows(const origin& who, permission what) const;
+
+  /// Returns true if somebody who may write here may mention all members.
+  bool may_mention_all(const origin& who) const {
+    return !is_direct()
+           && (who.is_service() || conversation->members_mention_all
+               || has_rank_for(who, permission::mention_all));
+  }
 
   /// Returns why a new message or edit cannot have this content. A sealed conversation takes only
   /// what is sealed under its current keys, and another one only what is plain.

@@ -4,15 +4,17 @@
 #include "schema/identity.hpp"
 #include "schema/json/app_data.hpp"
 #include "schema/limits.hpp"
+#include "actors/core/session/rich_check.hpp"
 
 namespace parley::core {
 
 namespace {
 
-static_assert(record::format_with_sealing == record::format_with_apps, "one format has both");
+static_assert(record::format_with_sealing == record::format_with_apps
+&& record::format_with_rich_messages == record::format_with_apps, "one format has all three");
 
 bool is_new_content(const wire::content& x) {
-  return x.has_data() || x.as_sealed() != nullptr;
+  return x.has_data() || x.as_sealed() != nullptr || is_rich(x);
 }
 
 struct has_app_field {
@@ -38,11 +40,19 @@ struct has_app_field {
   }
 
   bool operator()(const wire::grow& x) const {
-    return x.stoppable || x.content.has_data();
+    return x.stoppable || is_new_content(x.content);
   }
 
   bool operator()(const wire::list_conversations& x) const {
     return !x.tag.empty() || x.unread;
+  }
+
+  bool operator()(const wire::change_conversation& x) const {
+    return x.what == wire::conversation_change::mark_unread;
+  }
+
+  bool operator()(const wire::read_history& x) const {
+    return x.thread != 0 || x.pinned;
   }
 
   bool operator()(const wire::search& x) const {
@@ -61,6 +71,8 @@ struct has_app_field {
   bool operator()(const T& x) const {
     if constexpr (requires { x.content; })
       return is_new_content(x.content);
+    if constexpr (requires { x.thumbnail; })
+      return x.index != 0 || x.thumbnail;
     return false;
   }
 };

@@ -5,6 +5,7 @@
 #include "schema/app_ids.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "actors/core/session/rich_check.hpp"
 
 #include <map>
 #include <set>
@@ -18,6 +19,8 @@ complaint check_head(const wire::conversation_head& x, bool is_direct) {
     return {ec::malformed, "the 'time' of a conversation must be after 1970"};
   if (is_direct)
     return ec::none;
+  if (auto wrong = check_disappearing(x.disappearing); wrong != ec::none)
+    return wrong;
   wire::create_room room{.title = x.title,
                          .members{},
                          .access = x.access,
@@ -78,7 +81,8 @@ complaint check_member(const wire::member_state& x, seq_t end) {
   }
   if (std::ranges::any_of(x.hidden, [end](seq_t seq) { return seq == 0 || seq >= end; }))
     return {ec::malformed, "'hidden' has the seqs of imported messages"};
-  return check_data(x.data, limits::member_data_bytes);
+  auto wrong = check_disappearing(x.disappearing);
+  return wrong != ec::none ? wrong : check_data(x.data, limits::member_data_bytes);
 }
 
 complaint check_outline(const wire::import_batch& x) {
@@ -88,6 +92,9 @@ complaint check_outline(const wire::import_batch& x) {
     return over(limits::app_id_bytes, "bytes of UTF-8 in a key");
   if (!x.users.empty() && (x.users.size() != 2 || !x.bans.empty() || x.dissolved))
     return {ec::malformed, "a direct chat has two 'users', no bans, and is not dissolved"};
+  auto is_for_rooms = [](auto& y) { return y.pinned || (y.content.extra && y.content.extra->mention_all); };
+  if (!x.users.empty() && std::ranges::any_of(x.messages, is_for_rooms))
+    return {ec::malformed, "a direct chat has neither 'pinned' nor 'mention_all'"};
   if (!x.messages.empty() && (!x.members.empty() || !x.bans.empty()))
     return {ec::malformed, "members and bans come in batches behind those of the messages"};
   auto records = x.messages.size() + x.members.size() + x.bans.size();

@@ -10,6 +10,7 @@
 #include "schema/limits.hpp"
 #include "schema/record.hpp"
 #include "schema/webhook.hpp"
+#include "actors/core/session/rich_check.hpp"
 
 #include <algorithm>
 #include <array>
@@ -76,6 +77,8 @@ struct thing_check {
       return over(limits::preview_bytes, "bytes in the preview of a picture");
     if (auto wrong = check_filled("name", x.name); wrong != ec::none)
       return wrong;
+    if (auto wrong = check_media(x); wrong != ec::none)
+      return wrong;
     return is_utf8(x.type) ? check_hash(x.hash) : ec::bad_text;
   }
 
@@ -112,13 +115,17 @@ complaint check_extra(const wire::content_extra& x) {
     return {ec::malformed, "the 'data' of a sealed message must stand inside its body"};
   if (auto wrong = check_data(x.data, limits::data_bytes); wrong != ec::none)
     return wrong;
+  for (auto& file : x.attachments)
+    if (auto wrong = thing_check{}(file); wrong != ec::none)
+      return wrong;
   return std::visit(thing_check{}, x.thing);
 }
 
 complaint check_content(const wire::content& x) {
   if (x.extra)
-    if (auto code = check_extra(*x.extra); code != ec::none)
-      return code;
+    for (auto& wrong : {check_attachments(x), check_extra(*x.extra)})
+      if (wrong != ec::none)
+        return wrong;
   if (x.extra && x.extra->thing.index() != 0)
     return ec::none;
   if (x.body.size() > limits::text_bytes)
@@ -126,7 +133,7 @@ complaint check_content(const wire::content& x) {
   if (x.kind.size() > limits::kind_bytes)
     return over(limits::kind_bytes, "bytes in the kind of a message");
   if (x.is_text())
-    return !x.body.empty() && is_utf8(x.body) ? ec::none : ec::bad_text;
+    return (!x.body.empty() || x.has_attachments()) && is_utf8(x.body) ? ec::none : ec::bad_text;
   return is_utf8(x.kind) ? ec::none : ec::bad_text;
 }
 
@@ -346,8 +353,10 @@ struct body_check {
       return no_counter();
     if (x.step > wire::grow_step::interrupt)
       return ec::malformed;
-    if (!x.content.is_text())
+    if (!x.content.is_text() || x.content.has_attachments())
       return {ec::malformed, "only a text can grow"};
+    if (x.content.extra && x.content.extra->mention_all)
+      return {ec::malformed, "a growing message cannot have 'mention_all'"};
     return x.step == wire::grow_step::end ? check_content(x.content) : check_piece(x);
   }
 
@@ -360,6 +369,8 @@ struct body_check {
                      && !std::holds_alternative<wire::file>(extra->thing));
     if (!plain)
       return {ec::unsupported, "a broadcast cannot have 'file', 'reply_to' or 'mentions'"};
+    if (is_rich(x.content))
+      return {ec::unsupported, "a broadcast cannot have 'attachments', 'thread' or 'mention_all'"};
     if (x.content.as_sealed() != nullptr)
       return {ec::unsupported, "a broadcast cannot be sealed"};
     return check_content(x.content);
@@ -383,7 +394,7 @@ struct body_check {
   complaint operator()(const wire::revise& x) const {
     if (x.counter == 0)
       return no_counter();
-    return x.what.count != 0 || x.what.message != 0 ? ec::malformed : check_revision(x.what);
+    return x.what.count != 0 || x.what.message != 0 || x.what.thread != 0 ? ec::malformed : check_revision(x.what);
   }
 
   complaint operator()(const wire::hide& x) const {
@@ -547,6 +558,10 @@ struct body_check {
 
   complaint operator()(const wire::commit_keys& x) const {
     return check_sealed(x);
+  }
+
+  complaint operator()(const wire::set_disappearing& x) const {
+    return x.user.empty() || normalize_name(x.user) ? check_disappearing(x.seconds) : ec::bad_name;
   }
 
   template <class T>

@@ -25,6 +25,10 @@ struct request_route::by_contents {
     return x.user.empty() ? x.conversation : route.chat_with(from, x.user);
   }
 
+  decider operator()(const wire::set_disappearing& x) const {
+    return x.user.empty() ? x.conversation : route.chat_with(from, x.user);
+  }
+
   decider operator()(const wire::change_contact& x) const {
     if (x.what == wire::contact_change::remark) // Nobody else's business.
       return from.user;

@@ -88,6 +88,7 @@ inline constexpr auto features = std::to_array<feature_row>({
   {wire::feature_apps, record::format_with_apps},
   {wire::feature_sealed, record::format_with_sealing},
   {wire::feature_sealing, record::format_with_sealing},
+  {wire::feature_rich, record::format_with_rich_messages},
 });
 
 /// What requests of the feature `safety` have in common.
@@ -119,6 +120,14 @@ consteval request_extras of_sealed(bool paged = false, std::string_view audited 
           .paged = paged,
           .audited = audited,
           .own_device = true};
+}
+
+/// What requests of the feature `rich` have in common.
+consteval request_extras of_rich(parley::scopes needed, bool paged = false) {
+  return {.format = record::format_with_rich_messages,
+          .feature = wire::feature_rich,
+          .paged = paged,
+          .scopes = needed};
 }
 
 /// THE table of requests: the reference shows it, and a test walks it as everybody.
@@ -258,6 +267,11 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::ask_keys>("keys", right::user, by::inbox, of_sealed(true)),
   row_for<wire::commit_keys>("commit", right::member, by::contents, of_sealed()),
   row_for<wire::read_key_log>("keyLog", right::member, by::room, of_sealed(true)),
+  row_for<wire::pin_message>("pin", right::member, by::room, of_rich(scope::rooms)),
+  row_for<wire::set_disappearing>("setDisappearing", right::member, by::contents, of_rich(scope::rooms)),
+  row_for<wire::list_reactions>("reactions", right::member, by::room, of_rich(scope::read, true)),
+  row_for<wire::list_threads>("threads", right::member, by::room, of_rich(scope::none, true)),
+  row_for<wire::change_thread>("changeThread", right::member, by::room, of_rich(scope::none)),
 }};
 
 constexpr bool in_order(const decltype(request_table)& table) {

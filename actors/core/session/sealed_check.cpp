@@ -23,7 +23,7 @@ complaint check_sealed(const wire::sealed& x) {
   if (x.body.size() > limits::sealed_body_bytes)
     return over(limits::sealed_body_bytes, "bytes in a sealed body");
   if (x.files.size() > limits::sealed_files)
-    return over(limits::sealed_files, "file in a sealed message");
+    return over(limits::sealed_files, "files and thumbnails in a sealed message");
   for (auto& file : x.files)
     if (file.hash.size() != limits::file_hash_bytes)
       return wrong_length("sha256", limits::file_hash_bytes, file.hash);
@@ -54,6 +54,8 @@ complaint check_sealed(const wire::commit_keys& x) {
     return ec::bad_name;
   if (x.commit.size() + x.welcome.size() > limits::commit_bytes)
     return over(limits::commit_bytes, "bytes in a commit and its Welcome");
+  if (x.disappearing && !x.copies.empty())
+    return {ec::malformed, "a commit with 'disappearing' has no history copies"};
   if (x.copies.size() > limits::sealed_members)
     return over(limits::sealed_members, "history copies");
   for (auto& y : x.copies)

@@ -9,6 +9,7 @@
 #include "actors/core/shard/watchers.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
+#include "actors/core/shard/timer_watch.hpp"
 
 #include <algorithm>
 #include <type_traits>
@@ -46,7 +47,7 @@ public:
   using inboxes = residents<user_id, typename Host::inbox, inbox_event>;
 
   shard(shard_id id, node_id self, Host& host)
-      : id_(id), host_(host), route_(self), sweep_(id), contacts_(id) {
+      : id_(id), host_(host), route_(self), sweep_(id), contacts_(id), timers_(id) {
     // nop
   }
 
@@ -63,6 +64,7 @@ public:
       relay_ = host_.begin_relay(life{host_.next_writer(), epoch});
       sweep_.lead(host_.now());
       contacts_.lead(host_.now());
+      timers_.lead(host_.now());
     }
     if (change.unsure)
       resync_all();
@@ -186,10 +188,14 @@ public:
   }
 
   void take(const rows& x, const retention_rules& general, bool upgrading) {
+    if (timer_watch::asked(x.token)) {
+      for (auto& owner : timers_.answered(x, host_.now()))
+        std::visit([this](auto id) { this->wake_if_asleep(id); }, owner);
+      return;
+    }
     if (contact_sweep::asked(x.token)) {
       for (auto user : contacts_.answered(x, host_.now()))
-        if (!inboxes_.find(user))
-          give(user, tick{});
+        wake_if_asleep(user);
       return;
     }
     actions out;
@@ -199,8 +205,7 @@ public:
     else
       subscriptions_.answered(x, out);
     for (auto id : found)
-      if (!rooms_.find(id))
-        give(id, tick{});
+      wake_if_asleep(id);
     host_.carry(std::move(out));
   }
 
@@ -216,13 +221,14 @@ public:
   }
 
   /// A room or inbox has nothing to do, and has handled so many events. It is let go if that is all
-  /// that was forwarded. After a failure it says so after every event.
-  void done(conversation_id id, uint64_t handled, bool failed) {
-    done(rooms_, id, handled, failed);
+  /// that was forwarded, and is woken again at its `timer` unless that is 0. After a failure it says
+  /// so after every event.
+  void done(conversation_id id, uint64_t handled, bool failed, time_us timer = 0) {
+    done(rooms_, id, handled, failed, timer);
   }
 
-  void done(user_id id, uint64_t handled, bool failed) {
-    done(inboxes_, id, handled, failed);
+  void done(user_id id, uint64_t handled, bool failed, time_us timer = 0) {
+    done(inboxes_, id, handled, failed, timer);
   }
 
   enum class kind : uint8_t { none, room, inbox };
@@ -254,6 +260,7 @@ public:
     } else if (auto user = inboxes_.find_if(same)) {
       auto inbox = *user;
       host_.send(relay_, relay_event{outbox_unsure{inbox}});
+      timers_.expect(0, host_.now()); // It has handed over no timer, and may not be woken.
       for (auto& event : inboxes_.remove(inbox))
         give(inbox, std::move(event));
     }
@@ -277,6 +284,7 @@ public:
       actions out;
       sweep_.tick(now, out);
       contacts_.tick(now, out);
+      timers_.tick(now, out);
       host_.carry(std::move(out));
     }
     while (auto id = rooms_.take_due(now.steady))
@@ -322,7 +330,7 @@ private:
   using mail_batch = std::variant<room_mails, inbox_mails, relay_mail, tell, arrived_mails>;
 
   std::chrono::microseconds next_sweep() const noexcept {
-    return std::min(sweep_.next_deadline(), contacts_.next_deadline());
+    return std::min({sweep_.next_deadline(), contacts_.next_deadline(), timers_.next_deadline()});
   }
 
   void end_residents() {
@@ -340,6 +348,7 @@ private:
     watchers_.clear();
     sweep_.rest();
     contacts_.rest();
+    timers_.rest();
   }
 
   void resync_all() {
@@ -444,6 +453,16 @@ private:
 
   // -- rooms and inboxes --------------------------------------------------------------------
 
+  void wake_if_asleep(conversation_id id) {
+    if (!rooms_.find(id))
+      give(id, tick{});
+  }
+
+  void wake_if_asleep(user_id id) {
+    if (!inboxes_.find(id))
+      give(id, tick{});
+  }
+
   void give(conversation_id to, room_event&& what) {
     auto& room = rooms_.find_or_wake(to, [&](auto& x) { wake(to, x, subscriptions_.of(to)); });
     auto asked = room.failed ? std::get_if<requests>(&what) : nullptr;
@@ -488,11 +507,13 @@ private:
   }
 
   template <class Residents, class Id>
-  void done(Residents& all, Id id, uint64_t handled, bool failed) {
+  void done(Residents& all, Id id, uint64_t handled, bool failed, time_us timer) {
     auto x = all.find(id);
     if (x == nullptr || x->fencing || x->forwarded != handled)
       return;
     host_.retire(x->who);
+    if (timer != 0)
+      timers_.expect(timer, host_.now());
     if (failed || x->failed)
       fence_off(*x);
     else
@@ -518,6 +539,7 @@ private:
   watchers watchers_;
   retention_sweep sweep_;
   contact_sweep contacts_;
+  timer_watch timers_;
 };
 
 } // namespace parley::core

@@ -4,6 +4,7 @@
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/sealed/body.hpp"
+#include "schema/client/content.hpp"
 
 #include <algorithm>
 #include <array>
@@ -15,6 +16,13 @@ namespace {
 template <size_t N, class Enum>
 std::string_view word_for(Enum x, const std::array<std::string_view, N>& words) {
   return static_cast<size_t>(x) < N ? words[static_cast<size_t>(x)] : "unknown";
+}
+
+fact fact_of(const wire::file& x) {
+  fact result{"file", x.name, {{"size", fact::bytes{x.size}}, {"sha256", to_hex(x.hash)}}};
+  if (!x.key.empty())
+    result.facts.push_back({"key", to_hex(x.key)});
+  return result;
 }
 
 void add_plain(facts& out, const wire::content& x) {
@@ -31,6 +39,12 @@ void add_plain(facts& out, const wire::content& x) {
     out.push_back({"text", x.body});
   else
     out.insert(out.end(), {{"custom", x.kind}, {"body", to_hex(x.body)}});
+  auto files = wire::files_of(x);
+  facts others;
+  for (auto& file : std::span{files}.subspan(std::get_if<wire::file>(thing) != nullptr ? 1 : 0))
+    others.push_back(fact_of(file));
+  if (!others.empty())
+    out.push_back({"attachments", fact::list{others.size()}, others});
 }
 
 /// A sealed content shows what it says only with its secret. Its sender may have put anything
@@ -47,7 +61,7 @@ void add_content(facts& out, const wire::content& x, std::string_view secret) {
   if (!opens)
     return;
   add_plain(out, *inner);
-  if (auto file = wire::file_of(*inner))
+  if (auto file = inner->extra ? std::get_if<wire::file>(&inner->extra->thing) : nullptr)
     out.push_back({"key", to_hex(file->key)});
 }
 

@@ -1,7 +1,7 @@
 #include "actors/core/timeline/present.hpp"
 
-#include "actors/core/timeline/tombstone.hpp"
 #include "schema/rows/message_row.hpp"
+#include "schema/client/content.hpp"
 
 namespace parley::core {
 
@@ -26,22 +26,31 @@ std::vector<frame> messages_of(const frame& row) {
 }
 
 frame present(const frame& bytes, const record::revised& now, const frame& last_edit) {
-  auto message = written(bytes);
-  if (!message)
-    return bytes; // A tombstone already.
-  if (now.recalled != 0)
-    return tombstone_of(*message, {wire::tombstone_kind::recalled, now.recalled});
-  wire::revised shown{std::get<wire::content>(message->body)};
+  auto found = now.empty() ? std::nullopt : wire::decode_server(bytes);
+  auto message = found ? std::get_if<wire::message>(&found->body) : nullptr;
+  if (message == nullptr)
+    return bytes;
+  auto first = std::get_if<wire::content>(&message->body);
+  if (first != nullptr && now.recalled != 0)
+    message->body = wire::tombstone{wire::tombstone_kind::recalled, now.recalled};
+  if (auto gone = std::get_if<wire::tombstone>(&message->body)) {
+    gone->replies = now.replies;
+    gone->last_reply = now.last_reply;
+    return wire::encode_answer(0, std::move(*message));
+  }
+  if (first == nullptr)
+    return bytes;
+  wire::revised shown{*first, 0, {}, now.replies, now.last_reply};
   auto edit = wire::decode_server(last_edit);
   if (edit)
     if (auto what = std::get_if<wire::revision>(&std::get<wire::message>(edit->body).body)) {
-      shown.content = what->content;
+      shown.content = wire::after_edit(*first, what->content);
       shown.edited = now.edits.back();
     }
   for (auto& x : now.reactions)
     shown.reactions.push_back({x.what, x.count, x.records.empty() ? 0 : x.records.back()});
   message->body = std::move(shown);
-  return wire::encode_answer(0, *std::move(message));
+  return wire::encode_answer(0, std::move(*message));
 }
 
 } // namespace parley::core

@@ -104,4 +104,10 @@ bool is_in_stay(const Row& x, seq_t seq) {
   return stay && stay->first <= seq;
 }
 
+/// Returns true if `seq` and all that is written behind it lie in one stay.
+template <class Row>
+bool sees_all_from(const Row& x, seq_t seq) {
+  return x.left == 0 && x.joined <= seq;
+}
+
 } // namespace parley

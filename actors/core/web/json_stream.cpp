@@ -5,6 +5,7 @@
 #include "schema/json/fields.hpp"
 #include "schema/json/json.hpp"
 #include "schema/limits.hpp"
+#include "schema/client/content.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -36,6 +37,20 @@ void append(std::vector<char>& to, const frame& x) {
 
 json refusal(uint64_t id, const std::string& why) {
   return {{"id", id}, {"error", wire::to_json(wire::make_error(ec::malformed, why))}};
+}
+
+/// Ends the text of each message that has attachments with the line that stands for them.
+void add_fallback_lines(json& x) {
+  if (!x.is_structured())
+    return;
+  if (auto files = x.find("attachments"); files != x.end() && files->is_array()) {
+    auto text = x.value("text", "");
+    auto line = wire::fallback_line(files->size(), !text.empty());
+    return x.update({{"text", text + line}, {"fallback", line.size()}});
+  }
+  for (auto& [name, inner] : x.items())
+    if (name != "data" && name != "member_data" && name != "events") // These may look like anything.
+      add_fallback_lines(inner);
 }
 
 /// Throws wire::bad_json.
@@ -103,6 +118,8 @@ void json_stream::hear_one(const json& x, std::vector<char>& frames) {
     auto fields = x[member];
     if (!std::exchange(greeted_, true) && member != "hello")
       append(frames, wire::encode(wire::client_frame{own_hello, wire::hello{}}));
+    if (member == "hello" && fields.contains("features"))
+      is_rich_ = std::ranges::count(fields["features"], json(wire::feature_rich)) != 0;
     if (member == "login" && fields.is_object())
       note_login(fields);
     auto logs_in = id != 0 && (member == "login" || member == "quiet_login" || member == "act_for");
@@ -155,6 +172,8 @@ void json_stream::write(std::string_view bytes) {
     auto [member, value] = wire::to_json(said->body);
     if (with_links)
       links_.add_to(value);
+    if (with_links && !is_rich_)
+      add_fallback_lines(value);
     json x{{std::string{member}, std::move(value)}};
     if (said->request != 0)
       x["id"] = said->request;

@@ -31,7 +31,7 @@ struct thing_check {
 
   ec operator()(std::monostate) const {
     if (whole.kind.empty())
-      return check_text(whole.body, limits::text_bytes, false);
+      return check_text(whole.body, limits::text_bytes, whole.has_attachments());
     return first_of({check_text(whole.kind, limits::kind_bytes),
                      unless(whole.body.size() <= limits::text_bytes, ec::too_large)});
   }
@@ -40,6 +40,8 @@ struct thing_check {
     return first_of({check_text(x.name, limits::file_name_bytes, false),
                      check_text(x.type, limits::file_type_bytes),
                      unless(x.preview.size() <= limits::preview_bytes, ec::too_large),
+unless(x.waveform.size() <= limits::waveform_bytes, ec::too_large),
+unless(x.thumbnail.size <= limits::thumbnail_bytes, ec::too_large),
                      unless(x.hash.size() == limits::file_hash_bytes, ec::malformed)});
   }
 
@@ -59,19 +61,12 @@ ec check_composed(const wire::content_extra& x) {
                    unless(x.mentions.size() <= limits::mentions_per_message, ec::too_large),
                    unless(std::all_of(x.mentions.begin(), x.mentions.end(), is_name), ec::bad_name),
                    unless(x.forwarded.empty() || is_name(x.forwarded), ec::bad_name),
-                   unless(x.data.size() <= limits::data_bytes, ec::too_large),
+                   unless(x.attachments.size() <= limits::attachments_per_message, ec::too_large),
+unless(x.data.size() <= limits::data_bytes, ec::too_large),
                    unless(x.data.empty() || wire::is_app_data(x.data), ec::malformed)});
 }
 
 } // namespace
-
-const wire::content* content_of(const wire::message& x) {
-  if (auto revised = std::get_if<wire::revised>(&x.body))
-    return &revised->content;
-  if (auto revision = std::get_if<wire::revision>(&x.body))
-    return revision->kind == wire::revision_kind::edit ? &revision->content : nullptr;
-  return std::get_if<wire::content>(&x.body);
-}
 
 wire::content* content_of(wire::message& x) {
   return const_cast<wire::content*>(content_of(std::as_const(x)));
@@ -87,28 +82,32 @@ bool is_sealing_event(const wire::message& x) {
   return event != nullptr && event->kind == wire::event_kind::sealed;
 }
 
-const wire::file* file_in(const wire::content& x) {
-  return x.extra ? std::get_if<wire::file>(&x.extra->thing) : nullptr;
-}
-
 wire::error check_inner(const wire::content& x) {
-  if (auto file = file_in(x); file != nullptr && file->key.size() != limits::sealing_key_bytes)
-    return wire::make_error(ec::sealed_only, "the file was not encrypted; upload it again");
   const wire::content_extra nothing;
   auto& extra = x.extra ? *x.extra : nothing;
-  auto code = first_of({check_composed(extra), std::visit(thing_check{x}, extra.thing)});
+  auto code = first_of({check_composed(extra), std::visit(thing_check{x}, extra.thing),
+                        unless(!x.has_attachments() || x.is_text(), ec::malformed)});
+  if (code != ec::none)
+    return wire::make_error(code);
+  for (auto& file : wire::files_of(x)) {
+    if (file.key.size() != limits::sealing_key_bytes)
+      return wire::make_error(ec::sealed_only, "the file was not encrypted; upload it again");
+    code = first_of({code, thing_check{x}(file)});
+  }
   return code == ec::none ? wire::error{} : wire::make_error(code);
 }
 
 wire::content around(const wire::content& inner, uint64_t epoch, std::string_view body) {
   wire::sealed sealed{epoch, body};
-  if (auto file = file_in(inner))
-    sealed.files.push_back({file->hash, file->size});
+  for (auto& file : wire::files_of(inner))
+    sealed.files.push_back({file.hash, file.size});
   wire::content_extra extra{std::move(sealed)};
   if (inner.extra) {
     extra.reply_to = inner.extra->reply_to;
     extra.mentions = inner.extra->mentions;
     extra.forwarded = inner.extra->forwarded;
+    extra.thread = inner.extra->thread;
+    extra.mention_all = inner.extra->mention_all;
   }
   return {{}, {}, std::make_shared<const wire::content_extra>(std::move(extra))};
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "schema/wire.hpp"
+#include "schema/client/content.hpp"
 
 // The content inside a sealed body, and what stands around it for the node.
 
@@ -8,7 +9,7 @@ namespace parley::sealing {
 
 /// The content of a message, of an edit, or of what a message has become; else null.
 wire::content* content_of(wire::message& x);
-const wire::content* content_of(const wire::message& x);
+using wire::content_of;
 
 /// Null if the message has no content, or a plain one.
 const wire::sealed* sealed_in(const wire::message& x);
@@ -16,14 +17,11 @@ const wire::sealed* sealed_in(const wire::message& x);
 /// Whether this is the event that tells of a room that it was sealed.
 bool is_sealing_event(const wire::message& x);
 
-/// Null if the content is no file.
-const wire::file* file_in(const wire::content& x);
-
 /// The node cannot look inside a body, so writers and readers make its checks of a content. A file
 /// also needs its key, and a sealed content inside another one is refused.
 wire::error check_inner(const wire::content& x);
 
-/// The sealed content with what the node needs of `inner`: reply, mentions, forward and file.
+/// The sealed content with what the node needs of `inner`: reply, thread, mentions, forward and files.
 wire::content around(const wire::content& inner, uint64_t epoch, std::string_view body);
 
 } // namespace parley::sealing

@@ -60,6 +60,7 @@ void keyring::follow(const destination& of, const then& failed,
 /// The id of a direct chat proves who its two users are, whatever the node says.
 keyring::log_head keyring::head_of(const destination& of, const wire::key_log_page& page) const {
   log_head result{page.epoch, page.head, page.stale};
+  result.disappearing = page.disappearing;
   for (auto member : page.members)
     if (auto name = normalize_name(member))
       result.members.push_back(*std::move(name));

@@ -30,10 +30,12 @@ seq_t place_of_body(const wire::message& x) {
   return revised != nullptr && revised->edited != 0 ? revised->edited : x.seq;
 }
 
-bool is_attached(const wire::file& file, const wire::sealed& outer) {
-  return std::any_of(outer.files.begin(), outer.files.end(), [&file](const wire::sealed_file& x) {
-    return x.hash == file.hash && x.size == file.size;
-  });
+/// A download names a file by its place, so the order counts too.
+bool are_attached(const std::vector<wire::file>& files, const wire::sealed& outer) {
+  auto is_same = [](const wire::file& x, const wire::sealed_file& y) {
+    return x.hash == y.hash && x.size == y.size;
+  };
+  return std::mismatch(files.begin(), files.end(), outer.files.begin(), outer.files.end(), is_same).first == files.end();
 }
 
 struct verified_record {
@@ -54,9 +56,11 @@ verified_record verify_record(wire::message x, view secret) {
   frame framed{opened.content};
   auto inner = wire::decode_content(framed);
   need(inner && check_inner(*inner).code == ec::none, "a content is not valid");
-  auto file = file_in(*inner);
-  need(file == nullptr || is_attached(*file, outer), "a file is not attached");
-  *content_of(x) = *std::move(inner);
+  need(are_attached(wire::files_of(*inner), outer), "a file is not attached");
+  auto& shown = *content_of(x);
+  shown = inner->expires() == shown.expires()
+            ? *inner
+            : inner->with([at = shown.expires()](wire::content_extra& y) { y.expires = at; });
   return {wire::encode_answer(0, std::move(x)), std::move(opened.sender)};
 }
 

@@ -159,7 +159,8 @@ void keyring::commit(const preparing& x, const log_head& log, const made_commit&
   wire::commit_keys request{id, {}, log.epoch, log.head, made.commit, made.welcome};
   if (log.epoch == 0)
     request.user = log.peer;
-  auto copies = history_copies(made.next, id);
+  request.disappearing = log.disappearing;
+  auto copies = log.disappearing ? std::map<user_id, bytes>{} : history_copies(made.next, id);
   for (auto& [user, copy] : copies)
     request.copies.push_back({user, copy});
   pending_commit pending{bytes{wire::encode(wire::client_frame{0, request}).bytes()},

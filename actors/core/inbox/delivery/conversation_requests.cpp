@@ -30,7 +30,7 @@ struct sort_key {
 };
 
 bool passes_filters(const list_entry& x, const wire::list_conversations& asked) {
-  return (!asked.unread || x.unread() != 0)
+  return (!asked.unread || x.unread() != 0 || x.box.settings.unread_from != 0)
          && (asked.tag.empty() || std::ranges::count(x.box.tags, asked.tag) != 0);
 }
 
@@ -109,8 +109,9 @@ void conversation_requests::decide(const waiting_request& x, const wire::read& b
     return;
   auto& known = *at;
   auto seq = std::min(body.to.seq, known.visible_head());
+  auto was_marked = std::exchange(known.box.settings.unread_from, 0) != 0;
   if (seq <= known.box.read_seq)
-    return show_state(x, id);
+    return was_marked ? write_box(x, id) : show_state(x, id);
   if (seq == known.head && known.box.left == 0) // Of a stay that has ended no room has told.
     return move_read_cursor(x, id, seq, known.head_ordinal);
   io_.load({{keys::messages(id, seq, seq)}, {keys::with_prefix(keys::conversation(id))}},
@@ -195,6 +196,11 @@ ec conversation_requests::apply(list_entry& of, const wire::change_conversation&
       if (what.yes != of.hidden())
         settings.hidden_below = what.yes ? of.head_ordinal + 1 : 0;
       return ec::none;
+    case wire::conversation_change::mark_unread:
+      if (what.seq > of.visible_head())
+        return ec::unknown_message;
+      settings.unread_from = what.seq;
+      return ec::none;
   }
   return ec::unsupported;
 }
@@ -234,12 +240,6 @@ void conversation_requests::show_state(const waiting_request& x, conversation_id
 
 // -- mentions -------------------------------------------------------------------------------
 
-/// Of what is unread, up to the head: all of it is there if the head is.
-query conversation_requests::mentions_of(conversation_id id, const list_entry& x) const {
-  return {keys::mentions(id, state_.id, x.box.read_seq + 1, x.visible_head()),
-          limits::mentions_counted};
-}
-
 /// Counts again where something has changed, as far as the copy goes that is read.
 void conversation_requests::count_mentions(std::vector<conversation_id> in,
                                            const std::function<void()>& then) {
@@ -254,13 +254,13 @@ void conversation_requests::count_mentions(std::vector<conversation_id> in,
     auto& known = state_.list.at(id);
     asked.push_back({id, {known.box.read_seq, known.head}});
     queries.push_back({keys::messages(id, known.head, known.head)});
-    queries.push_back(mentions_of(id, known));
+    add_mention_queries(id, state_.id, known.box.read_seq + 1, known.visible_head(), limits::mentions_counted, queries);
   }
   io_.load(std::move(queries), [this, asked, in, then](const rows& found) {
     for (size_t i = 0; i < asked.size(); ++i) {
       auto [id, counted] = asked[i];
-      counted.count = count_welcome(found.results[2 * i + 1], state_, people_);
-      if (found.results[2 * i].empty())
+      counted.count = count_welcome(std::span{found.results}.subspan(3 * i + 1, 2), limits::mentions_counted, state_, people_);
+      if (found.results[3 * i].empty())
         counted.head = 0; // There may be more.
       state_.list.at(id).mentions = counted;
     }

@@ -48,7 +48,6 @@ private:
   void write_box(const waiting_request& x, conversation_id id);
   void show_state(const waiting_request& x, conversation_id id);
 
-  query mentions_of(conversation_id id, const list_entry& x) const;
   void count_mentions(std::vector<conversation_id> in, const std::function<void()>& then);
 
   void ask_for_page(const wire::list_conversations& what);

@@ -51,6 +51,7 @@ wire::conversation describe(conversation_id id, const list_entry& x) {
   result.hidden = x.hidden();
   result.tags = views_of(x.box.tags);
   result.sealed = x.box.sealed;
+  result.unread_from = x.box.settings.unread_from;
   return result;
 }
 

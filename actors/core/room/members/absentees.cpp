@@ -56,7 +56,7 @@ void absentees::note(const origin& from, const wire::content& what) {
   else
     for (auto& [user, member] : room_.members.members())
       if (member.left == 0)
-        note(user, mentioned.contains(user));
+        note(user, mentioned.contains(user) || (what.extra && what.extra->mention_all));
   put(std::move(absent));
 }
 

@@ -87,15 +87,20 @@ bool inbox_checks::know_blocks_among(const std::vector<std::string_view>& names,
 }
 
 bool inbox_checks::know_file(user_id user, const wire::content& x) {
-  auto file = file_in(x);
-  if (!file || files_.contains({user, *file}))
+  if (!x.extra)
     return true;
-  if (asked_files_.insert({user, *file}).second) {
-    asked_files_at_ = room_.now.steady;
-    await_answers(0);
-    ask({user, *file});
+  auto all = true;
+  for (auto& file : wire::refs_of(x)) {
+    if (files_.contains({user, file}))
+      continue;
+    all = false;
+    if (asked_files_.insert({user, file}).second) {
+      asked_files_at_ = room_.now.steady;
+      await_answers(0);
+      ask({user, file});
+    }
   }
-  return false;
+  return all;
 }
 
 void inbox_checks::ask(const named_file& x) const {
@@ -133,11 +138,10 @@ const user_checked& inbox_checks::of(user_id user) const {
 }
 
 ec inbox_checks::may_name(user_id user, const wire::content& x) const {
-  auto file = file_in(x);
-  if (!file)
-    return ec::none;
-  auto at = files_.find({user, *file});
-  return at == files_.end() ? ec::unknown_file : at->second;
+  for (auto& file : wire::refs_of(x))
+    if (auto at = files_.find({user, file}); at == files_.end() || at->second != ec::none)
+      return at == files_.end() ? ec::unknown_file : at->second;
+  return ec::none;
 }
 
 void inbox_checks::forget() {

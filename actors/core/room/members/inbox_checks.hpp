@@ -44,7 +44,7 @@ public:
   /// request if not.
   bool may_name_users(const waiting_request& x, room_log& log) const;
 
-  /// Whether the user's inbox has said if they have the file that `x` names, if it names one.
+  /// Whether the user's inbox has said of each file that `x` names if they have it.
   bool know_file(user_id user, const wire::content& x);
 
   /// False if nobody asked.
@@ -54,7 +54,7 @@ public:
   /// As the inbox said; no such user if it said nothing.
   const user_checked& of(user_id user) const;
 
-  /// Whether the user may send a content with this file.
+  /// Whether the user may send a content with these files.
   ec may_name(user_id user, const wire::content& x) const;
 
   /// The request is decided: the next one asks anew.

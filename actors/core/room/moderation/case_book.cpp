@@ -37,9 +37,8 @@ void case_book::open(seq_t seq, record::report_case x, const record::evidence& e
   for (auto& bytes : evidence.records) {
     auto stored = wire::decode_server(bytes);
     auto& message = std::get<wire::message>(stored->body);
-    auto content = content_of(message);
-    if (auto file = content != nullptr ? file_in(*content) : std::nullopt)
-      x.files.push_back({message.sender, message.seq, *file});
+    for (auto& file : files_in(message))
+      x.files.push_back({message.sender, message.seq, file});
   }
   log_.rows().put(keys::evidence(room_.id, seq), record::encode(evidence));
   name_files(seq, x, true);
@@ -66,9 +65,11 @@ void case_book::remember(seq_t seq, const record::report_case& x) {
 }
 
 void case_book::name_files(seq_t seq, const record::report_case& x, bool named) {
+  std::map<user_id, std::vector<record::named_file>> by_keeper;
   for (auto& file : x.files)
-    put_namings(room_, log_, file.keeper, log_.next_version(),
-                {{naming_place(seq, file.seq), file.what, named}});
+    by_keeper[file.keeper].push_back({naming_place(seq, file.seq), file.what, named});
+  for (auto& [keeper, files] : by_keeper)
+    put_namings(room_, log_, keeper, log_.next_version(), std::move(files));
 }
 
 } // namespace parley::core

@@ -29,7 +29,22 @@ bool room_pace::takes_turn(const waiting_request& x) {
     return false;
   }
   last->second = now;
-  needed_until_ = now + every;
+  needed_until_ = std::max(needed_until_, now + every);
+  return true;
+}
+
+bool room_pace::lets_mention_all(const waiting_request& x) {
+  auto now = room_.now.steady;
+  if (now < next_mention_all_) {
+    log_.postpone(x, (next_mention_all_ - now).count(),
+                  "all members are mentioned at most once in "
+                    + std::to_string(limits::mention_all_every.count()) + " seconds");
+    return false;
+  }
+  if (!lets_send(x))
+    return false;
+  next_mention_all_ = now + limits::mention_all_every;
+  needed_until_ = std::max(needed_until_, next_mention_all_);
   return true;
 }
 

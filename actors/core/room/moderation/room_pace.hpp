@@ -23,6 +23,9 @@ public:
   /// The same for edits and reactions, which only newcomers have to wait for.
   bool lets_write(const waiting_request& x);
 
+  /// As lets_send(), for a message that mentions all members. Admins and services wait for that too.
+  bool lets_mention_all(const waiting_request& x);
+
   /// Until then the room has to remember who wrote.
   std::chrono::microseconds needed_until() const noexcept {
     return needed_until_;
@@ -36,6 +39,7 @@ private:
   room_log& log_;
   std::map<user_id, std::chrono::microseconds> sent_at_; ///< At most one for each member.
   std::chrono::microseconds needed_until_{};
+  std::chrono::microseconds next_mention_all_{};
 };
 
 } // namespace parley::core

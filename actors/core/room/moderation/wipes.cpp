@@ -48,10 +48,13 @@ bool wipes::step() {
     begin(x);
   } else if (x.next != 0) {
     read_page(x);
+  } else if (x.is == stage::recalling && x.order.what->forget) {
+    x.is = stage::renaming;
+    x.next = room_.first();
+  } else if (x.is == stage::renaming) {
+    erase_followers(x);
   } else {
-    auto renames = x.is == stage::recalling && x.order.what->forget;
-    x.is = renames ? stage::renaming : stage::ending;
-    x.next = renames ? room_.first() : 0;
+    x.is = stage::ending;
   }
   return !reads_.hold_up();
 }
@@ -101,9 +104,8 @@ void wipes::look_at(walk& x, const wire::message& record) const {
   if (record.time > what.until || std::ranges::count(what.users, record.sender) == 0
       || std::holds_alternative<wire::tombstone>(record.body))
     return;
-  auto content = content_of(record);
-  auto file = content != nullptr ? file_in(*content) : std::nullopt;
-  if (!what.file.empty() && (!file || file->hash_bytes() != what.file))
+  if (!what.file.empty()
+      && std::ranges::count(files_in(record), what.file, &file_ref::hash_bytes) == 0)
     return;
   auto change = std::get_if<wire::revision>(&record.body);
   auto is_edit = change != nullptr && change->kind == wire::revision_kind::edit;
@@ -137,6 +139,17 @@ bool wipes::rename_next(walk& x) {
   for (auto& row : std::exchange(x.renamed, {}))
     put_without_name(log_, row, x.order.what->users.front());
   return true;
+}
+
+/// Erases a page of the user's parts in threads. The walk ends when none is left.
+void wipes::erase_followers(walk& x) {
+  query page{keys::followed(room_.id, x.order.what->users.front(), UINT64_MAX), limits::page_rows};
+  reads_.load({page}, [this, &x](const rows& found) {
+    for (auto& row : found.results[0])
+      log_.rows().erase(row.key);
+    if (found.results[0].size() < limits::page_rows)
+      x.is = stage::ending;
+  });
 }
 
 /// The log of a room is bounded, and so is read at once.

@@ -55,6 +55,7 @@ private:
   void look_at(walk& x, const wire::message& record) const;
   bool recall_next(walk& x);
   bool rename_next(walk& x);
+  void erase_followers(walk& x);
   bool finish(walk& x);
 
   room_state& room_;

@@ -32,13 +32,14 @@ void export_requests::show(const waiting_request& x, const std::vector<user_id>&
                       room_.is_direct(),
                       now.dissolved,
                       {now.created, now.title, now.announcement, now.access, room_.is_live(),
-                       now.shared_from, now.keep, views_of(now.tags), now.data, now.directory}};
+                       now.shared_from, now.keep, views_of(now.tags), now.data, now.directory, now.members_mention_all, now.disappearing}};
   for (size_t i = 0, seqs = 0; i < users.size() && seqs < limits::hidden_per_member; ++i) {
     page.next = users[i];
     auto member = room_.members.find(users[i]);
     if (member == nullptr)
       continue;
     auto& state = page.members.emplace_back(state_of(*member));
+    state.disappearing = room_.is_direct() ? now.disappearing_for(users[i]) : 0;
     for (auto& row : hidden.results[i])
       state.hidden.push_back(keys::seq_at_end(row.key.bytes()));
     seqs += state.hidden.size();

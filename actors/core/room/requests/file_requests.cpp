@@ -7,7 +7,7 @@ namespace parley::core {
 
 namespace {
 
-/// Of a file that file_in() knows.
+/// The session has checked the hash.
 file_ref ref_of(const wire::file& x) {
   return file_ref::of(x.hash, x.size).value_or(file_ref{});
 }
@@ -20,7 +20,7 @@ file_requests::file_requests(room_state& room, room_log& log, lookups& reads)
 }
 
 void file_requests::decide(const waiting_request& x, const wire::get_file& body) {
-  find_file(x, body.seq, [this, x, body](const wire::file& file, shard_id home) {
+  find_file(x, {body.seq, body.index, body.thumbnail}, [this, x, body](const wire::file& file, shard_id home) {
     if (body.about)
       return log_.answer(x, wire::file_piece{file.size, 0, {}, file});
     room_.out->files.push_back(
@@ -29,28 +29,30 @@ void file_requests::decide(const waiting_request& x, const wire::get_file& body)
 }
 
 void file_requests::decide(const waiting_request& x, const wire::keep_file& body) {
-  find_file(x, body.seq, [this, x](const wire::file& file, shard_id home) {
+  find_file(x, {body.seq, body.index, body.thumbnail}, [this, x](const wire::file& file, shard_id home) {
     room_.out->inboxes.push_back(
       {x.from->user, take_file{{x.from->session, x.what.number}, ref_of(file), home}});
   });
 }
 
 /// `then` gets the file of a message that the user sees, and the shard whose nodes have it.
-void file_requests::find_file(const waiting_request& x, seq_t seq,
+void file_requests::find_file(const waiting_request& x, place at,
                               std::function<void(const wire::file&, shard_id)> then) {
+  auto seq = at.seq;
   if (seq == 0 || seq > room_.committed_head || !room_.sees(*x.from, seq))
     return log_.refuse(x, ec::unknown_file);
   reads_.load_for(
     x, {{keys::messages(room_.id, seq, seq)}, {keys::hidden(room_.id, x.from->user, seq, seq)}},
-    [this, x, then = std::move(then)](const rows& found) {
+    [this, x, at, then = std::move(then)](const rows& found) {
       auto stored = found.results[0].empty() || !found.results[1].empty()
                       ? std::nullopt
                       : wire::decode_server(found.results[0][0].value);
       auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
       auto content = message != nullptr ? content_of(*message) : nullptr;
-      if (content == nullptr || !file_in(*content))
+      auto file = content != nullptr ? wire::file_at(*content, at.index, at.thumbnail) : std::nullopt;
+      if (!file)
         return log_.refuse(x, ec::unknown_file);
-      then(*wire::file_of(*content), shard_of(message->sender));
+      then(*file, shard_of(message->sender));
     });
 }
 

@@ -16,7 +16,13 @@ public:
   void decide(const waiting_request& x, const wire::keep_file& body);
 
 private:
-  void find_file(const waiting_request& x, seq_t seq,
+  struct place {
+    seq_t seq = 0;
+    uint32_t index = 0;
+    bool thumbnail = false;
+  };
+
+  void find_file(const waiting_request& x, place at,
                  std::function<void(const wire::file&, shard_id)> then);
 
   room_state& room_;

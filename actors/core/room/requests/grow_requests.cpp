@@ -25,8 +25,8 @@ wire::send as_send(const wire::grow& x, wire::content what) {
 }
 
 /// The content of a message that was not finished, without its text.
-wire::content unfinished(bool stopped, seq_t reply_to = 0) {
-  wire::content_extra extra{.reply_to = reply_to, .interrupted = true, .stopped = stopped};
+wire::content unfinished(bool stopped, seq_t reply_to = 0, seq_t thread = 0) {
+  wire::content_extra extra{.reply_to = reply_to, .interrupted = true, .stopped = stopped, .thread = thread};
   return {{}, {}, std::make_shared<const wire::content_extra>(std::move(extra))};
 }
 
@@ -45,8 +45,8 @@ bool says_writer_is_gone(const waiting_request& x) {
 } // namespace
 
 grow_requests::grow_requests(room_state& room, room_log& log, exactly_once& results,
-                             const audience& online, room_pace& pace, send_requests& sends)
-    : room_(room), log_(log), results_(results), online_(online), pace_(pace), sends_(sends) {
+                             const audience& online, room_pace& pace, send_requests& sends, threads& replies)
+    : room_(room), log_(log), results_(results), online_(online), pace_(pace), sends_(sends), threads_(replies) {
   // nop
 }
 
@@ -63,8 +63,10 @@ bool grow_requests::ready(const waiting_request& x, const wire::grow& body) {
     return true;
   auto named = with_name(x);
   if (room_.conversation && body.step == wire::grow_step::piece)
-    return results_.know(*named.from, body.counter);
-  return sends_.ready(named, as_send(body, {}));
+    return results_.know(*named.from, body.counter) && threads_.know(*x.from, body.content);
+  auto known = find(x.from->user, body.counter);
+  auto gives_up = body.step == wire::grow_step::interrupt && known != nullptr;
+  return sends_.ready(named, as_send(body, gives_up ? unfinished(false, 0, known->thread) : body.content));
 }
 
 void grow_requests::decide(const waiting_request& x, const wire::grow& body) {
@@ -131,13 +133,17 @@ bool grow_requests::may_go_on(const waiting_request& x, const wire::grow& body) 
 /// Null if the request was refused.
 grow_requests::growing* grow_requests::begin(const waiting_request& x, const wire::grow& body) {
   auto reply_to = body.content.extra ? body.content.extra->reply_to : 0;
+  auto thread = body.content.thread();
+  auto wrong = thread != 0 ? threads_.check_reply(*x.from, thread) : ec::none;
   if (reply_to != 0 && !room_.may_refer_to(*x.from, reply_to))
-    results_.refuse(x, body.counter, digest_of_piece, ec::unknown_message);
+    wrong = ec::unknown_message;
+  if (wrong != ec::none)
+    results_.refuse(x, body.counter, digest_of_piece, wrong);
   else if (all_.size() >= limits::growing_per_room)
     log_.postpone(x, time{limits::growing_beat}.count(), "too many messages grow here");
   else if (pace_.lets_send(x))
     return &all_.emplace_back(
-      growing{x.from, body.counter, reply_to, room_.now.steady, body.stoppable});
+      growing{x.from, body.counter, reply_to, room_.now.steady, body.stoppable, thread});
   return nullptr;
 }
 
@@ -163,7 +169,8 @@ void grow_requests::interrupt(const waiting_request& x, const wire::grow& body) 
 
 void grow_requests::store_interrupted(const waiting_request& x, const growing& what, bool stopped) {
   auto content =
-    unfinished(stopped, room_.may_refer_to(*x.from, what.reply_to) ? what.reply_to : 0);
+    unfinished(stopped, room_.may_refer_to(*x.from, what.reply_to) ? what.reply_to : 0,
+               threads_.check_reply(*x.from, what.thread) == ec::none ? what.thread : 0);
   content.body = what.text;
   sends_.decide(x, {room_.id, {}, what.counter, 0, std::move(content)}, true);
   remove(x.from->user, what.counter);
@@ -249,7 +256,7 @@ ec grow_requests::may_stop(const origin& from, const growing* what) const {
 bool grow_requests::ready(const waiting_request& x, const wire::stop_growing& body) {
   auto known = find(body.sender, body.counter);
   return may_stop(*x.from, known) != ec::none
-         || sends_.ready(in_name_of(*known->from), wire::send{room_.id, {}, body.counter, 0, {}});
+         || sends_.ready(in_name_of(*known->from), wire::send{room_.id, {}, body.counter, 0, unfinished(true, 0, known->thread)});
 }
 
 /// The digest of the result tells the writer, at its next step, that the message was stopped.
@@ -289,7 +296,8 @@ wire::piece grow_requests::piece_of(const growing& x, size_t from, size_t to) co
           std::string_view{x.text}.substr(from, to - from),
           x.reply_to,
           false,
-          x.stoppable};
+          x.stoppable,
+          x.thread};
 }
 
 void grow_requests::tell_news(growing& x) {

@@ -25,7 +25,7 @@ public:
   using time = std::chrono::microseconds;
 
   grow_requests(room_state& room, room_log& log, exactly_once& results, const audience& online,
-                room_pace& pace, send_requests& sends);
+                room_pace& pace, send_requests& sends, threads& replies);
 
   bool ready(const waiting_request& x, const wire::grow& body);
   bool ready(const waiting_request& x, const wire::stop_growing& body);
@@ -60,6 +60,7 @@ private:
     seq_t reply_to = 0;
     time began_at{};
     bool stoppable = false;
+    seq_t thread = 0;
     std::string text{};
     time ends_at{};  ///< Unless a piece comes; never while its interruption is in the backlog.
     size_t told = 0; ///< Bytes that readers were sent.
@@ -91,6 +92,7 @@ private:
   const audience& online_;
   room_pace& pace_;
   send_requests& sends_;
+  threads& threads_;
   std::vector<growing> all_; ///< At most limits::growing_per_room.
 };
 

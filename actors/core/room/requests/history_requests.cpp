@@ -1,9 +1,8 @@
 #include "actors/core/room/requests/history_requests.hpp"
 
 #include "actors/core/base/page.hpp"
-#include "actors/core/room/moderation/moderation_log.hpp"
+#include "actors/core/room/timeline/threads.hpp"
 #include "actors/core/timeline/present.hpp"
-#include "actors/core/timeline/tombstone.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/codec.hpp"
 
@@ -12,33 +11,14 @@
 
 namespace parley::core {
 
-namespace {
-
-/// Format 9 tells in the timeline who asked, and who was refused, banned or muted. That is for
-/// admins and for the user concerned; the sender of `asked` is who asked.
-void hide_if_private(frame& record, const origin& reader) {
-  auto stored = wire::decode_server(record);
-  auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
-  auto event = message != nullptr ? std::get_if<wire::event>(&message->body) : nullptr;
-  if (event == nullptr || !moderation_log::is_private(event->kind)
-      || std::ranges::count(event->members, reader.name) != 0)
-    return;
-  message->sender = user_of(service_name);
-  message->sender_name = service_name;
-  message->device = {};
-  record = tombstone_of(*message, {wire::tombstone_kind::hidden, 0});
-}
-
-} // namespace
-
 history_requests::history_requests(room_state& room, room_log& log, lookups& reads)
-    : room_(room), log_(log), reads_(reads) {
+    : room_(room), log_(log), reads_(reads), presenter_(room, reads) {
   // nop
 }
 
 void history_requests::decide(const waiting_request& x, const wire::read_history& body) {
   find_since(x,
-             {body.from, body.to == 0 ? UINT64_MAX : body.to, body.limit, body.back, body.shared},
+             {body.from, body.to == 0 ? UINT64_MAX : body.to, body.limit, body.back, body.shared, body.thread, body.pinned},
              body.since, body.until);
 }
 
@@ -77,6 +57,8 @@ void history_requests::show_excerpt(const waiting_request& x, excerpt what) {
   auto last = visible_end(seen, room_.committed_head);
   what.to = std::min(what.to, last);
   what.from = std::max({what.from, visible_begin(seen), room_.first()});
+  if (what.thread != 0 || what.pinned)
+    return select(x, what);
   auto stay = what.back ? stay_at_or_before(seen, what.to) : stay_at_or_after(seen, what.from);
   auto from = stay ? std::max(what.from, stay->first) : 1;
   auto to = stay && stay->last != 0 ? std::min(what.to, stay->last) : what.to;
@@ -122,66 +104,54 @@ void history_requests::load_page(const waiting_request& x, excerpt what, seq_t f
 /// Whoever reads back has the last ones first, and where a page is full the others are
 /// on the next.
 void history_requests::show_page(const waiting_request& x, excerpt what, const rows& found) {
-  auto seq_of = [](const row& y) { return keys::seq_at_end(y.key.bytes()); };
-  auto comes_first = [back = what.back, seq_of](const row& y, const row& z) {
-    return back ? seq_of(y) > seq_of(z) : seq_of(y) < seq_of(z);
-  };
-  auto page = found.results[0];
-  auto revised = found.results[1];
-  std::sort(page.begin(), page.end(), comes_first);
-  std::sort(revised.begin(), revised.end(), comes_first);
-  std::map<seq_t, record::revised> changed;
-  std::vector<query> edits;
-  for (auto& y : revised) {
-    auto now = room_.revised_for(*x.from, y);
-    if (!now || page.empty() || comes_first(page.back(), y))
-      continue;
-    if (edits.size() == limits::edited_per_page && !now->edits.empty()) {
-      std::erase_if(page, [&](const row& z) { return !comes_first(z, y); });
-      break;
-    }
-    if (!now->edits.empty())
-      edits.push_back({keys::messages(room_.id, now->edits.back(), now->edits.back())});
-    changed.emplace(seq_of(y), *std::move(now));
-  }
-  for (auto& y : found.results[2])
-    for (auto& z : page)
-      if (seq_of(z) == seq_of(y)) {
-        z.value = tombstone_of(z.value, {wire::tombstone_kind::hidden, 0});
-        changed.erase(seq_of(y));
-      }
-  auto answer = [this, x, what, page = std::move(page), changed,
-                 seq_of](const rows& edited) mutable {
-    std::map<seq_t, frame> last_edits;
-    for (auto& y : edited.results)
-      for (auto& z : y)
-        last_edits[seq_of(z)] = z.value;
-    if (room_.is_hidden_from(x))
-      return log_.refuse(x, ec::unknown_conversation);
-    auto last = visible_end(room_.view_of(*x.from), room_.committed_head);
-    wire::history_page result{room_.id, last, {}, false, room_.conversation->first};
-    auto has_secrets = !room_.is_direct() && !room_.has_rank_for(*x.from, permission::see_asking);
-    size_t bytes = 0;
-    for (auto& y : page) {
-      if (has_secrets)
-        hide_if_private(y.value, *x.from);
-      if (auto at = changed.find(seq_of(y)); at != changed.end()) {
-        auto& now = at->second;
-        y.value = present(y.value, now, now.edits.empty() ? frame{} : last_edits[now.edits.back()]);
-      }
-      bytes += y.value.size_bytes();
-      if (bytes > limits::page_bytes && !result.records.empty())
-        break;
-      result.records.push_back(y.value.bytes());
-    }
-    if (!result.records.empty())
-      result.more = seq_of(page[result.records.size() - 1]) != (what.back ? what.from : what.to);
-    if (what.back)
-      std::reverse(result.records.begin(), result.records.end());
-    room_.out->answer(x.from->session, x.what.number,
-                      wire::encode_answer(x.what.number, std::move(result)));
-  };
-  reads_.load_for(x, std::move(edits), std::move(answer));
+  presenter::stored_page page{found.results[0], found.results[1], found.results[2]};
+  if (what.back)
+    std::ranges::reverse(page.messages);
+  presenter_.present_rows(x, page, [this, x, what](const std::vector<row>& shown) {
+    answer(x, shown, what.back, what.back ? what.from : what.to);
+  });
+}
+
+/// Reads the replies of a thread, or the pinned messages. The store reads no range backwards, so
+/// the index of the whole excerpt is read.
+void history_requests::select(const waiting_request& x, excerpt what) {
+  if (what.thread == 0)
+    return show_selected(x, what, room_.conversation->pins);
+  reads_.load_for(x, {{keys::replies(room_.id, what.thread, what.from, what.to)}},
+                  [this, x, what](const rows& found) {
+                    show_selected(x, what, seqs_of(found.results[0]));
+                  });
+}
+
+void history_requests::show_selected(const waiting_request& x, excerpt what,
+                                     std::vector<seq_t> seqs) {
+  std::erase_if(seqs, [&, seen = room_.view_of(*x.from, what.shared)](seq_t seq) {
+    return seq < what.from || seq > what.to || !is_in_stay(seen, seq)
+           || (what.pinned && !std::ranges::binary_search(room_.conversation->pins, seq));
+  });
+  if (what.back)
+    std::ranges::reverse(seqs);
+  auto end = seqs.empty() ? 0 : seqs.back();
+  seqs.resize(std::min({seqs.size(), rows_of_page(what.limit), limits::selected_per_page}));
+  presenter_.present_each(x, seqs, [this, x, back = what.back, end](const std::vector<row>& shown) {
+    answer(x, shown, back, end);
+  });
+}
+
+/// There is more unless the last of `shown` has the seq `end`.
+void history_requests::answer(const waiting_request& x, const std::vector<row>& shown, bool back,
+                              seq_t end) {
+  if (room_.is_hidden_from(x))
+    return log_.refuse(x, ec::unknown_conversation);
+  auto last = visible_end(room_.view_of(*x.from), room_.committed_head);
+  auto more = !shown.empty() && keys::seq_at_end(shown.back().key.bytes()) != end;
+  wire::history_page result{room_.id, last, {}, more, room_.conversation->first};
+  for (auto& y : shown)
+    result.records.push_back(y.value.bytes());
+  if (back)
+    std::ranges::reverse(result.records);
+  room_.out->answer(x.from->session, x.what.number,
+                    wire::encode_answer(x.what.number, std::move(result)));
 }
 
 void history_requests::decide(const waiting_request& x, const wire::read_versions& body) {

@@ -3,6 +3,7 @@
 #include "actors/core/room/lookups.hpp"
 #include "actors/core/room/timeline/find_place.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
+#include "actors/core/room/timeline/presenter.hpp"
 
 #include <functional>
 
@@ -24,6 +25,8 @@ private:
     uint32_t limit = 0;
     bool back = false; ///< Begins at `to`.
     bool shared = false;
+    seq_t thread = 0;
+    bool pinned = false;
   };
 
   row_reader reader_for(const waiting_request& x);
@@ -34,11 +37,15 @@ private:
                  const std::function<void(seq_t)>& then);
   void load_page(const waiting_request& x, excerpt what, seq_t from, seq_t to);
   void show_page(const waiting_request& x, excerpt what, const rows& found);
+  void select(const waiting_request& x, excerpt what);
+  void show_selected(const waiting_request& x, excerpt what, std::vector<seq_t> seqs);
+  void answer(const waiting_request& x, const std::vector<row>& shown, bool back, seq_t end);
   void show_versions(const waiting_request& x, seq_t seq, const rows& found);
 
   room_state& room_;
   room_log& log_;
   lookups& reads_;
+  presenter presenter_;
 };
 
 } // namespace parley::core

@@ -3,7 +3,7 @@
 #include "actors/core/base/page.hpp"
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
-#include "actors/core/room/timeline/forwards.hpp"
+#include "actors/core/room/timeline/stored_content.hpp"
 #include "actors/core/room/timeline/search_index.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/codec.hpp"
@@ -39,6 +39,14 @@ seq_t read_by(const wire::member_state& x, seq_t head) {
   return std::max(read, first_of_last_stay(x) - 1);
 }
 
+std::set<seq_t> roots_in(const wire::import_batch& x) {
+  std::set<seq_t> result;
+  for (auto& message : x.messages)
+    if (message.content.thread() != 0)
+      result.insert(message.content.thread());
+  return result;
+}
+
 std::string stored_data(std::string_view x) {
   return wire::patch_data({}, x, SIZE_MAX).value_or("");
 }
@@ -46,8 +54,8 @@ std::string stored_data(std::string_view x) {
 } // namespace
 
 import_requests::import_requests(room_state& room, room_log& log, lookups& reads,
-                                 inbox_checks& checks, retention_line& kept)
-    : room_(room), log_(log), reads_(reads), checks_(checks), kept_(kept) {
+                                 inbox_checks& checks, retention_line& kept, subjects& known, threads& replies)
+    : room_(room), log_(log), reads_(reads), checks_(checks), kept_(kept), subjects_(known), threads_(replies) {
   // nop
 }
 
@@ -85,7 +93,7 @@ people import_requests::named_in(const wire::import_batch& body) const {
     if (auto one = person_of(name); !noted_.contains(one.first))
       all.insert(std::move(one));
   for (auto& message : body.messages)
-    if (file_in(message.content)) // An account that was closed meanwhile uploads nothing.
+    if (!wire::files_of(message.content).empty()) // An account that was closed meanwhile uploads nothing.
       all.insert(person_of(message.sender));
   for (auto& member : body.members)
     all.insert(person_of(member.user));
@@ -98,7 +106,10 @@ people import_requests::named_in(const wire::import_batch& body) const {
 bool import_requests::ready(const waiting_request& x, const wire::import_batch& body) {
   if (!goes_on(*x.from, body))
     return true;
-  auto known = know_ordinals(body.members, body.start - 1);
+  std::vector<subjects::reactor_key> earlier;
+  for (auto root : roots_in(body))
+    earlier.emplace_back(root, user_id{});
+  auto known = subjects_.know(earlier) && know_ordinals(body.members, body.start - 1);
   for (auto& [user, name] : named_in(body))
     known = checks_.know_user(user, user) && known;
   for (auto& message : body.messages)
@@ -155,7 +166,31 @@ complaint import_requests::check(const wire::import_batch& body) const {
       return {ec::unknown_message, "'reply_to' must be the seq of an earlier message"};
     seq += 1 + message.reactions.size();
   }
-  return check_users(body);
+  auto wrong = check_threads_and_pins(body);
+  return wrong != ec::none ? wrong : check_users(body);
+}
+
+/// The root of a thread may be a tombstone, if its sender's account is closed.
+complaint import_requests::check_threads_and_pins(const wire::import_batch& body) const {
+  std::map<seq_t, size_t> replies; // Of the messages that may be roots.
+  for (auto root : roots_in(body))
+    if (auto of = subjects_.find(root);
+        of != nullptr && of->thread == 0 && of->is <= subject::message && (root > 1 || room_.is_direct()))
+      replies[root] = of->now.replies;
+  auto pins = room_.conversation ? room_.conversation->pins.size() : 0;
+  for (auto seq = body.start; auto& message : body.messages) {
+    auto thread = message.content.thread();
+    if (thread == 0)
+      replies[seq] = 0;
+    else if (!replies.contains(thread))
+      return {ec::unknown_message, "'thread' must be the seq of an earlier message that is no reply"};
+    else if (++replies[thread] > limits::replies_per_thread)
+      return over(limits::replies_per_thread, "replies in a thread");
+    if (message.pinned && ++pins > limits::pins_per_room)
+      return over(limits::pins_per_room, "pinned messages in a room");
+    seq += 1 + message.reactions.size();
+  }
+  return ec::none;
 }
 
 /// A mention may name anybody, as in a send.
@@ -215,10 +250,9 @@ void import_requests::decide(const waiting_request& x, const wire::import_batch&
   if (wrong == ec::none && goes_on(*x.from, body))
     take(*x.from, body);
   ordinals_.reset();
-  if (wrong != ec::none) {
-    room_.out->count(wrong.code);
-    return log_.answer(x, wire::make_error(wrong.code, wrong.text));
-  }
+  subjects_.forget_some();
+  if (wrong != ec::none)
+    return log_.refuse(x, wrong);
   log_.answer(x, wire::imported{room_.id, next_of(body), known && !room_.is_importing()});
 }
 
@@ -235,8 +269,8 @@ void import_requests::take(const origin& from, const wire::import_batch& body) {
   });
   for (auto some : parts_of(named, limits::page_rows))
     note_strangers(room_, log_, {some.begin(), some.end()});
-  for (auto& message : body.messages)
-    put_message(message);
+  for (auto roots = roots_in(body); auto& message : body.messages)
+    put_message(message, roots.contains(room_.head + 1));
   if (body.last || !body.members.empty() || !body.bans.empty())
     end_messages();
   for (auto& member : body.members)
@@ -271,6 +305,8 @@ void import_requests::begin(const origin& from, const wire::import_batch& body) 
   made.open = head.access == wire::room_access::open;
   made.shared_from = head.shared_from;
   made.keep = head.keep;
+  made.members_mention_all = head.members_mention_all;
+  made.disappearing = head.live ? 0 : head.disappearing;
   made.tags.assign(head.tags.begin(), head.tags.end());
   made.data = stored_data(head.data);
   made.directory = head.directory;
@@ -284,7 +320,7 @@ void import_requests::begin(const origin& from, const wire::import_batch& body) 
 }
 
 /// A message and its reactions are in one append, so the head never stands between them.
-void import_requests::put_message(const wire::imported_message& x) {
+void import_requests::put_message(const wire::imported_message& x, bool is_root) {
   if (x.reactions.size() > limits::reactions_per_member)
     log_.flush();
   auto sender = person_of(x.sender);
@@ -296,21 +332,36 @@ void import_requests::put_message(const wire::imported_message& x) {
   } else {
     put_terms(room_, log_, seq, x.content);
     put_naming(room_, log_, from.user, x.content);
-    log_.store(from, 0, put_mentions(from.user, with_checked_author(from, x.content)), x.time);
+    if (x.content.thread() != 0)
+      threads_.index_reply(x.content.thread());
+    if (x.pinned) {
+      room_.conversation->pins.push_back(seq);
+      log_.put_conversation();
+    }
+    log_.store(from, 0, put_mentions(from.user, as_stored(from, x.content)), x.time);
   }
-  put_reactions(seq, x);
+  auto now = put_reactions(seq, x);
+  if (is_root)
+    subjects_.add(seq, {.is = is_closed(from.user) ? subject::nothing : subject::message,
+                        .by = from.user,
+                        .time = x.time,
+                        .now = std::move(now),
+                        .attachments = wire::simplified(x.content).has_attachments() ? x.content.extra->attachments.size() : 0});
   log_.flush_if_complete();
 }
 
 /// Returns the content without the names of closed accounts.
 wire::content import_requests::put_mentions(user_id sender, wire::content x) {
-  if (!x.extra || x.extra->mentions.empty())
+  if (!x.extra)
     return x;
   auto extra = *x.extra;
+  if (extra.mention_all)
+    log_.rows().put(keys::mention(room_.id, {}, room_.head + 1),
+                    record::encode(record::mention{sender}));
   for (auto& name : extra.mentions)
     if (auto user = person_of(name).first; is_closed(user))
       name = deleted_name;
-    else if (user != sender && noted_.contains(user))
+    else if (user != sender && noted_.contains(user) && !extra.mention_all)
       log_.rows().put(keys::mention(room_.id, user, room_.head + 1),
                       record::encode(record::mention{sender}));
   x.extra = std::make_shared<const wire::content_extra>(std::move(extra));
@@ -318,7 +369,7 @@ wire::content import_requests::put_mentions(user_id sender, wire::content x) {
 }
 
 /// Each reaction is a record, because erasing finds reactions only in the timeline.
-void import_requests::put_reactions(seq_t target, const wire::imported_message& x) {
+record::revised import_requests::put_reactions(seq_t target, const wire::imported_message& x) {
   record::revised now;
   std::map<user_id, record::reacted> by_user;
   for (auto& one : x.reactions) {
@@ -341,6 +392,7 @@ void import_requests::put_reactions(seq_t target, const wire::imported_message& 
     log_.rows().put(keys::revised(room_.id, target), record::encode(now));
   for (auto& [user, reacted] : by_user)
     log_.rows().put(keys::reacted(room_.id, target, user), record::encode(reacted));
+  return now;
 }
 
 /// The two of a direct chat have read everything, unless a batch says otherwise.
@@ -387,6 +439,10 @@ void import_requests::put_member(const wire::member_state& x) {
     member.vouched = true;
     member.muted_until = x.muted_until;
     member.data = stored_data(x.data);
+  }
+  if (room_.is_direct() && x.disappearing != 0 && conversation.disappearing_for(user) == 0) {
+    conversation.disappearing_by.push_back({user, x.disappearing});
+    log_.put_conversation();
   }
   if (member.owner && std::exchange(conversation.managed, false))
     log_.put_conversation();

@@ -7,6 +7,7 @@
 #include "actors/core/room/room_state.hpp"
 #include "actors/core/room/timeline/retention_line.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
+#include "actors/core/room/timeline/threads.hpp"
 
 #include <map>
 #include <optional>
@@ -25,7 +26,7 @@ namespace parley::core {
 class import_requests {
 public:
   import_requests(room_state& room, room_log& log, lookups& reads, inbox_checks& checks,
-                  retention_line& kept);
+                  retention_line& kept, subjects& known, threads& replies);
 
   bool ready(const waiting_request& x, const wire::import_batch& body);
   void decide(const waiting_request& x, const wire::import_batch& body);
@@ -39,13 +40,14 @@ private:
   people named_in(const wire::import_batch& body) const;
   bool know_ordinals(const std::vector<wire::member_state>& members, seq_t last);
   complaint check(const wire::import_batch& body) const;
+  complaint check_threads_and_pins(const wire::import_batch& body) const;
   complaint check_users(const wire::import_batch& body) const;
   bool is_closed(user_id user) const;
 
   void take(const origin& from, const wire::import_batch& body);
   void begin(const origin& from, const wire::import_batch& body);
-  void put_message(const wire::imported_message& x);
-  void put_reactions(seq_t target, const wire::imported_message& x);
+  void put_message(const wire::imported_message& x, bool is_root);
+  record::revised put_reactions(seq_t target, const wire::imported_message& x);
   wire::content put_mentions(user_id sender, wire::content x);
   void end_messages();
   void put_member(const wire::member_state& x);
@@ -57,6 +59,8 @@ private:
   lookups& reads_;
   inbox_checks& checks_;
   retention_line& kept_;
+  subjects& subjects_;
+  threads& threads_;
   std::set<user_id> noted_; ///< Erasing finds the conversation for these. Their accounts were open.
   std::optional<std::map<seq_t, ordinal_t>>
     ordinals_; ///< For the members of the batch at the front.

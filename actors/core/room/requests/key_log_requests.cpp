@@ -54,7 +54,8 @@ void key_log_requests::decide(const waiting_request& x, const wire::commit_keys&
     return log_.refuse(x, ec::not_member);
   if (known && known->dissolved)
     return log_.refuse(x, ec::dissolved);
-  if (body.base != (known ? known->sealing.epoch : 0) || !room_.has_same_members_since(body.head))
+  if (body.base != (known ? known->sealing.epoch : 0) || !room_.has_same_members_since(body.head)
+      || body.disappearing != (known && known->is_disappearing()))
     return log_.refuse(x, ec::stale_keys);
   log_.flush(); // An entry may weigh enough for an append.
   if (room_.is_sealed()) {
@@ -118,8 +119,6 @@ bool key_log_requests::may_seal_room(const waiting_request& x) {
   return false;
 }
 
-/// Counts a commit against the member's limit, or refuses it. The count is on disk, because a room
-/// without online members is soon passivated.
 bool key_log_requests::take_turn(const waiting_request& x) {
   constexpr auto hour = std::chrono::microseconds{std::chrono::hours{1}}.count();
   auto now = room_.now.trusted();
@@ -144,6 +143,7 @@ void key_log_requests::append(const waiting_request& x, const wire::commit_keys&
                               std::string{body.welcome}};
   for (auto& y : body.copies)
     entry.copies.push_back({y.user, std::string{y.copy}});
+  now.switched = false;
   now.epoch = std::max(now.epoch + 1, static_cast<uint64_t>(room_.now.wall));
   now.head = room_.head;
   now.oldest = now.oldest != 0 ? now.oldest : now.epoch;
@@ -165,6 +165,7 @@ void key_log_requests::decide(const waiting_request& x, const wire::read_key_log
   reading state{x, member, room_.conversation->sealing.epoch, visible_end(member, room_.head)};
   if (room_.participant(x.from->user) != nullptr) {
     state.stale = room_.has_stale_keys();
+    state.disappearing = room_.conversation->is_disappearing();
     if (room_.members.size() <= limits::sealed_members)
       for (auto& [user, other] : room_.members.members())
         if (room_.participant(user) != nullptr && !room_.is_forgotten(user))
@@ -188,6 +189,7 @@ void key_log_requests::answer(reading x, const std::vector<row>& found) {
   auto is_past = !room_.is_direct() && x.member.left != 0;
   wire::key_log_page page{x.epoch, x.head, x.stale, views_of(x.members)};
   page.more = !found.empty() && epoch_of(found.back()) != x.epoch;
+  page.disappearing = x.disappearing;
   std::deque<record::key_log_entry> shown;
   for (auto& row : found) {
     auto entry = record::decode<record::key_log_entry>(row.value.bytes());

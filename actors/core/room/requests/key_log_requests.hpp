@@ -28,6 +28,10 @@ public:
   /// Deletes the oldest entry if it is old enough, and retention has deleted its epoch's messages.
   void trim();
 
+  /// Counts a commit against the member's limit, or refuses it. The count is on disk, because a room
+  /// without online members is soon passivated.
+  bool take_turn(const waiting_request& x);
+
 private:
   /// A request for entries, and the conversation as it was when the request was decided.
   struct reading {
@@ -36,6 +40,7 @@ private:
     uint64_t epoch = 0;
     seq_t head = 0;
     bool stale = false;
+    bool disappearing = false;
     std::vector<std::string> members{};
   };
 
@@ -43,7 +48,6 @@ private:
   void seal(const waiting_request& x, const wire::commit_keys& body);
   bool may_seal_chat(const waiting_request& x);
   bool may_seal_room(const waiting_request& x);
-  bool take_turn(const waiting_request& x);
   void append(const waiting_request& x, const wire::commit_keys& body);
 
   void read_after(uint64_t after, reading x);

@@ -49,6 +49,8 @@ void list_requests::decide(const waiting_request& x, const wire::list_members& b
                           now.managed};
   page.sealed = now.is_sealed();
   page.sealable = now.sealable;
+  page.members_mention_all = now.members_mention_all;
+  page.disappearing = now.disappearing_for(asker);
   auto with_data = wire::has_extra(body.with, wire::with_data);
   auto limit = std::min(rows_of_page(body.limit), with_data ? limits::members_with_data : SIZE_MAX);
   auto users = newest ? newest_after(body.after, limit + 1) : by_id_after(body.after, limit + 1);

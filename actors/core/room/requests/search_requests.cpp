@@ -1,7 +1,6 @@
 #include "actors/core/room/requests/search_requests.hpp"
 
 #include "actors/core/room/timeline/search_index.hpp"
-#include "actors/core/timeline/present.hpp"
 #include "schema/codec.hpp"
 
 #include <algorithm>
@@ -36,7 +35,7 @@ void for_each_form(const search_query& x, F f) {
 } // namespace
 
 search_requests::search_requests(room_state& room, room_log& log, lookups& reads)
-    : room_(room), log_(log), reads_(reads) {
+    : room_(room), log_(log), reads_(reads), presenter_(room, reads) {
   // nop
 }
 
@@ -113,55 +112,22 @@ void search_requests::look_at(const waiting_request& x, const search_query& want
     what.seqs.resize(limit);
     what.next = what.seqs.back();
   }
-  std::vector<query> queries;
-  for (auto seq : what.seqs) {
-    queries.push_back({keys::messages(room_.id, seq, seq)});
-    queries.push_back({keys::revised(room_.id, seq, seq)});
-    queries.push_back({keys::hidden(room_.id, x.from->user, seq, seq)});
-  }
-  reads_.load_for(x, std::move(queries), [this, x, wanted, next = what.next](const rows& found) {
-    std::vector<candidate> seen;
-    std::vector<query> edits;
-    for (size_t i = 0; i + 2 < found.results.size(); i += 3) {
-      if (found.results[i].empty() || !found.results[i + 2].empty())
-        continue;
-      auto& one = seen.emplace_back(candidate{found.results[i].front().value, {}});
-      for (auto& row : found.results[i + 1])
-        if (auto now = room_.revised_for(*x.from, row))
-          one.now = *std::move(now);
-      auto edit = one.now.edits.empty() ? 0 : one.now.edits.back();
-      edits.push_back({keys::messages(room_.id, edit, edit)}); // Of 0 there is none.
-    }
-    reads_.load_for(x, std::move(edits),
-                    [this, x, wanted, next, seen = std::move(seen)](const rows& edited) {
-                      show_found(x, wanted, next, seen, edited);
-                    });
+  presenter_.present_each(x, what.seqs, [this, x, wanted, what](const std::vector<row>& shown) {
+    show_found(x, wanted, what, shown);
   });
 }
 
-void search_requests::show_found(const waiting_request& x, const search_query& wanted, seq_t next,
-                                 const std::vector<candidate>& seen, const rows& edited) {
-  std::vector<frame> shown;
-  size_t bytes = 0;
-  for (size_t i = 0; i < seen.size(); ++i) {
-    auto& edit = edited.results[i];
-    auto now = seen[i].bytes;
-    if (!seen[i].now.edits.empty() || !seen[i].now.reactions.empty() || seen[i].now.recalled != 0)
-      now = present(now, seen[i].now, edit.empty() ? frame{} : edit.front().value);
-    auto decoded = wire::decode_server(now);
+void search_requests::show_found(const waiting_request& x, const search_query& wanted,
+                                 const hits& what, const std::vector<row>& shown) {
+  wire::found result{room_.id, {}, what.next};
+  if (!shown.empty() && shown.size() < what.seqs.size())
+    result.next = keys::seq_at_end(shown.back().key.bytes());
+  for (auto& one : shown) {
+    auto decoded = wire::decode_server(one.value);
     auto message = decoded ? std::get_if<wire::message>(&decoded->body) : nullptr;
-    if (message == nullptr || !wanted.matches(searched_text(*message)))
-      continue;
-    bytes += now.size_bytes();
-    if (bytes > limits::page_bytes && !shown.empty()) {
-      next = message->seq + 1;
-      break;
-    }
-    shown.push_back(std::move(now));
+    if (message != nullptr && wanted.matches(searched_text(*message)))
+      result.records.push_back(one.value.bytes());
   }
-  wire::found result{room_.id, {}, next};
-  for (auto& one : shown)
-    result.records.push_back(one.bytes());
   room_.out->answer(x.from->session, x.what.number,
                     wire::encode_answer(x.what.number, std::move(result)));
 }

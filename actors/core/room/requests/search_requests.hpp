@@ -4,6 +4,7 @@
 #include "actors/core/room/timeline/posting_list.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
 #include "actors/core/timeline/search_terms.hpp"
+#include "actors/core/room/timeline/presenter.hpp"
 
 #include <vector>
 
@@ -24,20 +25,15 @@ private:
     seq_t next = 0;          ///< Before this one there may be more; 0: that was all.
   };
 
-  struct candidate {
-    frame bytes;
-    record::revised now;
-  };
-
   void make_sure(const waiting_request& x, const search_query& wanted, common_postings what,
                  size_t limit);
   void look_at(const waiting_request& x, const search_query& wanted, hits what, size_t limit);
-  void show_found(const waiting_request& x, const search_query& wanted, seq_t next,
-                  const std::vector<candidate>& seen, const rows& edited);
+  void show_found(const waiting_request& x, const search_query& wanted, const hits& what, const std::vector<row>& shown);
 
   room_state& room_;
   room_log& log_;
   lookups& reads_;
+  presenter presenter_;
 };
 
 } // namespace parley::core

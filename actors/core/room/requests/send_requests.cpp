@@ -2,7 +2,7 @@
 
 #include "actors/core/room/members/direct_chat.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
-#include "actors/core/room/timeline/forwards.hpp"
+#include "actors/core/room/timeline/stored_content.hpp"
 #include "actors/core/room/timeline/search_index.hpp"
 #include "schema/client/body_digest.hpp"
 #include "schema/codec.hpp"
@@ -14,9 +14,9 @@ namespace parley::core {
 
 send_requests::send_requests(room_state& room, room_log& log, inbox_checks& checks,
                              exactly_once& results, absentees& away, const audience& online,
-                             room_pace& pace)
+                             room_pace& pace, threads& replies)
     : room_(room), log_(log), checks_(checks), results_(results), away_(away), online_(online),
-      pace_(pace) {
+      pace_(pace), threads_(replies) {
   // nop
 }
 
@@ -33,7 +33,9 @@ bool send_requests::ready(const waiting_request& x, const wire::send& body) {
         return false;
   }
   return results_.know(*x.from, body.counter)
-         && (room_.is_live() || checks_.know_file(from, body.content));
+         && (!body.content.extra
+             || (threads_.know(*x.from, body.content)
+                 && (room_.is_live() || checks_.know_file(from, body.content))));
 }
 
 bool send_requests::know_addressee(const origin& from, std::string_view name) {
@@ -55,12 +57,12 @@ void send_requests::decide(const waiting_request& x, const wire::send& body, boo
   if (auto code = room_.verdict_on(x); code != ec::none)
     return refuse(code);
   auto extra = body.content.extra.get();
-  if (extra != nullptr && extra->reply_to != 0 && !room_.may_refer_to(*x.from, extra->reply_to))
-    return refuse(ec::unknown_message);
-  if (extra != nullptr && !room_.is_live())
-    if (auto code = checks_.may_name(x.from->user, body.content); code != ec::none)
-      return refuse(code);
-  if (!had_turn && !pace_.lets_send(x))
+  if (extra != nullptr)
+    if (auto wrong = check_extra(*x.from, body.content); wrong != ec::none) {
+      threads_.forget_some();
+      return results_.refuse(x, body.counter, digest, wrong);
+    }
+  if (!had_turn && !(extra && extra->mention_all ? pace_.lets_mention_all(x) : pace_.lets_send(x)))
     return;
   if (room_.is_live())
     return say_live(x, body, digest);
@@ -70,9 +72,37 @@ void send_requests::decide(const waiting_request& x, const wire::send& body, boo
   if (extra != nullptr) {
     put_mentions(*x.from, *extra);
     put_naming(room_, log_, x.from->user, body.content);
+    if (extra->thread != 0) {
+      threads_.add_reply(*x.from, body.content);
+      threads_.forget_some();
+    }
   }
   away_.note(*x.from, body.content);
-  results_.store(x, body.counter, digest, with_checked_author(*x.from, body.content));
+  auto expires = room_.conversation->is_disappearing() ? put_expiry(x.from->user) : 0;
+  results_.store(x, body.counter, digest, as_stored(*x.from, body.content, expires));
+}
+
+/// Returns why the sender may not send what stands around this content.
+complaint send_requests::check_extra(const origin& from, const wire::content& x) {
+  auto& extra = *x.extra;
+  if (extra.reply_to != 0 && !room_.may_refer_to(from, extra.reply_to))
+    return ec::unknown_message;
+  if (extra.mention_all && !room_.may_mention_all(from))
+    return {ec::forbidden, "only admins of a room mention all, unless its owner allows more"};
+  if (extra.thread != 0)
+    if (auto wrong = threads_.check_reply(from, extra.thread); wrong != ec::none)
+      return wrong;
+  return room_.is_live() ? ec::none : checks_.may_name(from.user, x);
+}
+
+/// Puts the task of the user's next message. Returns when that disappears, or 0 if it stays.
+time_us send_requests::put_expiry(user_id user) {
+  std::chrono::microseconds life = std::chrono::seconds{room_.conversation->disappearing_for(user)};
+  if (life.count() == 0)
+    return 0;
+  auto at = room_.now.trusted() + life.count();
+  log_.put_task({at, room_.head + 1, {record::task_kind::expiry}});
+  return at;
 }
 
 bool send_requests::create_direct(const waiting_request& x, const wire::send& body) {
@@ -161,8 +191,11 @@ void send_requests::look_after_views(const waiting_request& x, const wire::conte
     tell_contacts(room_, log_, {x, false, checks_.of(own.first).young}, other, before);
 }
 
-/// Of the next message.
+/// Puts those of the next message. One row, that of nobody, stands for all members.
 void send_requests::put_mentions(const origin& from, const wire::content_extra& x) {
+  if (x.mention_all)
+    return log_.rows().put(keys::mention(room_.id, {}, room_.head + 1),
+                           record::encode(record::mention{from.user}));
   for (auto given : x.mentions) {
     auto name = normalize_name(given);
     auto user = name ? user_of(*name) : user_id{};
@@ -215,14 +248,14 @@ void send_requests::decide(const waiting_request& x, const wire::broadcast& body
   outbox_added news{{room_.id, room_.head + 1, room_.conversation->kind, {}}, {}, 0};
   news.row.walk = {x.from->user, x.from->name, {}, {}};
   log_.put_outbox(std::move(news));
-  results_.store(x, body.counter, digest, with_checked_author(*x.from, body.content));
+  results_.store(x, body.counter, digest, as_stored(*x.from, body.content));
 }
 
 // -- live rooms -----------------------------------------------------------------------------
 
 /// Answered at once: there is nothing to wait for.
 void send_requests::say_live(const waiting_request& x, const wire::send& body, uint64_t digest) {
-  if (file_in(body.content))
+  if (!wire::files_of(body.content).empty())
     return log_.refuse(x, ec::forbidden, "nobody could fetch a file that no message names");
   room_.last_time = std::max(room_.last_time, room_.now.wall);
   results_.remember_live(*x.from, body.counter, digest);
@@ -239,7 +272,7 @@ void send_requests::say_live(const waiting_request& x, const wire::send& body, u
                      x.from->name,
                      x.from->sender(),
                      body.counter,
-                     with_checked_author(*x.from, body.content)};
+                     as_stored(*x.from, body.content)};
   auto bytes = wire::encode_answer(0, wire::live_message{std::move(what)});
   online_.tell(room_.id, show{std::move(bytes), false, true}, *room_.out);
 }

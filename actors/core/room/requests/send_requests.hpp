@@ -5,6 +5,7 @@
 #include "actors/core/room/moderation/room_pace.hpp"
 #include "actors/core/room/timeline/exactly_once.hpp"
 #include "actors/core/room/timeline/live_flow.hpp"
+#include "actors/core/room/timeline/threads.hpp"
 
 #include <map>
 #include <optional>
@@ -27,7 +28,7 @@ namespace parley::core {
 class send_requests {
 public:
   send_requests(room_state& room, room_log& log, inbox_checks& checks, exactly_once& results,
-                absentees& away, const audience& online, room_pace& pace);
+                absentees& away, const audience& online, room_pace& pace, threads& replies);
 
   bool ready(const waiting_request& x, const wire::send& body);
   bool ready(const waiting_request& x, const wire::broadcast& body);
@@ -53,6 +54,8 @@ public:
   std::optional<person> admit_direct(const waiting_request& x, std::string_view given);
 
 private:
+  complaint check_extra(const origin& from, const wire::content& x);
+  time_us put_expiry(user_id user);
   bool passes_hook(const waiting_request& x, const wire::send& body);
   bool has_shut_view() const noexcept;
   bool is_welcome(const origin& from, user_id to) const;
@@ -68,6 +71,7 @@ private:
   absentees& away_;
   const audience& online_;
   room_pace& pace_;
+  threads& threads_;
   live_flow flow_;
   std::map<user_id, std::chrono::microseconds> typing_; ///< When the others were told of them.
 };

@@ -33,6 +33,8 @@ permission permission_for(const wire::change_room& x) {
       return permission::transfer;
     case wire::room_change::history:
       return permission::share;
+    case wire::room_change::members_mention_all:
+      return permission::open_mention_all;
     case wire::room_change::dissolve:
       return permission::dissolve;
     case wire::room_change::keep:
@@ -56,7 +58,7 @@ settings_requests::settings_requests(room_state& room, room_log& log, retention_
 void settings_requests::decide(const waiting_request& x, const wire::change_room& body) {
   if (body.what == wire::room_change::claim)
     return claim(x);
-  if (body.what >= wire::room_change::data)
+  if (body.what >= wire::room_change::data && body.what <= wire::room_change::sealable)
     return change_app_setting(room_, log_, x, body);
   auto needed = permission_for(body);
   if (auto code = room_.allows(*x.from, needed); code != ec::none)
@@ -98,6 +100,12 @@ void settings_requests::decide(const waiting_request& x, const wire::change_room
       now.newcomers = body.seconds;
       return changed(
         {.kind = wire::event_kind::newcomers_changed, .members{}, .seconds = body.seconds});
+    case wire::room_change::members_mention_all:
+      now.members_mention_all = body.members_mention_all;
+      return changed(
+        {.kind = wire::event_kind::mention_all_changed,
+         .members{},
+         .role = now.members_mention_all ? wire::room_role::member : wire::room_role::admin});
     case wire::room_change::history:
       return share(x, body.history);
     case wire::room_change::managed:

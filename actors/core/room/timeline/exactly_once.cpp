@@ -105,12 +105,13 @@ void exactly_once::store(const waiting_request& x, uint64_t counter, uint64_t di
   log_.answer(x, wire::sent{room_.id, seq, room_.last_time});
 }
 
-void exactly_once::refuse(const waiting_request& x, uint64_t counter, uint64_t digest, ec code) {
+void exactly_once::refuse(const waiting_request& x, uint64_t counter, uint64_t digest, const complaint& why) {
+  auto code = why.code;
   auto known =
     room_.members.find(x.from->user) != nullptr || x.from->is_service() || code == ec::refused;
   if (known && !room_.is_live() && !retry_after(code))
     remember(*x.from, {0, counter, 0, 0, room_.now.wall, digest, code});
-  log_.refuse(x, code);
+  log_.refuse(x, why);
 }
 
 void exactly_once::remember(const origin& from, record::client_id result) {

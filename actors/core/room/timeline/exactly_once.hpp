@@ -45,7 +45,7 @@ public:
              decltype(wire::message::body) body, bool seen = true);
 
   /// Refuses it for good, also each copy of it that comes late, over a connection that broke.
-  void refuse(const waiting_request& x, uint64_t counter, uint64_t digest, ec code);
+  void refuse(const waiting_request& x, uint64_t counter, uint64_t digest, const complaint& why);
 
   /// What a live room was sent: known as long as the room is awake.
   void remember_live(const origin& from, uint64_t counter, uint64_t digest);

@@ -133,7 +133,7 @@ void retention_line::reclaim_page(const rows& found) {
     upto = keys::seq_at_end(row.key.bytes()) + 1;
     if (auto stored = wire::decode_server(row.value)) {
       auto& message = std::get<wire::message>(stored->body);
-      note_file(message, files[message.sender]);
+      note_files(message, files[message.sender]);
     }
   }
   reclaimed_ = upto;

@@ -72,6 +72,11 @@ void room_log::put_conversation() {
   rows().put(keys::conversation(room_.id), record::encode(row));
 }
 
+void room_log::put_task(const timer_rows::task& x) {
+  if (timers().add(x, rows()))
+    put_conversation();
+}
+
 void room_log::put_outbox(outbox_added news) {
   if (!news.row.members.empty() && room_.conversation) {
     news.row.tags = room_.conversation->tags;
@@ -123,6 +128,13 @@ void room_log::refuse(const waiting_request& x, ec code, std::string_view text) 
   answer(x, wire::make_error(code, words));
   if (code == ec::unknown_user && building_ && !building_->answers.empty())
     ++building_->answers.back().misses;
+}
+
+void room_log::refuse(const waiting_request& x, const complaint& why) {
+  if (why.text.empty())
+    return refuse(x, why.code);
+  room_.out->count(why.code);
+  answer(x, wire::make_error(why.code, why.text));
 }
 
 void room_log::postpone(const waiting_request& x, time_us wait, std::string_view why) {

@@ -4,6 +4,8 @@
 #include "actors/core/room/room_state.hpp"
 #include "actors/core/room/webhook_places.hpp"
 #include "schema/limits.hpp"
+#include "actors/core/timeline/timer_rows.hpp"
+#include "actors/core/base/complaint.hpp"
 
 #include <functional>
 #include <map>
@@ -69,6 +71,14 @@ public:
   /// The conversation's own row, and those in its directory.
   void put_conversation();
 
+  /// Adds a task, which the room is woken for.
+  void put_task(const timer_rows::task& x);
+
+  /// The room's tasks. Its row has to be put after a change of the first one.
+  timer_rows timers() {
+    return {room_.id, room_.conversation->timer};
+  }
+
   /// News for the shards of users, which the outbox relay delivers.
   void put_outbox(outbox_added news);
 
@@ -87,6 +97,9 @@ public:
 
   /// `text` names what is at fault.
   void refuse(const waiting_request& x, ec code, std::string_view text = {});
+
+  /// The text of `why` stands alone.
+  void refuse(const waiting_request& x, const complaint& why);
 
   /// `too_fast`: it may come again after so many microseconds.
   void postpone(const waiting_request& x, time_us wait, std::string_view why);
@@ -141,12 +154,12 @@ public:
   }
 
   uint64_t durable() const noexcept {
-    return in_flight_.empty() ? appends_ : in_flight_.front().number - 1;
+    return in_flight_.empty() ? appends_ - uint64_t{is_building()} : in_flight_.front().number - 1;
   }
 
   /// Returns true if the append with this number is durable, or if the number is 0.
   bool is_durable(uint64_t number) const noexcept {
-    return number <= durable() && !(building_ && building_->number == number);
+    return number <= durable();
   }
 
 private:

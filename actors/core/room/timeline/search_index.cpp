@@ -1,6 +1,7 @@
 #include "actors/core/room/timeline/search_index.hpp"
 
 #include "actors/core/timeline/search_terms.hpp"
+#include "schema/client/content.hpp"
 
 #include <set>
 
@@ -12,21 +13,16 @@ std::string text_of(const wire::content& x) {
   if (!x.kind.empty())
     return {};
   std::string result{x.body};
-  auto file = x.extra ? std::get_if<wire::file>(&x.extra->thing) : nullptr;
-  if (file != nullptr)
-    result.append("\n").append(file->name);
+  for (auto& file : wire::shown_files(x))
+    result.append("\n").append(file.name);
   return result;
 }
 
 } // namespace
 
 std::string searched_text(const wire::message& x) {
-  if (auto content = std::get_if<wire::content>(&x.body))
-    return text_of(*content);
-  if (auto edit = std::get_if<wire::revision>(&x.body))
-    return edit->kind == wire::revision_kind::edit ? text_of(edit->content) : std::string{};
-  auto changed = std::get_if<wire::revised>(&x.body);
-  return changed != nullptr ? text_of(changed->content) : std::string{};
+  auto content = wire::content_of(x);
+  return content != nullptr ? text_of(*content) : std::string{};
 }
 
 void put_terms(const room_state& room, room_log& log, seq_t seq, const wire::content& x) {

@@ -6,6 +6,7 @@
 #include "schema/avatar.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "schema/json/fields.hpp"
 
 #include <algorithm>
 #include <array>
@@ -260,12 +261,16 @@ void upload_part(http_call& x) {
 
 void download_file(http_call& x) {
   auto seq = x.take_number("seq");
-  log_in_for(x, {x.conversation(), seq}, [&x, seq] {
+  auto index = static_cast<uint32_t>(std::min<uint64_t>(x.take_number("index"), UINT32_MAX));
+  auto thumbnail = x.take_text("thumbnail");
+  if (!thumbnail.empty() && thumbnail != "true" && thumbnail != "false")
+    wire::refuse_value("thumbnail", "true or false", thumbnail);
+  log_in_for(x, {x.conversation(), seq}, [&x, seq, index, small = thumbnail == "true"] {
     auto in = x.conversation(); // What @bob means depends on the login.
     expect<wire::file_piece>(
-      x, wire::get_file{in, seq, 0, true}, [&x, in, seq](const wire::file_piece& found) {
+      x, wire::get_file{in, seq, 0, true, index, small}, [&x, in, seq, index, small](const wire::file_piece& found) {
         show_file(x, found.about,
-                  [in, seq](uint64_t offset) { return wire::get_file{in, seq, offset}; });
+                  [in, seq, index, small](uint64_t offset) { return wire::get_file{in, seq, offset, false, index, small}; });
       });
   });
 }

@@ -31,7 +31,8 @@ void file_links::add_to(nlohmann::json& x) const {
     return;
   // The types tell these from reactions, whose keys users choose.
   auto has_object = [&x](const char* name) { return x.contains(name) && x[name].is_object(); };
-  if ((has_object("file") || has_object("sealed")) && x.contains("conversation")
+  auto has_list = x.contains("attachments") && x["attachments"].is_array();
+  if ((has_object("file") || has_object("sealed") || has_list) && x.contains("conversation")
       && x.contains("seq"))
     return add_to_message(x);
   if (x.contains("avatar") && x["avatar"].is_string())
@@ -41,15 +42,24 @@ void file_links::add_to(nlohmann::json& x) const {
       add_to(inner);
 }
 
+/// The file of an edited message stands in the record of its last edit, but attachments do not.
 void file_links::add_to_message(nlohmann::json& x) const {
   auto id = x["conversation"].get<std::string>();
-  auto seq = x["seq"].get<seq_t>();
-  auto& what = x.contains("file") ? x["file"] : x["sealed"];
-  if (x.contains("sealed") && !what.contains("files"))
-    return;
-  (x.contains("file") ? what : what["files"][0])["url"] =
-    "/v1/conversations/" + id + "/messages/" + std::to_string(seq)
-    + "/file?ticket=" + ticket({parse_hex<conversation_id>(id).value_or(conversation_id{}), seq});
+  auto seq = x[x.contains("edited") && !x.contains("attachments") ? "edited" : "seq"].get<seq_t>();
+  auto first = "/v1/conversations/" + id + "/messages/" + std::to_string(seq) + "/file?ticket="
+               + ticket({parse_hex<conversation_id>(id).value_or(conversation_id{}), seq});
+  auto link = [&first](nlohmann::json& file, size_t index) {
+    auto url = index == 0 ? first : first + "&index=" + std::to_string(index);
+    if (file.contains("thumbnail"))
+      file["thumbnail"]["url"] = url + "&thumbnail=true";
+    file["url"] = url;
+  };
+  if (x.contains("file"))
+    return link(x["file"], 0);
+  auto& holder = x.contains("sealed") ? x["sealed"] : x;
+  if (auto files = holder.find(x.contains("sealed") ? "files" : "attachments"); files != holder.end())
+    for (size_t i = 0; i < files->size(); ++i)
+      link((*files)[i], i);
 }
 
 /// Another picture has another address, or browsers would show the one in their cache.

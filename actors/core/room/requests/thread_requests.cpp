@@ -1,0 +1,96 @@
+#include "actors/core/room/requests/thread_requests.hpp"
+
+#include "actors/core/base/page.hpp"
+#include "schema/codec.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace parley::core {
+
+thread_requests::thread_requests(room_state& room, room_log& log, lookups& reads, threads& all)
+    : room_(room), log_(log), reads_(reads), threads_(all) {
+  // nop
+}
+
+bool thread_requests::ready(const waiting_request& x, const wire::change_thread& body) {
+  return threads_.know(body.root, {x.from->user});
+}
+
+void thread_requests::decide(const waiting_request& x, const wire::change_thread& body) {
+  change(x, body);
+  threads_.forget_some();
+}
+
+void thread_requests::change(const waiting_request& x, const wire::change_thread& body) {
+  auto user = x.from->user;
+  if (!room_.sees(*x.from, body.root))
+    return log_.refuse(x, ec::unknown_message);
+  auto before = threads_.follower(body.root, user);
+  if (auto wrong = threads_.check_root(*x.from, body.root); wrong != ec::none && !before.following)
+    return log_.refuse(x, wrong);
+  auto now = before;
+  auto end = visible_end(room_.view_of(*x.from), room_.committed_head);
+  if (body.what == wire::thread_change::read)
+    now.read = std::max(now.read, std::min(body.read, end));
+  else
+    now = {body.following && !now.following ? end : now.read, body.following, !body.following};
+  threads_.put_follower(body.root, user, now);
+  wire::thread shown{room_.id, body.root, 0, 0, now.read, 0, now.following};
+  count(x, {shown}, [this, x, is_news = now != before](std::vector<wire::thread> counted) {
+    log_.answer(x, counted.front());
+    if (is_news)
+      log_.building().shows.push_back(
+        {room_.id, {x.from->user}, show{wire::encode_answer(0, counted.front())}});
+  });
+}
+
+void thread_requests::decide(const waiting_request& x, const wire::list_threads& body) {
+  auto limit = std::min(rows_of_page(body.limit), limits::threads_per_page);
+  query page{keys::followed(room_.id, x.from->user, body.before == 0 ? UINT64_MAX : body.before),
+             limit};
+  reads_.load_for(x, {page}, [this, x, limit](const rows& found) {
+    std::vector<wire::thread> followed;
+    seq_t root = 0;
+    for (auto& row : found.results[0]) {
+      root = ~keys::seq_at_end(row.key.bytes());
+      auto own = record::decode<record::follower>(row.value.bytes());
+      if (own && own->following && room_.sees(*x.from, root))
+        followed.push_back({room_.id, root, 0, 0, own->read, 0, true});
+    }
+    auto next = found.results[0].size() == limit && room_.keeps(root) ? root : 0;
+    count(x, std::move(followed), [this, x, next](std::vector<wire::thread> counted) {
+      log_.answer(x, wire::threads_page{std::move(counted), next});
+    });
+  });
+}
+
+void thread_requests::count(const waiting_request& x, std::vector<wire::thread> some,
+                            std::function<void(std::vector<wire::thread>)> then) {
+  auto view = room_.view_of(*x.from);
+  std::vector<query> queries;
+  for (auto& one : some) {
+    queries.push_back(sees_all_from(view, one.root) ? query::of_row(keys::revised(room_.id, one.root))
+                                                    : replies_in_view(room_, view, one.root, 0));
+    queries.push_back(replies_in_view(room_, view, one.root, one.read));
+    queries.back().max_rows = limits::unread_replies_counted;
+  }
+  auto complete = [view, some = std::move(some), then = std::move(then)](const rows& found) mutable {
+    for (auto next = found.results.begin(); auto& one : some) {
+      record::revised all;
+      if (auto& first = *next++; !sees_all_from(view, one.root))
+        count_replies(view, first, all);
+      else if (!first.empty())
+        all = record::decode<record::revised>(first[0].value.bytes()).value_or(all);
+      record::revised unread;
+      count_replies(view, *next++, unread);
+      one.replies = all.replies;
+      one.last = all.last_reply;
+      one.unread = unread.replies;
+    }
+    then(std::move(some));
+  };
+  reads_.load_for(x, std::move(queries), std::move(complete));
+}
+
+} // namespace parley::core

@@ -1,0 +1,108 @@
+#include "actors/core/room/timeline/presenter.hpp"
+
+#include "actors/core/room/moderation/moderation_log.hpp"
+#include "actors/core/room/timeline/threads.hpp"
+#include "actors/core/timeline/present.hpp"
+#include "actors/core/timeline/tombstone.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace parley::core {
+
+namespace {
+
+/// Format 9 tells in the timeline who asked, and who was refused, banned or muted. That is for
+/// admins and for the user concerned; the sender of `asked` is who asked.
+void hide_if_private(frame& record, const origin& reader) {
+  auto stored = wire::decode_server(record);
+  auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
+  auto event = message != nullptr ? std::get_if<wire::event>(&message->body) : nullptr;
+  if (event == nullptr || !moderation_log::is_private(event->kind)
+      || std::ranges::count(event->members, reader.name) != 0)
+    return;
+  message->sender = user_of(service_name);
+  message->sender_name = service_name;
+  message->device = {};
+  record = tombstone_of(*message, {wire::tombstone_kind::hidden, 0});
+}
+
+} // namespace
+
+void presenter::present_each(const waiting_request& x, const std::vector<seq_t>& seqs,
+                             continuation then) {
+  std::vector<query> queries;
+  for (auto seq : seqs) {
+    queries.push_back({keys::messages(room_.id, seq, seq)});
+    queries.push_back(query::of_row(keys::revised(room_.id, seq)));
+    queries.push_back(query::of_row(keys::hidden(room_.id, x.from->user, seq)));
+  }
+  reads_.load_for(x, std::move(queries), [this, x, then = std::move(then)](const rows& found) {
+    stored_page page;
+    std::array kinds{&page.messages, &page.revised, &page.hidden};
+    for (size_t i = 0; i < found.results.size(); ++i)
+      std::ranges::copy(found.results[i], std::back_inserter(*kinds[i % kinds.size()]));
+    present_rows(x, page, then);
+  });
+}
+
+void presenter::present_rows(const waiting_request& x, const stored_page& page, continuation then) {
+  std::map<seq_t, record::revised> changed;
+  for (auto& y : page.revised)
+    if (auto now = room_.revised_for(*x.from, y))
+      changed.emplace(keys::seq_at_end(y.key.bytes()), *std::move(now));
+  std::set<seq_t> hidden;
+  for (auto& y : page.hidden)
+    hidden.insert(keys::seq_at_end(y.key.bytes()));
+  auto view = room_.view_of(*x.from);
+  std::vector<item> items;
+  std::vector<query> queries;
+  auto ask = [&queries](query what) {
+    queries.push_back(what);
+    return queries.size() - 1;
+  };
+  for (size_t edited = 0; auto& stored : page.messages) {
+    auto seq = keys::seq_at_end(stored.key.bytes());
+    item next{stored};
+    if (auto at = changed.find(seq); at != changed.end())
+      next.now = std::move(at->second);
+    if (hidden.contains(seq)) {
+      next.stored.value = tombstone_of(stored.value, {wire::tombstone_kind::hidden, 0});
+    } else if (auto& edits = next.now.edits; !edits.empty()) {
+      if (edited++ == limits::edited_per_page)
+        break;
+      next.last_edit = ask({keys::messages(room_.id, edits.back(), edits.back())});
+    }
+    if (next.now.replies != 0 && !sees_all_from(view, seq))
+      next.replies = ask(replies_in_view(room_, view, seq, seq));
+    items.push_back(std::move(next));
+  }
+  reads_.load_for(x, std::move(queries),
+                  [this, from = x.from, items = std::move(items), then = std::move(then)](
+                    const rows& found) { then(finish(*from, items, found)); });
+}
+
+std::vector<row> presenter::finish(const origin& reader, const std::vector<item>& items,
+                                   const rows& found) const {
+  auto has_secrets = !room_.is_direct() && !room_.has_rank_for(reader, permission::see_asking);
+  std::vector<row> result;
+  size_t bytes = 0;
+  for (auto x : items) {
+    if (has_secrets)
+      hide_if_private(x.stored.value, reader);
+    if (x.replies)
+      count_replies(room_.view_of(reader), found.results[*x.replies], x.now);
+    frame last_edit;
+    if (x.last_edit && !found.results[*x.last_edit].empty())
+      last_edit = found.results[*x.last_edit].front().value;
+    x.stored.value = present(x.stored.value, x.now, last_edit);
+    bytes += x.stored.value.size_bytes();
+    if (bytes > limits::page_bytes && !result.empty())
+      break;
+    result.push_back(std::move(x.stored));
+  }
+  return result;
+}
+
+} // namespace parley::core

@@ -1,0 +1,221 @@
+#include "actors/core/room/timeline/redaction.hpp"
+
+#include "actors/core/room/members/direct_chat.hpp"
+#include "actors/core/room/timeline/file_names.hpp"
+#include "actors/core/room/timeline/search_index.hpp"
+#include "actors/core/timeline/present.hpp"
+#include "schema/codec.hpp"
+#include "schema/identity.hpp"
+#include "schema/rows/message_row.hpp"
+
+#include <algorithm>
+
+namespace parley::core {
+
+namespace {
+
+/// The row that has the result of a message with a name, if it has one: of the day of the message,
+/// or of one beside it if the clock was set.
+void add_named_result(conversation_id room, const wire::message& x, std::vector<query>& out) {
+  auto day = day_of(x.time);
+  for (int beside = -1; beside <= 1; ++beside)
+    out.push_back({keys::with_prefix(
+      keys::named_result(room, x.sender, static_cast<day_t>(day + beside), x.counter))});
+}
+
+void note_mentions(const wire::message& x, std::vector<key>& out) {
+  auto content = std::get_if<wire::content>(&x.body);
+  if (content == nullptr || !content->extra)
+    return;
+  if (content->extra->mention_all)
+    out.push_back(keys::mention(x.conversation, {}, x.seq));
+  for (auto given : content->extra->mentions)
+    if (auto name = normalize_name(given))
+      out.push_back(keys::mention(x.conversation, user_of(*name), x.seq));
+}
+
+} // namespace
+
+redaction::redaction(room_state& room, room_log& log, lookups& reads, exactly_once& results,
+                     subjects& known)
+    : room_(room), log_(log), reads_(reads), results_(results), subjects_(known) {
+  // nop
+}
+
+// -- what it needs ----------------------------------------------------------------------------
+
+bool redaction::know(std::span<const seq_t> targets) {
+  std::vector<subjects::reactor_key> wanted;
+  for (auto target : targets)
+    wanted.emplace_back(target, user_id{});
+  if (!subjects_.know(std::exchange(wanted, {})))
+    return false;
+  std::vector<seq_t> standing;
+  for (auto target : targets) {
+    auto of = subjects_.find(target);
+    if (of == nullptr || of->is == subject::nothing)
+      continue;
+    standing.push_back(target);
+    if (of->stands_at != 0)
+      wanted.emplace_back(of->stands_at, of->by);
+    if (of->thread != 0)
+      wanted.emplace_back(of->thread, user_id{});
+  }
+  if (standing.empty())
+    return true;
+  if (!subjects_.know(wanted))
+    return false;
+  if (!rows_ && log_.is_settled())
+    load(standing);
+  return rows_.has_value();
+}
+
+std::vector<seq_t> redaction::with_edits(seq_t target) {
+  std::vector<seq_t> result{target};
+  std::ranges::copy(subjects_.find(target)->now.edits, std::back_inserter(result));
+  return result;
+}
+
+void redaction::load(const std::vector<seq_t>& targets) {
+  std::set<seq_t> all;
+  std::vector<seq_t> replies;
+  std::vector<query> queries;
+  for (auto target : targets) {
+    queries.push_back({keys::reacted(room_.id, target)});
+    std::ranges::copy(with_edits(target), std::inserter(all, all.end()));
+  }
+  for (auto target : targets)
+    if (auto root = subjects_.find(target)->thread; root != 0) {
+      queries.push_back({.range = keys::replies(room_.id, root, 0, target - 1), .last = true});
+      replies.push_back(target);
+    }
+  for (auto seq : all)
+    queries.push_back({.range = keys::messages(room_.id, seq, seq), .whole = true});
+  reads_.load(std::move(queries), [this, targets, replies, all](const rows& found) {
+    known_rows known;
+    auto next = found.results.begin();
+    for (auto target : targets)
+      known.reacted[target] = *next++;
+    for (auto reply : replies) {
+      auto& before = *next++;
+      known.reply_before[reply] = before.empty() ? 0 : keys::seq_at_end(before[0].key.bytes());
+    }
+    for (; next != found.results.end(); ++next)
+      for (auto& row : *next)
+        known.messages.emplace(row.key, row.value);
+    load_results(all, std::move(known));
+  });
+}
+
+/// The results of the sends of these messages have digests of them.
+void redaction::load_results(const std::set<seq_t>& messages, known_rows rows) {
+  std::set<sender_key> senders;
+  std::vector<query> queries;
+  for (auto& [at, row] : rows.messages)
+    for (auto& bytes : messages_of(row)) {
+      auto stored = wire::decode_server(bytes);
+      auto& message = std::get<wire::message>(stored->body);
+      if (messages.contains(message.seq))
+        if (senders.emplace(message.sender, message.device); message.counter != 0)
+          add_named_result(room_.id, message, queries);
+    }
+  for (auto& [user, device] : senders)
+    queries.push_back({keys::client_ids(room_.id, user, device)});
+  if (queries.empty()) {
+    rows_ = std::move(rows);
+    return;
+  }
+  reads_.load(std::move(queries),
+              [this, rows = std::move(rows)](const parley::rows& found) mutable {
+                for (auto& x : found.results)
+                  rows.results.insert(rows.results.end(), x.begin(), x.end());
+                rows_ = std::move(rows);
+              });
+}
+
+// -- what it does -----------------------------------------------------------------------------
+
+bool redaction::can_redact(seq_t target) {
+  auto of = subjects_.find(target);
+  return of != nullptr && of->is != subject::nothing && rows_ && rows_->reacted.contains(target);
+}
+
+void redaction::redact(seq_t target, wire::tombstone left) {
+  auto& of = *subjects_.find(target);
+  erase_words(target, left);
+  if (of.is == subject::message && (left.by != 0 || !of.now.empty())) {
+    of.now = {{}, left.by, {}, of.now.replies, of.now.last_reply};
+    subjects_.write(target);
+  }
+  if (of.thread != 0)
+    leave_thread(target, of.thread);
+  if (std::erase(room_.conversation->pins, target) != 0)
+    log_.put_conversation();
+  if (room_.is_direct())
+    forget_knock(room_, log_, of.by); // Its greeting is a copy of a message.
+  of.is = subject::nothing;
+  of.last_append = log_.last();
+}
+
+void redaction::erase_words(seq_t target, wire::tombstone left) {
+  auto& rows = *rows_;
+  auto all = with_edits(target);
+  std::set<key> changed;
+  std::vector<key> mentions;
+  std::vector<record::named_file> files;
+  std::vector<std::string> texts;
+  for (auto seq : all) {
+    auto behind = rows.messages.upper_bound(keys::message(room_.id, seq));
+    if (behind == rows.messages.begin())
+      continue;
+    auto& [at, row] = *std::prev(behind);
+    auto messages = messages_of(row); // Of a damaged row, those before the damage.
+    auto index = seq - keys::seq_at_end(at.bytes());
+    if (index >= messages.size())
+      continue;
+    auto stored = wire::decode_server(messages[index]);
+    auto& message = std::get<wire::message>(stored->body);
+    note_files(message, files);
+    note_mentions(message, mentions);
+    texts.push_back(searched_text(message));
+    message.body = left;
+    messages[index] = wire::encode_answer(0, message);
+    row = join_messages(messages);
+    changed.insert(at);
+  }
+  erase_terms(room_, log_, target, texts);
+  for (auto& row : rows.reacted[target]) {
+    log_.rows().erase(row.key);
+    log_.flush_if_complete();
+  }
+  for (auto& at : mentions)
+    log_.rows().erase(at);
+  for (auto& at : changed)
+    log_.put_again(at, rows.messages.at(at));
+  if (room_.rules.forget_digests)
+    results_.forget_digests(all, rows.results);
+  if (!files.empty())
+    put_namings(room_, log_, subjects_.find(target)->by, left.expired ? log_.next_version() : left.by, std::move(files));
+}
+
+void redaction::leave_thread(seq_t reply, seq_t root) {
+  log_.rows().erase(keys::reply(room_.id, root, reply));
+  auto before = rows_->reply_before.at(reply);
+  for (auto& [other, before_other] : rows_->reply_before)
+    if (before_other == reply)
+      before_other = before;
+  auto of = subjects_.find(root);
+  if (of == nullptr || of->now.replies == 0)
+    return;
+  --of->now.replies;
+  if (of->now.last_reply == reply)
+    of->now.last_reply = before;
+  subjects_.write(root);
+}
+
+void redaction::finish() {
+  rows_.reset();
+  subjects_.forget_some();
+}
+
+} // namespace parley::core

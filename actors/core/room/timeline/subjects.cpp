@@ -1,0 +1,108 @@
+#include "actors/core/room/timeline/subjects.hpp"
+
+#include "schema/codec.hpp"
+
+namespace parley::core {
+
+namespace {
+
+subject subject_of(const wire::message& x) {
+  subject result{.by = x.sender, .time = x.time};
+  auto change = std::get_if<wire::revision>(&x.body);
+  auto event = std::get_if<wire::event>(&x.body);
+  if (auto content = std::get_if<wire::content>(&x.body)) {
+    result.is = subject::message;
+    result.thread = content->thread();
+    result.expires = content->expires();
+    result.attachments = content->extra ? content->extra->attachments.size() : 0;
+  } else if (change != nullptr && is_reaction(change->kind)) {
+    result.is = subject::reaction;
+    result.stands_at = change->kind == wire::revision_kind::react ? change->target : 0;
+    result.text = change->reaction;
+  } else if (event != nullptr && !event->text.empty()) {
+    result.is = subject::words_of_event;
+    result.text = event->text;
+  }
+  return result;
+}
+
+} // namespace
+
+bool subjects::know(std::span<const reactor_key> wanted) {
+  std::vector<reactor_key> missing;
+  std::vector<query> queries;
+  for (auto& who : wanted) {
+    auto [target, reactor] = who;
+    if (target < room_.first() || target > room_.head)
+      continue; // To be refused.
+    if (target > room_.committed_head || reads_.hold_up())
+      return false;
+    auto known = records_.find(target);
+    if (known != records_.end() && (!reactor || reactions_.contains(who))) {
+      known->second.last_used = room_.now.steady;
+      continue;
+    }
+    missing.push_back(who);
+    queries.push_back({keys::messages(room_.id, target, target)});
+    queries.push_back({keys::revised(room_.id, target, target)});
+    queries.push_back({keys::with_prefix(keys::reacted(room_.id, target, reactor))});
+  }
+  if (missing.empty())
+    return true;
+  reads_.load(std::move(queries), [this, missing = std::move(missing)](const rows& found) {
+    for (size_t i = 0; i < missing.size(); ++i)
+      learn(missing[i], std::span{found.results}.subspan(3 * i, 3));
+  });
+  return false;
+}
+
+void subjects::learn(const reactor_key& who, std::span<const std::vector<row>> found) {
+  cached<subject> fresh;
+  for (auto& row : found[0])
+    if (auto stored = wire::decode_server(row.value))
+      static_cast<subject&>(fresh) = subject_of(std::get<wire::message>(stored->body));
+  for (auto& row : found[1])
+    if (auto now = record::decode<record::revised>(row.value.bytes()))
+      fresh.now = *std::move(now);
+  // What is remembered may be newer.
+  auto now = room_.now.steady;
+  records_.emplace(who.first, std::move(fresh)).first->second.last_used = now;
+  if (!who.second)
+    return;
+  auto& known = reactions_[who];
+  known.last_used = now;
+  if (known.last_append == 0)
+    for (auto& row : found[2])
+      if (auto reacted = record::decode<record::reacted>(row.value.bytes()))
+        known.now = *std::move(reacted);
+}
+
+cached<subject>* subjects::find(seq_t target) {
+  auto at = records_.find(target);
+  return at != records_.end() && room_.keeps(target) ? &at->second : nullptr;
+}
+
+cached<subjects::reactions>* subjects::find(const reactor_key& who) {
+  auto at = reactions_.find(who);
+  return at != reactions_.end() ? &at->second : nullptr;
+}
+
+void subjects::add(seq_t seq, subject x) {
+  records_[seq] = {std::move(x), log_.building().number, room_.now.steady};
+}
+
+void subjects::write(seq_t target) {
+  auto& x = records_.at(target);
+  if (auto at = keys::revised(room_.id, target); x.now.empty())
+    log_.rows().erase(at);
+  else
+    log_.rows().put(at, record::encode(x.now));
+  x.last_append = log_.last();
+}
+
+void subjects::forget_some() {
+  forget_oldest(records_, limits::revised_in_memory, log_.durable());
+  forget_oldest(reactions_, limits::revised_in_memory, log_.durable());
+}
+
+} // namespace parley::core

@@ -1,0 +1,81 @@
+#include "schema/client/content.hpp"
+
+namespace parley::wire {
+
+namespace {
+
+file as_file(const thumbnail& x) {
+  return {.name = "thumbnail", .type = x.type, .size = x.size, .hash = x.hash, .key = x.key};
+}
+
+} // namespace
+
+const content* content_of(const message& x) {
+  if (auto changed = std::get_if<revised>(&x.body))
+    return &changed->content;
+  if (auto change = std::get_if<revision>(&x.body))
+    return change->kind == revision_kind::edit ? &change->content : nullptr;
+  return std::get_if<content>(&x.body);
+}
+
+std::span<const file> shown_files(const content& x) {
+  if (!x.extra)
+    return {};
+  auto alone = std::get_if<file>(&x.extra->thing);
+  return alone != nullptr ? std::span{alone, 1} : std::span{x.extra->attachments};
+}
+
+std::vector<file> files_of(const content& x) {
+  auto shown = shown_files(x);
+  std::vector<file> result{shown.begin(), shown.end()};
+  for (auto& one : shown)
+    if (!one.thumbnail.empty())
+      result.push_back(as_file(one.thumbnail));
+  if (auto closed = x.as_sealed())
+    for (auto& one : closed->files)
+      result.push_back({{}, {}, one.size, one.hash});
+  return result;
+}
+
+std::vector<file_ref> refs_of(const content& x) {
+  std::vector<file_ref> result;
+  for (auto& one : files_of(x))
+    if (auto ref = file_ref::of(one.hash, one.size); ref && std::ranges::count(result, *ref) == 0)
+      result.push_back(*ref);
+  return result;
+}
+
+std::optional<file> file_at(const content& x, size_t index, bool thumbnail) {
+  auto all = files_of(x);
+  if (index >= all.size() || (thumbnail && all[index].thumbnail.empty()))
+    return std::nullopt;
+  return thumbnail ? as_file(all[index].thumbnail) : all[index];
+}
+
+std::string fallback_line(size_t attachments, bool behind_text) {
+  return (behind_text ? "\n[+" : "[+") + std::to_string(attachments)
+         + (attachments == 1 ? " file]" : " files]");
+}
+
+content simplified(content x) {
+  if (!x.is_text() || !x.body.empty() || !x.extra || x.extra->attachments.size() != 1)
+    return x;
+  return x.with([](content_extra& extra) {
+    extra.thing = extra.attachments.front();
+    extra.attachments.clear();
+  });
+}
+
+content after_edit(const content& before, content edit) {
+  if (!before.extra || !before.extra->is_rich())
+    return edit;
+  return edit.with([&first = *before.extra](content_extra& extra) {
+    extra.attachments = first.attachments;
+    extra.thread = first.thread;
+    extra.mention_all = first.mention_all;
+    extra.expires = first.expires;
+    extra.reply_to = extra.reply_to != 0 ? extra.reply_to : first.thread;
+  });
+}
+
+} // namespace parley::wire

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "schema/wire.hpp"
+#include "schema/file_ref.hpp"
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+// The rules of a content that nodes and clients share.
+
+namespace parley::wire {
+
+/// Returns the content of a message, of an edit, or of what a message has become; else null.
+const content* content_of(const message& x);
+
+/// Returns the `file` of a content, or its attachments.
+std::span<const file> shown_files(const content& x);
+
+/// Returns all files that a content names: shown_files(), and then their thumbnails. Those of a
+/// sealed content have only their hashes and sizes.
+std::vector<file> files_of(const content& x);
+
+/// Returns the same files by hash and size, each once.
+std::vector<file_ref> refs_of(const content& x);
+
+/// Returns the file that a `getFile` with these fields asks for.
+std::optional<file> file_at(const content& x, size_t index, bool thumbnail);
+
+/// Returns the end of a text that stands for its attachments in clients that cannot show them.
+std::string fallback_line(size_t attachments, bool behind_text);
+
+/// Returns the content with a lone attachment that has no text as its `file`.
+content simplified(content x);
+
+/// Returns what a message says after an edit. It keeps its attachments, its thread, `mention_all`
+/// and `expires`.
+content after_edit(const content& before, content edit);
+
+} // namespace parley::wire
