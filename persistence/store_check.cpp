@@ -1,5 +1,6 @@
 #include "persistence/store_check.hpp"
 
+#include "schema/client/content.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
@@ -8,7 +9,6 @@
 #include "schema/record.hpp"
 #include "schema/rows/message_row.hpp"
 #include "schema/webhook.hpp"
-#include "schema/client/content.hpp"
 
 #include <algorithm>
 #include <span>

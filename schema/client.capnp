@@ -2148,6 +2148,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     time @2 :Int64;
     repeated @3 :Bool $optional;
     # It had been stored before, and this is the first answer. Over HTTP the header Idempotent-Replayed says so.
+    expires @4 :Int64 $optional;
+    # When the message disappears. A repeated answer lacks it; history has it.
   }
 
   struct Change {

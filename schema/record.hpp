@@ -167,9 +167,9 @@ struct pair {
 
 /// Where the key log of a conversation stands.
 struct sealing {
-  uint64_t epoch = 0;  ///< Of its last entry; 0: the conversation is not sealed.
-  seq_t head = 0;      ///< The last message when that entry was written.
-  uint64_t oldest = 0; ///< The epoch of the first entry that is kept.
+  uint64_t epoch = 0;    ///< Of its last entry; 0: the conversation is not sealed.
+  seq_t head = 0;        ///< The last message when that entry was written.
+  uint64_t oldest = 0;   ///< The epoch of the first entry that is kept.
   bool switched = false; ///< Disappearing messages were switched on or off since the last entry.
 };
 
@@ -523,7 +523,7 @@ struct settings {
   bool pinned = false;
   time_us muted_until = 0;
   ordinal_t hidden_below = 0; ///< While fewer messages count than these.
-  seq_t unread_from = 0; ///< It is marked as unread from here on; 0: it is not.
+  seq_t unread_from = 0;      ///< It is marked as unread from here on; 0: it is not.
 
   friend bool operator==(const settings&, const settings&) = default;
 };

@@ -89,7 +89,7 @@ struct content_extra {
   bool stopped = false;     ///< A reader interrupted it. This is neither stored nor sent.
   std::string_view data{};  ///< The app's JSON object.
   std::vector<wire::file> attachments{}; ///< Beside a text, which may then be empty.
-  seq_t thread = 0; ///< The message in whose thread this one is a reply.
+  seq_t thread = 0;                      ///< The message in whose thread this one is a reply.
   bool mention_all = false;
   time_us expires = 0; ///< When the message disappears. Only the node sets it.
 
@@ -230,7 +230,7 @@ struct revision {
   std::string_view reaction{}; ///< Of the other two.
   uint32_t count = 0;          ///< In records: of those who react so.
   seq_t message = 0; ///< In records of the recall of a reaction: which message has lost it.
-  seq_t thread = 0; ///< In records of the recall of a reply: which thread has lost it.
+  seq_t thread = 0;  ///< In records of the recall of a reply: which thread has lost it.
 };
 
 struct reaction {
@@ -253,7 +253,7 @@ enum class tombstone_kind : uint16_t { recalled, hidden };
 /// A message that is no more.
 struct tombstone {
   tombstone_kind why = tombstone_kind::recalled;
-  seq_t by = 0; ///< Seq of the recall.
+  seq_t by = 0;         ///< Seq of the recall.
   bool expired = false; ///< It has disappeared at its time, and nobody has recalled it.
   uint32_t replies = 0; ///< In history: those of its thread.
   seq_t last_reply = 0;
@@ -470,7 +470,7 @@ struct change_conversation {
   conversation_change what = conversation_change::pin;
   bool yes = false;
   time_us until = 0; ///< Of mute.
-  seq_t seq = 0; ///< Of mark_unread; 0 lifts the mark.
+  seq_t seq = 0;     ///< Of mark_unread; 0 lifts the mark.
 };
 
 struct read_history {
@@ -483,7 +483,7 @@ struct read_history {
   time_us until = 0;   ///< 0: whenever.
   bool shared = false; ///< Also what the room shares with members who joined later.
   extras with{};
-  seq_t thread = 0; ///< Only the replies in the thread of this message.
+  seq_t thread = 0;    ///< Only the replies in the thread of this message.
   bool pinned = false; ///< Only pinned messages.
 };
 
@@ -1103,6 +1103,7 @@ struct sent {
   seq_t seq = 0;
   time_us time = 0;
   bool repeated = false; ///< It had been stored before.
+  time_us expires = 0;   ///< When the message disappears; 0 also in a repeated answer.
 };
 
 struct done {};
@@ -1656,7 +1657,7 @@ struct thread {
 
 struct threads_page {
   std::vector<thread> threads; ///< Newest root first.
-  seq_t next = 0; ///< `before` of the next request; 0: that was all.
+  seq_t next = 0;              ///< `before` of the next request; 0: that was all.
 };
 
 using server_body = one_of<std::variant<

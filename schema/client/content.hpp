@@ -1,7 +1,7 @@
 #pragma once
 
-#include "schema/wire.hpp"
 #include "schema/file_ref.hpp"
+#include "schema/wire.hpp"
 
 #include <optional>
 #include <span>

@@ -1,8 +1,8 @@
 #include "schema/client.json.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
-#include <algorithm>
 
 // What a message says, in requests and in answers.
 

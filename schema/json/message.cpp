@@ -12,7 +12,8 @@ namespace parley::wire {
 
 void write_event_values(nlohmann::json& out, const event& x) {
   out["event"] = phrase_of(x.kind);
-  if (x.kind == event_kind::appointed || x.kind == event_kind::inviters_changed || x.kind == event_kind::mention_all_changed)
+  if (x.kind == event_kind::appointed || x.kind == event_kind::inviters_changed
+      || x.kind == event_kind::mention_all_changed)
     out["role"] = name_of(x.role);
   if (x.kind == event_kind::access_changed) {
     out["access"] = phrase_of(x.access);

@@ -100,10 +100,10 @@ std::string_view phrase_of(event_kind x) {
                                               "changed the directory",
                                               "turned on end-to-end encryption",
                                               "changed who may turn on encryption",
-"pinned",
-"unpinned",
-"who may mention all",
-"messages disappear"};
+                                              "pinned",
+                                              "unpinned",
+                                              "who may mention all",
+                                              "messages disappear"};
   static_assert(std::size(phrases) == std::size(words::event_kind));
   return static_cast<size_t>(x) < std::size(phrases) ? phrases[static_cast<size_t>(x)] : "changed";
 }

@@ -18,7 +18,9 @@ parley_test(NAME room_test
           core/room/members/roster_test.cpp core/timeline/search_terms_test.cpp
           core/room/room_backend_test.cpp core/room/room_shared_history_test.cpp
           core/room/room_app_settings_test.cpp core/room/room_import_test.cpp
-          core/room/room_sealed_test.cpp
+          core/room/room_sealed_test.cpp core/room/room_attachments_test.cpp
+          core/room/room_marks_test.cpp core/room/room_threads_test.cpp
+          core/room/room_disappearing_test.cpp
   LIBS parley_core parley_persistence parley_sealing)
 target_compile_definitions(room_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 
@@ -52,7 +54,7 @@ parley_test(NAME core_test
           core/session/session_test.cpp core/session/turnstile_test.cpp
           core/shard/outbox_relay_broadcast_test.cpp core/shard/outbox_relay_order_test.cpp
           core/shard/retention_sweep_test.cpp
-          core/shard/sweep_pager_test.cpp
+          core/shard/sweep_pager_test.cpp core/shard/timer_watch_test.cpp
           core/shard/shard_test.cpp core/shard/subscriptions_test.cpp core/shard/watchers_test.cpp
           core/telemetry/line_rates_test.cpp core/telemetry/meters_test.cpp
           core/telemetry/tracer_test.cpp core/timeline/visibility_test.cpp
@@ -89,7 +91,7 @@ parley_test(NAME webhook_actors_test SOURCES webhook_actors_test.cpp LIBS parley
 
 parley_test(NAME who_learns_test
   SOURCES who_learns_test.cpp closed_account_test.cpp erasing_format_9_test.cpp privacy_test.cpp
-          app_test.cpp sealed_test.cpp
+          app_test.cpp sealed_test.cpp rich_test.cpp
   LIBS parley_actors parley_json LABELS actors)
 target_compile_definitions(who_learns_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 

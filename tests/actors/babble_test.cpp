@@ -152,6 +152,11 @@ struct babbler : client_fixture {
     extra->reply_to = number();
     extra->mentions = some_names();
     extra->forwarded = name();
+    extra->thread = chance(50) ? number() : 0;
+    extra->mention_all = chance(10);
+    if (chance(10))
+      extra->attachments.resize(below(12),
+                                {"a.png", {}, number(), "a hash of thirty-two bytes ....."});
     if (chance(30))
       extra->thing = wire::location{chance(80) ? 52.5 : 1e300, 13.4, one_of(texts)};
     else if (chance(30))
@@ -191,7 +196,7 @@ struct babbler : client_fixture {
   }
 
   wire::client_body body() {
-    switch (below(68)) {
+    switch (below(73)) {
       case 0:
         return wire::hello{chance(95) ? wire::protocol_version : 7, "babbler", name()};
       case 1:
@@ -216,9 +221,17 @@ struct babbler : client_fixture {
         return wire::list_conversations{conversation(), static_cast<uint32_t>(number()),
                                         any(wire::conversation_list::hidden)};
       case 12:
-        return wire::read_history{
-          conversation(), number(), number(), static_cast<uint32_t>(number()),
-          chance(50),     0,        0,        chance(50)};
+        return wire::read_history{conversation(),
+                                  number(),
+                                  number(),
+                                  static_cast<uint32_t>(number()),
+                                  chance(50),
+                                  0,
+                                  0,
+                                  chance(50),
+                                  {},
+                                  chance(20) ? number() : 0,
+                                  chance(10)};
       case 13:
         return wire::create_room{number(),
                                  one_of(texts),
@@ -275,8 +288,9 @@ struct babbler : client_fixture {
                                                         any(wire::visibility::nobody)}}
                  : wire::ask_presence{some_names(), any(wire::presence_wish::unwatch)};
       case 30:
-        return wire::change_conversation{conversation(), any(wire::conversation_change::hide),
-                                         chance(50), static_cast<time_us>(number())};
+        return wire::change_conversation{conversation(),
+                                         any(wire::conversation_change::mark_unread), chance(50),
+                                         static_cast<time_us>(number()), number()};
       case 31:
         return wire::list_readers{conversation(), number(), user_of(name()),
                                   static_cast<uint32_t>(number())};
@@ -386,6 +400,19 @@ struct babbler : client_fixture {
                                  chance(80) ? 0 : number(), number(), one_of(texts)};
       case 66:
         return wire::read_key_log{conversation(), number(), chance(50)};
+      case 67:
+        return wire::pin_message{conversation(), number(), chance(70)};
+      case 68:
+        return wire::set_disappearing{conversation(), chance(50) ? name() : "",
+                                      chance(70) ? 10 : static_cast<uint32_t>(number())};
+      case 69:
+        return wire::list_reactions{conversation(), number(), user_of(name()),
+                                    static_cast<uint32_t>(number())};
+      case 70:
+        return wire::list_threads{conversation(), number(), static_cast<uint32_t>(number())};
+      case 71:
+        return wire::change_thread{conversation(), number(), any(wire::thread_change::following),
+                                   number(), chance(50)};
       case 60:
         return wire::change_room{.room = conversation(),
                                  .what = any(wire::room_change::directory),

@@ -260,6 +260,12 @@ const std::vector<probe> probes{
   plain(wire::ask_keys{{"kit"}}),
   {[](auto at) { return wire::commit_keys{at.room, {}, 0, at.message}; }, permission::seal},
   {[](auto at) { return wire::read_key_log{at.room}; }},
+  {[](auto at) { return wire::pin_message{at.room, at.message, true}; }, permission::pin},
+  {[](auto at) { return wire::set_disappearing{at.room, {}, 60}; }, permission::disappear},
+  with_room(room_change::members_mention_all, permission::open_mention_all),
+  about_message<wire::list_reactions>(),
+  {[](auto at) { return wire::list_threads{at.room}; }},
+  about_message<wire::change_thread>(),
 };
 
 bool may(standing who, const wire::client_body& what, const std::optional<permission>& in_room) {

@@ -164,6 +164,8 @@ struct town : client_fixture {
       ask(name, wire::read_history{id, 1});
       ask(name, wire::read_room_log{id});
       ask(name, wire::read_key_log{id});
+      ask(name, wire::read_history{.conversation = id, .pinned = true});
+      ask(name, wire::list_threads{id});
       ask(name, wire::change_links{id});
       for (auto which :
            {wire::member_list::members, wire::member_list::newest, wire::member_list::asking,
@@ -172,6 +174,8 @@ struct town : client_fixture {
       for (seq_t seq = 1; seq <= 10; ++seq) {
         ask(name, wire::list_readers{id, seq});
         ask(name, wire::read_versions{id, seq});
+        ask(name, wire::list_reactions{id, seq});
+        ask(name, wire::read_history{.conversation = id, .thread = seq});
       }
     }
   }

@@ -83,6 +83,27 @@ void report_all(town& x) {
     x.does("bob", wire::report{.user = name});
 }
 
+/// Returns the seq of the last message of the hall that the former member has seen.
+seq_t of_long_ago(town& x) {
+  return x.heads["former"][x.hall] - 1;
+}
+
+void reply_and_react(town& x) {
+  auto reply = wire::content{{}, "agreed"}.with([&](auto& y) { y.thread = of_long_ago(x); });
+  x.does("bob", wire::send{x.hall, {}, ++x.counter, 0, reply});
+  x.does("bob", wire::revise{
+                  x.hall, ++x.counter, 0, {of_long_ago(x), wire::revision_kind::react, {}, "+1"}});
+}
+
+void follow_and_mark(town& x) {
+  x.does("bob",
+         wire::change_thread{x.hall, of_long_ago(x), wire::thread_change::following, 0, true});
+  x.does("bob", wire::change_thread{x.hall, of_long_ago(x), wire::thread_change::read, 100});
+  for (auto [id, seq] : std::map{x.heads["bob"]})
+    x.does("bob", wire::change_conversation{
+                    .id = id, .what = wire::conversation_change::mark_unread, .seq = seq});
+}
+
 void recall_one_of_two_texts(town& x, bool it) {
   auto seq = x.write("bob", x.hall, it ? "one secret" : "quite another secret");
   x.does("bob", wire::revise{x.hall, ++x.counter, 0, {seq, wire::revision_kind::recall}});
@@ -117,6 +138,10 @@ const std::map<std::string, story> stories{
   {"who may write to him and mention him", first(shut_out)},
   {"that he left the room", then([](town& x) { x.does("bob", wire::leave{x.hall}); })},
   {"what he writes in the room", then([](town& x) { x.write("bob", x.hall, "hello all"); })},
+  {"his replies and reactions in the room", then(reply_and_react)},
+  {"which threads he follows, and what he marks as unread", then(follow_and_mark)},
+  {"that his messages to Ada disappear",
+   then([](town& x) { x.does("bob", wire::set_disappearing{{}, "ada", 60}); })},
   {"that he asked to join, was refused, banned or muted", then(be_turned_away)},
   {"that he was invited", then(be_invited)},
   {"that he reported somebody", then(report_all)},

@@ -102,7 +102,8 @@ set_tests_properties(api_document_test PROPERTIES LABELS pure TIMEOUT 60)
 # By a real Prometheus, on a real terminal, and by other implementations of WebSocket. Their
 # modules are Debian's, and so is their Python.
 foreach(NAME monitoring_test top_test browser_test http_api_test http_files_test proxies_test
-    moderation_http_test webhooks_test http_requests_test http_walk_test sealed_clients_test)
+    moderation_http_test webhooks_test http_requests_test http_walk_test sealed_clients_test
+    rich_console_test)
   add_test(NAME ${NAME} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${NAME}.py)
   set_tests_properties(${NAME} PROPERTIES LABELS process TIMEOUT 240 ${BESIDE}
     ENVIRONMENT PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
@@ -111,7 +112,8 @@ endforeach()
 # Parley inside an app. These tests import the helpers of this folder.
 foreach(NAME app_ids_test app_cluster_test backend_rooms_test backend_reading_test
     http_growing_test short_tokens_test confined_users_test app_data_test finding_test
-    app_erasing_test feeds_test agents_cluster_test full_list_test sealed_backend_test)
+    app_erasing_test feeds_test agents_cluster_test full_list_test sealed_backend_test
+    rich_test rich_disappearing_test)
   add_test(NAME ${NAME} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/apps/${NAME}.py)
   set_tests_properties(${NAME} PROPERTIES LABELS process TIMEOUT 240 ${BESIDE} ENVIRONMENT
     "PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")

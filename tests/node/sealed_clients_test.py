@@ -137,6 +137,34 @@ class Scripts(Town):
             self.assertIn(f"[file sent, {size} bytes]", self.bob("history", "--to", "ada"))
         self.assertEqual([x.name for x in self.place.glob("saved*")], ["saved"])
 
+    def test_attachments_and_threads_are_sealed_and_outlive_an_edit(self) -> None:
+        self.ada("seal", "--to", "bob")
+        self.ada("send", "--to", "bob", "lunch?")
+        paths = [self.place / x for x in ("menu-of-today", "map")]
+        for path in paths:
+            path.write_bytes(secrets.token_bytes(70_000))
+        self.bob("send", "--to", "ada", "--thread", "1", "look",
+                 *(x for path in paths for x in ("--attach", str(path))))
+        self.bob("edit", "--to", "ada", "2", "look here")
+        root, reply = (x for x in self.ada.history("--to", "bob") if x["type"] == "message")
+        self.assertEqual((root["replies"], reply["thread"], reply["text"]), (1, 1, "look here"))
+        for index, path in enumerate(paths):
+            self.ada("save", "--to", "bob", "2", f"{path}.saved", "--index", str(index))
+            self.assertEqual(path.with_suffix(".saved").read_bytes(), path.read_bytes())
+        for secret in (b"menu-of-today", b"look here", paths[1].read_bytes()[:32]):
+            self.assertFalse(any(secret in x for x in self.tap.streams))
+
+    def test_a_new_device_gets_no_history_of_the_time_when_messages_disappear(self) -> None:
+        self.ada("seal", "--to", "bob")
+        self.ada("send", "--to", "bob", "for ever")
+        self.assertIn("disappear after", self.ada.console("/msg bob", "/disappear 1d"))
+        self.ada("send", "--to", "bob", "for a day")
+        self.assertEqual(self.bob.texts("--to", "ada"), ["for ever", "for a day"])
+        self.assertIn("expires", self.bob.history("--to", "ada")[-1])
+        phone = self.machine("bob")
+        phone("keys", "add")
+        self.assertEqual(phone.texts("--to", "ada"), ["for ever", "unreadable"])
+
     def test_a_listener_reads_with_the_keys_of_the_scripts(self) -> None:
         self.bob("listen", "--seconds", "0.01")
         self.ada("seal", "--to", "bob")

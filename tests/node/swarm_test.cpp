@@ -255,6 +255,13 @@ BOOST_AUTO_TEST_CASE(all_of_it_at_once_loses_nothing_to_a_node_that_is_killed) {
     BOOST_TEST(x.count(what) > 0u, what);
 }
 
+BOOST_AUTO_TEST_CASE(threads_attachments_and_expiries_hold_through_five_kills) {
+  auto x = run_and_kill("mixed", 14, 5, {"--users", "48", "--room-size", "6", "--rate", "200"});
+  BOOST_TEST(x.clean(), x.words);
+  for (auto what : {"threads_checked", "files_checked", "expiries_checked"})
+    BOOST_TEST(x.count(what) > 0u, what);
+}
+
 BOOST_AUTO_TEST_CASE(several_io_threads_lose_nothing_to_a_node_that_is_killed) {
   node.kill();
   node.start({"--io-threads", "4"});

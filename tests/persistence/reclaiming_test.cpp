@@ -105,9 +105,10 @@ BOOST_DATA_TEST_CASE(the_last_of_a_conversation_stays, data::make({false, true})
 BOOST_DATA_TEST_CASE(what_is_said_of_a_message_goes_with_it, data::make({false, true}), on_disk) {
   place at{on_disk};
   auto of = [](seq_t seq) {
-    return std::vector<key>{keys::revised(room, seq), keys::reacted(room, seq, ada),
+    return std::vector<key>{keys::revised(room, seq),      keys::reacted(room, seq, ada),
                             keys::mention(room, ada, seq), keys::hidden(room, ada, seq),
-                            keys::posting(room, 77, seq)};
+                            keys::posting(room, 77, seq),  keys::reply(room, 1, seq),
+                            keys::follower(room, ada, seq)};
   };
   for (seq_t seq : {3, 4})
     for (auto& x : of(seq))
@@ -126,6 +127,8 @@ BOOST_DATA_TEST_CASE(what_is_of_no_message_stays, data::make({false, true}), on_
                           keys::client_id(room, ada, {1}, 1),
                           keys::outbox(room, 1),
                           keys::outsider(room, ada),
+                          keys::task(room, 1, 1),
+                          keys::timer(room, 1),
                           keys::account({room.high, room.low}),
                           keys::naming(ada, room, 1),
                           keys::notification(1, ada, room, 1),

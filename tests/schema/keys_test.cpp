@@ -59,6 +59,17 @@ BOOST_AUTO_TEST_CASE(golden_bytes) {
              == "01 q " + conversation + ' ' + user + " 0000000000000003");
   BOOST_TEST(parts(keys::hidden(room, alice, 3))
              == "01 h " + conversation + ' ' + user + " 0000000000000003");
+  BOOST_TEST(parts(keys::reply(room, 3, 4))
+             == "01 P " + conversation + " 00000000000000030000000000000004");
+  BOOST_TEST(parts(keys::follower(room, alice, 3))
+             == "01 N " + conversation + ' ' + user + " fffffffffffffffc");
+  BOOST_TEST(parts(keys::task(alice, 5, 6))
+             == "3f Y " + user + " 00000000000000050000000000000006");
+  BOOST_TEST(hex(keys::timer(room, 5), 99)
+             == "0154"
+                "04000000000000000000000000000001"
+                "0000000000000005"
+                  + conversation + "00");
   BOOST_TEST(parts(keys::posting(room, 7, 8))
              == "01 j " + conversation + " 0000000000000007fffffffffffffff7");
   BOOST_TEST(parts(keys::kept_file(alice, {0xa0, 0xa1}))

@@ -43,6 +43,18 @@ wire::content sample_sealed() {
      3});
 }
 
+wire::content sample_album() {
+  wire::file photo{"a.png", "image/png", 77, "a hash of thirty-two bytes ....."};
+  photo.thumbnail = {"image/webp", 9, "another hash of thirty-two bytes"};
+  wire::file note{.name = "note.ogg",
+                  .size = 78,
+                  .hash = photo.hash,
+                  .duration_ms = 6200,
+                  .waveform = "\x01\xff"};
+  return with({{}, "look"},
+              {.reply_to = 3, .attachments = {photo, note}, .thread = 3, .mention_all = true});
+}
+
 wire::content sample_place() {
   return with({}, {wire::location{48.25, -11.5, "home"}, 3, {"bob", "carol"}, "dave"});
 }
@@ -221,6 +233,18 @@ std::vector<wire::client_frame> client_samples() {
     wire::send{room, {}, 7, 0, sample_sealed()},
     wire::report{room, {5}, {}, wire::report_reason::abuse, {}, {{5, "a secret"}}},
     wire::change_room{.room = room, .what = wire::room_change::sealable, .sealable = true},
+    wire::pin_message{room, 5, true},
+    wire::set_disappearing{{}, "bob", 60},
+    wire::list_reactions{room, 5, alice, 10},
+    wire::list_threads{room, 9, 10},
+    wire::change_thread{room, 5, wire::thread_change::read, 9},
+    wire::change_thread{room, 5, wire::thread_change::following, 0, true},
+    wire::send{room, {}, 7, 0, sample_album()},
+    wire::read_history{.conversation = room, .thread = 5, .pinned = true},
+    wire::get_file{room, 5, 0, false, 1, true},
+    wire::change_conversation{.id = room, .what = wire::conversation_change::mark_unread, .seq = 5},
+    wire::change_room{
+      .room = room, .what = wire::room_change::members_mention_all, .members_mention_all = true},
   };
   std::vector<wire::client_frame> result;
   result.reserve(bodies.size());
@@ -360,6 +384,12 @@ std::vector<wire::server_frame> server_samples() {
     wire::key_log_page{
       then, 9, true, {"alice"}, {{then, 1, 8, alice, "a commit", "a Welcome", "a copy"}}, true},
     wire::message{room, 5, 4, 77, alice, "alice", {7}, 77, sample_sealed()},
+    wire::reactions_page{room, 5, {{alice, "alice", {"+1", "wow"}}}, true},
+    wire::threads_page{{{room, 5, 4, 12, 9, 1, true}}, 5},
+    wire::thread{room, 5, 4, 12, 9, 1, true},
+    wire::message{
+      room, 5, 4, 77, alice, "alice", {7}, 77, wire::revised{sample_album(), 0, {}, 4, 12}},
+    wire::message{room, 5, 4, 77, alice, "alice", {7}, 77, wire::tombstone{{}, 0, true, 4, 12}},
   };
   std::vector<wire::server_frame> result;
   result.reserve(bodies.size());

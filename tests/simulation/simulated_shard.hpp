@@ -265,9 +265,8 @@ private:
       time_us timer = 0;
       if constexpr (requires { x->core.timer(); })
         timer = x->core.timer();
-      tell_shard(x, [id = x->id, handled = x->handled, failed = x->core.failed(), timer](auto& shard) {
-        shard.done(id, handled, failed, timer);
-      });
+      tell_shard(x, [id = x->id, handled = x->handled, failed = x->core.failed(),
+                     timer](auto& shard) { shard.done(id, handled, failed, timer); });
     } else if (next < x->armed) {
       x->armed = next;
       tell_shard(x, [id = x->id, next](auto& shard) { shard.arm(id, next); });

@@ -55,6 +55,10 @@ growing_message client::grow_to(std::string_view user, seq_t reply_to) {
   return engine_->grow({}, user, reply_to);
 }
 
+growing_message client::grow_in_thread(conversation_id to, seq_t root) {
+  return engine_->grow(to, {}, 0, root);
+}
+
 sending client::revise(conversation_id in, wire::revision what) {
   return engine_->revise(in, std::move(what));
 }

@@ -2,12 +2,12 @@
 
 #include "actors/core/net/tls.hpp"
 #include "schema/address.hpp"
+#include "schema/client/content.hpp"
 #include "schema/file_ref.hpp"
 #include "schema/wire.hpp"
 #include "tools/client/events.hpp"
 #include "tools/client/growing_message.hpp"
 #include "tools/client/token_source.hpp"
-#include "schema/client/content.hpp"
 
 #include <asio/io_context.hpp>
 
@@ -417,7 +417,8 @@ public:
   /// Marks the conversation as unread on all devices, until the next wire::read.
   void mark_unread(conversation_id id, seq_t from, handler<wire::conversation> done) {
     request<wire::conversation>(
-      wire::change_conversation{.id = id, .what = wire::conversation_change::mark_unread, .seq = from},
+      wire::change_conversation{
+        .id = id, .what = wire::conversation_change::mark_unread, .seq = from},
       std::move(done));
   }
 

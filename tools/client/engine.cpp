@@ -117,7 +117,7 @@ void engine::send_answered(conversation& c, uint64_t counter, const wire::server
     if (sent->seq != 0)
       c.in.sent(sent->seq, now);
     if (uncount(c, c.out.acknowledged(counter)))
-      app_.on_sent({c.id, counter, sent->seq, sent->time});
+      app_.on_sent({c.id, counter, sent->seq, sent->time, sent->expires});
     deliver_waiting(c);
   } else {
     auto unknown = wire::make_error(ec::internal, "the answer is of another kind");

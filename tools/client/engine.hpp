@@ -22,6 +22,12 @@
 
 namespace parley::client {
 
+/// What the message said for which the edit with this counter waits to be sealed.
+struct edited_message {
+  uint64_t counter = 0;
+  frame content{};
+};
+
 /// What a client does, behind client.hpp; nobody else includes this.
 ///
 ///   engine_session.cpp   from connecting to being online, and back
@@ -55,7 +61,7 @@ public:
   sending revise(conversation_id in, wire::revision what);
 
   /// To the user `peer` if there is one.
-  growing_message grow(conversation_id to, std::string_view peer, seq_t reply_to);
+  growing_message grow(conversation_id to, std::string_view peer, seq_t reply_to, seq_t thread = 0);
   void change_growing(uint64_t counter, const std::function<void(growing_writer&)>& change);
 
   /// An `internal` request is forgotten when the connection breaks.
@@ -116,12 +122,6 @@ public:
 private:
   enum class phase { stopped, pausing, connecting, greeting, online };
 
-  /// What the message said for which the edit with this counter waits to be sealed.
-  struct edited_message {
-    uint64_t counter = 0;
-    frame content{};
-  };
-
   struct conversation {
     conversation_id id;
     std::string peer; ///< Sends name this user until the conversation exists.
@@ -141,7 +141,7 @@ private:
     bool held = false;                         ///< What it awaits is that an identity is accepted.
     bool prepared = false;                     ///< The key log was followed for what is queued.
     edited_message edited;
-    std::deque<frame> unopened;                ///< In order; the first one waits for its key.
+    std::deque<frame> unopened; ///< In order; the first one waits for its key.
   };
 
   /// A request that is not answered: a send, or something with a handler.

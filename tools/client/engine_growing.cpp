@@ -52,11 +52,12 @@ void growing_message::interrupt() {
 
 // -- writing ----------------------------------------------------------------------------------
 
-growing_message engine::grow(conversation_id to, std::string_view peer, seq_t reply_to) {
+growing_message engine::grow(conversation_id to, std::string_view peer, seq_t reply_to,
+                             seq_t thread) {
   if (auto name = normalize_name(peer))
     to = direct_conversation(user_, user_of(*name));
   auto counter = random_number() | 1;
-  writers_.try_emplace(counter, to, std::string{peer}, counter, reply_to);
+  writers_.try_emplace(counter, to, std::string{peer}, counter, reply_to, thread);
   return {std::shared_ptr<engine>{alive_, this}, to, counter};
 }
 
@@ -84,7 +85,7 @@ void engine::grow_answered(uint64_t counter, const wire::server_body& body) {
   auto in = writer.conversation();
   writers_.erase(counter);
   if (auto sent = std::get_if<wire::sent>(&body))
-    app_.on_sent({in, counter, sent->seq, sent->time});
+    app_.on_sent({in, counter, sent->seq, sent->time, sent->expires});
   else
     app_.on_send_refused(in, counter, error != nullptr ? *error : wire::make_error(ec::internal));
 }

@@ -41,6 +41,19 @@ std::optional<unsent_content> content_in(const send_queue::message& x) {
   return unsent_content{revision.content, revision.target};
 }
 
+/// Makes of a content what the node makes of a plain one. Returns false for an edit whose message
+/// has not been read.
+bool complete(unsent_content& x, uint64_t counter, const edited_message& edited) {
+  if (x.target == 0)
+    x.content = wire::simplified(x.content);
+  else if (edited.counter != counter)
+    return false;
+  else if (auto before =
+             edited.content.empty() ? std::nullopt : wire::decode_content(edited.content))
+    x.content = wire::after_edit(*before, x.content);
+  return true;
+}
+
 /// Why the content can never go into such a conversation.
 wire::error obstacle(const wire::content& x, bool sealed) {
   if (sealed)
@@ -91,15 +104,12 @@ bool engine::may_leave(conversation& c, const send_queue::message& x) {
   if (!what)
     return true;
   auto is_sealed = keys_.is_sealed(c.id);
+  auto is_whole = !is_sealed || complete(*what, x.counter, c.edited);
   if (knows_sealing(c) && obstacle(what->content, is_sealed).code == ec::none) {
     if (!is_sealed)
       return true;
-    auto is_whole = what->target == 0 || c.edited.counter == x.counter;
-    if (auto first = what->target != 0 && is_whole ? wire::decode_content(c.edited.content) : std::nullopt)
-      what->content = wire::after_edit(*first, what->content);
-    else
-      what->content = wire::simplified(what->content);
-    if (auto made = c.prepared && is_whole ? keys_.seal({c.id, what->target}, what->content) : std::nullopt) {
+    if (auto made =
+          c.prepared && is_whole ? keys_.seal({c.id, what->target}, what->content) : std::nullopt) {
       auto outer = sealing::around(what->content, made->epoch, made->body);
       auto request = what->target == 0
                        ? special_send(c.id, outer)
@@ -121,12 +131,12 @@ void engine::clear_way(conversation& c) {
   if (!what)
     return resume(c);
   auto is_sealed = keys_.is_sealed(c.id);
+  if (is_sealed && !complete(*what, next->counter, c.edited))
+    return read_edited(c, next->counter, what->target);
   if (auto why = obstacle(what->content, is_sealed); why.code != ec::none)
     return prepared(c, next->counter, why);
   if (!is_sealed)
     return resume(c);
-  if (what->target != 0 && c.edited.counter != next->counter)
-    return read_edited(c, next->counter, what->target);
   keys_.prepare(destination_of(c.id), [this, in = &c, counter = next->counter](
                                         const auto& outcome) { prepared(*in, counter, outcome); });
 }
@@ -138,11 +148,14 @@ void engine::read_edited(conversation& c, uint64_t counter, seq_t target) {
     if (auto error = std::get_if<wire::error>(&body))
       return prepared(*in, counter, *error);
     auto page = std::get_if<wire::history_page>(&body);
-    auto record = page != nullptr && !page->records.empty() ? wire::decode_server(page->records[0]) : std::nullopt;
+    auto record = page != nullptr && !page->records.empty() ? wire::decode_server(page->records[0])
+                                                            : std::nullopt;
     auto message = record ? std::get_if<wire::message>(&record->body) : nullptr;
     auto content = message != nullptr ? wire::content_of(*message) : nullptr;
-    if (content != nullptr && content->as_sealed() != nullptr && !content->as_sealed()->files.empty())
-      return prepared(*in, counter, wire::make_error(ec::no_keys, "this device cannot read the message"));
+    if (content != nullptr && content->as_sealed() != nullptr
+        && !content->as_sealed()->files.empty())
+      return prepared(*in, counter,
+                      wire::make_error(ec::no_keys, "this device cannot read the message"));
     auto is_sealed = content != nullptr && protection_of(*message) != protection::plain;
     in->edited = {counter, is_sealed ? wire::encode_content(*content) : frame{}};
     resume(*in);

@@ -15,6 +15,7 @@ struct sent_message {
   uint64_t counter = 0;
   seq_t seq = 0; ///< 0: in a live room; or a recall at a place that the user does not see.
   time_us time = 0;
+  time_us expires = 0; ///< When it disappears. After a repeat only history says so.
 };
 
 /// A message that somebody writes in pieces. The stored one has the same sender and counter.

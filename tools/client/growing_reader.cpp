@@ -10,8 +10,9 @@ namespace parley::client {
 growing_reader::news growing_reader::take(const wire::piece& x, steady_time now) {
   std::tuple key{x.conversation, x.sender, x.counter};
   if (!all_.contains(key) && all_.size() < most)
-    all_[key].what = {
-      x.conversation, x.sender, std::string{x.sender_name}, x.counter, x.reply_to, {}, x.stoppable};
+    all_[key].what = {x.conversation, x.sender,   std::string{x.sender_name},
+                      x.counter,      x.reply_to, {},
+                      x.stoppable,    x.thread};
   auto at = all_.find(key);
   if (at == all_.end() || at->second.over)
     return {};

@@ -28,8 +28,8 @@ size_t whole_characters(std::string_view text) {
 } // namespace
 
 growing_writer::growing_writer(conversation_id to, std::string peer, uint64_t counter,
-                               seq_t reply_to)
-    : to_(to), peer_(std::move(peer)), counter_(counter), reply_to_(reply_to) {
+                               seq_t reply_to, seq_t thread)
+    : to_(to), peer_(std::move(peer)), counter_(counter), reply_to_(reply_to), thread_(thread) {
   // nop
 }
 
@@ -84,10 +84,10 @@ std::optional<wire::grow> growing_writer::take(steady_time now) {
 }
 
 wire::content growing_writer::content_of(std::string_view text, bool whole) const {
-  wire::content_extra extra{.reply_to = reply_to_};
+  wire::content_extra extra{.reply_to = reply_to_, .thread = thread_};
   if (whole)
     extra.mentions.assign(mentions_.begin(), mentions_.end());
-  if (extra.reply_to == 0 && extra.mentions.empty())
+  if (!extra.is_composed())
     return {{}, text};
   return {{}, text, std::make_shared<const wire::content_extra>(std::move(extra))};
 }

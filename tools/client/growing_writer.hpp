@@ -15,7 +15,8 @@ namespace parley::client {
 class growing_writer {
 public:
   /// To the user `peer` if there is one. `counter` is a random number other than 0.
-  growing_writer(conversation_id to, std::string peer, uint64_t counter, seq_t reply_to = 0);
+  growing_writer(conversation_id to, std::string peer, uint64_t counter, seq_t reply_to = 0,
+                 seq_t thread = 0);
 
   void allow_stop() noexcept {
     stoppable_ = true;
@@ -66,6 +67,7 @@ private:
   std::string peer_;
   uint64_t counter_;
   seq_t reply_to_;
+  seq_t thread_;
   bool stoppable_ = false;
   std::vector<std::string> mentions_;
   std::string text_;                              ///< Whole characters ...

@@ -1,8 +1,8 @@
 #include "tools/client/transfer.hpp"
 
+#include "schema/client/content.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
-#include "schema/client/content.hpp"
 
 #include <asio/post.hpp>
 
@@ -128,8 +128,8 @@ void upload::end(const wire::error& why) {
 download::download(client& node, asio::io_context& context, std::weak_ptr<size_t> all,
                    conversation_id in, seq_t seq, which_file which, std::filesystem::path to,
                    handler<saved_file> done)
-    : transfer(node, context, std::move(all)), in_(in), seq_(seq), which_(which), to_(std::move(to)),
-      part_(to_.string() + ".part"), done_(std::move(done)) {
+    : transfer(node, context, std::move(all)), in_(in), seq_(seq), which_(which),
+      to_(std::move(to)), part_(to_.string() + ".part"), done_(std::move(done)) {
   // nop
 }
 
@@ -166,14 +166,17 @@ void download::found(const wire::message& x) {
     return finish(wire::make_error(ec::no_keys, "this device cannot read the message"));
   auto revised = std::get_if<wire::revised>(&x.body);
   auto content = std::holds_alternative<wire::revision>(x.body) ? nullptr : wire::content_of(x);
-  auto file = content != nullptr ? wire::file_at(*content, which_.index, which_.thumbnail) : std::nullopt;
+  auto file =
+    content != nullptr ? wire::file_at(*content, which_.index, which_.thumbnail) : std::nullopt;
   auto ref = file ? file_ref::of(file->hash, file->size) : std::nullopt;
   if (!ref)
     return finish(wire::make_error(ec::unknown_file));
-  if (revised != nullptr && revised->edited != 0 && (!content->has_attachments() || !file->key.empty()))
+  if (revised != nullptr && revised->edited != 0
+      && (!content->has_attachments() || !file->key.empty()))
     seq_ = revised->edited;
   auto all = wire::files_of(*content);
-  index_ = static_cast<uint32_t>(std::ranges::find(all, file->hash, &wire::file::hash) - all.begin());
+  index_ =
+    static_cast<uint32_t>(std::ranges::find(all, file->hash, &wire::file::hash) - all.begin());
   file_ = *ref;
   key_ = file->key;
   known_ = true;
@@ -283,7 +286,8 @@ void download::end(const wire::error& why) {
 
 keeping::keeping(client& node, asio::io_context& context, std::weak_ptr<size_t> all,
                  conversation_id in, seq_t seq, which_file which, handler<wire::file_state> done)
-    : transfer(node, context, std::move(all)), in_(in), seq_(seq), which_(which), done_(std::move(done)) {
+    : transfer(node, context, std::move(all)), in_(in), seq_(seq), which_(which),
+      done_(std::move(done)) {
   // nop
 }
 
@@ -315,8 +319,8 @@ void client::save_file(conversation_id in, seq_t seq, const std::filesystem::pat
   save_file(in, seq, {}, to, std::move(done));
 }
 
-void client::save_file(conversation_id in, seq_t seq, which_file which, const std::filesystem::path& to,
-                       handler<saved_file> done) {
+void client::save_file(conversation_id in, seq_t seq, which_file which,
+                       const std::filesystem::path& to, handler<saved_file> done) {
   std::make_shared<parley::client::download>(*this, context_, transfers_, in, seq, which, to,
                                              std::move(done))
     ->go_on();
@@ -326,7 +330,8 @@ void client::keep_file(conversation_id in, seq_t seq, handler<wire::file_state> 
   keep_file(in, seq, {}, std::move(done));
 }
 
-void client::keep_file(conversation_id in, seq_t seq, which_file which, handler<wire::file_state> done) {
+void client::keep_file(conversation_id in, seq_t seq, which_file which,
+                       handler<wire::file_state> done) {
   std::make_shared<keeping>(*this, context_, transfers_, in, seq, which, std::move(done))->go_on();
 }
 

@@ -5,7 +5,7 @@ add_library(parley_chat STATIC
   console/message_commands.cpp options.cpp console/place_commands.cpp console/presence_commands.cpp console/profile_commands.cpp console/room_commands.cpp
   room_words.cpp console/safety_commands.cpp safety_words.cpp console/screen.cpp script/script.cpp script/script_account.cpp script/script_history.cpp script/script_messages.cpp
   script/script_people.cpp script/script_rooms.cpp script/script_safety.cpp
-  script/script_sealed.cpp console/sealed_commands.cpp sealed_words.cpp secrets.cpp console/terminal.cpp
+  script/script_sealed.cpp console/sealed_commands.cpp console/thread_commands.cpp sealed_words.cpp secrets.cpp console/terminal.cpp
   time_text.cpp trouble.cpp wave.cpp)
 target_link_libraries(parley_chat
   PUBLIC parley_client parley_render

@@ -163,6 +163,11 @@ options parse_options(int argc, char** argv) {
   send->add_option("text", result.text, "The text; - reads standard input")->required();
   send->add_option("--reply-to", result.reply_to, "The number of the message that it answers");
   send->add_option("--mention", result.mentions, "Names of members that are to notice");
+  send->add_flag("--mention-all", result.mention_all, "All members are to notice");
+  send->add_option("--thread", result.thread,
+                   "The number of the message in whose thread it replies");
+  send->add_option("--attach", result.attachments, "A file that goes with the text; up to 10 times")
+    ->allow_extra_args(false);
   send->add_flag("--json", result.json, "Prints the place as JSON");
   send->add_flag("--grow", result.growing, "With -: others read along while the input comes");
   for (auto [name, help, kind, text] :
@@ -280,6 +285,7 @@ options parse_options(int argc, char** argv) {
   add_target(*save, result);
   save->add_option("seq", result.from, "The message's number")->required();
   save->add_option("path", result.path, "Where to")->required();
+  save->add_option("--index", result.index, "Which of its attachments, from 0 on");
   auto listen = add("listen", "Prints messages as they come; a new device starts with the next",
                     action::listen, "listen");
   listen->add_flag("--json", result.json, "One JSON object per line");

@@ -72,6 +72,10 @@ struct options {
   std::string text;
   uint64_t reply_to = 0;             ///< The message that a text answers.
   std::vector<std::string> mentions; ///< Who is to notice it.
+  bool mention_all = false;
+  uint64_t thread = 0; ///< The message in whose thread it replies.
+  std::vector<std::filesystem::path> attachments;
+  uint32_t index = 0; ///< Of the attachment that is saved.
   wire::revision_kind revision = wire::revision_kind::recall;
   std::string word;           ///< What to do with keys; or to a room ...
   room_words with;            ///< ... and how. Also the words of `privacy`.

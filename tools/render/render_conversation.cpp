@@ -42,6 +42,8 @@ static std::string state_of(const wire::conversation& x, client::protection how)
     result += ", " + std::to_string(x.mentions) + " for you";
   if (x.unread > 0)
     result += ")";
+  if (x.unread_from != 0)
+    result += "  (marked unread from #" + std::to_string(x.unread_from) + ")";
   if (x.last_seq != 0)
     result += x.kind == wire::conversation_kind::direct ? "  (blocked)" : "  (left)";
   if (x.sealed)

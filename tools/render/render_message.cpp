@@ -44,10 +44,15 @@ std::string detail_of(const wire::event& x) {
       return x.members.empty() ? " no more" : until_of(x);
     case wire::event_kind::link_made:
       return until_of(x);
+    case wire::event_kind::pinned:
+    case wire::event_kind::unpinned:
+      return " #" + std::to_string(x.target);
+    case wire::event_kind::mention_all_changed:
     case wire::event_kind::inviters_changed:
       return ": " + std::string{name_of(x.role)} + (x.role == wire::room_role::owner ? "" : "s");
     case wire::event_kind::slow_changed:
     case wire::event_kind::newcomers_changed:
+    case wire::event_kind::disappearing_changed:
       return ": " + (x.seconds == 0 ? "off" : to_duration(x.seconds));
     default:
       return {};
@@ -61,7 +66,8 @@ std::string number(seq_t seq) {
 // -- lines --------------------------------------------------------------------------
 
 /// What the lines of this program begin with where others have their texts.
-constexpr std::array own_beginnings{"* ", "(to #", "(from ", "[file ", "[at "};
+constexpr std::array own_beginnings{"* ",   "(to #", "(from ",  "[file ",
+                                    "[at ", "(in #", "(@all) ", "(until "};
 
 std::string written(std::string_view body) {
   auto end = body.find_last_not_of("\r\n"); // A line end at the end says nothing.
@@ -78,7 +84,8 @@ struct thing_line {
 
   std::string operator()(const wire::file& x) const {
     auto size = x.key.empty() ? x.size : sealing::file_cipher::plain_size(x.size);
-    return "[file " + printable(x.name) + ", " + std::to_string(size) + " bytes]";
+    auto length = x.duration_ms == 0 ? "" : ", " + to_duration((x.duration_ms + 999ULL) / 1000);
+    return "[file " + printable(x.name) + ", " + std::to_string(size) + " bytes" + length + "]";
   }
 
   std::string operator()(const wire::location& x) const {
@@ -95,7 +102,15 @@ struct thing_line {
 std::string to_line(const wire::content& x, std::string_view sender) {
   std::string result;
   if (x.extra) {
-    if (x.extra->reply_to != 0)
+    if (x.extra->thread != 0)
+      result += "(in " + number(x.extra->thread) + ") ";
+    if (x.extra->mention_all)
+      result += "(@all) ";
+    if (x.extra->expires != 0)
+      result += "(until " + to_time(x.extra->expires) + ") ";
+    for (auto& file : x.extra->attachments)
+      result += thing_line{}(file) + " ";
+    if (x.extra->reply_to != 0 && x.extra->reply_to != x.extra->thread)
       result += "(to " + number(x.extra->reply_to) + ") ";
     if (!x.extra->forwarded.empty())
       result += x.extra->forwarded == sender ? "(forwarded) "
@@ -106,6 +121,10 @@ std::string to_line(const wire::content& x, std::string_view sender) {
   if (x.is_text())
     return result + written(x.body) + (x.is_interrupted() ? " (interrupted)" : "");
   return result + "[" + printable(x.kind) + ", " + std::to_string(x.body.size()) + " bytes]";
+}
+
+std::string count_of_replies(uint32_t x) {
+  return x == 0 ? "" : "  (" + std::to_string(x) + (x == 1 ? " reply)" : " replies)");
 }
 
 struct line_of {
@@ -153,11 +172,12 @@ struct line_of {
       result += " (edited)";
     for (auto& y : x.reactions)
       result += "  " + printable(y.what) + " " + std::to_string(y.count);
-    return result;
+    return result + count_of_replies(x.replies);
   }
 
   std::string operator()(const wire::tombstone& x) const {
-    return "* " + std::string{name_of(x.why)};
+    return "* " + std::string{x.expired ? "disappeared" : name_of(x.why)}
+           + count_of_replies(x.replies);
   }
 
   std::string operator()(const wire::unknown&) const {

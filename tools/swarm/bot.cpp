@@ -134,6 +134,16 @@ bool bot::send_file(conversation_id in, const file_ref& file) {
   return true;
 }
 
+void bot::send_aside(const bot& to, std::string_view text, wire::content_extra extra,
+                     outcome done) {
+  wire::content what{{}, text, std::make_shared<const wire::content_extra>(std::move(extra))};
+  auto begun = client_.send_to(to.name(), what);
+  if (begun.code != ec::none)
+    return done({});
+  asides_[{begun.conversation, begun.counter}] = std::move(done);
+  world_.judge.invoked(device(), begun.conversation, begun.counter, digest_of(what));
+}
+
 void bot::revise(conversation_id in, uint64_t n) {
   auto& last = last_[in];
   wire::revision what{last.own, wire::revision_kind::edit, {{}, "edited"}};
@@ -208,6 +218,8 @@ void bot::on_sent(const client::sent_message& x) {
     ++world_.counted.revised;
     return;
   }
+  if (auto aside = asides_.extract({x.conversation, x.counter}))
+    return aside.mapped()(x);
   if (files_.erase({x.conversation, x.counter}) != 0)
     return;
   ++world_.counted.acked;
@@ -219,6 +231,8 @@ void bot::on_send_refused(conversation_id c, uint64_t counter, const wire::error
   world_.judge.refused(device(), c, counter);
   if (revisions_.erase({c, counter}) != 0)
     return; // Of what was recalled, say.
+  if (auto aside = asides_.extract({c, counter}))
+    return aside.mapped()({});
   if (files_.erase({c, counter}) != 0) {
     if (on_file_refused)
       on_file_refused();

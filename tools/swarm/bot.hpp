@@ -44,6 +44,13 @@ public:
   /// Names a file that it has put; whether it could.
   bool send_file(conversation_id in, const file_ref& what);
 
+  /// Gets the result of a send; its seq is 0 if it was refused.
+  using outcome = std::function<void(const client::sent_message&)>;
+
+  /// Sends outside every flow. The content has an extra, so that its digest stays the same when the
+  /// node adds `expires`.
+  void send_aside(const bot& to, std::string_view text, wire::content_extra extra, outcome done);
+
   /// Edits or recalls its last message there, or reacts to the last one of another
   /// bot and takes that back; `n` says what.
   void revise(conversation_id in, uint64_t n);
@@ -118,6 +125,7 @@ private:
   std::unordered_map<conversation_id, last_seen> last_;
   std::set<std::pair<conversation_id, uint64_t>> revisions_; ///< That are not answered ...
   std::set<std::pair<conversation_id, uint64_t>> files_;     ///< ... nor are these messages.
+  std::map<std::pair<conversation_id, uint64_t>, outcome> asides_;
   std::map<std::pair<conversation_id, user_id>, wire::receipt> receipts_;
   std::unordered_map<user_id, wire::presence_state> people_; ///< But for who is offline.
   client::client client_;

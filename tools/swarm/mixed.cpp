@@ -19,6 +19,7 @@ public:
     auto chatters = share(0, 3); // The first tenth has twins.
     parts_.push_back(make_pairs(where, chatters));
     parts_.push_back(make_social(where, chatters));
+    parts_.push_back(make_rich(where, chatters));
     parts_.push_back(make_rooms(where, share(3, 6)));
     parts_.push_back(make_offline(where, share(6, 8)));
     parts_.push_back(make_storm(where, share(8, 10)));

@@ -33,6 +33,8 @@ constexpr fault faults[] = {
   {"versions_wrong", "versions", "of edited messages: made by nobody, or not the last"},
   {"members_wrong", "members", "in a room by one list and not by the other"},
   {"files_wrong", "files", "not what was sent"},
+  {"threads_wrong", "threads", "other replies than were acknowledged"},
+  {"expiries_wrong", "expiries", "messages that disappeared early or never"},
   {"presence_wrong", "presence", "watchers see something else"},
   {"unanswered", "unanswered", "questions at the end"},
 };

@@ -108,6 +108,10 @@ nlohmann::json to_json(const options& how, const phases& took, const tally& coun
     {"unanswered", counted.unanswered},
     {"files_checked", counted.files_checked},
     {"files_wrong", counted.files_wrong},
+    {"threads_checked", counted.threads_checked},
+    {"threads_wrong", counted.threads_wrong},
+    {"expiries_checked", counted.expiries_checked},
+    {"expiries_wrong", counted.expiries_wrong},
     {"presence_checked", counted.presence_checked},
     {"presence_wrong", counted.presence_wrong},
     {"typing", counted.typing},
@@ -141,6 +145,9 @@ std::string to_text(const nlohmann::json& x, const checker::verdict& judged) {
     number("unread_wrong"), number("receipts_wrong"), number("versions_wrong"),
     number("members_wrong"), number("files_wrong"), number("presence_wrong"), number("unanswered"));
   std::string result = words;
+  if (counted.threads_wrong != 0 || counted.expiries_wrong != 0)
+    result += "  " + std::to_string(counted.threads_wrong) + " threads differ from their replies, "
+              + std::to_string(counted.expiries_wrong) + " messages disappeared early or never\n";
   for (auto& example : judged.examples)
     result += "  " + example + "\n";
   if (!x["errors"].empty())
@@ -150,7 +157,8 @@ std::string to_text(const nlohmann::json& x, const checker::verdict& judged) {
 
 bool passed(const tally& counted, const checker::verdict& judged) {
   return judged.ok() && counted.unanswered == 0 && counted.files_wrong == 0
-         && counted.presence_wrong == 0;
+         && counted.presence_wrong == 0 && counted.threads_wrong == 0
+         && counted.expiries_wrong == 0;
 }
 
 } // namespace parley::swarm

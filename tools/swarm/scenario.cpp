@@ -24,12 +24,16 @@ size_t twins_of(const options& how) {
   return how.scenario == "mixed" ? how.users / 10 : 0;
 }
 
-bot::flow& connect_pair(world& where, bot& from, bot& to) {
-  auto chat = direct_conversation(from.user(), to.user());
+conversation_id expect_chat(world& where, const bot& one, const bot& other) {
+  auto chat = direct_conversation(one.user(), other.user());
   for (auto& b : where.bots)
-    if (b->user() == from.user() || b->user() == to.user())
+    if (b->user() == one.user() || b->user() == other.user())
       where.judge.joined(b->device(), chat, 1);
-  return where.pace.add(from, chat, to.name());
+  return chat;
+}
+
+bot::flow& connect_pair(world& where, bot& from, bot& to) {
+  return where.pace.add(from, expect_chat(where, from, to), to.name());
 }
 
 } // namespace parley::swarm

@@ -48,10 +48,14 @@ size_t twins_of(const options& how);
 
 std::unique_ptr<scenario> make_pairs(world& where, cast who);
 std::unique_ptr<scenario> make_social(world& where, cast who);
+std::unique_ptr<scenario> make_rich(world& where, cast who);
 std::unique_ptr<scenario> make_rooms(world& where, cast who);
 std::unique_ptr<scenario> make_offline(world& where, cast who);
 std::unique_ptr<scenario> make_storm(world& where, cast who);
 std::unique_ptr<scenario> make_mixed(world& where, cast who);
+
+/// Tells the checker which devices are to see the direct chat of the two, and returns its id.
+conversation_id expect_chat(world& where, const bot& one, const bot& other);
 
 /// Makes a direct chat in which the first user of each pair writes to the
 /// second, and tells the checker who is to see it.

@@ -24,6 +24,10 @@ struct tally {
   uint64_t unanswered = 0;      ///< Of what was asked at the end.
   uint64_t files_checked = 0;   ///< Fetched by whom they were sent to.
   uint64_t files_wrong = 0;
+  uint64_t threads_checked = 0; ///< Read at the end, and compared with the acknowledged replies.
+  uint64_t threads_wrong = 0;
+  uint64_t expiries_checked = 0; ///< Messages that were to disappear, and did.
+  uint64_t expiries_wrong = 0;   ///< They disappeared early, or never.
   uint64_t presence_checked = 0; ///< Of whom somebody watches, at the end.
   uint64_t presence_wrong = 0;
   uint64_t typing = 0;       ///< How often somebody was seen to type.

@@ -41,7 +41,8 @@ void notification_feed::on(const absence_note& x) {
       || (x.what.users.front().only_mentioned && !may_mention))
     return io_.commit({}, confirm);
   std::vector<query> mentions;
-  add_mention_queries(x.conversation, state_.id, box.read_seq + 1, x.what.seq, limits::noticed_mentions, mentions);
+  add_mention_queries(x.conversation, state_.id, box.read_seq + 1, x.what.seq,
+                      limits::noticed_mentions, mentions);
   io_.load(std::move(mentions), [this, x, confirm](const rows& found) {
     write(x, count_welcome(found.results, limits::noticed_mentions, state_, people_), confirm);
   });

@@ -26,7 +26,7 @@ enum class permission : uint8_t {
   seal,  ///< Turn on end-to-end encryption.
   pin,
   mention_all,
-  disappear, ///< Set after how long messages disappear.
+  disappear,        ///< Set after how long messages disappear.
   open_mention_all, ///< To all members.
   access,
   keep,    ///< How long messages are kept.

@@ -38,10 +38,10 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
       lists_(state_, log_, reads_), history_(state_, log_, reads_), search_(state_, log_, reads_),
       files_(state_, log_, reads_), links_(state_, log_, reads_, checks_, members_, trail_),
       reports_(state_, log_, reads_, checks_, cases_),
-      imports_(state_, log_, reads_, checks_, kept_, subjects_, threads_), exports_(state_, log_, reads_),
-      leases_(state_, log_, places_), key_log_(state_, log_, reads_, checks_, sends_),
-      pins_(state_, log_, subjects_), reactions_(state_, log_, reads_),
-      followers_(state_, log_, reads_, threads_),
+      imports_(state_, log_, reads_, checks_, kept_, subjects_, threads_),
+      exports_(state_, log_, reads_), leases_(state_, log_, places_),
+      key_log_(state_, log_, reads_, checks_, sends_), pins_(state_, log_, subjects_),
+      reactions_(state_, log_, reads_), followers_(state_, log_, reads_, threads_),
       expiry_(state_, log_, reads_, redaction_, sends_, key_log_),
       verdicts_(state_, log_, reads_, cases_),
       wipes_(state_, log_, reads_, [this](const origin& by, std::span<const seq_t> targets) {
@@ -279,7 +279,8 @@ void room::write_cursors() {
 
 std::chrono::microseconds room::next_deadline() const {
   return std::min({cursors_.deadline(), sends_.deadline(), kept_.deadline(), checks_.deadline(),
-                   places_.deadline(), growing_.deadline(), expiry_.deadline(), last_used_ + patience()});
+                   places_.deadline(), growing_.deadline(), expiry_.deadline(),
+                   last_used_ + patience()});
 }
 
 bool room::idle(moment now) const {
@@ -318,7 +319,8 @@ room::turn room::next_turn() const {
     return turn::requests;
   if (expiry_.is_due())
     return turn::tasks;
-  return wipes_.idle() || backfill_.is_owed() || state_.is_importing() ? turn::requests : turn::wipe;
+  return wipes_.idle() || backfill_.is_owed() || state_.is_importing() ? turn::requests
+                                                                       : turn::wipe;
 }
 
 /// Chores and requests take turns: one step of a chore, then all requests that waited meanwhile.

@@ -22,19 +22,19 @@
 #include "actors/core/room/requests/list_requests.hpp"
 #include "actors/core/room/requests/member_requests.hpp"
 #include "actors/core/room/requests/moderation_requests.hpp"
+#include "actors/core/room/requests/pin_requests.hpp"
+#include "actors/core/room/requests/reaction_requests.hpp"
 #include "actors/core/room/requests/report_requests.hpp"
 #include "actors/core/room/requests/revision_requests.hpp"
 #include "actors/core/room/requests/search_requests.hpp"
 #include "actors/core/room/requests/send_requests.hpp"
 #include "actors/core/room/requests/settings_requests.hpp"
+#include "actors/core/room/requests/thread_requests.hpp"
 #include "actors/core/room/room_state.hpp"
+#include "actors/core/room/timeline/disappearing.hpp"
 #include "actors/core/room/timeline/exactly_once.hpp"
 #include "actors/core/room/timeline/retention_line.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
-#include "actors/core/room/requests/pin_requests.hpp"
-#include "actors/core/room/requests/reaction_requests.hpp"
-#include "actors/core/room/requests/thread_requests.hpp"
-#include "actors/core/room/timeline/disappearing.hpp"
 
 #include <map>
 #include <vector>

@@ -17,7 +17,7 @@ struct room_rules {
   bool backends = false;        ///< All nodes know record::format_with_apps.
   bool search_prefixes = false; ///< The beginnings of words can be found too.
   bool sealing = false;         ///< Conversations may be sealed.
-  bool writes_fail = false; ///< The disk has refused the last write, so tasks wait.
+  bool writes_fail = false;     ///< The disk has refused the last write, so tasks wait.
   parley::writing writing = parley::writing::anyone;
   core::retention_rules keep{}; ///< How long messages are, unless the room lets them go sooner.
   std::chrono::seconds keep_reports = limits::decided_case_for; ///< After their decision.

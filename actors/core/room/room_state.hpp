@@ -74,7 +74,8 @@ struct room_state {
   /// disappearing messages were switched since.
   bool has_stale_keys() const noexcept {
     return is_sealed()
-           && (conversation->sealing.switched || !has_same_members_since(conversation->sealing.head));
+           && (conversation->sealing.switched
+               || !has_same_members_since(conversation->sealing.head));
   }
 
   /// Returns the time of the first task, or 0.

@@ -1,17 +1,18 @@
 #include "actors/core/session/app_fields.hpp"
 
 #include "actors/core/session/requests.hpp"
+#include "actors/core/session/rich_check.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/app_data.hpp"
 #include "schema/limits.hpp"
-#include "actors/core/session/rich_check.hpp"
 
 namespace parley::core {
 
 namespace {
 
 static_assert(record::format_with_sealing == record::format_with_apps
-&& record::format_with_rich_messages == record::format_with_apps, "one format has all three");
+                && record::format_with_rich_messages == record::format_with_apps,
+              "one format has all three");
 
 bool is_new_content(const wire::content& x) {
   return x.has_data() || x.as_sealed() != nullptr || is_rich(x);

@@ -2,10 +2,10 @@
 
 #include "actors/core/session/app_fields.hpp"
 #include "actors/core/session/request_check.hpp"
+#include "actors/core/session/rich_check.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
-#include "actors/core/session/rich_check.hpp"
 
 #include <map>
 #include <set>
@@ -92,7 +92,9 @@ complaint check_outline(const wire::import_batch& x) {
     return over(limits::app_id_bytes, "bytes of UTF-8 in a key");
   if (!x.users.empty() && (x.users.size() != 2 || !x.bans.empty() || x.dissolved))
     return {ec::malformed, "a direct chat has two 'users', no bans, and is not dissolved"};
-  auto is_for_rooms = [](auto& y) { return y.pinned || (y.content.extra && y.content.extra->mention_all); };
+  auto is_for_rooms = [](auto& y) {
+    return y.pinned || (y.content.extra && y.content.extra->mention_all);
+  };
   if (!x.users.empty() && std::ranges::any_of(x.messages, is_for_rooms))
     return {ec::malformed, "a direct chat has neither 'pinned' nor 'mention_all'"};
   if (!x.messages.empty() && (!x.members.empty() || !x.bans.empty()))

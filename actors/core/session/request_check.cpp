@@ -4,13 +4,13 @@
 #include "actors/core/session/app_fields.hpp"
 #include "actors/core/session/import_check.hpp"
 #include "actors/core/session/reserved_names.hpp"
+#include "actors/core/session/rich_check.hpp"
 #include "actors/core/session/sealed_check.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "schema/record.hpp"
 #include "schema/webhook.hpp"
-#include "actors/core/session/rich_check.hpp"
 
 #include <algorithm>
 #include <array>
@@ -394,7 +394,8 @@ struct body_check {
   complaint operator()(const wire::revise& x) const {
     if (x.counter == 0)
       return no_counter();
-    return x.what.count != 0 || x.what.message != 0 || x.what.thread != 0 ? ec::malformed : check_revision(x.what);
+    return x.what.count != 0 || x.what.message != 0 || x.what.thread != 0 ? ec::malformed
+                                                                          : check_revision(x.what);
   }
 
   complaint operator()(const wire::hide& x) const {

@@ -31,7 +31,8 @@ complaint check_attachments(const wire::content& x) {
   if (x.extra->attachments.size() > limits::attachments_per_message)
     return over(limits::attachments_per_message, "attachments in a message");
   if (!x.is_text())
-    return {ec::malformed, "'attachments' stand beside a text or alone; if sealed, inside the body"};
+    return {ec::malformed,
+            "'attachments' stand beside a text or alone; if sealed, inside the body"};
   return ec::none;
 }
 

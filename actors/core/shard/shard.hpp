@@ -6,10 +6,10 @@
 #include "actors/core/shard/retention_sweep.hpp"
 #include "actors/core/shard/shard_route.hpp"
 #include "actors/core/shard/subscriptions.hpp"
+#include "actors/core/shard/timer_watch.hpp"
 #include "actors/core/shard/watchers.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
-#include "actors/core/shard/timer_watch.hpp"
 
 #include <algorithm>
 #include <type_traits>
@@ -221,8 +221,8 @@ public:
   }
 
   /// A room or inbox has nothing to do, and has handled so many events. It is let go if that is all
-  /// that was forwarded, and is woken again at its `timer` unless that is 0. After a failure it says
-  /// so after every event.
+  /// that was forwarded, and is woken again at its `timer` unless that is 0. After a failure it
+  /// says so after every event.
   void done(conversation_id id, uint64_t handled, bool failed, time_us timer = 0) {
     done(rooms_, id, handled, failed, timer);
   }

@@ -8,8 +8,9 @@
 namespace parley::core {
 
 /// Finds the rooms and inboxes of one shard whose timers are due (core/timeline/timer_rows.hpp), so
-/// that those which sleep are woken. It keeps only the next time in memory, and reads nothing before
-/// that. An owner that is awake fires its own timers, and hands the next one over when it ends.
+/// that those which sleep are woken. It keeps only the next time in memory, and reads nothing
+/// before that. An owner that is awake fires its own timers, and hands the next one over when it
+/// ends.
 ///
 ///   lead, expect --> the next time --> load: due rows, and the one behind them --> `answered`
 class timer_watch {

@@ -1,10 +1,10 @@
 #include "actors/core/timeline/case_facts.hpp"
 
+#include "schema/client/content.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/sealed/body.hpp"
-#include "schema/client/content.hpp"
 
 #include <algorithm>
 #include <array>

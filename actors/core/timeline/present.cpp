@@ -1,7 +1,7 @@
 #include "actors/core/timeline/present.hpp"
 
-#include "schema/rows/message_row.hpp"
 #include "schema/client/content.hpp"
+#include "schema/rows/message_row.hpp"
 
 namespace parley::core {
 

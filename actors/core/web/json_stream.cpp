@@ -1,11 +1,11 @@
 #include "actors/core/web/json_stream.hpp"
 
+#include "schema/client/content.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/fields.hpp"
 #include "schema/json/json.hpp"
 #include "schema/limits.hpp"
-#include "schema/client/content.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -49,7 +49,8 @@ void add_fallback_lines(json& x) {
     return x.update({{"text", text + line}, {"fallback", line.size()}});
   }
   for (auto& [name, inner] : x.items())
-    if (name != "data" && name != "member_data" && name != "events") // These may look like anything.
+    if (name != "data" && name != "member_data"
+        && name != "events") // These may look like anything.
       add_fallback_lines(inner);
 }
 

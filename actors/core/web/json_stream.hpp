@@ -92,7 +92,7 @@ private:
   std::string token_; ///< ... and with what.
   std::string ticket_key_;
   bool greeted_ = false;
-  bool is_rich_ = false; ///< The client shows attachments.
+  bool is_rich_ = false;  ///< The client shows attachments.
   bool auto_ack_ = false; ///< The node acknowledges for the client.
   bool pings_ = false;
   std::unordered_map<conversation_id, seq_t> pushed_;     ///< Since the last ping.

@@ -105,7 +105,8 @@ bool is_sealed(const wire::message& x) {
 
 void append_members(std::string& out, nlohmann::json x, bool content) {
   if (!content)
-    for (auto name : {"text", "body", "file", "attachments", "location", "reaction", "data", "title", "label"})
+    for (auto name :
+         {"text", "body", "file", "attachments", "location", "reaction", "data", "title", "label"})
       x.erase(name);
   auto text = x.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   out.append(text, 1, text.size() - 2);

@@ -40,8 +40,8 @@ struct thing_check {
     return first_of({check_text(x.name, limits::file_name_bytes, false),
                      check_text(x.type, limits::file_type_bytes),
                      unless(x.preview.size() <= limits::preview_bytes, ec::too_large),
-unless(x.waveform.size() <= limits::waveform_bytes, ec::too_large),
-unless(x.thumbnail.size <= limits::thumbnail_bytes, ec::too_large),
+                     unless(x.waveform.size() <= limits::waveform_bytes, ec::too_large),
+                     unless(x.thumbnail.size <= limits::thumbnail_bytes, ec::too_large),
                      unless(x.hash.size() == limits::file_hash_bytes, ec::malformed)});
   }
 
@@ -62,7 +62,7 @@ ec check_composed(const wire::content_extra& x) {
                    unless(std::all_of(x.mentions.begin(), x.mentions.end(), is_name), ec::bad_name),
                    unless(x.forwarded.empty() || is_name(x.forwarded), ec::bad_name),
                    unless(x.attachments.size() <= limits::attachments_per_message, ec::too_large),
-unless(x.data.size() <= limits::data_bytes, ec::too_large),
+                   unless(x.data.size() <= limits::data_bytes, ec::too_large),
                    unless(x.data.empty() || wire::is_app_data(x.data), ec::malformed)});
 }
 

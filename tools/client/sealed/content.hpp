@@ -1,7 +1,7 @@
 #pragma once
 
-#include "schema/wire.hpp"
 #include "schema/client/content.hpp"
+#include "schema/wire.hpp"
 
 // The content inside a sealed body, and what stands around it for the node.
 
@@ -21,7 +21,8 @@ bool is_sealing_event(const wire::message& x);
 /// also needs its key, and a sealed content inside another one is refused.
 wire::error check_inner(const wire::content& x);
 
-/// The sealed content with what the node needs of `inner`: reply, thread, mentions, forward and files.
+/// The sealed content with what the node needs of `inner`: reply, thread, mentions, forward and
+/// files.
 wire::content around(const wire::content& inner, uint64_t epoch, std::string_view body);
 
 } // namespace parley::sealing

@@ -141,6 +141,7 @@ private:
     std::string peer{};
     std::vector<std::string> members{};
     bool is_member = false; ///< Else the rest tells only of the user's past stays.
+    bool disappearing = false;
   };
 
   /// The key of a group that was found right.

@@ -35,7 +35,9 @@ bool are_attached(const std::vector<wire::file>& files, const wire::sealed& oute
   auto is_same = [](const wire::file& x, const wire::sealed_file& y) {
     return x.hash == y.hash && x.size == y.size;
   };
-  return std::mismatch(files.begin(), files.end(), outer.files.begin(), outer.files.end(), is_same).first == files.end();
+  return std::mismatch(files.begin(), files.end(), outer.files.begin(), outer.files.end(), is_same)
+           .first
+         == files.end();
 }
 
 struct verified_record {

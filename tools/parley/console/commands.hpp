@@ -11,6 +11,7 @@
 
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -101,12 +102,25 @@ private:
 
   void create_room(const command& x);
   void create_live_room(const command& x);
+  void attach(const command& x);
+  void write_to_all(const command& x);
   void make_room(const command& x, bool live);
   void join(const command& x);
   void leave(const command& x);
   void invite(const command& x);
   void kick(const command& x);
   void members(const command& x);
+
+  // Threads, and what is marked on messages (thread_commands.cpp).
+  void thread(const command& x);
+  void threads(const command& x);
+  void follow(const command& x);
+  void pin(const command& x);
+  void pins(const command& x);
+  void reactions(const command& x);
+  void mark_unread(const command& x);
+  void disappear(const command& x);
+  void show_selected(const wire::read_history& what, const std::function<void(seq_t)>& done);
 
   // What else changes in rooms (room_commands.cpp).
   void ban(const command& x);
@@ -123,6 +137,7 @@ private:
   void entrance(const command& x);
   void quiet(const command& x);
   void transfer(const command& x);
+  void mentioners(const command& x);
   void dissolve(const command&);
   void keep(const command& x);
   void claim(const command&);
@@ -226,7 +241,9 @@ private:
   void write(const std::string& text, wire::content_extra extra = {});
   void write(wire::content what);
   client::sending send_to(const place& where, wire::content what);
-  void send_on(const std::string& to, const wire::message& from, wire::content what);
+  void upload(const command& x,
+              std::function<void(const place&, std::string, client::attachment)> use);
+  void send_on(const std::string& to, wire::cursor from, const frame& content, uint32_t kept = 0);
   void revise(wire::revision what);
 
   /// Says what went wrong, if something did.
@@ -275,6 +292,8 @@ private:
   screen& view_;
   host& program_;
   std::deque<command> ahead_; ///< Typed while it is not known where they go.
+  std::map<conversation_id, std::vector<std::pair<std::string, client::attachment>>>
+    attached_;                ///< For the next message, with their names.
   size_t files_ = 0;          ///< On their way.
   size_t turns_ = 0;          ///< Answers that will say so.
   std::optional<place> back_; ///< After lines that were meant for a place that there is not.

@@ -41,7 +41,7 @@ void commands::list(wire::conversation_list which, bool only_unread) {
         next.after = one.id;
         next.active = one.active;
         next.pinned = one.pinned;
-        if (only_unread && one.unread == 0)
+        if (only_unread && one.unread == 0 && one.unread_from == 0)
           continue;
         ++*shown;
         auto last = node_.protection_of_last(one);

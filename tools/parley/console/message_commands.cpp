@@ -37,8 +37,11 @@ wire::content with(wire::content what, wire::content_extra extra) {
 void commands::write(const std::string& text, wire::content_extra extra) {
   extra.mentions = mentions_in(text);
   wire::content what{{}, text};
-  auto plain = extra.mentions.empty() && extra.reply_to == 0;
-  write(plain ? what : with(what, std::move(extra)));
+  auto files = attached_.extract(view_.here() ? view_.here()->id : conversation_id{});
+  if (files)
+    for (auto& [name, put] : files.mapped())
+      extra.attachments.push_back(file_named(name, put));
+  write(extra.is_composed() ? with(what, std::move(extra)) : what);
 }
 
 void commands::write(wire::content what) {
@@ -65,33 +68,70 @@ void commands::reply(const command& x) {
     write(x.text_after(1), {.reply_to = *to});
 }
 
+void commands::write_to_all(const command& x) {
+  if (x.line.empty())
+    return view_.say("! /all TEXT");
+  write(x.line, {.mention_all = true});
+}
+
 void commands::write_file(const command& x) {
+  upload(x, [this](const place& to, const std::string& name, const client::attachment& put) {
+    check(send_to(to, with({}, {file_named(name, put)})).code);
+  });
+}
+
+/// The next lines wait for the upload, for one of them takes the file along.
+void commands::attach(const command& x) {
+  if (x.line.empty() && view_.here() && attached_.contains(view_.here()->id))
+    return write(x.line);
+  if (x.line.empty())
+    return view_.say("! /attach PATH");
+  upload(x, [this](const place& to, const std::string& name, const client::attachment& put) {
+    attached_[to.id].emplace_back(name, put);
+    view_.say("  " + printable(name) + " goes with your next message here");
+  });
+}
+
+void commands::upload(const command& x,
+                      std::function<void(const place&, std::string, client::attachment)> use) {
   if (!node_.started() || !view_.here())
     return write(x.line); // Which says why not.
   auto path = path_in(x.line);
   auto name = path.filename().string();
   if (!is_utf8(name))
     return view_.say("! " + printable(name) + ": the name of the file is not UTF-8; rename it");
+  auto waits = x.verb == "attach";
   ++files_;
-  node_->upload_for(
-    view_.here()->id, path,
-    [this, name, to = *view_.here()](const wire::error& error, const client::attachment& put) {
-      --files_;
-      if (error.code != ec::none)
-        return view_.say("! " + printable(name) + ": " + printable(error.text));
-      check(send_to(to, with({}, {file_named(name, put)})).code);
-      program_.settled();
-    });
+  if (waits)
+    begin_turn();
+  node_->upload_for(view_.here()->id, path,
+                    [this, name, to = *view_.here(), waits, use = std::move(use)](
+                      const wire::error& error, const client::attachment& put) {
+                      --files_;
+                      if (error.code == ec::none)
+                        use(to, name, put);
+                      else
+                        view_.say("! " + printable(name) + ": " + printable(error.text));
+                      if (waits)
+                        end_turn();
+                      program_.settled();
+                    });
 }
 
+/// `17.2` names the second attachment of message 17.
 void commands::save(const command& x) {
-  auto seq = message_of(x);
+  auto named = x;
+  auto dot = x.words.empty() ? std::string::npos : x.words[0].find('.');
+  auto nth = dot == std::string::npos ? 1 : number_in(x.words[0].substr(dot + 1)).value_or(0);
+  if (dot != std::string::npos)
+    named.words[0].resize(dot);
+  auto seq = message_of(named);
   auto path = path_in(x.text_after(1)).string();
   if (!seq || !node_.started())
     return;
-  if (path.empty())
+  if (path.empty() || nth == 0 || nth > limits::attachments_per_message)
     return view_.say("! /save N PATH");
-  node_->save_file(view_.here()->id, *seq, path,
+  node_->save_file(view_.here()->id, *seq, {static_cast<uint32_t>(nth - 1)}, path,
                    [this, path](const wire::error& error, const client::saved_file& file) {
                      if (error.code != ec::none)
                        view_.say("! " + path + ": " + printable(error.text));
@@ -189,21 +229,20 @@ void commands::hide(const command& x) {
     });
 }
 
-/// A file must be one's own before another message can name it.
-void commands::send_on(const std::string& to, const wire::message& from, wire::content what) {
-  if (!std::holds_alternative<wire::file>(what.extra->thing))
+/// Each file must be one's own before another message can name it. So many are `kept` already.
+void commands::send_on(const std::string& to, wire::cursor from, const frame& content,
+                       uint32_t kept) {
+  auto what = *wire::decode_content(content);
+  if (kept == wire::files_of(what).size())
     return check(node_->send_to(to, std::move(what)).code);
-  auto kept = wire::encode(wire::client_frame{0, wire::send{{}, to, 0, 0, std::move(what)}});
-  auto revised = std::get_if<wire::revised>(&from.body);
-  auto seq = revised != nullptr && revised->edited != 0 ? revised->edited : from.seq;
-  node_->keep_file(from.conversation, seq,
-                   [this, to, kept](const wire::error& error, const wire::file_state&) {
-                     if (error.code != ec::none)
-                       return view_.say("! " + printable(error.text));
-                     auto decoded = wire::decode_client(kept);
-                     check(node_->send_to(to, std::get<wire::send>(decoded->body).content).code);
-                     program_.settled();
-                   });
+  node_->keep_file(
+    from.conversation, from.seq, {kept},
+    [this, to, from, content, kept](const wire::error& error, const wire::file_state&) {
+      if (error.code != ec::none)
+        return view_.say("! " + printable(error.text));
+      send_on(to, from, content, kept + 1);
+      program_.settled();
+    });
 }
 
 void commands::forward(const command& x) {
@@ -228,9 +267,14 @@ void commands::forward(const command& x) {
         return view_.say("! there is nothing to send on");
       // The label has the user's own name, because the node cannot check another author.
       wire::content_extra extra{.forwarded = how_.user};
-      if (content->extra)
+      if (content->extra) {
         extra.thing = content->extra->thing;
-      send_on(*to, *message, with({content->kind, content->body}, std::move(extra)));
+        extra.attachments = content->extra->attachments;
+      }
+      auto seq =
+        now && now->edited != 0 && !content->has_attachments() ? now->edited : message->seq;
+      send_on(*to, {message->conversation, seq},
+              wire::encode_content(with({content->kind, content->body}, std::move(extra))));
     });
 }
 

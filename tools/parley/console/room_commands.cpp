@@ -112,6 +112,16 @@ void commands::inviters(const command& x) {
               "/inviters member, admin or owner");
 }
 
+void commands::mentioners(const command& x) {
+  if (x.line != "member" && x.line != "admin")
+    return view_.say("! /mentioners member or admin");
+  if (is_in_room())
+    change(wire::change_room{.room = view_.here()->id,
+                             .what = wire::room_change::members_mention_all,
+                             .members_mention_all = x.line == "member"},
+           "changed who may mention all in");
+}
+
 void commands::slow(const command& x) {
   change_here("slow", {x.words}, "changed slow mode of", "/slow TIME, from 1s to 7d; or /slow off");
 }

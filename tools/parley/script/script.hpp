@@ -50,6 +50,8 @@ private:
 
   status send();
   status send(conversation_id to, wire::content what);
+  status upload(conversation_id to, const std::filesystem::path& path, std::string& name,
+                client::attachment& put);
   status send_file();
   status grow(conversation_id to);
   status save();

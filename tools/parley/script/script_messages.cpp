@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <array>
+#include <deque>
 #include <iterator>
 
 // Sending and changing messages; files.
@@ -50,12 +51,23 @@ status script::send() {
   conversation_id to;
   if (auto done = find_target(to); !done.ok())
     return done;
+  if (how_.growing && (how_.thread != 0 || how_.mention_all || !how_.attachments.empty()))
+    return {ec::malformed, "--grow goes with neither --thread, --mention-all nor --attach"};
   if (how_.growing)
     return grow(to);
-  if (how_.reply_to == 0 && how_.mentions.empty())
-    return send(to, {{}, text_});
   wire::content_extra extra{.reply_to = how_.reply_to,
-                            .mentions = {how_.mentions.begin(), how_.mentions.end()}};
+                            .mentions = {how_.mentions.begin(), how_.mentions.end()},
+                            .thread = how_.thread,
+                            .mention_all = how_.mention_all};
+  std::deque<std::pair<std::string, client::attachment>> files;
+  for (auto& path : how_.attachments) {
+    auto& [name, put] = files.emplace_back();
+    if (auto done = upload(to, path, name, put); !done.ok())
+      return done;
+    extra.attachments.push_back(file_named(name, put));
+  }
+  if (!extra.is_composed())
+    return send(to, {{}, text_});
   return send(to, {{}, text_, std::make_shared<const wire::content_extra>(std::move(extra))});
 }
 
@@ -127,16 +139,21 @@ status script::broadcast() {
 
 // -- files ----------------------------------------------------------------------------
 
-status script::send_file() {
-  auto name = how_.path.filename().string();
+status script::upload(conversation_id to, const std::filesystem::path& path, std::string& name,
+                      client::attachment& put) {
+  name = path.filename().string();
   if (!is_utf8(name)) // A node says so too, but only when it has all of the file.
     return {ec::bad_text, printable(name) + ": the name of the file is not UTF-8; rename it"};
+  return call(put, [&](auto then) { login_->upload_for(to, path, then); }, 0);
+}
+
+status script::send_file() {
   conversation_id to;
   if (auto done = find_target(to); !done.ok())
     return done;
+  std::string name;
   client::attachment put;
-  auto done = call(put, [&](auto then) { login_->upload_for(to, how_.path, then); }, 0);
-  if (!done.ok())
+  if (auto done = upload(to, how_.path, name, put); !done.ok())
     return done;
   wire::content_extra extra{file_named(name, put)};
   return send(to, {{}, {}, std::make_shared<const wire::content_extra>(std::move(extra))});
@@ -147,7 +164,8 @@ status script::save() {
   if (auto done = find_target(in); !done.ok())
     return done;
   client::saved_file saved;
-  auto done = call(saved, [&](auto then) { login_->save_file(in, how_.from, how_.path, then); }, 0);
+  auto done = call(
+    saved, [&](auto then) { login_->save_file(in, how_.from, {how_.index}, how_.path, then); }, 0);
   if (auto warning = warning_about(saved); done.ok() && !warning.empty())
     std::cerr << "parley: " << warning << '\n';
   return done;

@@ -10,12 +10,13 @@ namespace parley::ctl::transfer {
 
 namespace {
 
-void write_pieces(node_session& node, wire::cursor at, const file_ref& file,
+void write_pieces(node_session& node, wire::get_file at, const file_ref& file,
                   const std::filesystem::path& path) {
   std::ofstream out{path, std::ios::binary};
   sha256 hash;
   for (uint64_t offset = 0; offset < file.size && out;) {
-    auto piece = node.ask<wire::file_piece>(wire::get_file{at.conversation, at.seq, offset});
+    at.offset = offset;
+    auto piece = node.ask<wire::file_piece>(at);
     if (piece.data.empty())
       break;
     out << piece.data;
@@ -58,7 +59,7 @@ void upload_file(node_session& node, std::string_view user, const std::filesyste
   }
 }
 
-void download_file(node_session& node, wire::cursor at, const file_ref& file,
+void download_file(node_session& node, wire::get_file at, const file_ref& file,
                    const std::filesystem::path& path) {
   if (hash_file(path) == file)
     return;

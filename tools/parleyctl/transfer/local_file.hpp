@@ -19,8 +19,8 @@ std::optional<file_ref> hash_file(const std::filesystem::path& path);
 void upload_file(node_session& node, std::string_view user, const std::filesystem::path& path,
                  const file_ref& file);
 
-/// Saves the file of the message or edit `at`, unless `path` has it. Throws command_failed.
-void download_file(node_session& node, wire::cursor at, const file_ref& file,
+/// Saves the file that `at` asks for, unless `path` has it. Throws command_failed.
+void download_file(node_session& node, wire::get_file at, const file_ref& file,
                    const std::filesystem::path& path);
 
 } // namespace parley::ctl::transfer

@@ -254,12 +254,14 @@ void conversation_requests::count_mentions(std::vector<conversation_id> in,
     auto& known = state_.list.at(id);
     asked.push_back({id, {known.box.read_seq, known.head}});
     queries.push_back({keys::messages(id, known.head, known.head)});
-    add_mention_queries(id, state_.id, known.box.read_seq + 1, known.visible_head(), limits::mentions_counted, queries);
+    add_mention_queries(id, state_.id, known.box.read_seq + 1, known.visible_head(),
+                        limits::mentions_counted, queries);
   }
   io_.load(std::move(queries), [this, asked, in, then](const rows& found) {
     for (size_t i = 0; i < asked.size(); ++i) {
       auto [id, counted] = asked[i];
-      counted.count = count_welcome(std::span{found.results}.subspan(3 * i + 1, 2), limits::mentions_counted, state_, people_);
+      counted.count = count_welcome(std::span{found.results}.subspan(3 * i + 1, 2),
+                                    limits::mentions_counted, state_, people_);
       if (found.results[3 * i].empty())
         counted.head = 0; // There may be more.
       state_.list.at(id).mentions = counted;

@@ -3,8 +3,8 @@
 #include "actors/core/inbox/people/presence.hpp"
 
 #include <algorithm>
-#include <vector>
 #include <span>
+#include <vector>
 
 namespace parley::core {
 

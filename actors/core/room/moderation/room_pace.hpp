@@ -23,7 +23,8 @@ public:
   /// The same for edits and reactions, which only newcomers have to wait for.
   bool lets_write(const waiting_request& x);
 
-  /// As lets_send(), for a message that mentions all members. Admins and services wait for that too.
+  /// As lets_send(), for a message that mentions all members. Admins and services wait for that
+  /// too.
   bool lets_mention_all(const waiting_request& x);
 
   /// Until then the room has to remember who wrote.

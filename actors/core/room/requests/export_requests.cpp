@@ -32,7 +32,8 @@ void export_requests::show(const waiting_request& x, const std::vector<user_id>&
                       room_.is_direct(),
                       now.dissolved,
                       {now.created, now.title, now.announcement, now.access, room_.is_live(),
-                       now.shared_from, now.keep, views_of(now.tags), now.data, now.directory, now.members_mention_all, now.disappearing}};
+                       now.shared_from, now.keep, views_of(now.tags), now.data, now.directory,
+                       now.members_mention_all, now.disappearing}};
   for (size_t i = 0, seqs = 0; i < users.size() && seqs < limits::hidden_per_member; ++i) {
     page.next = users[i];
     auto member = room_.members.find(users[i]);

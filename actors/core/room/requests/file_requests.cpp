@@ -20,19 +20,21 @@ file_requests::file_requests(room_state& room, room_log& log, lookups& reads)
 }
 
 void file_requests::decide(const waiting_request& x, const wire::get_file& body) {
-  find_file(x, {body.seq, body.index, body.thumbnail}, [this, x, body](const wire::file& file, shard_id home) {
-    if (body.about)
-      return log_.answer(x, wire::file_piece{file.size, 0, {}, file});
-    room_.out->files.push_back(
-      get_piece{{x.from->session, x.what.number}, ref_of(file), home, body.offset});
-  });
+  find_file(x, {body.seq, body.index, body.thumbnail},
+            [this, x, body](const wire::file& file, shard_id home) {
+              if (body.about)
+                return log_.answer(x, wire::file_piece{file.size, 0, {}, file});
+              room_.out->files.push_back(
+                get_piece{{x.from->session, x.what.number}, ref_of(file), home, body.offset});
+            });
 }
 
 void file_requests::decide(const waiting_request& x, const wire::keep_file& body) {
-  find_file(x, {body.seq, body.index, body.thumbnail}, [this, x](const wire::file& file, shard_id home) {
-    room_.out->inboxes.push_back(
-      {x.from->user, take_file{{x.from->session, x.what.number}, ref_of(file), home}});
-  });
+  find_file(x, {body.seq, body.index, body.thumbnail},
+            [this, x](const wire::file& file, shard_id home) {
+              room_.out->inboxes.push_back(
+                {x.from->user, take_file{{x.from->session, x.what.number}, ref_of(file), home}});
+            });
 }
 
 /// `then` gets the file of a message that the user sees, and the shard whose nodes have it.
@@ -49,7 +51,8 @@ void file_requests::find_file(const waiting_request& x, place at,
                       : wire::decode_server(found.results[0][0].value);
       auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
       auto content = message != nullptr ? content_of(*message) : nullptr;
-      auto file = content != nullptr ? wire::file_at(*content, at.index, at.thumbnail) : std::nullopt;
+      auto file =
+        content != nullptr ? wire::file_at(*content, at.index, at.thumbnail) : std::nullopt;
       if (!file)
         return log_.refuse(x, ec::unknown_file);
       then(*file, shard_of(message->sender));

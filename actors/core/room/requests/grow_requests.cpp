@@ -26,7 +26,8 @@ wire::send as_send(const wire::grow& x, wire::content what) {
 
 /// The content of a message that was not finished, without its text.
 wire::content unfinished(bool stopped, seq_t reply_to = 0, seq_t thread = 0) {
-  wire::content_extra extra{.reply_to = reply_to, .interrupted = true, .stopped = stopped, .thread = thread};
+  wire::content_extra extra{
+    .reply_to = reply_to, .interrupted = true, .stopped = stopped, .thread = thread};
   return {{}, {}, std::make_shared<const wire::content_extra>(std::move(extra))};
 }
 
@@ -45,8 +46,10 @@ bool says_writer_is_gone(const waiting_request& x) {
 } // namespace
 
 grow_requests::grow_requests(room_state& room, room_log& log, exactly_once& results,
-                             const audience& online, room_pace& pace, send_requests& sends, threads& replies)
-    : room_(room), log_(log), results_(results), online_(online), pace_(pace), sends_(sends), threads_(replies) {
+                             const audience& online, room_pace& pace, send_requests& sends,
+                             threads& replies)
+    : room_(room), log_(log), results_(results), online_(online), pace_(pace), sends_(sends),
+      threads_(replies) {
   // nop
 }
 
@@ -66,7 +69,8 @@ bool grow_requests::ready(const waiting_request& x, const wire::grow& body) {
     return results_.know(*named.from, body.counter) && threads_.know(*x.from, body.content);
   auto known = find(x.from->user, body.counter);
   auto gives_up = body.step == wire::grow_step::interrupt && known != nullptr;
-  return sends_.ready(named, as_send(body, gives_up ? unfinished(false, 0, known->thread) : body.content));
+  return sends_.ready(named,
+                      as_send(body, gives_up ? unfinished(false, 0, known->thread) : body.content));
 }
 
 void grow_requests::decide(const waiting_request& x, const wire::grow& body) {
@@ -256,7 +260,9 @@ ec grow_requests::may_stop(const origin& from, const growing* what) const {
 bool grow_requests::ready(const waiting_request& x, const wire::stop_growing& body) {
   auto known = find(body.sender, body.counter);
   return may_stop(*x.from, known) != ec::none
-         || sends_.ready(in_name_of(*known->from), wire::send{room_.id, {}, body.counter, 0, unfinished(true, 0, known->thread)});
+         || sends_.ready(
+           in_name_of(*known->from),
+           wire::send{room_.id, {}, body.counter, 0, unfinished(true, 0, known->thread)});
 }
 
 /// The digest of the result tells the writer, at its next step, that the message was stopped.

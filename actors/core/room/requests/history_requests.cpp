@@ -18,7 +18,8 @@ history_requests::history_requests(room_state& room, room_log& log, lookups& rea
 
 void history_requests::decide(const waiting_request& x, const wire::read_history& body) {
   find_since(x,
-             {body.from, body.to == 0 ? UINT64_MAX : body.to, body.limit, body.back, body.shared, body.thread, body.pinned},
+             {body.from, body.to == 0 ? UINT64_MAX : body.to, body.limit, body.back, body.shared,
+              body.thread, body.pinned},
              body.since, body.until);
 }
 
@@ -117,10 +118,9 @@ void history_requests::show_page(const waiting_request& x, excerpt what, const r
 void history_requests::select(const waiting_request& x, excerpt what) {
   if (what.thread == 0)
     return show_selected(x, what, room_.conversation->pins);
-  reads_.load_for(x, {{keys::replies(room_.id, what.thread, what.from, what.to)}},
-                  [this, x, what](const rows& found) {
-                    show_selected(x, what, seqs_of(found.results[0]));
-                  });
+  reads_.load_for(
+    x, {{keys::replies(room_.id, what.thread, what.from, what.to)}},
+    [this, x, what](const rows& found) { show_selected(x, what, seqs_of(found.results[0])); });
 }
 
 void history_requests::show_selected(const waiting_request& x, excerpt what,

@@ -2,8 +2,8 @@
 
 #include "actors/core/room/lookups.hpp"
 #include "actors/core/room/timeline/find_place.hpp"
-#include "actors/core/room/timeline/room_log.hpp"
 #include "actors/core/room/timeline/presenter.hpp"
+#include "actors/core/room/timeline/room_log.hpp"
 
 #include <functional>
 

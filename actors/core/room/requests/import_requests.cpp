@@ -3,8 +3,8 @@
 #include "actors/core/base/page.hpp"
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
-#include "actors/core/room/timeline/stored_content.hpp"
 #include "actors/core/room/timeline/search_index.hpp"
+#include "actors/core/room/timeline/stored_content.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
@@ -54,8 +54,10 @@ std::string stored_data(std::string_view x) {
 } // namespace
 
 import_requests::import_requests(room_state& room, room_log& log, lookups& reads,
-                                 inbox_checks& checks, retention_line& kept, subjects& known, threads& replies)
-    : room_(room), log_(log), reads_(reads), checks_(checks), kept_(kept), subjects_(known), threads_(replies) {
+                                 inbox_checks& checks, retention_line& kept, subjects& known,
+                                 threads& replies)
+    : room_(room), log_(log), reads_(reads), checks_(checks), kept_(kept), subjects_(known),
+      threads_(replies) {
   // nop
 }
 
@@ -93,7 +95,8 @@ people import_requests::named_in(const wire::import_batch& body) const {
     if (auto one = person_of(name); !noted_.contains(one.first))
       all.insert(std::move(one));
   for (auto& message : body.messages)
-    if (!wire::files_of(message.content).empty()) // An account that was closed meanwhile uploads nothing.
+    if (!wire::files_of(message.content)
+           .empty()) // An account that was closed meanwhile uploads nothing.
       all.insert(person_of(message.sender));
   for (auto& member : body.members)
     all.insert(person_of(member.user));
@@ -174,8 +177,9 @@ complaint import_requests::check(const wire::import_batch& body) const {
 complaint import_requests::check_threads_and_pins(const wire::import_batch& body) const {
   std::map<seq_t, size_t> replies; // Of the messages that may be roots.
   for (auto root : roots_in(body))
-    if (auto of = subjects_.find(root);
-        of != nullptr && of->thread == 0 && of->is <= subject::message && (root > 1 || room_.is_direct()))
+    if (auto of = subjects_.find(root); of != nullptr && of->thread == 0
+                                        && of->is <= subject::message
+                                        && (root > 1 || room_.is_direct()))
       replies[root] = of->now.replies;
   auto pins = room_.conversation ? room_.conversation->pins.size() : 0;
   for (auto seq = body.start; auto& message : body.messages) {
@@ -183,7 +187,8 @@ complaint import_requests::check_threads_and_pins(const wire::import_batch& body
     if (thread == 0)
       replies[seq] = 0;
     else if (!replies.contains(thread))
-      return {ec::unknown_message, "'thread' must be the seq of an earlier message that is no reply"};
+      return {ec::unknown_message,
+              "'thread' must be the seq of an earlier message that is no reply"};
     else if (++replies[thread] > limits::replies_per_thread)
       return over(limits::replies_per_thread, "replies in a thread");
     if (message.pinned && ++pins > limits::pins_per_room)
@@ -346,7 +351,9 @@ void import_requests::put_message(const wire::imported_message& x, bool is_root)
                         .by = from.user,
                         .time = x.time,
                         .now = std::move(now),
-                        .attachments = wire::simplified(x.content).has_attachments() ? x.content.extra->attachments.size() : 0});
+                        .attachments = wire::simplified(x.content).has_attachments()
+                                         ? x.content.extra->attachments.size()
+                                         : 0});
   log_.flush_if_complete();
 }
 

@@ -28,8 +28,8 @@ public:
   /// Deletes the oldest entry if it is old enough, and retention has deleted its epoch's messages.
   void trim();
 
-  /// Counts a commit against the member's limit, or refuses it. The count is on disk, because a room
-  /// without online members is soon passivated.
+  /// Counts a commit against the member's limit, or refuses it. The count is on disk, because a
+  /// room without online members is soon passivated.
   bool take_turn(const waiting_request& x);
 
 private:

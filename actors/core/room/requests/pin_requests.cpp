@@ -35,9 +35,12 @@ void pin_requests::pin(const waiting_request& x, seq_t seq) {
   if (at != pins.end() && *at == seq)
     return log_.answer(x, wire::change{room_.id, room_.head, false});
   if (pins.size() >= limits::pins_per_room)
-    return log_.refuse(x, {ec::too_many_pins, "a room has at most " + std::to_string(limits::pins_per_room) + " pinned messages"});
+    return log_.refuse(
+      x, {ec::too_many_pins,
+          "a room has at most " + std::to_string(limits::pins_per_room) + " pinned messages"});
   pins.insert(at, seq);
-  change_conversation(room_, log_, x, {.kind = wire::event_kind::pinned, .members{}, .target = seq});
+  change_conversation(room_, log_, x,
+                      {.kind = wire::event_kind::pinned, .members{}, .target = seq});
 }
 
 } // namespace parley::core

@@ -4,8 +4,8 @@
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/codec.hpp"
 
-#include <utility>
 #include <map>
+#include <utility>
 
 namespace parley::core {
 
@@ -71,7 +71,8 @@ void reaction_requests::answer(const waiting_request& x, const std::vector<react
     for (auto& one : found) {
       auto member = room_.members.find(one.user);
       page.reactions.push_back(
-        {one.user, member != nullptr ? std::string_view{member->name} : services[one.user], views_of(one.seen.with)});
+        {one.user, member != nullptr ? std::string_view{member->name} : services[one.user],
+         views_of(one.seen.with)});
     }
     log_.answer(x, std::move(page));
   });

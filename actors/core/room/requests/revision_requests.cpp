@@ -2,8 +2,8 @@
 
 #include "actors/core/room/members/direct_chat.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
-#include "actors/core/room/timeline/stored_content.hpp"
 #include "actors/core/room/timeline/search_index.hpp"
+#include "actors/core/room/timeline/stored_content.hpp"
 #include "schema/client/body_digest.hpp"
 #include "schema/codec.hpp"
 
@@ -13,11 +13,11 @@
 
 namespace parley::core {
 
-revision_requests::revision_requests(room_state& room, room_log& log, subjects& known, redaction& redactions,
-                                     inbox_checks& checks, exactly_once& results, room_pace& pace,
-                                     moderation_log& trail)
-    : room_(room), log_(log), subjects_(known), redaction_(redactions), checks_(checks), results_(results), pace_(pace),
-      trail_(trail) {
+revision_requests::revision_requests(room_state& room, room_log& log, subjects& known,
+                                     redaction& redactions, inbox_checks& checks,
+                                     exactly_once& results, room_pace& pace, moderation_log& trail)
+    : room_(room), log_(log), subjects_(known), redaction_(redactions), checks_(checks),
+      results_(results), pace_(pace), trail_(trail) {
   // nop
 }
 

@@ -25,8 +25,9 @@ namespace parley::core {
 /// recalled in the same way, and the reaction goes with it.
 class revision_requests {
 public:
-  revision_requests(room_state& room, room_log& log, subjects& known, redaction& redactions, inbox_checks& checks,
-                    exactly_once& results, room_pace& pace, moderation_log& trail);
+  revision_requests(room_state& room, room_log& log, subjects& known, redaction& redactions,
+                    inbox_checks& checks, exactly_once& results, room_pace& pace,
+                    moderation_log& trail);
 
   bool ready(const waiting_request& x, const wire::revise& body);
   void decide(const waiting_request& x, const wire::revise& body);

@@ -2,9 +2,9 @@
 
 #include "actors/core/room/lookups.hpp"
 #include "actors/core/room/timeline/posting_list.hpp"
+#include "actors/core/room/timeline/presenter.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
 #include "actors/core/timeline/search_terms.hpp"
-#include "actors/core/room/timeline/presenter.hpp"
 
 #include <vector>
 
@@ -28,7 +28,8 @@ private:
   void make_sure(const waiting_request& x, const search_query& wanted, common_postings what,
                  size_t limit);
   void look_at(const waiting_request& x, const search_query& wanted, hits what, size_t limit);
-  void show_found(const waiting_request& x, const search_query& wanted, const hits& what, const std::vector<row>& shown);
+  void show_found(const waiting_request& x, const search_query& wanted, const hits& what,
+                  const std::vector<row>& shown);
 
   room_state& room_;
   room_log& log_;

@@ -2,8 +2,8 @@
 
 #include "actors/core/room/members/direct_chat.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
-#include "actors/core/room/timeline/stored_content.hpp"
 #include "actors/core/room/timeline/search_index.hpp"
+#include "actors/core/room/timeline/stored_content.hpp"
 #include "schema/client/body_digest.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"

@@ -70,12 +70,14 @@ void thread_requests::count(const waiting_request& x, std::vector<wire::thread> 
   auto view = room_.view_of(*x.from);
   std::vector<query> queries;
   for (auto& one : some) {
-    queries.push_back(sees_all_from(view, one.root) ? query::of_row(keys::revised(room_.id, one.root))
-                                                    : replies_in_view(room_, view, one.root, 0));
+    queries.push_back(sees_all_from(view, one.root)
+                        ? query::of_row(keys::revised(room_.id, one.root))
+                        : replies_in_view(room_, view, one.root, 0));
     queries.push_back(replies_in_view(room_, view, one.root, one.read));
     queries.back().max_rows = limits::unread_replies_counted;
   }
-  auto complete = [view, some = std::move(some), then = std::move(then)](const rows& found) mutable {
+  auto complete = [view, some = std::move(some),
+                   then = std::move(then)](const rows& found) mutable {
     for (auto next = found.results.begin(); auto& one : some) {
       record::revised all;
       if (auto& first = *next++; !sees_all_from(view, one.root))

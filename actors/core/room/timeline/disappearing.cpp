@@ -68,7 +68,8 @@ void disappearing::set(const waiting_request& x, uint32_t seconds) {
 
 void disappearing::plan(std::chrono::microseconds not_before) {
   planned_for_ = room_.timer();
-  look_at_ = planned_for_ == 0 ? never : std::max(not_before, room_.now.look_at_timer(planned_for_));
+  look_at_ =
+    planned_for_ == 0 ? never : std::max(not_before, room_.now.look_at_timer(planned_for_));
 }
 
 /// An append that a full disk refuses would end the room, which could still answer reads.

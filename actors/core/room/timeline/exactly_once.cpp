@@ -94,6 +94,9 @@ bool exactly_once::has_digest(user_id user, uint64_t name, uint64_t digest) {
 void exactly_once::store(const waiting_request& x, uint64_t counter, uint64_t digest,
                          decltype(wire::message::body) body, bool seen) {
   auto& now = room_.now;
+  auto change = std::get_if<wire::revision>(&body);
+  auto content = change != nullptr ? &change->content : std::get_if<wire::content>(&body);
+  auto expires = content != nullptr ? content->expires() : 0;
   auto& stored = log_.store(*x.from, counter, std::move(body));
   auto seq = stored.seq;
   if (x.read_at.count() != 0)
@@ -102,10 +105,11 @@ void exactly_once::store(const waiting_request& x, uint64_t counter, uint64_t di
   if (!seen)
     seq = 0;
   remember(*x.from, {0, counter, seq, stored.ordinal, room_.last_time, digest, ec::none});
-  log_.answer(x, wire::sent{room_.id, seq, room_.last_time});
+  log_.answer(x, wire::sent{room_.id, seq, room_.last_time, false, expires});
 }
 
-void exactly_once::refuse(const waiting_request& x, uint64_t counter, uint64_t digest, const complaint& why) {
+void exactly_once::refuse(const waiting_request& x, uint64_t counter, uint64_t digest,
+                          const complaint& why) {
   auto code = why.code;
   auto known =
     room_.members.find(x.from->user) != nullptr || x.from->is_service() || code == ec::refused;

@@ -195,7 +195,8 @@ void redaction::erase_words(seq_t target, wire::tombstone left) {
   if (room_.rules.forget_digests)
     results_.forget_digests(all, rows.results);
   if (!files.empty())
-    put_namings(room_, log_, subjects_.find(target)->by, left.expired ? log_.next_version() : left.by, std::move(files));
+    put_namings(room_, log_, subjects_.find(target)->by,
+                left.expired ? log_.next_version() : left.by, std::move(files));
 }
 
 void redaction::leave_thread(seq_t reply, seq_t root) {

@@ -11,8 +11,8 @@
 
 namespace parley::core {
 
-/// Takes records out of all that a room keeps, for recalls and for messages that disappear. It makes
-/// tombstones of a message and its edits where they stand, and removes its terms, mentions,
+/// Takes records out of all that a room keeps, for recalls and for messages that disappear. It
+/// makes tombstones of a message and its edits where they stand, and removes its terms, mentions,
 /// reactions, files, digests, its pin and its place in a thread. Its own thread stays.
 ///
 ///   know(targets) --> redact(target) for each --> finish()
@@ -25,7 +25,8 @@ public:
   /// waits until all that was stored is durable, so nothing may be stored before finish().
   bool know(std::span<const seq_t> targets);
 
-  /// Returns false for what is no longer kept, has nothing to take out, or was not passed to know().
+  /// Returns false for what is no longer kept, has nothing to take out, or was not passed to
+  /// know().
   bool can_redact(seq_t target);
 
   /// The append with the tombstones is the one that is being built afterwards.

@@ -1,11 +1,11 @@
 #pragma once
 
+#include "actors/core/base/complaint.hpp"
 #include "actors/core/base/fifo.hpp"
 #include "actors/core/room/room_state.hpp"
 #include "actors/core/room/webhook_places.hpp"
-#include "schema/limits.hpp"
 #include "actors/core/timeline/timer_rows.hpp"
-#include "actors/core/base/complaint.hpp"
+#include "schema/limits.hpp"
 
 #include <functional>
 #include <map>

@@ -41,7 +41,8 @@ public:
     record::reacted now;
   };
 
-  subjects(room_state& room, room_log& log, lookups& reads) : room_(room), log_(log), reads_(reads) {
+  subjects(room_state& room, room_log& log, lookups& reads)
+      : room_(room), log_(log), reads_(reads) {
     // nop
   }
 

@@ -125,7 +125,8 @@ query replies_in_view(const room_state& room, const history_view& view, seq_t ro
           limits::replies_counted_in_view};
 }
 
-void count_replies(const history_view& view, const std::vector<row>& replies, record::revised& out) {
+void count_replies(const history_view& view, const std::vector<row>& replies,
+                   record::revised& out) {
   auto seen = seqs_of(replies);
   std::erase_if(seen, [&view](seq_t seq) { return !is_in_stay(view, seq); });
   out.replies = static_cast<uint32_t>(seen.size());

@@ -5,8 +5,8 @@
 #include "actors/core/web/http_call.hpp"
 #include "schema/avatar.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
 #include "schema/json/fields.hpp"
+#include "schema/limits.hpp"
 
 #include <algorithm>
 #include <array>
@@ -267,11 +267,12 @@ void download_file(http_call& x) {
     wire::refuse_value("thumbnail", "true or false", thumbnail);
   log_in_for(x, {x.conversation(), seq}, [&x, seq, index, small = thumbnail == "true"] {
     auto in = x.conversation(); // What @bob means depends on the login.
-    expect<wire::file_piece>(
-      x, wire::get_file{in, seq, 0, true, index, small}, [&x, in, seq, index, small](const wire::file_piece& found) {
-        show_file(x, found.about,
-                  [in, seq, index, small](uint64_t offset) { return wire::get_file{in, seq, offset, false, index, small}; });
-      });
+    expect<wire::file_piece>(x, wire::get_file{in, seq, 0, true, index, small},
+                             [&x, in, seq, index, small](const wire::file_piece& found) {
+                               show_file(x, found.about, [in, seq, index, small](uint64_t offset) {
+                                 return wire::get_file{in, seq, offset, false, index, small};
+                               });
+                             });
   });
 }
 

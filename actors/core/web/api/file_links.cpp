@@ -57,7 +57,8 @@ void file_links::add_to_message(nlohmann::json& x) const {
   if (x.contains("file"))
     return link(x["file"], 0);
   auto& holder = x.contains("sealed") ? x["sealed"] : x;
-  if (auto files = holder.find(x.contains("sealed") ? "files" : "attachments"); files != holder.end())
+  if (auto files = holder.find(x.contains("sealed") ? "files" : "attachments");
+      files != holder.end())
     for (size_t i = 0; i < files->size(); ++i)
       link((*files)[i], i);
 }

@@ -142,6 +142,16 @@ const attempt attempts[] = {
      x.rules.sealing = true;
      return x.does(who, wire::commit_keys{x.id, {}, 0, 1});
    }},
+  {core::permission::pin,
+   [](fixture& x, auto& who) {
+     return x.does(who, wire::pin_message{x.id, x.write("max", "words"), true});
+   }},
+  {core::permission::mention_all,
+   [](fixture& x, auto& who) { return x.does(who, x.text(who, "words", {.mention_all = true})); }},
+  {core::permission::disappear,
+   [](fixture& x, auto& who) { return x.does(who, wire::set_disappearing{x.id, {}, 60}); }},
+  {core::permission::open_mention_all,
+   [](fixture& x, auto& who) { return x.set(who, room_change::members_mention_all); }},
   {core::permission::access,
    [](fixture& x, auto& who) { return x.enter_by(who, wire::room_access::by_request); }},
   {core::permission::keep, [](fixture& x, auto& who) { return x.set(who, room_change::keep); }},

@@ -176,6 +176,12 @@ struct room_on_disk {
     return {id, {}, ++counters[who], 0, {{}, words}};
   }
 
+  wire::send text(const std::string& who, std::string_view words, wire::content_extra extra) {
+    auto result = text(who, words);
+    result.content.extra = std::make_shared<const wire::content_extra>(std::move(extra));
+    return result;
+  }
+
   wire::revise change(const std::string& who, wire::revision what) {
     return {id, ++counters[who], 0, std::move(what)};
   }
@@ -192,13 +198,31 @@ struct room_on_disk {
 
   /// What `who` is shown of the whole history; valid until the next question.
   std::vector<wire::message> history(const std::string& who, seq_t from = 1) {
-    auto number = say(who, wire::read_history{id, from, 0, 0});
-    auto page = std::get<wire::history_page>(answer_to(number));
+    return history(who, wire::read_history{id, from, 0, 0});
+  }
+
+  std::vector<wire::message> history(const std::string& who, const wire::read_history& what) {
+    auto page = std::get<wire::history_page>(ask(who, what));
     more = page.more;
     std::vector<wire::message> result;
     for (auto bytes : page.records)
       result.push_back(std::get<wire::message>(wire::decode_server(bytes)->body));
     return result;
+  }
+
+  /// Returns the seqs of all pages.
+  std::vector<seq_t> seqs_in(const std::string& who, wire::read_history what) {
+    std::vector<seq_t> result;
+    for (more = true; more; what.from = result.empty() ? 0 : result.back() + 1)
+      for (auto& x : history(who, what))
+        result.push_back(x.seq);
+    return result;
+  }
+
+  std::vector<row> rows_in(const key_range& range) {
+    std::vector<row> found;
+    BOOST_REQUIRE(run_query(disk, {range}, found).ok());
+    return found;
   }
 
   wire::message shown(const std::string& who, seq_t seq) {

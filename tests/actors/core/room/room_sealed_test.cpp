@@ -86,12 +86,6 @@ struct fixture : room_on_disk {
     }
     return result;
   }
-
-  std::vector<row> rows_in(key_range range) {
-    std::vector<row> found;
-    BOOST_REQUIRE(run_query(disk, {range}, found).ok());
-    return found;
-  }
 };
 
 } // namespace

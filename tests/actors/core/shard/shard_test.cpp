@@ -99,6 +99,8 @@ struct shard_host {
   void carry(actions&& what) {
     for (auto& x : what.parcels)
       out.parcels.push_back(std::move(x));
+    for (auto& x : what.loads)
+      out.loads.push_back(std::move(x));
   }
 };
 
@@ -131,6 +133,28 @@ struct shard_fixture {
 } // namespace
 
 BOOST_FIXTURE_TEST_SUITE(claims, shard_fixture)
+
+BOOST_AUTO_TEST_CASE(a_room_that_ends_with_a_timer_is_woken_at_its_time) {
+  auto look = [this](std::chrono::microseconds later, const std::vector<row>& due) {
+    host.time.wall += later.count();
+    host.time.steady += later;
+    shard.step(tick{});
+    for (auto& x : std::exchange(host.out.loads, {}))
+      if (core::timer_watch::asked(x.token))
+        shard.take(rows{x.token, ec::none, {due, {}}}, {}, false);
+  };
+  shard.follow(here, 3);
+  look(0s, {});
+  ask();
+  auto at = host.time.wall + 10'000'000;
+  shard.done(room, 1, false, at);
+  auto lives = host.born.size();
+  look(9s, {{keys::timer(room, at), {}}});
+  BOOST_TEST(host.born.size() == lives);
+  look(1s, {{keys::timer(room, at), {}}});
+  BOOST_TEST(host.born.size() == lives + 1);
+  BOOST_TEST(host.born.back()->name == "room");
+}
 
 BOOST_AUTO_TEST_CASE(mail_wakes_a_room_which_goes_when_it_has_handled_all) {
   shard.follow(here, 3);

@@ -79,6 +79,8 @@ export_line head_of(const listed_conversation& x, const wire::exported& page,
   if (!head.tags.empty())
     result["tags"] = head.tags;
   put_text(result, "directory", head.directory);
+  put_flag(result, "members_mention_all", head.members_mention_all);
+  put_number(result, "disappearing", head.disappearing);
   put_data(result, head.data);
   put_flag(result, "dissolved", page.dissolved);
   return result;

@@ -34,6 +34,7 @@ public:
       files += x->messages.files;
       lost_files += x->messages.lost_files;
       sealed += x->messages.sealed;
+      disappearing += x->messages.disappearing;
     }
     ++turn_;
     changed_.notify_all();
@@ -51,6 +52,7 @@ public:
   uint64_t files = 0;
   uint64_t lost_files = 0;
   uint64_t sealed = 0;
+  uint64_t disappearing = 0;
 
 private:
   std::mutex mutex_;
@@ -112,6 +114,8 @@ int run_export(const options& how, const export_options& given) {
     summary += "left out " + counted(out.lost_files, "message") + " whose file the node lacks\n";
   if (out.sealed != 0)
     summary += "left out " + counted(out.sealed, "sealed message") + ", which no node can read\n";
+  if (out.disappearing != 0)
+    summary += "left out " + counted(out.disappearing, "disappearing message") + "\n";
   if (closed_chats != 0)
     summary += "left out " + counted(closed_chats, "direct chat") + " with a closed account\n";
   std::fputs(summary.c_str(), stderr);

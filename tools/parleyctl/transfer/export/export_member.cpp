@@ -97,6 +97,7 @@ std::optional<export_line> member_line(std::string_view user, const wire::member
   put_stays(result, stays);
   put_read(result, x.unread_from, stays.back(), messages);
   put_hidden(result, x, of.head.shared_from, messages);
+  put_number(result, "disappearing", x.disappearing);
   if (has_settings) {
     put_time(result, "muted_until", x.muted_until);
     put_data(result, x.data);

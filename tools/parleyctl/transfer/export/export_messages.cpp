@@ -1,5 +1,6 @@
 #include "tools/parleyctl/transfer/export/export_messages.hpp"
 
+#include "schema/client/content.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
@@ -8,15 +9,16 @@
 
 #include <functional>
 #include <map>
+#include <set>
 
 namespace parley::ctl::transfer {
 
 namespace {
 
-/// Calls `take` with each record from the seq `from` on.
-void read_records(node_session& node, conversation_id id, seq_t from,
+/// Calls `take` with each record that the request selects.
+void read_records(node_session& node, wire::read_history request,
                   const std::function<void(const wire::message&)>& take) {
-  for (wire::read_history request{.conversation = id, .from = from, .limit = limits::page_rows};;) {
+  for (;;) {
     auto page = node.ask<wire::history_page>(request);
     for (auto bytes : page.records) {
       frame record{bytes};
@@ -40,12 +42,21 @@ export_line file_fields(const wire::file& x) {
   put_number(result, "width", x.width);
   put_number(result, "height", x.height);
   put_text(result, "preview", to_hex(x.preview));
+  put_number(result, "duration_ms", x.duration_ms);
+  put_text(result, "waveform", to_hex(x.waveform));
+  if (auto& small = x.thumbnail; !small.empty()) {
+    result["thumbnail"] = {
+      {"path", to_hex(small.hash)}, {"size", small.size}, {"sha256", to_hex(small.hash)}};
+    put_text(result["thumbnail"], "type", small.type);
+  }
   return result;
 }
 
 void put_body(export_line& out, const wire::content& x) {
   if (x.is_text()) {
-    out["text"] = x.body;
+    put_text(out, "text", x.body);
+    for (auto& file : wire::shown_files(x))
+      out["attachments"].push_back(file_fields(file));
   } else if (!x.extra || x.extra->thing.index() == 0) {
     out["kind"] = x.kind;
     out["body"] = to_hex(x.body);
@@ -67,7 +78,9 @@ public:
   }
 
   exported_messages run() && {
-    read_records(node_, id_, 1, [this](const wire::message& x) {
+    read_records(node_, {.conversation = id_, .pinned = true},
+                 [this](const wire::message& x) { pinned_.insert(x.seq); });
+    read_records(node_, {id_, 1}, [this](const wire::message& x) {
       if (auto content = std::get_if<wire::content>(&x.body))
         take(x, {*content});
       else if (auto revised = std::get_if<wire::revised>(&x.body))
@@ -89,9 +102,15 @@ private:
       ++out_.sealed;
       return;
     }
+    if (now.content.expires() != 0) {
+      ++out_.disappearing;
+      return;
+    }
     auto sender = accounts_.marked(x.sender_name);
-    if (sender == nullptr || (now.content.is_text() && now.content.body.empty())
-        || !save_file(now.edited != 0 ? now.edited : x.seq, now.content))
+    if (sender == nullptr
+        || (now.content.is_text() && now.content.body.empty() && !now.content.has_attachments())
+        || !save_files(now.edited != 0 && !now.content.has_attachments() ? now.edited : x.seq,
+                       now.content))
       return;
     last_time_ = std::max(last_time_, x.time);
     export_line line{
@@ -100,6 +119,7 @@ private:
     put_body(line, now.content);
     if (now.content.extra)
       put_extra(line, *now.content.extra);
+    put_flag(line, "pinned", pinned_.contains(x.seq));
     if (!now.reactions.empty())
       put_reactions(line, x.seq, now.reactions);
     out_.lines.append(text_of_line(line));
@@ -111,13 +131,13 @@ private:
   }
 
   /// Returns false if the content names a file that the node has lost or erased.
-  bool save_file(seq_t seq, const wire::content& x) {
-    auto named = x.extra ? std::get_if<wire::file>(&x.extra->thing) : nullptr;
-    if (named == nullptr)
-      return true;
+  bool save_files(seq_t seq, const wire::content& x) {
+    auto all = wire::files_of(x);
     try {
-      if (auto file = file_ref::of(named->hash, named->size); file && !files_.empty())
-        download_file(node_, {id_, seq}, *file, files_ / to_hex(named->hash));
+      for (uint32_t i = 0; i < all.size() && !files_.empty(); ++i)
+        if (auto file = file_ref::of(all[i].hash, all[i].size))
+          download_file(node_, {.conversation = id_, .seq = seq, .index = i}, *file,
+                        files_ / to_hex(all[i].hash));
     } catch (const refused& why) {
       if (why.code != ec::unknown_file && why.code != ec::file_damaged
           && why.code != ec::unknown_message)
@@ -125,13 +145,16 @@ private:
       ++out_.lost_files;
       return false;
     }
-    ++out_.files;
+    out_.files += all.size();
     return true;
   }
 
   void put_extra(export_line& out, const wire::content_extra& x) const {
     if (auto number = out_.number_of(x.reply_to))
       out["reply_to"] = id_of_message(number);
+    if (auto number = out_.number_of(x.thread))
+      out["thread"] = id_of_message(number);
+    put_flag(out, "mention_all", x.mention_all);
     for (auto name : x.mentions)
       if (auto user = accounts_.marked(normalize_name(name).value_or("")))
         out["mentions"].push_back(*user);
@@ -143,7 +166,7 @@ private:
   void put_reactions(export_line& out, seq_t seq, const std::vector<wire::reaction>& kinds) {
     if (!reactions_) {
       reactions_.emplace();
-      read_records(node_, id_, seq + 1, [this](const wire::message& x) { note_reaction(x); });
+      read_records(node_, {id_, seq + 1}, [this](const wire::message& x) { note_reaction(x); });
     }
     auto all = reactions_->extract(seq);
     if (!all)
@@ -172,6 +195,7 @@ private:
   const export_accounts& accounts_;
   const std::filesystem::path& files_;
   exported_messages out_;
+  std::set<seq_t> pinned_;
   time_us last_time_ = 0;
   std::optional<std::map<seq_t, std::vector<reacted>>> reactions_;
 };

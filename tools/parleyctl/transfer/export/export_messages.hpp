@@ -21,8 +21,9 @@ struct exported_messages {
   std::vector<edit> edits;
   time_us first_time = 0;
   uint64_t files = 0;
-  uint64_t lost_files = 0; ///< The node lacks them, so their messages are left out.
-  uint64_t sealed = 0;     ///< Messages that are left out because no node can read them.
+  uint64_t lost_files = 0;   ///< The node lacks them, so their messages are left out.
+  uint64_t sealed = 0;       ///< Messages that are left out because no node can read them.
+  uint64_t disappearing = 0; ///< Messages that are left out because they are not to last.
 
   /// How many stand before `seq`.
   size_t count_before(seq_t seq) const {

@@ -115,10 +115,10 @@ private:
   }
 
   void add(message_line x, wire::fields& keeper) {
-    if (auto file = std::get_if<wire::file>(&x.extra.thing)) {
-      auto uploaded = upload(user_named(x.sender), all_.plan.files / x.path);
-      file->hash = keeper.keep(std::string{uploaded.hash_bytes()});
-      file->size = uploaded.size;
+    for (auto path = x.paths.begin(); auto file : x.files()) {
+      auto uploaded = upload(user_named(x.sender), all_.plan.files / *path++);
+      file.hash = keeper.keep(std::string{uploaded.hash_bytes()});
+      file.size = uploaded.size;
     }
     rename(x.sender);
     rename(x.extra.forwarded);

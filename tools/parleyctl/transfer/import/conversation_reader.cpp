@@ -58,6 +58,16 @@ time_us conversation_reader::read_time(wire::fields& in) {
   return time;
 }
 
+/// Counts the next message in the thread of a root, and returns the seq of that.
+seq_t conversation_reader::count_reply(const std::string& root) {
+  auto seq = seqs_of("thread", root).first;
+  if (std::ranges::binary_search(replies_, seq))
+    wire::refuse_value("thread", "the id of a message that is no reply itself", root);
+  check_limit("a thread", ++thread_sizes_[seq], limits::replies_per_thread, "replies");
+  replies_.push_back(end_);
+  return seq;
+}
+
 message_line conversation_reader::read_message(wire::fields& in) {
   auto id = get_message_id(in, "id");
   message_line result;
@@ -71,6 +81,12 @@ message_line conversation_reader::read_message(wire::fields& in) {
     result.time = time;
     if (auto target = get_message_id(in, "reply_to"))
       result.extra.reply_to = seqs_of("reply_to", *target).first;
+    if (auto root = get_message_id(in, "thread"))
+      result.extra.thread = count_reply(*root);
+    if (is_direct_ && (result.pinned || result.extra.mention_all))
+      throw wire::bad_json{"a direct chat has neither 'pinned' nor 'mention_all'"};
+    if (result.pinned)
+      check_limit("a room", ++pins_, limits::pins_per_room, "pinned messages");
     in.end();
   } catch (const wire::bad_json&) {
     if (id) // Lines that refer to this one are not wrong.
@@ -81,7 +97,10 @@ message_line conversation_reader::read_message(wire::fields& in) {
   result.seq = std::exchange(end_, end_ + 1 + result.reactions.size());
   if (id && !ids_.add(*id, {result.seq, end_ - 1}))
     wire::refuse_value("id", "an id that no other message of this conversation has", *id);
-  mix({.messages = {result.for_batch()}}, result.path);
+  std::string paths;
+  for (auto path : result.paths)
+    paths.append(paths.empty() ? "" : "\n").append(path);
+  mix({.messages = {result.for_batch()}}, paths);
   return result;
 }
 
@@ -155,6 +174,8 @@ wire::member_state conversation_reader::read_member(wire::fields& in) {
     result.role = in.get<wire::room_role>("role");
     result.muted_until = get_end(in, "muted_until");
     result.data = get_data(in, limits::member_data_bytes);
+  } else {
+    result.disappearing = read_disappearing(in);
   }
   in.end();
   note_person(result.user, false, result.stays.empty() || result.stays.back().last == 0);

@@ -47,6 +47,7 @@ private:
   time_us read_time(wire::fields& in);
   wire::stay read_stay(wire::fields& in) const;
   void read_stays(wire::fields& in, wire::member_state& out) const;
+  seq_t count_reply(const std::string& root);
   seq_t read_unread_from(wire::fields& in) const;
   std::vector<seq_t> read_hidden(wire::fields& in) const;
   void note_person(std::string_view user, bool is_ban, bool is_current);
@@ -70,6 +71,9 @@ private:
   seq_t end_ = start();
   message_ids ids_;
   std::map<std::string, standing, std::less<>> people_;
+  std::vector<seq_t> replies_; ///< The messages that stand in threads, in order.
+  std::map<seq_t, size_t> thread_sizes_;
+  size_t pins_ = 0;
   size_t members_ = 0;
   size_t bans_ = 0;
   uint64_t fingerprint_ = 0;

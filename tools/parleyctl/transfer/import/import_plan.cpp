@@ -142,7 +142,7 @@ private:
     return user;
   }
 
-  void take_message(const message_line& x) {
+  void take_message(message_line x) {
     ++plan_.messages;
     auto& sender = need_author(x.sender);
     for (auto& reaction : x.reactions)
@@ -150,14 +150,14 @@ private:
     for (auto user : x.extra.mentions)
       user_named(user);
     check_past(x.time);
-    if (auto file = std::get_if<wire::file>(&x.extra.thing)) {
+    for (auto path = x.paths.begin(); auto file : x.files()) {
       ++plan_.file_count;
       note(sender.file_at);
-      check_file(plan_.files / x.path, *file);
+      check_file(plan_.files / *path++, file);
     }
   }
 
-  static void check_file(const std::filesystem::path& path, const wire::file& claimed) {
+  static void check_file(const std::filesystem::path& path, message_line::file_fields claimed) {
     std::error_code missing;
     auto size = std::filesystem::file_size(path, missing);
     if (missing || !std::ifstream{path})

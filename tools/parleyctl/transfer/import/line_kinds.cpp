@@ -10,6 +10,7 @@
 #include <filesystem>
 #include <map>
 #include <set>
+#include <span>
 
 namespace parley::ctl::transfer {
 
@@ -75,6 +76,8 @@ void read_room_settings(wire::fields& in, head_line& out) {
   head.tags = read_tags(in);
   head.data = get_data(in, limits::data_bytes);
   head.directory = get_text(in, "directory", limits::directory_bytes);
+  head.members_mention_all = in.get<bool>("members_mention_all");
+  head.disappearing = read_disappearing(in);
   if (in.has("keep")) {
     auto keep = in.inner("keep");
     head.keep = {keep.get<uint64_t>("seconds"), keep.get<uint64_t>("messages")};
@@ -101,11 +104,22 @@ std::string_view read_path(wire::fields& in) {
   return text;
 }
 
-void read_file_fields(wire::fields in, message_line& out) {
-  auto& file = out.extra.thing.emplace<wire::file>();
-  out.path = read_path(in);
+/// One that has only a path gets a type, so that it counts as given before its hash is known.
+wire::thumbnail read_thumbnail(wire::fields in, message_line& out) {
+  out.paths.push_back(read_path(in));
+  wire::thumbnail result{get_text(in, "type", limits::file_type_bytes), in.get<uint64_t>("size"),
+                         in.get_bytes("sha256")};
+  if (result.empty())
+    result.type = "application/octet-stream";
+  in.end();
+  return result;
+}
+
+wire::file read_file_fields(wire::fields in, message_line& out) {
+  wire::file file;
+  auto path = out.paths.emplace_back(read_path(in));
   file.name = in.has("name") ? need_text(in, "name", limits::file_name_bytes)
-                             : out.path.substr(out.path.rfind('/') + 1);
+                             : path.substr(path.rfind('/') + 1);
   file.type = get_text(in, "type", limits::file_type_bytes);
   file.size = in.get<uint64_t>("size");
   file.hash = in.get_bytes("sha256");
@@ -113,7 +127,13 @@ void read_file_fields(wire::fields in, message_line& out) {
   file.height = in.get<uint32_t>("height");
   file.preview = in.get_bytes("preview");
   check_limit("'preview'", file.preview.size(), limits::preview_bytes, "bytes");
+  file.duration_ms = in.get<uint32_t>("duration_ms");
+  file.waveform = in.get_bytes("waveform");
+  check_limit("'waveform'", file.waveform.size(), limits::waveform_bytes, "bytes");
+  if (in.has("thumbnail"))
+    file.thumbnail = read_thumbnail(in.inner("thumbnail"), out);
   in.end();
+  return file;
 }
 
 wire::location read_location(wire::fields in) {
@@ -128,6 +148,14 @@ wire::location read_location(wire::fields in) {
 }
 
 void read_message_body(wire::fields& in, message_line& out) {
+  for (auto& one : in.list("attachments"))
+    out.extra.attachments.push_back(read_file_fields(one, out));
+  check_limit("a message", out.extra.attachments.size(), limits::attachments_per_message,
+              "attachments");
+  if (!out.extra.attachments.empty()) { // Any other body is an unknown field then.
+    out.body = get_text(in, "text", limits::text_bytes);
+    return;
+  }
   auto what = in.only_of({"text", "kind", "file", "location"});
   if (what == "text") {
     out.body = need_text(in, "text", limits::text_bytes);
@@ -136,7 +164,7 @@ void read_message_body(wire::fields& in, message_line& out) {
     out.body = in.get_bytes("body");
     check_limit("'body'", out.body.size(), limits::text_bytes, "bytes");
   } else if (what == "file") {
-    read_file_fields(in.inner("file"), out);
+    out.extra.thing = read_file_fields(in.inner("file"), out);
   } else {
     out.extra.thing = read_location(in.inner("location"));
   }
@@ -163,10 +191,20 @@ std::vector<wire::imported_reaction> read_reactions(wire::fields& in) {
 
 } // namespace
 
+std::vector<message_line::file_fields> message_line::files() {
+  auto alone = std::get_if<wire::file>(&extra.thing);
+  std::vector<file_fields> result;
+  for (auto& file : alone != nullptr ? std::span{alone, 1} : std::span{extra.attachments}) {
+    result.push_back({file.hash, file.size});
+    if (!file.thumbnail.empty())
+      result.push_back({file.thumbnail.hash, file.thumbnail.size});
+  }
+  return result;
+}
+
 wire::imported_message message_line::for_batch() const {
-  wire::imported_message result{sender, time, {kind, body}, reactions};
-  if (extra.thing.index() != 0 || extra.reply_to != 0 || !extra.mentions.empty()
-      || !extra.forwarded.empty() || !extra.data.empty())
+  wire::imported_message result{sender, time, {kind, body}, reactions, pinned};
+  if (extra.thing.index() != 0 || extra.is_composed())
     result.content.extra = std::make_shared<const wire::content_extra>(extra);
   return result;
 }
@@ -216,7 +254,19 @@ message_line read_message_line(wire::fields& in) {
     result.extra.forwarded = result.sender;
   result.extra.data = get_data(in, limits::data_bytes);
   result.reactions = read_reactions(in);
+  result.extra.mention_all = in.get<bool>("mention_all");
+  result.pinned = in.get<bool>("pinned");
   return result;
+}
+
+uint32_t read_disappearing(wire::fields& in) {
+  constexpr std::chrono::seconds least = limits::disappearing_min;
+  constexpr std::chrono::seconds most = limits::disappearing_max;
+  auto seconds = in.get<uint32_t>("disappearing");
+  if (seconds != 0 && (seconds < least.count() || seconds > most.count()))
+    in.refuse("disappearing",
+              std::to_string(least.count()) + " to " + std::to_string(most.count()) + " seconds");
+  return seconds;
 }
 
 wire::imported_ban read_ban_line(wire::fields& in) {

@@ -48,8 +48,18 @@ struct message_line {
   std::string_view body;
   wire::content_extra extra; ///< The size and hash of a file are those that the line claims.
   std::vector<wire::imported_reaction> reactions;
-  std::string_view path; ///< The path of its file.
+  std::vector<std::string_view> paths; ///< Of the files of files(), in their order.
+  bool pinned = false;
   seq_t seq = 0;
+
+  /// The hash and the size of a file or a thumbnail, in `extra`.
+  struct file_fields {
+    std::string_view& hash;
+    uint64_t& size;
+  };
+
+  /// Returns each file, followed by its thumbnail if it has one.
+  std::vector<file_fields> files();
 
   wire::imported_message for_batch() const;
 };
@@ -59,8 +69,11 @@ user_line read_user_line(wire::fields& in);
 
 head_line read_head_line(json_line& line);
 
-/// Reads all but `id`, `time` and `reply_to`, which depend on the lines before.
+/// Reads all but `id`, `time`, `reply_to` and `thread`, which depend on the lines before.
 message_line read_message_line(wire::fields& in);
+
+/// Reads `disappearing`, a number of seconds.
+uint32_t read_disappearing(wire::fields& in);
 
 wire::imported_ban read_ban_line(wire::fields& in);
 
