@@ -29,7 +29,7 @@ add_custom_command(OUTPUT ${MAPPINGS} ${GENERATED}/client.json.hpp ${GENERATED}/
 add_custom_target(parley_generated DEPENDS ${MAPPINGS} ${SCHEMA_SOURCES})
 
 set(SOURCES
-  address.cpp app_ids.cpp error.cpp identity.cpp keys.cpp webhook.cpp wire.cpp
+  address.cpp app_ids.cpp error.cpp identity.cpp keys.cpp push_app.cpp webhook.cpp wire.cpp
   admin/admin_rights.cpp admin/admin_words.cpp admin/codec.cpp
   client/body_digest.cpp client/request_name.cpp client/codec.cpp client/content.cpp
   peer/cluster_map.cpp peer/codec.cpp peer/raft_message.cpp

@@ -146,6 +146,11 @@ struct Command {
     # To a service: the name and the scopes of the API key with this token.
     eraseUnlisted @35 :EraseUnlisted $as("erase_unlisted");
     # Only between nodes: the first step of eraseUser, in every shard.
+    changePush @37 :ChangePush $as("change_push");
+    showPush @38 :Void $as("show_push");
+    # Both to every shard.
+    testPush @39 :Client.Id $as("test_push") $member("conversation");
+    # To a user. The conversation may be 0.
   }
   about @36 :Subject $byHand;
   # Of countErasures.
@@ -161,6 +166,21 @@ struct Command {
   struct EraseUnlisted {
     user @0 :Client.Id;
     since @1 :Int64;
+  }
+
+  struct ChangePush {
+    what @0 :Verb;
+    values @1 :import "webhook.capnp".PushApp;
+    sets @2 :UInt16;
+    # Which of them a change sets, a bit for each: off, text, key, keyId, issuer, topic, url, tokenUrl, hosts.
+    delayMs @3 :UInt32;
+
+    enum Verb {
+      add @0;
+      change @1;
+      remove @2;
+      delay @3;
+    }
   }
 
   struct ChangeWebhook {

@@ -142,6 +142,7 @@ struct Content $byHand $shape("Content") {
     # All members of the room are mentioned.
     expires @9 :Int64;
     # When the message disappears; 0: never. Only the node sets it.
+    alert @10 :Alert;
   }
 }
 
@@ -503,6 +504,38 @@ enum DeviceKind {
   bot @4;
 }
 
+enum Alert {
+  # How a message notifies the devices of those who have not read it.
+  normal @0;
+  none @1;
+  # It notifies nobody.
+  ring @2;
+  # A call: it notifies at once, even if it is read, and expires after 45 seconds.
+}
+
+enum Notify {
+  # Which messages of a conversation notify a user's devices, and count for the badge.
+  all @0;
+  mentions @1;
+  none @2;
+}
+
+enum PushProvider {
+  # The service that wakes the devices of a push app.
+  apns @0;
+  fcm @1;
+  web @2;
+}
+
+struct QuietHours {
+  # The time of each day in which notifications make no sound. Without any field there is none.
+  from @0 :Text $sparse $optional;
+  # As in 22:00.
+  to @1 :Text $sparse $optional;
+  zone @2 :Text $sparse $optional;
+  # An IANA time zone, such as Europe/Berlin.
+}
+
 enum Visibility {
   # Who may see a user's presence.
   contacts @0;
@@ -766,6 +799,54 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     changeThread @86 :ChangeThread $answer("thread");
     # Marks replies of a thread as read, or follows or unfollows it. It does exactly one of these, and the user's
     # devices are told.
+    setPush @87 :SetPush $answer("push");
+    # Gives the node the push token of this device. A client calls it at each start. Without an `app` it removes the
+    # device's tokens.
+    push @88 :Void $answer("push");
+    # Shows the push apps, which of them this device has a token for, and the user's quiet hours.
+    setQuietHours @89 :QuietHours $answer("push");
+    # Sets when the user's notifications make no sound.
+  }
+
+  struct SetPush {
+    app @0 :Text $optional;
+    # The name that the operator has given to the credentials.
+    token @1 :Text $sparse $optional;
+    # Of APNs in hexadecimal digits, or of FCM. A request has exactly one of `token`, `fid` and `subscription`.
+    fid @2 :Text $sparse $optional;
+    # A Firebase installation id.
+    subscription @3 :Subscription $sparse $optional;
+    voip @4 :Bool $optional;
+    # The token is one of PushKit. It gets only rings, and the device keeps its other token.
+    hideText @5 :Bool $optional;
+    # Notifications have no text of a message, whatever the app allows.
+    dataOnly @6 :Bool $optional;
+    # FCM sends data messages, which the app shows itself.
+    words @7 :Words $sparse $optional;
+
+    struct Subscription $json("PushSubscription") {
+      # What `toJSON` of a browser's push subscription gives.
+      endpoint @0 :Text $required;
+      keys @1 :Keys $required;
+      expirationTime @2 :Float64 $json("expirationTime") $optional;
+      # The node ignores it.
+
+      struct Keys $json("PushSubscriptionKeys") {
+        # The browser's keys, in base64 for URLs.
+        p256dh @0 :Text $required;
+        auth @1 :Text $required;
+      }
+    }
+
+    struct Words $json("PushWords") {
+      # What notifications say in place of a text, in the user's language. Each has up to 64 bytes.
+      message @0 :Text $sparse $optional;
+      # By default "New message".
+      deleted @1 :Text $sparse $optional;
+      # By default "Message deleted".
+      call @2 :Text $sparse $optional;
+      # By default "Incoming call".
+    }
   }
 
   struct Pin {
@@ -1364,6 +1445,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       # A hidden conversation is shown again when something is written in it.
       markUnread @4 :UInt64 $member("seq") $json("unread_from");
       # Marks it as unread from this seq on, until the next `read`; 0 lifts the mark. No other user learns of it.
+      notify @5 :Notify;
     }
   }
 
@@ -1689,6 +1771,23 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     threads @59 :ThreadsPage;
     thread @60 :Thread;
     # Also a push: the user has read, followed or unfollowed a thread on some device.
+    push @61 :PushState;
+  }
+
+  struct PushState {
+    # How the user and this device are notified.
+    apps @0 :List(App);
+    quietHours @1 :QuietHours $sparse $optional;
+
+    struct App $json("PushApp") {
+      # A set of credentials that the operator has added.
+      name @0 :Text;
+      provider @1 :PushProvider;
+      publicKey @2 :Text $sparse $optional;
+      # Of Web Push: the `applicationServerKey` of a subscription, in base64 for URLs.
+      registered @3 :Bool;
+      # This device has a token for it.
+    }
   }
 
   struct ReactionsPage $shape("NextPage") {
@@ -2204,6 +2303,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # Its messages are encrypted end to end.
     unreadFrom @20 :UInt64 $optional;
     # The user has marked it as unread from this seq on.
+    notify @21 :Notify $optional;
 
     enum Kind {
       # What a conversation is.
@@ -2228,6 +2328,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The mentions in all conversations that are shown. They are counted only when those are asked for.
     people @6 :List(UserProfile) $sparse $optional;
     # The profiles of the users whom this page names, if they were asked for.
+    badge @7 :UInt32 $optional;
+    # The number that notifications put on the app's icon. It is counted while the user has a push token.
   }
 
   struct HistoryPage {

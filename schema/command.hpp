@@ -184,6 +184,31 @@ struct dead_letters {
   bool again = false;
 };
 
+// -- push notifications -----------------------------------------------------------------------
+
+/// To every shard, as a change of webhooks. The app is the one that `values` names.
+struct change_push {
+  enum class verb : uint16_t { add, change, remove, delay };
+
+  // What a change sets. DO NOT CHANGE: other nodes see them.
+  static constexpr uint16_t off = 1, text = 2, key = 4, key_id = 8, issuer = 16, topic = 32,
+                            url = 64, token_url = 128, hosts = 256;
+
+  verb what = verb::add;
+  push_app values{};
+  uint16_t sets = 0;
+  uint32_t delay_ms = 0;
+};
+
+/// To every shard: the apps without their keys, and the delay.
+struct show_push {};
+
+/// To a user: sends a notification to each token, and says what came of it. With a conversation it
+/// sends nothing, and says which rule holds back the last message there.
+struct test_push {
+  conversation_id conversation{};
+};
+
 /// To a service: the name and the scopes of the API key with this token.
 struct check_key {
   std::string token;
@@ -195,7 +220,8 @@ struct command {
                disconnect_devices, dissolve, add_key, remove_key, close_for_good, erase_messages,
                erase_user, erase_file, count_erasures, list_cases, show_case, decide_case,
                keep_case, suspend_account, read_case_file, change_webhook, copy_webhooks,
-               show_webhooks, ask_dispatcher, dead_letters, check_key, erase_unlisted>
+               show_webhooks, ask_dispatcher, dead_letters, check_key, erase_unlisted, change_push,
+               show_push, test_push>
     what;
 };
 
@@ -206,6 +232,10 @@ bool is_any(const decltype(command::what)& x) noexcept {
 
 inline bool is_of_webhooks(const decltype(command::what)& x) noexcept {
   return is_any<change_webhook, copy_webhooks, show_webhooks, ask_dispatcher, dead_letters>(x);
+}
+
+inline bool is_of_push_apps(const decltype(command::what)& x) noexcept {
+  return is_any<change_push, show_push>(x);
 }
 
 /// The one that a command names, if any.
@@ -223,9 +253,9 @@ inline webhook_id webhook_in(const decltype(command::what)& x) noexcept {
 /// Whether it is sent on to the node that leads. For all others operators ask that node themselves.
 inline bool travels(const decltype(command::what)& x) noexcept {
   return is_any<erase_messages, erase_user, erase_file, count_erasures, list_cases, show_case,
-                decide_case, keep_case, suspend_account, read_case_file, check_key, erase_unlisted>(
-           x)
-         || is_of_webhooks(x);
+                decide_case, keep_case, suspend_account, read_case_file, check_key, erase_unlisted,
+                test_push>(x)
+         || is_of_webhooks(x) || is_of_push_apps(x);
 }
 
 /// The node whose operator waits for the outcome: the first 16 bits of the ticket.

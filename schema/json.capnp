@@ -155,6 +155,7 @@ struct Shape {
     # When the message disappears. Only the node sets it.
     fallback @15 :UInt32 $optional;
     # Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+    alert @16 :Client.Alert $optional;
   }
 
   struct FileAddress {

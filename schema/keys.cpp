@@ -193,6 +193,18 @@ key user_keys(user_id user) {
   return start(user, 'K');
 }
 
+key push_user(user_id user) {
+  return start(user, 'Q');
+}
+
+key alerted(user_id user, conversation_id conversation) {
+  return start(user, 'J').id(conversation);
+}
+
+key token_owner(token_id token) {
+  return start(token, 'O');
+}
+
 key key_log_entry(conversation_id conversation, uint64_t epoch) {
   return start(conversation, 'G').number(epoch);
 }
@@ -488,6 +500,10 @@ key_range replies(conversation_id conversation, seq_t root, seq_t from, seq_t to
 key_range followed(conversation_id conversation, user_id user, seq_t before) {
   return {follower(conversation, user, before - 1),
           with_prefix(start(conversation, 'N').id(user)).to};
+}
+
+key_range alerted(user_id user) {
+  return with_prefix(start(user, 'J'));
 }
 
 key_range invitations(user_id user) {

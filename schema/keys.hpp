@@ -43,6 +43,9 @@
 //                | 'E' conversation seq                  Evidence
 //                | 'X' user                              ReportsMade
 //                | 'K' user                              UserKeys
+//                | 'Q' user                              PushUser
+//                | 'J' user conversation                 Alerted
+//                | 'O' token                             TokenClaim (in the shard of the token)
 //                | 'G' conversation epoch                KeyLogEntry
 //                | 'f' user conversation                 Invitation
 //                | 'U' user conversation                 Counter (unlisted, and may have the user's name or words: 1)
@@ -72,6 +75,7 @@
 //                | 'x'                                   Counter (Raft: rows are being replaced)
 //
 //   user, conversation, file, source, owner   = 16 bytes
+//   token                                     = 16 bytes: a hash of a push token
 //   device, seq, version, index, term, time   = 8 bytes
 //   -seq, -index, -root                       = 8 bytes: the complement of the number
 //   conversation2                             = 8 bytes: the last of a conversation
@@ -183,6 +187,9 @@ key report_case(conversation_id conversation, seq_t seq);
 key evidence(conversation_id conversation, seq_t seq);
 key reports_made(user_id user);
 key user_keys(user_id user);
+key push_user(user_id user);
+key alerted(user_id user, conversation_id conversation);
+key token_owner(token_id token);
 key key_log_entry(conversation_id conversation, uint64_t epoch);
 key invitation(user_id user, conversation_id room);
 key unlisted(user_id user, conversation_id conversation);
@@ -283,6 +290,7 @@ key_range hidden(conversation_id conversation, user_id user, seq_t from, seq_t t
 key_range reacted(conversation_id conversation, seq_t seq);
 key_range reactors(conversation_id conversation, seq_t seq, user_id after);
 key_range replies(conversation_id conversation, seq_t root, seq_t from, seq_t to);
+key_range alerted(user_id user);
 key_range invitations(user_id user);
 key_range unlisted(user_id user);
 key_range namings(user_id user);

@@ -177,6 +177,8 @@ struct ToInbox $variant("what") {
     wipe @17 :Data $as("wipe_order") $byHand;
     command @18 :Data $as("command") $byHand;
     # Both as in ToRoom.
+    missed @22 :Missed $as("missed_messages");
+    token @23 :TokenNews $as("token_news");
   }
   host @15 :Id $member("");
   # Of checkUser: who would take the user in.
@@ -185,6 +187,18 @@ struct ToInbox $variant("what") {
   # Of checkUser, to the host's own inbox. The report is a Record.ReportsMade with one entry.
   among @21 :List(Id) $member("");
   # Of checkUser: has the user blocked one of these?
+}
+
+struct Missed {
+  conversation @0 :Id;
+  version @1 :UInt64;
+  what @2 :Record.PushNote;
+}
+
+struct TokenNews {
+  conversation @0 :Id;
+  version @1 :UInt64;
+  what @2 :Record.TokenClaim;
 }
 
 struct PresenceNote $rule("has_known_values") {

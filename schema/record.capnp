@@ -106,6 +106,8 @@ struct Account {
   # Signs short tokens. Without it none is valid.
   listed @25 :Bool $member("privacy.listed");
   # The directory is the public one.
+  hasPush @26 :Bool;
+  # The user has a row PushUser.
 }
 
 struct UserKeys {
@@ -195,6 +197,8 @@ struct Conversation $rule("open_implies_access") {
   # The same for the messages of each user of a direct chat.
   timer @43 :Int64;
   # The time of its first task; 0: it has none.
+  toNote @44 :UInt64;
+  # The seq that its next push note names; 0: no note is planned.
 
   struct Disappearing {
     user @0 :Id;
@@ -390,6 +394,8 @@ struct Mention {
   # A message mentions a user, in the conversation's shard. Format 9 has a Counter here.
   value @0 :UInt64 $byHand;
   by @1 :Id;
+  silent @2 :Bool;
+  # The message notifies nobody.
 }
 
 struct Case {
@@ -549,6 +555,10 @@ struct Task {
   enum Kind {
     expiry @0;
     # The message whose seq is the number disappears.
+    note @1;
+    # The room writes its push note.
+    notify @2;
+    # The inbox goes on with its notifications.
   }
 }
 
@@ -581,6 +591,125 @@ struct Mailbox {
     # Not shown while fewer messages count than these; 0: shown.
     unreadFrom @3 :UInt64;
     # It is marked as unread from this seq on; 0: it is not.
+    notify @4 :Client.Notify;
+  }
+}
+
+struct PushUser {
+  # The push tokens and the quiet hours of a user, in the user's shard.
+  devices @0 :List(Device) $sparse;
+  quietHours @1 :QuietHours $with("quiet_hours.zone");
+
+  struct QuietHours {
+    from @0 :Text;
+    to @1 :Text;
+    zone @2 :Text;
+  }
+
+  struct Device {
+    id @0 :UInt64;
+    created @1 :Int64;
+    # As in the account. The entry counts while that has such a device.
+    tokens @2 :List(Token) $sparse;
+    # One for messages, and one for VoIP.
+    hour @3 :UInt32;
+    registrations @4 :UInt8;
+    # How often it has set a token in that hour since 1970.
+  }
+
+  struct Token {
+    app @0 :Text;
+    kind @1 :Kind;
+    address @2 :Text;
+    # The token, the installation id, or the URL of a subscription.
+    publicKey @3 :Data $sparse;
+    secret @4 :Data $sparse;
+    # Of a subscription: p256dh and auth.
+    voip @5 :Bool;
+    hideText @6 :Bool;
+    dataOnly @7 :Bool;
+    messageWords @8 :Text $sparse;
+    deletedWords @9 :Text $sparse;
+    callWords @10 :Text $sparse;
+    since @11 :Int64;
+    # When it was last set.
+
+    enum Kind {
+      token @0;
+      fid @1;
+      subscription @2;
+    }
+  }
+}
+
+struct TokenClaim {
+  # A device has a push token. As a row it names the token's owner, in the shard of the token's hash.
+  token @0 :Id;
+  # The hash.
+  user @1 :Id;
+  device @2 :UInt64;
+  since @3 :Int64;
+  what @4 :Verb;
+
+  enum Verb {
+    claim @0;
+    release @1;
+    drop @2;
+    # To the user: another device has the token now.
+  }
+}
+
+struct PushNote {
+  # Members may have missed messages of a conversation.
+  seq @0 :UInt64;
+  due @1 :Int64;
+  # The outbox relay delivers it from then on.
+  ring @2 :Bool;
+  # The message `seq` is a call.
+  crowded @3 :Bool;
+  # The room is so large that only mentions by name notify.
+  users @4 :List(Id);
+}
+
+struct Alerted {
+  # What a user's devices show of a conversation with unread messages, in the user's shard. It has no text and no name.
+  kind @0 :Kind;
+  shown @1 :UInt64;
+  # The seq of the message; 0: none.
+  highest @2 :UInt64;
+  # The highest seq that was shown.
+  noted @3 :UInt64;
+  # Messages up to here were considered.
+  share @4 :UInt32;
+  # Its part of the badge.
+  crowded @5 :Bool;
+  changed @6 :Int64;
+  # When devices were last to be told something new.
+  mentionSounded @7 :Int64;
+  reviewAt @8 :Int64;
+  # When it has to be reviewed; 0: it is up to date.
+  lacking @9 :List(Lack) $sparse;
+
+  enum Kind {
+    withdrawal @0;
+    message @1;
+    mention @2;
+    ring @3;
+    deleted @4;
+  }
+
+  struct Lack {
+    # A device that does not have this state yet.
+    device @0 :UInt64;
+    need @1 :Need;
+    failures @2 :UInt8;
+    notBefore @3 :Int64;
+  }
+
+  enum Need {
+    badge @0;
+    silent @1;
+    sound @2;
   }
 }
 
@@ -651,6 +780,8 @@ struct Outbox {
   # Of the room, for the lists of `members`.
   sealed @17 :Bool;
   # Of the conversation, for the same lists.
+  note @18 :PushNote $with("note.users");
+  claim @19 :TokenClaim $with("claim.user");
 
   struct Change {
     user @0 :Id;

@@ -5,6 +5,7 @@
 #include "schema/frame.hpp"
 #include "schema/ids.hpp"
 #include "schema/limits.hpp"
+#include "schema/rows/push_rows.hpp"
 #include "schema/scopes.hpp"
 #include "schema/wire.hpp"
 
@@ -54,6 +55,9 @@ inline constexpr uint16_t format_with_sealing = 11;
 
 /// Nodes that cannot read this one lack the feature `rich`.
 inline constexpr uint16_t format_with_rich_messages = 11;
+
+/// Nodes that cannot read this one lack the feature `push`.
+inline constexpr uint16_t format_with_push = 11;
 
 /// Programs that cannot read this one would ignore the store's own log, and lose its rows.
 inline constexpr uint16_t format_with_log = 11;
@@ -121,6 +125,7 @@ struct account {
   std::string directory{};
   std::string data{};      ///< A JSON object.
   std::string token_key{}; ///< Signs short tokens. Without it none is valid.
+  bool has_push = false;   ///< The user has a row push_user.
 };
 
 struct device_keys {
@@ -240,6 +245,7 @@ struct conversation {
   uint32_t disappearing = 0; ///< Of a room: seconds after which new messages disappear.
   std::vector<record::disappearing> disappearing_by{}; ///< Of a direct chat.
   time_us timer = 0; ///< The time of its first task (core/timeline/timer_rows.hpp); 0: none.
+  seq_t to_note = 0; ///< The seq that its next push note names; 0: no note is planned.
 
   /// Returns the seconds after which new messages of this user disappear, or 0.
   uint32_t disappearing_for(user_id user) const noexcept {
@@ -382,7 +388,8 @@ struct invitation {
 
 /// A message mentions a user.
 struct mention {
-  user_id by; ///< Nobody in rows of format 9.
+  user_id by;          ///< Nobody in rows of format 9.
+  bool silent = false; ///< The message notifies nobody.
 };
 
 enum class case_subject : uint16_t { message, room, user, live };
@@ -505,7 +512,7 @@ struct follower {
   friend bool operator==(const follower&, const follower&) = default;
 };
 
-enum class task_kind : uint16_t { expiry };
+enum class task_kind : uint16_t { expiry, note, notify };
 
 /// What a room or an inbox has to do at a time. The key has the time and a number.
 struct task {
@@ -524,6 +531,7 @@ struct settings {
   time_us muted_until = 0;
   ordinal_t hidden_below = 0; ///< While fewer messages count than these.
   seq_t unread_from = 0;      ///< It is marked as unread from here on; 0: it is not.
+  wire::notify_level notify = wire::notify_level::all;
 
   friend bool operator==(const settings&, const settings&) = default;
 };
@@ -683,6 +691,8 @@ struct outbox {
   std::vector<user_id> holders{};  ///< Of copies of what `wipe` has taken; they get it last.
   std::vector<std::string> tags{}; ///< The room's tags, for the lists of `members`.
   bool sealed = false;             ///< For the same lists.
+  push_note note{};
+  token_claim claim{};
 };
 
 struct counter {

@@ -7,6 +7,7 @@ using Cxx = import "/capnp/c++.capnp";
 using Client = import "client.capnp";
 using Id = Client.Id;
 using Client.byHand;
+using Client.member;
 using Client.rule;
 using Client.sparse;
 $Cxx.namespace("parley::webhook_schema");
@@ -18,6 +19,24 @@ struct Webhooks {
   all @2 :List(Webhook);
   restored @3 :Int64;
   # When the oldest backup was made that this data came back from; 0: none. Later events have their time in their id.
+  pushApps @4 :List(PushApp) $member("push.apps") $sparse;
+  pushDelayMs @5 :UInt32 = 3000 $member("push.delay_ms");
+}
+
+struct PushApp {
+  # A named set of credentials for one provider of push notifications. schema/push_app.hpp explains the fields.
+  name @0 :Text;
+  provider @1 :Client.PushProvider;
+  off @2 :Bool;
+  text @3 :Bool;
+  key @4 :Text $sparse;
+  keyId @5 :Text $sparse;
+  issuer @6 :Text $sparse;
+  topic @7 :Text $sparse;
+  url @8 :Text $sparse;
+  tokenUrl @9 :Text $sparse;
+  publicKey @10 :Text $sparse;
+  hosts @11 :List(Text) $sparse;
 }
 
 struct Webhook $rule("settle_filters") {

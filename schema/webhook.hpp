@@ -4,6 +4,7 @@
 #include "schema/fact.hpp"
 #include "schema/frame.hpp"
 #include "schema/ids.hpp"
+#include "schema/push_app.hpp"
 #include "schema/wire.hpp"
 
 #include <memory>
@@ -81,6 +82,7 @@ struct webhooks {
   webhook_id last_id{};
   std::vector<webhook> all{};
   time_us restored = 0; ///< When the oldest backup was made that this data came back from; 0: none.
+  push_settings push{};
 
   const webhook* find(webhook_id id) const noexcept;
 

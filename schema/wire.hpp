@@ -30,6 +30,14 @@ struct cursor {
   friend bool operator==(cursor, cursor) = default;
 };
 
+/// How a message notifies the devices of those who have not read it.
+enum class alert : uint16_t { normal, none, ring };
+
+/// Which messages of a conversation notify a user's devices.
+enum class notify_level : uint16_t { all, mentions, none };
+
+enum class push_provider : uint16_t { apns, fcm, web };
+
 /// A small picture of a file, which is another file.
 struct thumbnail {
   std::string_view type;
@@ -92,10 +100,12 @@ struct content_extra {
   seq_t thread = 0;                      ///< The message in whose thread this one is a reply.
   bool mention_all = false;
   time_us expires = 0; ///< When the message disappears. Only the node sets it.
+  wire::alert alert = alert::normal;
 
   /// Returns true if it has one of the fields that no edit changes.
   bool is_rich() const noexcept {
-    return !attachments.empty() || thread != 0 || mention_all || expires != 0;
+    return !attachments.empty() || thread != 0 || mention_all || expires != 0
+           || alert != alert::normal;
   }
 
   /// Returns true if something stands around the text or the thing.
@@ -135,6 +145,10 @@ struct content {
   /// Returns the time from which clients must not show or keep it, or 0.
   time_us expires() const noexcept {
     return extra ? extra->expires : 0;
+  }
+
+  wire::alert alert() const noexcept {
+    return extra ? extra->alert : alert::normal;
   }
 
   /// Returns a copy whose extra `change` has changed.
@@ -303,6 +317,7 @@ struct conversation {
   std::string_view member_data{};
   bool sealed = false;
   seq_t unread_from = 0; ///< The user has marked it as unread from here on.
+  notify_level notify = notify_level::all;
 };
 
 struct error {
@@ -459,7 +474,7 @@ struct list_conversations {
   bool unread = false;    ///< Only conversations with unread messages.
 };
 
-enum class conversation_change : uint16_t { pin, mute, hide, mark_unread };
+enum class conversation_change : uint16_t { pin, mute, hide, mark_unread, notify };
 
 /// Of such a mute nobody sees the end.
 inline constexpr time_us for_ever = INT64_MAX;
@@ -471,6 +486,7 @@ struct change_conversation {
   bool yes = false;
   time_us until = 0; ///< Of mute.
   seq_t seq = 0;     ///< Of mark_unread; 0 lifts the mark.
+  notify_level notify = notify_level::all;
 };
 
 struct read_history {
@@ -1078,6 +1094,58 @@ struct change_thread {
   bool following = false;
 };
 
+/// What a browser's push subscription has. The keys are in base64 for URLs.
+struct push_subscription {
+  struct key_pair {
+    std::string_view p256dh{};
+    std::string_view auth{};
+  };
+
+  std::string_view endpoint{};
+  key_pair keys{};
+  double expiration_time = 0; ///< The node ignores it.
+
+  bool empty() const noexcept {
+    return endpoint.empty() && keys.p256dh.empty() && keys.auth.empty();
+  }
+};
+
+/// What notifications say in place of a text. Empty ones are English.
+struct push_words {
+  std::string_view message{};
+  std::string_view deleted{};
+  std::string_view call{};
+
+  bool empty() const noexcept {
+    return message.empty() && deleted.empty() && call.empty();
+  }
+};
+
+/// Has one of `token`, `fid` and `subscription`. Without an `app` it removes the device's tokens.
+struct set_push {
+  std::string_view app{};
+  std::string_view token{};
+  std::string_view fid{};
+  push_subscription subscription{};
+  bool voip = false;
+  bool hide_text = false;
+  bool data_only = false;
+  push_words words{};
+};
+
+struct ask_push {};
+
+/// The time of each day in which notifications make no sound. As a request it sets that.
+struct quiet_hours {
+  std::string_view from{}; ///< As in 22:00.
+  std::string_view to{};
+  std::string_view zone{}; ///< Of IANA.
+
+  bool empty() const noexcept {
+    return from.empty() && to.empty() && zone.empty();
+  }
+};
+
 using client_body = one_of<std::variant<
   unknown, hello, register_account, login, logout, change_password, import_account, send, ack, read,
   list_conversations, read_history, create_room, invite, kick, join, leave, list_members, ping,
@@ -1089,7 +1157,8 @@ using client_body = one_of<std::variant<
   change_links, read_room_log, list_invitations, report, list_reports, grow, read_growing, resolve,
   get_room, put_user, issue_token, ask_people, find_people, find_rooms, list_blocks, stop_growing,
   import_batch, export_page, list_chats, pull, settle, set_keys, ask_keys, commit_keys,
-  read_key_log, pin_message, set_disappearing, list_reactions, list_threads, change_thread>>;
+  read_key_log, pin_message, set_disappearing, list_reactions, list_threads, change_thread,
+  set_push, ask_push, quiet_hours>>;
 
 struct client_frame {
   uint64_t request = 0;
@@ -1179,6 +1248,9 @@ inline constexpr std::string_view feature_sealing = "sealing";
 
 /// A node that names this one has what docs/build/messages.md describes.
 inline constexpr std::string_view feature_rich = "rich";
+
+/// A node that names this one takes push tokens, if its operator has added an app.
+inline constexpr std::string_view feature_push = "push";
 
 struct session {
   user_id user;
@@ -1333,6 +1405,7 @@ struct conversations_page {
   uint64_t muted_unread = 0;
   uint32_t mentions = 0;
   std::vector<user_profile> people{};
+  uint32_t badge = 0; ///< It is counted while the user has a push token.
 };
 
 struct history_page {
@@ -1660,6 +1733,18 @@ struct threads_page {
   seq_t next = 0;              ///< `before` of the next request; 0: that was all.
 };
 
+struct push_state {
+  struct app {
+    std::string_view name;
+    push_provider provider = push_provider::apns;
+    std::string_view public_key{}; ///< Of Web Push, in base64 for URLs.
+    bool registered = false;       ///< This device has a token for it.
+  };
+
+  std::vector<app> apps{};
+  wire::quiet_hours quiet_hours{};
+};
+
 using server_body = one_of<std::variant<
   unknown, message, sent, done, error, welcome, session, conversations_page, history_page, change,
   members_page, conversation, receipt, closing, ping, pong, versions_page, hidden, typing,
@@ -1667,7 +1752,8 @@ using server_body = one_of<std::variant<
   readers_page, live_message, dropped, devices, user_profile, online_times, found, notices_page,
   proof, accounts_page, rooms_page, privacy, invitation, invitations_page, links, room_log_page,
   logged, device_added, reports, grown, piece, resolved, room, app_user, short_token, profiles,
-  imported, exported, feed_batches, keys_page, key_log_page, reactions_page, threads_page, thread>>;
+  imported, exported, feed_batches, keys_page, key_log_page, reactions_page, threads_page, thread,
+  push_state>>;
 
 struct server_frame {
   uint64_t request = 0;

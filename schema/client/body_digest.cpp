@@ -85,6 +85,8 @@ uint64_t digest_of(const wire::content& x) {
     all.add(x.extra->data);
   if (!x.extra->attachments.empty() || x.extra->thread != 0 || x.extra->mention_all)
     all.add(x.extra->thread).add(uint64_t{x.extra->mention_all});
+  if (x.extra->alert != wire::alert::normal)
+    all.add(static_cast<uint64_t>(x.extra->alert));
   for (auto& file : x.extra->attachments)
     thing_adder{all}(file);
   return all.digest(content_kind);

@@ -74,6 +74,7 @@ content after_edit(const content& before, content edit) {
     extra.thread = first.thread;
     extra.mention_all = first.mention_all;
     extra.expires = first.expires;
+    extra.alert = first.alert;
     extra.reply_to = extra.reply_to != 0 ? extra.reply_to : first.thread;
   });
 }

@@ -34,8 +34,8 @@ std::string fallback_line(size_t attachments, bool behind_text);
 /// Returns the content with a lone attachment that has no text as its `file`.
 content simplified(content x);
 
-/// Returns what a message says after an edit. It keeps its attachments, its thread, `mention_all`
-/// and `expires`.
+/// Returns what a message says after an edit. It keeps its attachments, its thread, `mention_all`,
+/// `expires` and `alert`.
 content after_edit(const content& before, content edit);
 
 } // namespace parley::wire

@@ -55,6 +55,8 @@ void write_content(nlohmann::json& out, const content& x) {
       out["mention_all"] = true;
     if (x.extra->expires != 0)
       out["expires"] = x.extra->expires;
+    if (x.extra->alert != alert::normal)
+      write_enum(out, "alert", x.extra->alert, words::alert);
     if (auto what = std::get_if<file>(&x.extra->thing))
       return write_object<in_json::File>(out, "file", *what);
     if (auto where = std::get_if<location>(&x.extra->thing))
@@ -97,6 +99,7 @@ void read_content(fields& in, content& x) {
   read_value(in, "thread", extra.thread);
   read_value(in, "mention_all", extra.mention_all);
   read_exact_time(in, "expires", extra.expires);
+  read_enum(in, "alert", extra.alert, words::alert);
   if (auto fallback = in.get<uint32_t>("fallback"); !extra.attachments.empty())
     x.body.remove_suffix(std::min<size_t>(fallback, x.body.size()));
   if (extra.thing.index() != 0 || extra.interrupted || extra.is_composed())

@@ -112,7 +112,10 @@ PARLEY_ROW(reacted, Reacted)
 PARLEY_ROW(report_case, Case)
 PARLEY_ROW(reports_made, ReportsMade)
 PARLEY_ROW(revised, Revised)
+PARLEY_ROW(alerted, Alerted)
+PARLEY_ROW(push_user, PushUser)
 PARLEY_ROW(task, Task)
+PARLEY_ROW(token_claim, TokenClaim)
 PARLEY_ROW(user_keys, UserKeys)
 
 #undef PARLEY_ROW

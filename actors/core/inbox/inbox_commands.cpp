@@ -28,7 +28,7 @@ size_t inbox::open() const noexcept {
 void inbox::on(const command& x) {
   auto needs_account =
     !is_any<add_key, erase_file, erase_unlisted, count_erasures, list_cases>(x.what)
-    && !is_of_webhooks(x.what);
+    && !is_of_webhooks(x.what) && !is_of_push_apps(x.what);
   if ((needs_account && !state_.account) || (state_.failed() && travels(x.what)))
     return state_.out->outcomes.push_back(
       {x.ticket, state_.failed() ? state_.failure : ec::unknown_user});

@@ -44,6 +44,7 @@ struct actions {
   std::vector<file_job> files;
   std::vector<dispatcher_event> webhooks;
   std::vector<outcome> outcomes;
+  std::vector<push_job> pushes;
 
   // Where what a step does is counted and followed, if anybody cares.
   parley::meters* meters = nullptr;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/mail/origin.hpp"
+#include "actors/core/mail/push_mail.hpp"
 #include "actors/core/mail/webhook_mail.hpp"
 #include "schema/command.hpp"
 #include "schema/error.hpp"
@@ -422,7 +423,8 @@ using inbox_event =
   one_of<std::variant<requests, new_messages, show, head, check_user, membership_change, detach,
                       pulse, hashed, unsure, reachable, tick, file_held, take_file, check_file,
                       naming_change, unneeded_file, contact_news, presence_note, absence_note,
-                      command, closing_due, invitation_news, wipe_order, dispatcher_rows>>;
+                      command, closing_due, invitation_news, wipe_order, dispatcher_rows,
+                      missed_messages, token_news, push_result>>;
 extern template struct one_of<inbox_event::variant>;
 
 /// Returns true if the event goes by the slow lane.

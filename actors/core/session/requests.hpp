@@ -89,6 +89,7 @@ inline constexpr auto features = std::to_array<feature_row>({
   {wire::feature_sealed, record::format_with_sealing},
   {wire::feature_sealing, record::format_with_sealing},
   {wire::feature_rich, record::format_with_rich_messages},
+  {wire::feature_push, record::format_with_push},
 });
 
 /// What requests of the feature `safety` have in common.
@@ -128,6 +129,12 @@ consteval request_extras of_rich(parley::scopes needed, bool paged = false) {
           .feature = wire::feature_rich,
           .paged = paged,
           .scopes = needed};
+}
+
+/// What requests of the feature `push` have in common.
+consteval request_extras of_push(bool own_device = false) {
+  return {
+    .format = record::format_with_push, .feature = wire::feature_push, .own_device = own_device};
 }
 
 /// THE table of requests: the reference shows it, and a test walks it as everybody.
@@ -273,6 +280,9 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::list_reactions>("reactions", right::member, by::room, of_rich(scope::read, true)),
   row_for<wire::list_threads>("threads", right::member, by::room, of_rich(scope::none, true)),
   row_for<wire::change_thread>("changeThread", right::member, by::room, of_rich(scope::none)),
+  row_for<wire::set_push>("setPush", right::user, by::inbox, of_push(true)),
+  row_for<wire::ask_push>("push", right::user, by::inbox, of_push()),
+  row_for<wire::quiet_hours>("setQuietHours", right::user, by::inbox, of_push()),
 }};
 
 constexpr bool in_order(const decltype(request_table)& table) {

@@ -402,7 +402,8 @@ private:
       return stays(std::get_if<command>(&x)) || std::holds_alternative<place_order>(x);
     else if constexpr (std::is_same_v<What, inbox_event>)
       return stays(std::get_if<command>(&x)) || std::holds_alternative<hashed>(x)
-             || std::holds_alternative<dispatcher_rows>(x);
+             || std::holds_alternative<dispatcher_rows>(x)
+             || std::holds_alternative<push_result>(x);
     else if constexpr (std::is_same_v<What, relay_event>)
       return !std::holds_alternative<outbox_confirmed>(x);
     else
