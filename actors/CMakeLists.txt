@@ -97,7 +97,9 @@ add_library(parley_core STATIC
   core/room/requests/send_requests.cpp
   core/room/requests/settings_requests.cpp
   core/room/requests/thread_requests.cpp
-  core/room/timeline/disappearing.cpp
+  core/room/requests/disappearing_requests.cpp
+  core/room/timeline/push_notes.cpp
+  core/room/timeline/room_tasks.cpp
   core/room/timeline/presenter.cpp
   core/room/timeline/redaction.cpp
   core/room/timeline/subjects.cpp
@@ -145,6 +147,16 @@ add_library(parley_core STATIC
   core/timeline/present.cpp
   core/timeline/search_terms.cpp
   core/timeline/timer_rows.cpp
+  core/inbox/push/alert_book.cpp
+  core/inbox/push/alert_reviews.cpp
+  core/inbox/push/alert_rules.cpp
+  core/inbox/push/alert_sender.cpp
+  core/inbox/push/push_content.cpp
+  core/inbox/push/push_tokens.cpp
+  core/inbox/push/pushes.cpp
+  core/inbox/push/quiet_hours.cpp
+  core/inbox/push/token_check.cpp
+  core/inbox/push/token_owners.cpp
   core/cluster/file_watch.cpp)
 target_include_directories(parley_core PRIVATE ${CMAKE_BINARY_DIR})
 target_link_libraries(parley_core PUBLIC parley_schema tsl::robin_map PRIVATE parley_framing parley_json parley_sealing CapnProto::capnp PkgConfig::ICU)

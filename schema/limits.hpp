@@ -1150,6 +1150,9 @@ inline constexpr auto push_note_per_member = 40ms;
 /// In a room with more members only mentions by name notify.
 inline constexpr size_t notified_members = 256;
 
+/// Rows of present and past members that tell a user's first token whether a room is that large.
+inline constexpr size_t members_counted_for_push = 1024;
+
 /// A call rings in rooms of up to so many members, at most this often, and for so long.
 inline constexpr size_t ringing_members = 32;
 inline constexpr auto ring_every = 5s;

@@ -689,6 +689,8 @@ struct Alerted {
   reviewAt @8 :Int64;
   # When it has to be reviewed; 0: it is up to date.
   lacking @9 :List(Lack) $sparse;
+  uncounted @10 :Bool;
+  # The user got a first token at `changed`. What is older only counts for the badge.
 
   enum Kind {
     withdrawal @0;

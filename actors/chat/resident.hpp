@@ -88,6 +88,8 @@ private:
   void follow_rules() {
     if constexpr (requires { core->rule(room_rules{}); })
       core->rule(rules_of_rooms(*dir));
+    else
+      core->follow_disk(dir->last_write.load(std::memory_order_relaxed) != ec::none);
     if (auto version = dir->webhooks.version(); std::exchange(webhooks_seen, version) != version)
       core->follow(dir->webhooks.get());
   }
@@ -110,10 +112,7 @@ private:
     carry(self, *dir, as, std::move(out));
     auto& shard = dir->shard(shard_of(id));
     if (core->failed() || core->idle(now)) {
-      typename Traits::done last{id, handled, core->failed()};
-      if constexpr (requires { core->timer(); })
-        last.timer = core->timer();
-      self->send(shard, last);
+      self->send(shard, typename Traits::done{id, handled, core->failed(), core->timer()});
     } else if (auto next = core->next_deadline(); next < armed) {
       armed = next;
       caf::anon_send(shard, typename Traits::wake{id, next});

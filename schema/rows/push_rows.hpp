@@ -99,6 +99,7 @@ struct alerted {
   time_us mention_sounded = 0;
   time_us review_at = 0; ///< When it has to be reviewed; 0: it is up to date.
   std::vector<lack> lacking{};
+  bool uncounted = false; ///< The user got a first token at `changed`; older messages only count.
 };
 
 frame encode(const push_user& x);

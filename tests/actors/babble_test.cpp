@@ -154,6 +154,7 @@ struct babbler : client_fixture {
     extra->forwarded = name();
     extra->thread = chance(50) ? number() : 0;
     extra->mention_all = chance(10);
+    extra->alert = any(wire::alert::ring);
     if (chance(10))
       extra->attachments.resize(below(12),
                                 {"a.png", {}, number(), "a hash of thirty-two bytes ....."});
@@ -196,7 +197,7 @@ struct babbler : client_fixture {
   }
 
   wire::client_body body() {
-    switch (below(73)) {
+    switch (below(76)) {
       case 0:
         return wire::hello{chance(95) ? wire::protocol_version : 7, "babbler", name()};
       case 1:
@@ -288,9 +289,8 @@ struct babbler : client_fixture {
                                                         any(wire::visibility::nobody)}}
                  : wire::ask_presence{some_names(), any(wire::presence_wish::unwatch)};
       case 30:
-        return wire::change_conversation{conversation(),
-                                         any(wire::conversation_change::mark_unread), chance(50),
-                                         static_cast<time_us>(number()), number()};
+        return wire::change_conversation{conversation(), any(wire::conversation_change::notify),
+                                         chance(50), static_cast<time_us>(number()), number()};
       case 31:
         return wire::list_readers{conversation(), number(), user_of(name()),
                                   static_cast<uint32_t>(number())};
@@ -413,6 +413,13 @@ struct babbler : client_fixture {
       case 71:
         return wire::change_thread{conversation(), number(), any(wire::thread_change::following),
                                    number(), chance(50)};
+      case 72:
+        return chance(50) ? wire::set_push{} : wire::set_push{name(), one_of(texts)};
+      case 73:
+        return wire::ask_push{};
+      case 74:
+        return wire::quiet_hours{"22:00", chance(50) ? "07:00" : one_of(texts),
+                                 chance(50) ? "UTC" : one_of(texts)};
       case 60:
         return wire::change_room{.room = conversation(),
                                  .what = any(wire::room_change::directory),

@@ -266,6 +266,9 @@ const std::vector<probe> probes{
   about_message<wire::list_reactions>(),
   {[](auto at) { return wire::list_threads{at.room}; }},
   about_message<wire::change_thread>(),
+  plain(wire::set_push{}),
+  plain(wire::ask_push{}),
+  plain(wire::quiet_hours{}),
 };
 
 bool may(standing who, const wire::client_body& what, const std::optional<permission>& in_room) {

@@ -59,6 +59,9 @@ BOOST_AUTO_TEST_CASE(golden_bytes) {
              == "01 q " + conversation + ' ' + user + " 0000000000000003");
   BOOST_TEST(parts(keys::hidden(room, alice, 3))
              == "01 h " + conversation + ' ' + user + " 0000000000000003");
+  BOOST_TEST(parts(keys::push_user(alice)) == "3f Q " + user);
+  BOOST_TEST(parts(keys::alerted(alice, room)) == "3f J " + user + ' ' + conversation);
+  BOOST_TEST(parts(keys::token_owner(same_bits<token_id>(room))) == "01 O " + conversation);
   BOOST_TEST(parts(keys::reply(room, 3, 4))
              == "01 P " + conversation + " 00000000000000030000000000000004");
   BOOST_TEST(parts(keys::follower(room, alice, 3))

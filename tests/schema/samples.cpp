@@ -245,6 +245,18 @@ std::vector<wire::client_frame> client_samples() {
     wire::change_conversation{.id = room, .what = wire::conversation_change::mark_unread, .seq = 5},
     wire::change_room{
       .room = room, .what = wire::room_change::members_mention_all, .members_mention_all = true},
+    wire::set_push{.app = "ios",
+                   .token = "0a1b",
+                   .voip = true,
+                   .hide_text = true,
+                   .words = {"Neu", "Weg", "Anruf"}},
+    wire::set_push{.app = "web", .subscription = {"https://push.example/a", {"a key", "a secret"}}},
+    wire::ask_push{},
+    wire::quiet_hours{"22:00", "07:00", "Europe/Berlin"},
+    wire::change_conversation{.id = room,
+                              .what = wire::conversation_change::notify,
+                              .notify = wire::notify_level::mentions},
+    wire::send{room, {}, 7, 0, with({{}, "call me"}, {.alert = wire::alert::ring})},
   };
   std::vector<wire::client_frame> result;
   result.reserve(bodies.size());
@@ -390,6 +402,8 @@ std::vector<wire::server_frame> server_samples() {
     wire::message{
       room, 5, 4, 77, alice, "alice", {7}, 77, wire::revised{sample_album(), 0, {}, 4, 12}},
     wire::message{room, 5, 4, 77, alice, "alice", {7}, 77, wire::tombstone{{}, 0, true, 4, 12}},
+    wire::push_state{{{"web", wire::push_provider::web, "a key", true}},
+                     {"22:00", "07:00", "Europe/Berlin"}},
   };
   std::vector<wire::server_frame> result;
   result.reserve(bodies.size());

@@ -262,9 +262,7 @@ private:
     node_.carry(name_of(x->writer), x->writer, std::move(out));
     auto next = x->core.next_deadline();
     if (x->core.failed() || x->core.idle(node_.time())) {
-      time_us timer = 0;
-      if constexpr (requires { x->core.timer(); })
-        timer = x->core.timer();
+      auto timer = x->core.timer();
       tell_shard(x, [id = x->id, handled = x->handled, failed = x->core.failed(),
                      timer](auto& shard) { shard.done(id, handled, failed, timer); });
     } else if (next < x->armed) {

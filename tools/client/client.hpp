@@ -376,6 +376,32 @@ public:
     request<wire::reports>(wire::list_reports{}, std::move(done));
   }
 
+  // -- push notifications -------------------------------------------------------------
+  // These need a node that names wire::feature_push. A send has `alert` in its wire::content_extra.
+
+  /// Gives the node this device's token. Call it at each start. An empty request removes the
+  /// tokens.
+  void set_push(const wire::set_push& what, handler<wire::push_state> done) {
+    request<wire::push_state>(what, std::move(done));
+  }
+
+  /// Asks for the push apps and the user's quiet hours.
+  void push_state(handler<wire::push_state> done) {
+    request<wire::push_state>(wire::ask_push{}, std::move(done));
+  }
+
+  void set_quiet_hours(const wire::quiet_hours& what, handler<wire::push_state> done) {
+    request<wire::push_state>(what, std::move(done));
+  }
+
+  /// Sets which messages of a conversation notify the user's devices.
+  void set_notify(conversation_id id, wire::notify_level level, handler<wire::conversation> done) {
+    request<wire::conversation>(wire::change_conversation{.id = id,
+                                                          .what = wire::conversation_change::notify,
+                                                          .notify = level},
+                                std::move(done));
+  }
+
   // -- attachments, threads, pins and disappearing messages ---------------------------
   // These need a node that names wire::feature_rich. A send has `attachments`, `thread` and
   // `mention_all` in its wire::content_extra, and wire::read_history reads a thread or the pins.

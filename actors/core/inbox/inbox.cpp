@@ -10,12 +10,13 @@
 namespace parley::core {
 
 inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
-    : state_(id, epoch), io_(state_, writer), sessions_(state_, io_), presence_(state_, io_),
+    : state_(id, epoch), io_(state_, writer), pushes_(state_, io_, presence_, devices_, cursors_),
+      sessions_(state_, io_), presence_(state_, io_),
       heads_(state_, [this](conversation_id x) { head_known(x); }),
-      cursors_(state_, io_, sessions_), receipts_(state_, presence_),
+      cursors_(state_, io_, sessions_, pushes_), receipts_(state_, presence_),
       delivery_(state_, io_, presence_, heads_, cursors_, receipts_),
-      conversations_(state_, io_, heads_, receipts_, presence_), contacts_(state_, io_, presence_),
-      files_(state_, io_), feed_(state_, io_, presence_),
+      conversations_(state_, io_, heads_, receipts_, presence_, pushes_),
+      contacts_(state_, io_, presence_), files_(state_, io_), feed_(state_, io_, presence_),
       devices_(state_, io_, sessions_, [this](auto& which, ec why) { disconnect(which, why); }),
       quiet_(state_, io_, devices_),
       logins_(
@@ -26,11 +27,12 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       profile_(state_, io_, presence_),
       closing_(state_, io_, devices_, contacts_,
                [this](auto& which, ec why) { disconnect(which, why); }),
-      listing_(state_, io_), privacy_(state_, io_, presence_, receipts_),
+      listing_(state_, io_), privacy_(state_, io_, presence_, receipts_, pushes_),
       limits_(state_, io_, presence_), unlisted_(state_, io_), copies_(state_, io_),
       erasing_(state_, io_, contacts_, copies_), webhooks_(state_, io_, copies_),
       app_users_(state_, io_, [this](auto& which, ec why) { disconnect(which, why); }),
-      id_secret_(state_, io_), finder_(state_, io_), keys_(state_, io_, devices_, presence_) {
+      id_secret_(state_, io_), finder_(state_, io_), keys_(state_, io_, devices_, presence_),
+      owners_(state_, io_) {
   // nop
 }
 
@@ -73,6 +75,10 @@ void inbox::load_list(const std::vector<row>& found) {
     }
   if (auto rest = inbox_io::rest_of(keys::mailboxes(state_.id), found))
     return io_.load({*rest}, [this](const rows& x) { load_list(x.results[0]); });
+  pushes_.load([this] { take_early_events(); });
+}
+
+void inbox::take_early_events() {
   loaded_ = true;
   for (auto& event : std::exchange(early_, {}))
     std::visit([this](auto& x) { take(std::move(x)); }, event);
@@ -91,6 +97,8 @@ void inbox::step(inbox_event event, moment now, actions& out) {
     return;
   cursors_.tick();
   receipts_.tick();
+  if (loaded_)
+    pushes_.go_on();
 }
 
 void inbox::step(const committed& event, moment now, actions& out) {
@@ -99,6 +107,8 @@ void inbox::step(const committed& event, moment now, actions& out) {
   io_.take(event);
   if (event.code != ec::none)
     fail(event.code);
+  else if (loaded_ && !failed())
+    pushes_.go_on();
 }
 
 void inbox::step(const rows& event, moment now, actions& out) {
@@ -107,9 +117,10 @@ void inbox::step(const rows& event, moment now, actions& out) {
   if (failed() || !io_.expects(event))
     return;
   if (event.code != ec::none && !io_.may_fail(event))
-    fail(event.code);
-  else
-    io_.take(event);
+    return fail(event.code);
+  io_.take(event);
+  if (loaded_)
+    pushes_.go_on();
 }
 
 template <class Event>
@@ -194,9 +205,20 @@ void inbox::on(const contact_news& x) {
       receipts_.add(id, chat->second); // Others may know more from now on.
     if (block_changed)
       receipts_.add_all(true);
+    if (block_changed || state_.privacy().mention == wire::audience::contacts)
+      pushes_.before_change_of_all();
     state_.list.forget_mentions();
     closing_.go_on(id);
   });
+}
+
+void inbox::on(const token_news& x) {
+  if (failed())
+    return;
+  if (x.what.what == record::token_claim::verb::drop)
+    pushes_.drop(x);
+  else
+    owners_.take(x);
 }
 
 void inbox::on(const tick&) {
@@ -211,14 +233,19 @@ void inbox::on(const tick&) {
 
 std::chrono::microseconds inbox::next_deadline() const {
   return std::min({heads_.deadline(), cursors_.deadline(), receipts_.deadline(),
-                   presence_.deadline(), delivery_.deadline(),
-                   state_.devices.empty() ? forgotten_at() : contacts_.deadline()});
+                   presence_.deadline(), delivery_.deadline(), pushes_.deadline(),
+                   state_.devices.empty() ? passivation_at() : contacts_.deadline()});
 }
 
 bool inbox::idle(moment now) const {
   return loaded_ && state_.devices.empty() && io_.idle() && files_.idle() && heads_.idle()
-         && receipts_.idle() && cursors_.deadline() == never && presence_.idle()
+         && receipts_.idle() && cursors_.deadline() == never && presence_.idle() && pushes_.idle()
          && now.steady >= forgotten_at();
+}
+
+/// Notifications may go on long after that. Their own deadlines and results bring the next step.
+std::chrono::microseconds inbox::passivation_at() const noexcept {
+  return pushes_.idle() ? forgotten_at() : never;
 }
 
 std::chrono::microseconds inbox::forgotten_at() const noexcept {

@@ -25,6 +25,8 @@
 #include "actors/core/inbox/people/profile.hpp"
 #include "actors/core/inbox/people/public_keys.hpp"
 #include "actors/core/inbox/people/user_contacts.hpp"
+#include "actors/core/inbox/push/pushes.hpp"
+#include "actors/core/inbox/push/token_owners.hpp"
 #include "actors/core/inbox/webhook_book.hpp"
 
 #include <optional>
@@ -68,6 +70,11 @@ public:
     feed_.keep(yes);
   }
 
+  /// Before every step.
+  void follow_disk(bool writes_fail) noexcept {
+    state_.writes_fail = writes_fail;
+  }
+
   /// Before start(): the shard may have newer webhooks than the node knows.
   void read_webhooks() noexcept {
     reads_webhooks_ = true;
@@ -85,6 +92,11 @@ public:
   /// When the next tick is due.
   std::chrono::microseconds next_deadline() const;
 
+  /// Returns when its notifications go on, or 0. Its shard wakes it then.
+  time_us timer() const noexcept {
+    return pushes_.timer();
+  }
+
   /// No device, nothing on its way, and that for limits::inbox_idle.
   bool idle(moment now) const;
 
@@ -100,9 +112,11 @@ public:
 
 private:
   void load_list(const std::vector<row>& found);
+  void take_early_events();
   void decide(const waiting_request& x);
   void fail(ec code);
   std::chrono::microseconds forgotten_at() const noexcept;
+  std::chrono::microseconds passivation_at() const noexcept;
 
   /// Hands an event to the part that takes it.
   template <class Event>
@@ -113,7 +127,7 @@ private:
   auto ask_all(F f) {
     return f(delivery_, conversations_, contacts_, presence_, files_, logins_, devices_, sessions_,
              profile_, feed_, quiet_, closing_, listing_, privacy_, limits_, erasing_, webhooks_,
-             app_users_, id_secret_, finder_, keys_);
+             app_users_, id_secret_, finder_, keys_, pushes_);
   }
 
   // What concerns several parts.
@@ -130,6 +144,7 @@ private:
   void on(const reachable& x);
   void on(const tick& x);
   void on(const command& x);
+  void on(const token_news& x);
 
   // Devices (inbox_devices.cpp).
   void welcome(const waiting_request& x, record::device& known, std::string token,
@@ -165,6 +180,7 @@ private:
   bool loaded_ = false;
   inbox_state state_;
   inbox_io io_;
+  pushes pushes_;
   online_sessions sessions_;
   presence presence_;
   conversation_heads heads_;
@@ -191,6 +207,7 @@ private:
   id_secret id_secret_;
   finder finder_;
   public_keys keys_;
+  token_owners owners_;
 
   bool reads_webhooks_ = false;
   std::vector<inbox_event> early_; ///< What came before the list was loaded.

@@ -67,6 +67,8 @@ void inbox::on(const membership_change& x) {
   }
   state_.places.count(x.conversation, box);
   leave_one_of_too_many();
+  if (moves)
+    pushes_.before_change(x.conversation);
   effect change;
   change.put(keys::mailbox(state_.id, x.conversation), record::encode(box));
   auto untold = renamed || (goes_on && !enters) || (fresh && box.imported != 0);

@@ -24,6 +24,7 @@ struct inbox_state {
   user_id id;
   uint64_t epoch; ///< In which the inbox woke.
   ec failure = ec::none;
+  bool writes_fail = false; ///< The disk has refused the last write, so notifications wait.
   webhooks_ptr hooks;
   std::vector<online_device> devices;
   conversation_list list;

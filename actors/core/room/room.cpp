@@ -25,14 +25,15 @@ void move_behind(std::vector<T>& all, std::vector<T>& more) {
 room::room(conversation_id id, writer_id writer, uint64_t epoch)
     : state_(id), reads_(state_), places_(state_, reads_), log_(state_, places_, writer, epoch),
       checks_(state_), results_(state_, log_, reads_), cursors_(state_),
-      away_(state_, log_, online_), kept_(state_, log_, reads_),
+      away_(state_, log_, online_), notes_(state_, log_, online_), kept_(state_, log_, reads_),
       trail_(state_, log_, reads_, online_), pace_(state_, log_), cases_(state_, log_, reads_),
       chores_(state_, log_, reads_, cases_), backfill_(state_, log_, reads_),
-      subjects_(state_, log_, reads_), redaction_(state_, log_, reads_, results_, subjects_),
+      subjects_(state_, log_, reads_),
+      redaction_(state_, log_, reads_, results_, subjects_, notes_),
       threads_(state_, log_, reads_, subjects_),
-      sends_(state_, log_, checks_, results_, away_, online_, pace_, threads_),
+      sends_(state_, log_, checks_, results_, away_, notes_, online_, pace_, threads_),
       growing_(state_, log_, results_, online_, pace_, sends_, threads_),
-      revisions_(state_, log_, subjects_, redaction_, checks_, results_, pace_, trail_),
+      revisions_(state_, log_, subjects_, redaction_, checks_, results_, pace_, trail_, notes_),
       contacts_(state_, log_, checks_), members_(state_, log_, checks_, trail_),
       moderation_(state_, log_, checks_, trail_), settings_(state_, log_, kept_, trail_),
       lists_(state_, log_, reads_), history_(state_, log_, reads_), search_(state_, log_, reads_),
@@ -42,8 +43,8 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
       exports_(state_, log_, reads_), leases_(state_, log_, places_),
       key_log_(state_, log_, reads_, checks_, sends_), pins_(state_, log_, subjects_),
       reactions_(state_, log_, reads_), followers_(state_, log_, reads_, threads_),
-      expiry_(state_, log_, reads_, redaction_, sends_, key_log_),
-      verdicts_(state_, log_, reads_, cases_),
+      disappearing_(state_, log_, sends_, key_log_),
+      tasks_(state_, log_, reads_, redaction_, notes_), verdicts_(state_, log_, reads_, cases_),
       wipes_(state_, log_, reads_, [this](const origin& by, std::span<const seq_t> targets) {
         return revisions_.recall_by_order(by, targets);
       }) {
@@ -157,8 +158,8 @@ void room::load(const rows& found) {
   for (auto user : online_)
     state_.out->inboxes.push_back(
       {user, head{state_.id, state_.head, state_.ordinal, state_.last_time}});
-  expiry_.follow_timer();
-  expiry_.look();
+  tasks_.follow_timer();
+  tasks_.look();
   kept_.look();
 }
 
@@ -260,7 +261,7 @@ void room::on(const tick&) {
   growing_.tick(backlog_);
   if (loaded_ && state_.now.steady >= kept_.deadline())
     kept_.look();
-  if (expiry_.look())
+  if (tasks_.look())
     before_chore_ = backlog_.size();
   checks_.ask_again();
   run();
@@ -279,14 +280,14 @@ void room::write_cursors() {
 
 std::chrono::microseconds room::next_deadline() const {
   return std::min({cursors_.deadline(), sends_.deadline(), kept_.deadline(), checks_.deadline(),
-                   places_.deadline(), growing_.deadline(), expiry_.deadline(),
+                   places_.deadline(), growing_.deadline(), tasks_.deadline(),
                    last_used_ + patience()});
 }
 
 bool room::idle(moment now) const {
   return loaded_ && backlog_.empty() && log_.in_flight() == 0 && !log_.ends_lazily()
          && reads_.size() == 0 && !kept_.owes_reclaiming() && cursors_.size() == 0 && wipes_.idle()
-         && !expiry_.is_due() && growing_.empty() && places_.deadline() == never
+         && !tasks_.is_due() && growing_.empty() && places_.deadline() == never
          && now.steady >= last_used_ + patience();
 }
 
@@ -304,7 +305,7 @@ void room::run() {
     imports_.end_if_given_up();
   while (loaded_ && kept_.has_looked() && !failed() && !log_.is_busy() && take_turn())
     log_.flush_if_complete();
-  expiry_.follow_timer();
+  tasks_.follow_timer();
   log_.flush();
   if (state_.due != 0 || (state_.conversation && state_.conversation->dissolved))
     chores_.look(!kept_.owes_reclaiming());
@@ -317,7 +318,7 @@ void room::run() {
 room::turn room::next_turn() const {
   if (before_chore_ != 0)
     return turn::requests;
-  if (expiry_.is_due())
+  if (tasks_.is_due())
     return turn::tasks;
   return wipes_.idle() || backfill_.is_owed() || state_.is_importing() ? turn::requests
                                                                        : turn::wipe;
@@ -330,7 +331,7 @@ bool room::take_turn() {
     turn_ = next_turn();
   if (turn_ == turn::requests)
     return decide_next();
-  if (!(turn_ == turn::tasks ? expiry_.step() : wipes_.step()))
+  if (!(turn_ == turn::tasks ? tasks_.step() : wipes_.step()))
     return false;
   turn_ = turn::requests;
   before_chore_ = backlog_.size();

@@ -11,6 +11,7 @@
 #include "actors/core/room/moderation/case_commands.hpp"
 #include "actors/core/room/moderation/wipes.hpp"
 #include "actors/core/room/requests/contact_requests.hpp"
+#include "actors/core/room/requests/disappearing_requests.hpp"
 #include "actors/core/room/requests/export_requests.hpp"
 #include "actors/core/room/requests/file_requests.hpp"
 #include "actors/core/room/requests/grow_requests.hpp"
@@ -31,10 +32,10 @@
 #include "actors/core/room/requests/settings_requests.hpp"
 #include "actors/core/room/requests/thread_requests.hpp"
 #include "actors/core/room/room_state.hpp"
-#include "actors/core/room/timeline/disappearing.hpp"
 #include "actors/core/room/timeline/exactly_once.hpp"
 #include "actors/core/room/timeline/retention_line.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
+#include "actors/core/room/timeline/room_tasks.hpp"
 
 #include <map>
 #include <vector>
@@ -154,7 +155,7 @@ private:
   auto ask_all(F f) {
     return f(sends_, revisions_, contacts_, members_, moderation_, settings_, lists_, history_,
              search_, files_, links_, reports_, trail_, growing_, imports_, exports_, leases_,
-             key_log_, pins_, reactions_, followers_, expiry_);
+             key_log_, pins_, reactions_, followers_, disappearing_);
   }
 
   void release(pending_append& done, untold& news);
@@ -187,6 +188,7 @@ private:
   audience online_;
   member_cursors cursors_;
   absentees away_;
+  push_notes notes_;
   retention_line kept_;
   moderation_log trail_;
   room_pace pace_;
@@ -217,7 +219,8 @@ private:
   pin_requests pins_;
   reaction_requests reactions_;
   thread_requests followers_;
-  disappearing expiry_;
+  disappearing_requests disappearing_;
+  room_tasks tasks_;
   case_commands verdicts_;
   wipes wipes_;
 

@@ -11,8 +11,9 @@ namespace parley::core {
 namespace {
 
 static_assert(record::format_with_sealing == record::format_with_apps
-                && record::format_with_rich_messages == record::format_with_apps,
-              "one format has all three");
+                && record::format_with_rich_messages == record::format_with_apps
+                && record::format_with_push == record::format_with_apps,
+              "one format has them all");
 
 bool is_new_content(const wire::content& x) {
   return x.has_data() || x.as_sealed() != nullptr || is_rich(x);
@@ -49,7 +50,7 @@ struct has_app_field {
   }
 
   bool operator()(const wire::change_conversation& x) const {
-    return x.what == wire::conversation_change::mark_unread;
+    return x.what >= wire::conversation_change::mark_unread;
   }
 
   bool operator()(const wire::read_history& x) const {

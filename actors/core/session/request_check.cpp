@@ -118,6 +118,8 @@ complaint check_extra(const wire::content_extra& x) {
   for (auto& file : x.attachments)
     if (auto wrong = thing_check{}(file); wrong != ec::none)
       return wrong;
+  if (x.alert > wire::alert::ring)
+    return {ec::malformed, "'alert' must be normal, none or ring"};
   return std::visit(thing_check{}, x.thing);
 }
 
@@ -370,7 +372,8 @@ struct body_check {
     if (!plain)
       return {ec::unsupported, "a broadcast cannot have 'file', 'reply_to' or 'mentions'"};
     if (is_rich(x.content))
-      return {ec::unsupported, "a broadcast cannot have 'attachments', 'thread' or 'mention_all'"};
+      return {ec::unsupported,
+              "a broadcast cannot have 'attachments', 'thread', 'mention_all' or 'alert'"};
     if (x.content.as_sealed() != nullptr)
       return {ec::unsupported, "a broadcast cannot be sealed"};
     return check_content(x.content);

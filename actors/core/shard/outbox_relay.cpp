@@ -9,6 +9,14 @@
 
 namespace parley::core {
 
+namespace {
+
+user_id addressee_of(const record::token_claim& x) {
+  return x.what == record::token_claim::verb::drop ? x.user : nobody_in(shard_of(x.token));
+}
+
+} // namespace
+
 outbox_relay::outbox_relay(shard_id shard, writer_id writer, uint64_t epoch)
     : shard_(shard), writer_(writer), epoch_(epoch),
       tokens_(writer.value << 32) { // An answer to an earlier life is none to this one.
@@ -65,6 +73,9 @@ void outbox_relay::on(outbox_added&& x) {
     if (x.row.closing)
       mine.missing.insert(x.row.closing);
     mine.missing.insert(x.row.invited.begin(), x.row.invited.end());
+    mine.missing.insert(x.row.note.users.begin(), x.row.note.users.end());
+    if (x.row.claim.user)
+      mine.missing.insert(addressee_of(x.row.claim));
     for (auto room : x.row.wiped)
       mine.missing.insert(as_confirmer(room));
     mine.missing.insert(x.row.holders.begin(), x.row.holders.end());
@@ -82,6 +93,9 @@ void outbox_relay::on(outbox_added&& x) {
     return;
   if (mine.row.walk.service)
     next_broadcast(key.first);
+  else if (std::chrono::microseconds early{mine.row.note.due - now_.trusted()}; early.count() > 0)
+    mine.repeat_at =
+      now_.steady + std::min<std::chrono::microseconds>(early, limits::push_delay_max);
   else
     deliver(mine);
 }
@@ -176,9 +190,27 @@ void outbox_relay::deliver(delivery& x) {
   for (auto user : x.row.invited)
     if (x.missing.contains(user) && !waits_for_earlier(x.row, user))
       out_->inboxes.push_back({user, invitation_news{x.row.version, x.row.invitation}});
+  deliver_push_rows(x);
   if (!x.row.wipe.by.empty())
     order_wipe(x);
   repeat_later(x);
+}
+
+/// Rows about one token go in order: a claim behind its release would stay for ever.
+void outbox_relay::deliver_push_rows(const delivery& x) {
+  auto& row = x.row;
+  for (auto user : row.note.users)
+    if (x.missing.contains(user))
+      out_->inboxes.push_back(
+        {user, missed_messages{row.conversation,
+                               row.version,
+                               {row.note.seq, row.note.due, row.note.ring, row.note.crowded}}});
+  auto is_alike = [&row](const auto& y) { return y.second.row.claim.token == row.claim.token; };
+  if (row.claim.user
+      && std::none_of(rows_.lower_bound({row.conversation, 0}),
+                      rows_.lower_bound({row.conversation, row.version}), is_alike))
+    out_->inboxes.push_back(
+      {addressee_of(row.claim), token_news{row.conversation, row.version, row.claim}});
 }
 
 /// An inbox keeps nothing of an invitation that has ended, so it could not tell a late repeat.
@@ -197,7 +229,7 @@ bool outbox_relay::waits_for_earlier(const record::outbox& x, user_id guest) con
 /// Whether an earlier row is still on its way, from which an inbox may copy what is erased.
 bool outbox_relay::may_be_copied(const record::outbox& x) const {
   auto is_news = [](const auto& y) {
-    return y.second.row.wipe.by.empty() && !y.second.row.closing;
+    return y.second.row.wipe.by.empty() && !y.second.row.closing && y.second.row.note.users.empty();
   };
   return std::any_of(rows_.lower_bound({x.conversation, 0}),
                      rows_.lower_bound({x.conversation, x.version}), is_news);

@@ -70,6 +70,7 @@ private:
   void on(const tick& x);
   void take_up(const rows& found);
   void deliver(delivery& x);
+  void deliver_push_rows(const delivery& x);
   bool waits_for_earlier(const record::outbox& x, user_id guest) const;
   bool may_be_copied(const record::outbox& x) const;
   void order_wipe(const delivery& x);

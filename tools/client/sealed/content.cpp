@@ -108,6 +108,7 @@ wire::content around(const wire::content& inner, uint64_t epoch, std::string_vie
     extra.forwarded = inner.extra->forwarded;
     extra.thread = inner.extra->thread;
     extra.mention_all = inner.extra->mention_all;
+    extra.alert = inner.extra->alert;
   }
   return {{}, {}, std::make_shared<const wire::content_extra>(std::move(extra))};
 }

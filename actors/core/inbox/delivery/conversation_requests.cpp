@@ -55,8 +55,8 @@ listed_data data_in(const std::vector<row>& conversation, const std::vector<row>
 
 conversation_requests::conversation_requests(inbox_state& state, inbox_io& io,
                                              conversation_heads& heads, receipt_queue& receipts,
-                                             presence& people)
-    : state_(state), io_(io), heads_(heads), receipts_(receipts), people_(people) {
+                                             presence& people, pushes& push)
+    : state_(state), io_(io), heads_(heads), receipts_(receipts), people_(people), pushes_(push) {
   // nop
 }
 
@@ -201,12 +201,18 @@ ec conversation_requests::apply(list_entry& of, const wire::change_conversation&
         return ec::unknown_message;
       settings.unread_from = what.seq;
       return ec::none;
+    case wire::conversation_change::notify:
+      if (what.notify > wire::notify_level::none)
+        return ec::unsupported;
+      settings.notify = what.notify;
+      return ec::none;
   }
   return ec::unsupported;
 }
 
 /// Answers when it is durable, and shows all devices what has become of it.
 void conversation_requests::write_box(const waiting_request& x, conversation_id id) {
+  pushes_.before_change(id);
   auto& known = state_.list.at(id);
   effect change;
   change.put(keys::mailbox(state_.id, id), record::encode(known.box));
@@ -410,6 +416,7 @@ void conversation_requests::answer_page(const waiting_request& x, const selectio
 
 void conversation_requests::sum_up(const wire::list_conversations& asked,
                                    wire::conversations_page& page) const {
+  page.badge = pushes_.badge();
   for (auto& [id, x] : state_.list) {
     if (x.hidden() || x.unread() == 0 || !passes_filters(x, asked))
       continue;

@@ -3,6 +3,7 @@
 #include "actors/core/inbox/delivery/conversation_heads.hpp"
 #include "actors/core/inbox/delivery/receipt_queue.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
+#include "actors/core/inbox/push/pushes.hpp"
 
 #include <functional>
 #include <vector>
@@ -14,7 +15,7 @@ namespace parley::core {
 class conversation_requests {
 public:
   conversation_requests(inbox_state& state, inbox_io& io, conversation_heads& heads,
-                        receipt_queue& receipts, presence& people);
+                        receipt_queue& receipts, presence& people, pushes& push);
 
   void decide(const waiting_request& x, const wire::read& body);
   void decide(const waiting_request& x, const wire::list_conversations& body);
@@ -64,6 +65,7 @@ private:
   conversation_heads& heads_;
   receipt_queue& receipts_;
   presence& people_;
+  pushes& pushes_;
   std::vector<waiting_request> waiting_;
   std::chrono::microseconds order_kept_until_{};
   bool going_on_ = false;

@@ -7,8 +7,9 @@
 
 namespace parley::core {
 
-cursor_writer::cursor_writer(inbox_state& state, inbox_io& io, online_sessions& sessions)
-    : state_(state), io_(io), sessions_(sessions) {
+cursor_writer::cursor_writer(inbox_state& state, inbox_io& io, online_sessions& sessions,
+                             pushes& push)
+    : state_(state), io_(io), sessions_(sessions), pushes_(push) {
   // nop
 }
 
@@ -57,6 +58,7 @@ void cursor_writer::note_own(conversation_id id, list_entry& x, seq_t seq, ordin
   if (seq > x.box.read_seq) {
     x.box.read_seq = seq;
     x.box.read_ordinal = ordinal;
+    pushes_.before_change(id);
   } else if (!settles) {
     return;
   }

@@ -3,6 +3,7 @@
 #include "actors/core/base/cursor_pace.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/logins/online_sessions.hpp"
+#include "actors/core/inbox/push/pushes.hpp"
 
 namespace parley::core {
 
@@ -10,7 +11,7 @@ namespace parley::core {
 /// step. What a crash loses of it is delivered, or shown as unread, a second time.
 class cursor_writer {
 public:
-  cursor_writer(inbox_state& state, inbox_io& io, online_sessions& sessions);
+  cursor_writer(inbox_state& state, inbox_io& io, online_sessions& sessions, pushes& push);
 
   /// Something moved.
   void write_soon();
@@ -35,6 +36,7 @@ private:
   inbox_state& state_;
   inbox_io& io_;
   online_sessions& sessions_;
+  pushes& pushes_;
   cursor_pace pace_;
 };
 

@@ -52,6 +52,7 @@ wire::conversation describe(conversation_id id, const list_entry& x) {
   result.tags = views_of(x.box.tags);
   result.sealed = x.box.sealed;
   result.unread_from = x.box.settings.unread_from;
+  result.notify = x.box.settings.notify;
   return result;
 }
 

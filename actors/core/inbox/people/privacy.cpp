@@ -17,8 +17,9 @@ wire::invitation show_invitation(const record::invitation& x) {
 
 } // namespace
 
-privacy::privacy(inbox_state& state, inbox_io& io, presence& people, receipt_queue& receipts)
-    : state_(state), io_(io), people_(people), receipts_(receipts) {
+privacy::privacy(inbox_state& state, inbox_io& io, presence& people, receipt_queue& receipts,
+                 pushes& push)
+    : state_(state), io_(io), people_(people), receipts_(receipts), pushes_(push) {
   // nop
 }
 
@@ -37,6 +38,7 @@ void privacy::decide(const waiting_request& x, const wire::set_privacy& body) {
     case wire::privacy_change::mention:
       now.mention = body.who;
       state_.list.forget_mentions();
+      pushes_.before_change_of_all();
       break;
     case wire::privacy_change::receipts:
       now.receipts = body.receipts;

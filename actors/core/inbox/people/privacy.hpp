@@ -3,6 +3,7 @@
 #include "actors/core/inbox/delivery/receipt_queue.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/people/presence.hpp"
+#include "actors/core/inbox/push/pushes.hpp"
 
 namespace parley::core {
 
@@ -10,7 +11,8 @@ namespace parley::core {
 /// that come instead of being added.
 class privacy {
 public:
-  privacy(inbox_state& state, inbox_io& io, presence& people, receipt_queue& receipts);
+  privacy(inbox_state& state, inbox_io& io, presence& people, receipt_queue& receipts,
+          pushes& push);
 
   void decide(const waiting_request& x, const wire::set_privacy& body);
   void decide(const waiting_request& x, const wire::ask_privacy& body);
@@ -28,6 +30,7 @@ private:
   inbox_io& io_;
   presence& people_;
   receipt_queue& receipts_;
+  pushes& pushes_;
 };
 
 } // namespace parley::core

@@ -15,9 +15,10 @@ namespace parley::core {
 
 revision_requests::revision_requests(room_state& room, room_log& log, subjects& known,
                                      redaction& redactions, inbox_checks& checks,
-                                     exactly_once& results, room_pace& pace, moderation_log& trail)
+                                     exactly_once& results, room_pace& pace, moderation_log& trail,
+                                     push_notes& notes)
     : room_(room), log_(log), subjects_(known), redaction_(redactions), checks_(checks),
-      results_(results), pace_(pace), trail_(trail) {
+      results_(results), pace_(pace), trail_(trail), notes_(notes) {
   // nop
 }
 
@@ -135,6 +136,8 @@ wire::revision revision_requests::recall(const origin& from, seq_t target) {
   auto was = of.is;
   wire::revision result{.target = target, .thread = of.thread};
   redaction_.redact(target, {wire::tombstone_kind::recalled, room_.head + 1});
+  if (was == subject::message)
+    notes_.on_recall();
   if (was == subject::reaction && take_away(target, of)) {
     result.message = of.stands_at;
   } else if (was == subject::words_of_event && of.text == room_.conversation->announcement) {
@@ -210,6 +213,7 @@ void revision_requests::decide(const waiting_request& x, const wire::hide& body)
       return log_.refuse(x, ec::unknown_message);
   for (auto seq : body.seqs)
     log_.rows().put(keys::hidden(room_.id, x.from->user, seq), record::encode(record::counter{1}));
+  notes_.on_hidden(x.from->user);
   log_.answer(x, wire::done{});
   auto news = wire::encode_answer(0, wire::hidden{room_.id, body.seqs});
   log_.building().shows.push_back({room_.id, {x.from->user}, show{std::move(news)}});

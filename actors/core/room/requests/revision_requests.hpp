@@ -27,7 +27,7 @@ class revision_requests {
 public:
   revision_requests(room_state& room, room_log& log, subjects& known, redaction& redactions,
                     inbox_checks& checks, exactly_once& results, room_pace& pace,
-                    moderation_log& trail);
+                    moderation_log& trail, push_notes& notes);
 
   bool ready(const waiting_request& x, const wire::revise& body);
   void decide(const waiting_request& x, const wire::revise& body);
@@ -53,6 +53,7 @@ private:
   exactly_once& results_;
   room_pace& pace_;
   moderation_log& trail_;
+  push_notes& notes_;
 };
 
 } // namespace parley::core

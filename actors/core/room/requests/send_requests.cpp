@@ -13,10 +13,10 @@
 namespace parley::core {
 
 send_requests::send_requests(room_state& room, room_log& log, inbox_checks& checks,
-                             exactly_once& results, absentees& away, const audience& online,
-                             room_pace& pace, threads& replies)
-    : room_(room), log_(log), checks_(checks), results_(results), away_(away), online_(online),
-      pace_(pace), threads_(replies) {
+                             exactly_once& results, absentees& away, push_notes& notes,
+                             const audience& online, room_pace& pace, threads& replies)
+    : room_(room), log_(log), checks_(checks), results_(results), away_(away), notes_(notes),
+      online_(online), pace_(pace), threads_(replies) {
   // nop
 }
 
@@ -78,6 +78,7 @@ void send_requests::decide(const waiting_request& x, const wire::send& body, boo
     }
   }
   away_.note(*x.from, body.content);
+  notes_.on_message(*x.from, body.content);
   auto expires = room_.conversation->is_disappearing() ? put_expiry(x.from->user) : 0;
   results_.store(x, body.counter, digest, as_stored(*x.from, body.content, expires));
 }
@@ -194,14 +195,15 @@ void send_requests::look_after_views(const waiting_request& x, const wire::conte
 /// Puts those of the next message. One row, that of nobody, stands for all members.
 void send_requests::put_mentions(const origin& from, const wire::content_extra& x) {
   if (x.mention_all)
-    return log_.rows().put(keys::mention(room_.id, {}, room_.head + 1),
-                           record::encode(record::mention{from.user}));
+    return log_.rows().put(
+      keys::mention(room_.id, {}, room_.head + 1),
+      record::encode(record::mention{from.user, x.alert == wire::alert::none}));
   for (auto given : x.mentions) {
     auto name = normalize_name(given);
     auto user = name ? user_of(*name) : user_id{};
     if (user != from.user && room_.members.current(user))
       log_.rows().put(keys::mention(room_.id, user, room_.head + 1),
-                      record::encode(record::mention{from.user}));
+                      record::encode(record::mention{from.user, x.alert == wire::alert::none}));
   }
 }
 

@@ -5,6 +5,7 @@
 #include "actors/core/room/moderation/room_pace.hpp"
 #include "actors/core/room/timeline/exactly_once.hpp"
 #include "actors/core/room/timeline/live_flow.hpp"
+#include "actors/core/room/timeline/push_notes.hpp"
 #include "actors/core/room/timeline/threads.hpp"
 
 #include <map>
@@ -28,7 +29,8 @@ namespace parley::core {
 class send_requests {
 public:
   send_requests(room_state& room, room_log& log, inbox_checks& checks, exactly_once& results,
-                absentees& away, const audience& online, room_pace& pace, threads& replies);
+                absentees& away, push_notes& notes, const audience& online, room_pace& pace,
+                threads& replies);
 
   bool ready(const waiting_request& x, const wire::send& body);
   bool ready(const waiting_request& x, const wire::broadcast& body);
@@ -69,6 +71,7 @@ private:
   inbox_checks& checks_;
   exactly_once& results_;
   absentees& away_;
+  push_notes& notes_;
   const audience& online_;
   room_pace& pace_;
   threads& threads_;

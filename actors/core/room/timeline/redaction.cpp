@@ -23,22 +23,23 @@ void add_named_result(conversation_id room, const wire::message& x, std::vector<
       keys::named_result(room, x.sender, static_cast<day_t>(day + beside), x.counter))});
 }
 
-void note_mentions(const wire::message& x, std::vector<key>& out) {
+/// Nobody stands for all members.
+void note_mentions(const wire::message& x, std::vector<user_id>& out) {
   auto content = std::get_if<wire::content>(&x.body);
   if (content == nullptr || !content->extra)
     return;
   if (content->extra->mention_all)
-    out.push_back(keys::mention(x.conversation, {}, x.seq));
+    out.emplace_back();
   for (auto given : content->extra->mentions)
     if (auto name = normalize_name(given))
-      out.push_back(keys::mention(x.conversation, user_of(*name), x.seq));
+      out.push_back(user_of(*name));
 }
 
 } // namespace
 
 redaction::redaction(room_state& room, room_log& log, lookups& reads, exactly_once& results,
-                     subjects& known)
-    : room_(room), log_(log), reads_(reads), results_(results), subjects_(known) {
+                     subjects& known, push_notes& notes)
+    : room_(room), log_(log), reads_(reads), results_(results), subjects_(known), notes_(notes) {
   // nop
 }
 
@@ -161,7 +162,7 @@ void redaction::erase_words(seq_t target, wire::tombstone left) {
   auto& rows = *rows_;
   auto all = with_edits(target);
   std::set<key> changed;
-  std::vector<key> mentions;
+  std::vector<user_id> mentioned;
   std::vector<record::named_file> files;
   std::vector<std::string> texts;
   for (auto seq : all) {
@@ -176,7 +177,7 @@ void redaction::erase_words(seq_t target, wire::tombstone left) {
     auto stored = wire::decode_server(messages[index]);
     auto& message = std::get<wire::message>(stored->body);
     note_files(message, files);
-    note_mentions(message, mentions);
+    note_mentions(message, mentioned);
     texts.push_back(searched_text(message));
     message.body = left;
     messages[index] = wire::encode_answer(0, message);
@@ -188,8 +189,9 @@ void redaction::erase_words(seq_t target, wire::tombstone left) {
     log_.rows().erase(row.key);
     log_.flush_if_complete();
   }
-  for (auto& at : mentions)
-    log_.rows().erase(at);
+  for (auto user : mentioned)
+    log_.rows().erase(keys::mention(room_.id, user, target));
+  notes_.on_mentions_gone(std::move(mentioned));
   for (auto& at : changed)
     log_.put_again(at, rows.messages.at(at));
   if (room_.rules.forget_digests)

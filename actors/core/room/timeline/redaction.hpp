@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/room/timeline/exactly_once.hpp"
+#include "actors/core/room/timeline/push_notes.hpp"
 #include "actors/core/room/timeline/subjects.hpp"
 
 #include <map>
@@ -18,8 +19,8 @@ namespace parley::core {
 ///   know(targets) --> redact(target) for each --> finish()
 class redaction {
 public:
-  redaction(room_state& room, room_log& log, lookups& reads, exactly_once& results,
-            subjects& known);
+  redaction(room_state& room, room_log& log, lookups& reads, exactly_once& results, subjects& known,
+            push_notes& notes);
 
   /// Returns true if all rows are known that redacting these changes, and reads them if not. It
   /// waits until all that was stored is durable, so nothing may be stored before finish().
@@ -54,6 +55,7 @@ private:
   lookups& reads_;
   exactly_once& results_;
   subjects& subjects_;
+  push_notes& notes_;
   std::optional<known_rows> rows_;
 };
 

@@ -31,6 +31,7 @@ inline wire::content as_edit(const origin& from, wire::content x, const subject&
       extra.attachments.clear();
       extra.thread = 0;
       extra.mention_all = false;
+      extra.alert = wire::alert::normal;
     });
   return as_stored(from, x, of.expires);
 }

@@ -14,7 +14,7 @@ namespace parley::core {
 namespace {
 
 constexpr std::string_view content =
-  "text? file? location? kind? body? sealed? reply_to? mentions? forwarded? data? attachments? thread? mention_all?";
+  "text? file? location? kind? body? sealed? reply_to? mentions? forwarded? data? attachments? thread? mention_all? alert?";
 
 constexpr route table[]{
   // -- the node --
@@ -183,6 +183,36 @@ constexpr route table[]{
    .query = "since? until?",
    .handle = ask_request},
 
+  // -- push notifications --
+  {.method = "PUT",
+   .path = "/v1/me/push",
+   .name = "setPush",
+   .does = "Gives the node the push token of this device",
+   .member = "set_push",
+   .body = "app token? fid? subscription? voip? hide_text? data_only? words?",
+   .handle = ask_request,
+   .example = R"({"app": "ios", "token": "0a1b2c3d"})"},
+  {.method = "GET",
+   .path = "/v1/me/push",
+   .name = "getPush",
+   .does = "Shows the push apps with their public keys, and your quiet hours",
+   .member = "push",
+   .handle = ask_request},
+  {.method = "DELETE",
+   .path = "/v1/me/push",
+   .name = "removePush",
+   .does = "Removes the push tokens of this device",
+   .member = "set_push",
+   .handle = ask_request},
+  {.method = "PUT",
+   .path = "/v1/me/quiet-hours",
+   .name = "setQuietHours",
+   .does = "Sets when your notifications make no sound; an empty object ends that",
+   .member = "set_quiet_hours",
+   .body = "from? to? zone?",
+   .handle = ask_request,
+   .example = R"({"from": "22:00", "to": "07:00", "zone": "Europe/Berlin"})"},
+
   // -- privacy and reports --
   {.method = "PATCH",
    .path = "/v1/me/privacy",
@@ -256,7 +286,7 @@ constexpr route table[]{
    .does = "Sends a message to each of several users",
    .member = "send",
    .takes = "MailingRequest",
-   .body = "to text? file? location? kind? body? mentions? forwarded? data? attachments?",
+   .body = "to text? file? location? kind? body? mentions? forwarded? data? attachments? alert?",
    .gives = "Mailing",
    .handle = send_to_many,
    .example = R"({"to": ["@bob"], "text": "paid"})"},
@@ -377,9 +407,9 @@ constexpr route table[]{
   {.method = "PATCH",
    .path = "/v1/conversations/{conversation}",
    .name = "changeConversation",
-   .does = "Pins, mutes or hides a conversation, or marks it as unread",
+   .does = "Pins, mutes or hides a conversation, marks it as unread, or sets what notifies",
    .member = "change_conversation",
-   .body = "pinned? muted_until? hidden? unread_from?",
+   .body = "pinned? muted_until? hidden? unread_from? notify?",
    .handle = change_each,
    .example = R"({"pinned": true, "muted_until": "forever"})"},
   {.method = "PATCH",

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "actors/core/room/requests/key_log_requests.hpp"
-#include "actors/core/room/requests/send_requests.hpp"
+#include "actors/core/room/timeline/push_notes.hpp"
 #include "actors/core/room/timeline/redaction.hpp"
 
 #include <optional>
@@ -9,19 +8,19 @@
 
 namespace parley::core {
 
-/// Messages that disappear: the setting, and the tasks that sends have left for it.
+/// Does the tasks of a room at their times: messages disappear, and push notes are written.
 ///
-///   send: `expires`, task --> tick --> read the tasks --> redact, in turns with requests
+///   put_task --> tick --> read the tasks --> do those that are due, in turns with requests
 ///
 /// An expiry stores no record, which would move the conversation to the top of every list. Clients
 /// know the time from the message.
-class disappearing {
+class room_tasks {
 public:
-  disappearing(room_state& room, room_log& log, lookups& reads, redaction& redactions,
-               send_requests& sends, key_log_requests& keys);
-
-  bool ready(const waiting_request& x, const wire::set_disappearing& body);
-  void decide(const waiting_request& x, const wire::set_disappearing& body);
+  room_tasks(room_state& room, room_log& log, lookups& reads, redaction& redactions,
+             push_notes& notes)
+      : room_(room), log_(log), reads_(reads), redaction_(redactions), notes_(notes) {
+    // nop
+  }
 
   /// Notices if the first task has changed. To be called after each step of the room.
   void follow_timer() {
@@ -46,16 +45,14 @@ public:
   }
 
 private:
-  ec may_set(const origin& from) const;
-  void set(const waiting_request& x, uint32_t seconds);
   void plan(std::chrono::microseconds not_before);
+  void do_due_tasks(const std::vector<seq_t>& expired);
 
   room_state& room_;
   room_log& log_;
   lookups& reads_;
   redaction& redaction_;
-  send_requests& sends_;
-  key_log_requests& keys_;
+  push_notes& notes_;
   bool is_due_ = false;
   time_us planned_for_ = 0;
   std::chrono::microseconds look_at_ = never;

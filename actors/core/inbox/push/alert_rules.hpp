@@ -1,0 +1,74 @@
+#pragma once
+
+#include "actors/core/inbox/people/presence.hpp"
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <vector>
+
+namespace parley::core {
+
+/// What the notes of one conversation say together.
+struct noted_messages {
+  seq_t seq = 0;  ///< The highest one.
+  seq_t ring = 0; ///< The highest one that is a call.
+  std::optional<bool> crowded{};
+};
+
+/// What a review reads of a conversation. The messages point into the rows.
+class conversation_excerpt {
+public:
+  /// Returns the queries for a review with these notes.
+  static std::vector<query> queries(conversation_id id, user_id user, const record::mailbox& box,
+                                    const record::alerted& now, const noted_messages& notes);
+
+  explicit conversation_excerpt(const rows& found);
+
+  /// Returns null if it was not read.
+  const wire::message* find(seq_t seq) const;
+
+  seq_t first = 0;    ///< Retention has deleted what is before it.
+  wire::message head; ///< Its seq is 0 if there is none.
+  std::map<seq_t, wire::message> messages;
+  std::set<seq_t> hidden;
+  std::map<seq_t, record::mention> by_name; ///< The unread mentions of the user ...
+  std::map<seq_t, record::mention> of_all;  ///< ... and of all members.
+  size_t members = 0;                       ///< Counted only for a first token.
+};
+
+/// Decides which message of a conversation a user's devices show, and what it adds to the badge.
+class alert_rules {
+public:
+  alert_rules(const inbox_state& state, presence& people, const record::mailbox& box,
+              const conversation_excerpt& seen, bool crowded);
+
+  /// Brings `x` up to date. Returns what devices have to be sent for that, if anything.
+  std::optional<record::need> review(record::alerted& x, const noted_messages& notes) const;
+
+  /// Returns the rule by which a message does not notify, or an empty text. It may have been read.
+  std::string_view why_not(const wire::message& x) const;
+
+private:
+  struct pick {
+    record::alert_kind kind = record::alert_kind::withdrawal;
+    seq_t seq = 0;
+  };
+
+  std::string_view why_none() const;
+  bool counts_only_mentions() const;
+  uint64_t unread() const;
+  uint32_t share() const;
+  pick newest_unread(const record::alerted& x, seq_t noted) const;
+  pick choose(const record::alerted& x, const noted_messages& notes) const;
+
+  const inbox_state& state_;
+  presence& people_;
+  const record::mailbox& box_;
+  const conversation_excerpt& seen_;
+  bool crowded_;
+  std::map<seq_t, record::mention> mentions_; ///< Those that are unread and count.
+};
+
+} // namespace parley::core

@@ -1,0 +1,267 @@
+#include "actors/core/inbox/push/alert_sender.hpp"
+
+#include "actors/core/inbox/push/push_content.hpp"
+#include "actors/core/inbox/push/quiet_hours.hpp"
+#include "actors/core/inbox/push/token_check.hpp"
+#include "actors/core/net/backoff.hpp"
+#include "schema/client/content.hpp"
+#include "schema/codec.hpp"
+#include "schema/id_text.hpp"
+#include "schema/identity.hpp"
+
+#include <algorithm>
+#include <array>
+#include <memory>
+
+namespace parley::core {
+
+namespace {
+
+constexpr std::chrono::microseconds pushes_window = std::chrono::minutes{1};
+constexpr auto push_interval = pushes_window / static_cast<int64_t>(limits::pushes_per_minute);
+constexpr std::array<std::string_view, 3> provider_names{"apns", "fcm", "web"};
+constexpr std::array<std::string_view, 4> outcome_names{"sent", "gone", "refused", "later"};
+
+/// The message points into `bytes`.
+std::optional<wire::message> stored_message_of(const frame& bytes) {
+  auto stored = wire::decode_server(bytes);
+  auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
+  return message != nullptr ? std::optional{std::move(*message)} : std::nullopt;
+}
+
+time_us expiry_of(push_kind kind, time_us since) {
+  return since
+         + std::chrono::microseconds{kind == push_kind::ring
+                                       ? limits::ring_for
+                                       : std::chrono::seconds{limits::push_life}}
+             .count();
+}
+
+} // namespace
+
+alert_sender::alert_sender(inbox_state& state, inbox_io& io, alert_book& book, push_tokens& tokens)
+    : state_(state), io_(io), book_(book), tokens_(tokens), jobs_(random_number()) {
+  // nop
+}
+
+// -- who is next ------------------------------------------------------------------------------
+
+bool alert_sender::has_place(device_id device) const {
+  auto at = paced_until_.find(device);
+  return at == paced_until_.end()
+         || at->second + push_interval <= state_.now.steady + pushes_window;
+}
+
+std::chrono::microseconds alert_sender::deadline() const {
+  auto result = never;
+  for (auto& [device, until] : paced_until_)
+    result = std::min(result, has_place(device) ? until : until + push_interval - pushes_window);
+  return result;
+}
+
+/// Each device gets a ring first, then what needs a sound, and of equals the oldest.
+void alert_sender::go_on() {
+  std::erase_if(paced_until_, [this](auto& x) { return x.second <= state_.now.steady; });
+  using rank = std::tuple<bool, record::need, time_us>;
+  std::map<device_id, std::tuple<rank, conversation_id, record::lack>> next;
+  for (auto id : book_.pending()) {
+    auto& x = *book_.find(id);
+    for (auto& lack : x.lacking) {
+      if (book_.course_of(lack.device).sending || book_.due(x, lack) > state_.now.trusted()
+          || !has_place(lack.device))
+        continue;
+      rank own{kind_of_push(x, lack.need) == push_kind::ring, lack.need, -x.changed};
+      if (auto [at, fresh] = next.try_emplace(lack.device, own, id, lack);
+          !fresh && std::get<rank>(at->second) < own)
+        at->second = {own, id, lack};
+    }
+  }
+  for (auto& [device, x] : next)
+    begin(std::get<conversation_id>(x), std::get<record::lack>(x));
+}
+
+// -- one attempt ------------------------------------------------------------------------------
+
+void alert_sender::begin(conversation_id id, const record::lack& of) {
+  auto& now = *book_.find(id);
+  book_.course_of(of.device).sending = id;
+  attempt x{id,
+            of.device,
+            {.kind = kind_of_push(now, of.need),
+             .conversation = id,
+             .seq = now.shown,
+             .sounds = of.need == record::need::sound,
+             .since = now.changed}};
+  if (x.job.kind == push_kind::withdrawal || x.job.kind == push_kind::badge
+      || tokens_.token_for(x.device, x.job.kind) == nullptr)
+    return send(std::move(x), nullptr, {});
+  io_.load_elsewhere(
+    {{keys::messages(id, now.shown, now.shown)}, query::of_row(keys::revised(id, now.shown))},
+    [this, x](const rows& found) { read_message(x, found); }, true);
+}
+
+void alert_sender::read_message(attempt x, const rows& found) {
+  auto bytes =
+    found.code == ec::none && !found.results[0].empty() ? found.results[0][0].value : frame{};
+  auto message = stored_message_of(bytes);
+  if (!message)
+    return end(x, {});
+  std::vector<query> queries{query::of_row(keys::account(message->sender))};
+  for (auto& row : found.results[1])
+    if (auto now = record::decode<record::revised>(row.value.bytes());
+        now && !now->edits.empty()
+        && is_in_stay(state_.list.at(x.conversation).box, now->edits.back()))
+      queries.push_back({keys::messages(x.conversation, now->edits.back(), now->edits.back())});
+  io_.load_elsewhere(
+    std::move(queries),
+    [this, x = std::move(x), bytes](const rows& more) { read_sender(x, bytes, more); }, true);
+}
+
+/// A sender whose shard does not answer is shown by the name in the message.
+void alert_sender::read_sender(attempt x, const frame& message, const rows& found) {
+  auto shown = stored_message_of(message).value_or(wire::message{});
+  std::string sender{shown.sender_name};
+  for (size_t i = 0; found.code == ec::none && i < found.results.size(); ++i)
+    for (auto& row : found.results[i])
+      if (i != 0) {
+        shown.body = stored_message_of(row.value).value_or(shown).body;
+      } else if (auto account = record::decode<record::account>(row.value.bytes());
+                 account && !account->profile.display_name.empty()) {
+        sender = account->profile.display_name;
+      }
+  send(std::move(x), &shown, sender);
+}
+
+/// The state, the token and the app may have changed during the reads.
+void alert_sender::send(attempt x, const wire::message* shown, std::string_view sender) {
+  auto& job = x.job;
+  auto& course = book_.course_of(x.device);
+  auto now = book_.find(x.conversation);
+  if (course.again || (now != nullptr && shown != nullptr && now->shown != job.seq)) {
+    course = {course.failures, course.not_before};
+    return;
+  }
+  auto content = shown != nullptr ? wire::content_of(*shown) : nullptr;
+  if (shown != nullptr && content == nullptr)
+    job.kind = push_kind::deleted;
+  job.since = content != nullptr ? shown->time : job.since;
+  job.expires = expiry_of(job.kind, job.since);
+  auto token = tokens_.token_for(x.device, job.kind);
+  if (token == nullptr || now == nullptr || job.expires <= state_.now.trusted())
+    return end(x, {.outcome = push_outcome::refused});
+  job.to = *token;
+  job.sounds =
+    job.sounds && content != nullptr && !is_quiet(tokens_.all().quiet_hours, state_.now.trusted());
+  job.others_remain = book_.shows_other_than(x.conversation);
+  if (shown != nullptr)
+    put_words(job, state_.list.at(x.conversation).box, sender, content,
+              tokens_.app_named(token->app)->text);
+  auto& paced = paced_until_[x.device];
+  paced = std::max(paced, state_.now.steady) + push_interval;
+  auto request = std::exchange(job, {});
+  send(x.device, std::move(request), [this, x](const push_result& result) { end(x, result); });
+}
+
+void alert_sender::send(device_id device, push_job job,
+                        std::function<void(const push_result&)> then) {
+  job.user = state_.id;
+  job.user_name = state_.account->name;
+  job.number = ++jobs_;
+  job.badge = book_.badge();
+  under_way_[job.number] =
+    [this, token = record::token_claim{id_of(job.to), state_.id, device, job.to.since},
+     then = std::move(then)](const push_result& result) {
+      if (result.outcome == push_outcome::gone)
+        tokens_.remove(token);
+      then(result);
+    };
+  state_.out->pushes.push_back(std::move(job));
+}
+
+void alert_sender::take(const push_result& x) {
+  if (auto waiting = under_way_.extract(x.number); !waiting.empty())
+    waiting.mapped()(x);
+}
+
+/// After `gone` the device may have another token, so the next attempt decides.
+void alert_sender::end(const attempt& x, const push_result& result) {
+  auto& course = book_.course_of(x.device);
+  auto again = course.again;
+  if (result.outcome == push_outcome::later) {
+    auto wait = result.retry_after.count() > 0
+                  ? std::min<std::chrono::microseconds>(result.retry_after, limits::push_life)
+                  : backoff(limits::push_retry_after, course.failures, limits::push_retry_max,
+                            limits::resend_jitter, random_number());
+    course = {static_cast<uint8_t>(std::min(course.failures + 1, UINT8_MAX)),
+              state_.now.trusted() + wait.count()};
+  } else {
+    course = {};
+  }
+  auto now = book_.find(x.conversation);
+  if (now == nullptr)
+    return;
+  auto lack = std::ranges::find(now->lacking, x.device, &record::lack::device);
+  if (lack == now->lacking.end())
+    return;
+  auto is_done = result.outcome == push_outcome::sent || result.outcome == push_outcome::refused;
+  auto has_expired = expiry_of(push_kind::message, now->changed) <= state_.now.trusted();
+  if ((is_done && !again) || has_expired)
+    now->lacking.erase(lack);
+  else
+    *lack = {x.device,
+             result.outcome == push_outcome::sent ? again.value_or(lack->need) : lack->need,
+             course.failures, course.not_before};
+  book_.write(x.conversation);
+}
+
+// -- for operators ----------------------------------------------------------------------------
+
+void alert_sender::test(uint64_t ticket) {
+  struct report {
+    facts all;
+    size_t open = 1;
+  };
+  auto shared = std::make_shared<report>();
+  auto close_one = [this, ticket, shared] {
+    if (fact::list count{shared->all.size()}; --shared->open == 0)
+      state_.out->outcomes.push_back(
+        {ticket, ec::none, {{"notifications", count, std::move(shared->all)}}});
+  };
+  tokens_.follow_devices();
+  for (auto& device : tokens_.all().devices)
+    for (auto& token : device.tokens) {
+      auto& label = state_.known_device(device.id)->label;
+      auto app = tokens_.app_named(token.app);
+      auto provider = app != nullptr ? provider_names.at(static_cast<size_t>(app->provider)) : "";
+      shared->all.push_back({"device",
+                             label.empty() ? in_hex(device.id) : label,
+                             {{"app", token.app}, {"provider", provider}}});
+      auto note = [shared, at = shared->all.size() - 1](std::string_view result,
+                                                        std::string_view reason) {
+        shared->all[at].facts.emplace_back("result", result);
+        shared->all[at].facts.emplace_back("reason", reason);
+      };
+      if (auto why = token.voip ? "a VoIP token gets only rings" : tokens_.why_unused(token);
+          !why.empty()) {
+        note("unused", why);
+        continue;
+      }
+      ++shared->open;
+      auto now = state_.now.trusted();
+      send(device.id,
+           {.to = token,
+            .kind = push_kind::test,
+            .title = "Parley",
+            .text = "This is a test.",
+            .sounds = true,
+            .since = now,
+            .expires = expiry_of(push_kind::ring, now)},
+           [note, close_one](const push_result& x) {
+             note(outcome_names.at(static_cast<size_t>(x.outcome)), x.reason);
+             close_one();
+           });
+    }
+  close_one();
+}
+
+} // namespace parley::core

@@ -1,0 +1,139 @@
+#include "actors/core/inbox/push/pushes.hpp"
+
+#include "actors/core/inbox/push/alert_reviews.hpp"
+#include "actors/core/inbox/push/alert_sender.hpp"
+
+#include <algorithm>
+
+namespace parley::core {
+
+struct pushes::parts {
+  explicit parts(pushes& of)
+      : book(of.state_, of.io_), tokens(of.state_, of.io_, of.devices_, book),
+        reviews(of.state_, of.io_, of.people_, of.cursors_, book, tokens),
+        sender(of.state_, of.io_, book, tokens) {
+    // nop
+  }
+
+  alert_book book;
+  push_tokens tokens;
+  alert_reviews reviews;
+  alert_sender sender;
+};
+
+pushes::pushes(inbox_state& state, inbox_io& io, presence& people, known_devices& devices,
+               cursor_writer& cursors)
+    : state_(state), io_(io), people_(people), devices_(devices), cursors_(cursors) {
+  // nop
+}
+
+pushes::~pushes() = default;
+
+pushes::parts& pushes::made() {
+  if (!parts_)
+    parts_ = std::make_unique<parts>(*this);
+  return *parts_;
+}
+
+void pushes::load(std::function<void()> then) {
+  if (!state_.account || !state_.account->has_push)
+    return then();
+  io_.load({query::of_row(keys::push_user(state_.id)), {keys::tasks(state_.id, 0, INT64_MAX)}},
+           [this, then = std::move(then)](const rows& found) {
+             made().tokens.load(found.results[0]);
+             made().book.load(found.results[1], then);
+           });
+}
+
+// -- requests and events ----------------------------------------------------------------------
+
+void pushes::decide(const waiting_request& x, const wire::set_push& body) {
+  made().tokens.decide(x, body);
+}
+
+void pushes::decide(const waiting_request& x, const wire::ask_push&) {
+  made().tokens.show(x);
+}
+
+void pushes::decide(const waiting_request& x, const wire::quiet_hours& body) {
+  made().tokens.decide(x, body);
+}
+
+void pushes::execute(uint64_t ticket, const test_push& x) {
+  state_.use();
+  if (x.conversation)
+    made().reviews.explain(ticket, x.conversation);
+  else
+    made().sender.test(ticket);
+}
+
+/// A note that is not confirmed comes again.
+void pushes::on(const missed_messages& x) {
+  if (state_.failed() || state_.writes_fail)
+    return;
+  state_.use();
+  if (parts_ && parts_->tokens.any())
+    return parts_->reviews.take(x);
+  io_.commit({}, [this, x] {
+    state_.out->tell_relay(shard_of(x.conversation),
+                           outbox_confirmed{x.conversation, x.version, state_.id});
+  });
+}
+
+void pushes::on(const push_result& x) {
+  if (parts_ && !state_.failed())
+    parts_->sender.take(x);
+}
+
+void pushes::drop(const token_news& x) {
+  state_.use();
+  made().tokens.remove(x.what);
+  io_.commit({}, [this, x] {
+    state_.out->tell_relay(shard_of(x.conversation),
+                           outbox_confirmed{x.conversation, x.version, state_.id});
+  });
+}
+
+void pushes::expect_review(conversation_id id) {
+  parts_->reviews.expect(id);
+}
+
+void pushes::before_change_of_all() {
+  for (auto id : parts_ ? parts_->book.ids() : std::vector<conversation_id>{})
+    expect_review(id);
+}
+
+// -- what is due ------------------------------------------------------------------------------
+
+/// While the disk refuses writes, a notification that was sent would be sent again and again.
+void pushes::start_what_is_due() {
+  auto& [book, tokens, reviews, sender] = *parts_;
+  if (!state_.writes_fail) {
+    tokens.follow_devices();
+    reviews.go_on();
+    sender.go_on();
+  }
+  auto now = state_.now.trusted();
+  auto next = book.next_time();
+  auto is_behind = next != 0 && next <= now;
+  is_idle_ = !is_behind && reviews.idle() && sender.idle();
+  look_at_ = sender.deadline();
+  if (auto later = book.next_time(now); later != 0)
+    look_at_ = std::min(look_at_, state_.now.look_at_timer(later));
+  if (state_.writes_fail && !is_idle_)
+    look_at_ = state_.now.steady + limits::push_retry_after;
+}
+
+uint32_t pushes::badge() const {
+  uint64_t sum = 0;
+  for (auto id : parts_ ? parts_->book.ids() : std::vector<conversation_id>{})
+    if (auto& x = state_.list.at(id); !x.box.is_muted(state_.now.trusted()) && !x.hidden())
+      sum += std::min<uint64_t>(parts_->book.find(id)->share, x.unread());
+  return static_cast<uint32_t>(std::min<uint64_t>(sum, INT32_MAX));
+}
+
+time_us pushes::timer() const noexcept {
+  return parts_ ? parts_->book.timer() : 0;
+}
+
+} // namespace parley::core

@@ -1,0 +1,71 @@
+#pragma once
+
+#include "actors/core/room/members/audience.hpp"
+#include "actors/core/room/timeline/room_log.hpp"
+
+#include <vector>
+
+namespace parley::core {
+
+/// Tells the inboxes of members that they may have missed messages. Each inbox decides what its
+/// devices show (core/inbox/push/pushes.hpp).
+///
+///   message or recall --> a task, in its append --> after the delay: a note for all members
+///   mention or ring ----> a note for those users, in its append
+///
+/// A room with more than limits::notified_members has no such task. Without a push app nothing is
+/// written.
+class push_notes {
+public:
+  push_notes(room_state& room, room_log& log, const audience& online)
+      : room_(room), log_(log), online_(online) {
+    // nop
+  }
+
+  /// The next message of `from` says this.
+  void on_message(const origin& from, const wire::content& x) {
+    if (is_wanted())
+      note_message(from, x);
+  }
+
+  /// The next record recalls a message.
+  void on_recall();
+
+  /// Some messages have disappeared.
+  void on_expiries();
+
+  /// A message with these mentions is gone. Only a crowded room notes them apart.
+  void on_mentions_gone(std::vector<user_id> users);
+
+  /// The user has hidden messages.
+  void on_hidden(user_id user);
+
+  /// Writes the note whose task is due, and plans the next one if more was written since.
+  void write_planned();
+
+private:
+  bool is_wanted() const noexcept {
+    return room_.hooks && room_.hooks->push.is_on();
+  }
+
+  bool is_crowded() const noexcept {
+    return room_.members.size() > limits::notified_members;
+  }
+
+  time_us delay() const noexcept;
+  void note_message(const origin& from, const wire::content& x);
+  bool takes_ring();
+  void plan(seq_t seq, time_us written);
+  std::vector<user_id> members_behind(seq_t seq) const;
+  void put(record::push_note x);
+
+  room_state& room_;
+  room_log& log_;
+  const audience& online_;
+  seq_t last_ = 0; ///< The last record that needs a note; 0: it was written in an earlier life.
+  time_us last_time_ = 0;
+  time_us next_note_ = 0; ///< Not before then.
+  std::chrono::microseconds next_ring_{};
+};
+
+} // namespace parley::core
