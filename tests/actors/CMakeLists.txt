@@ -20,7 +20,7 @@ parley_test(NAME room_test
           core/room/room_app_settings_test.cpp core/room/room_import_test.cpp
           core/room/room_sealed_test.cpp core/room/room_attachments_test.cpp
           core/room/room_marks_test.cpp core/room/room_threads_test.cpp
-          core/room/room_disappearing_test.cpp
+          core/room/room_disappearing_test.cpp core/room/room_push_test.cpp
   LIBS parley_core parley_persistence parley_sealing)
 target_compile_definitions(room_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 

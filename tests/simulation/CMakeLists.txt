@@ -7,7 +7,7 @@ parley_test(NAME simulation_test
   SOURCES node/simulation_test.cpp node/troubled_test.cpp node/node_life.cpp node/simulated_node.cpp device.cpp shown.cpp
           trouble.cpp trouble_orders.cpp eraser.cpp departure.cpp
           shared_files.cpp own_data.cpp snoop.cpp node/growing_test.cpp growth.cpp
-          node/shop_test.cpp shop.cpp patient_client.cpp
+          node/shop_test.cpp shop.cpp patient_client.cpp node/push_test.cpp
   LIBS parley_actors parley_client parley_checker parley_allocator PkgConfig::SODIUM
   TIMEOUT 600 HOT)
 

@@ -137,6 +137,8 @@ public:
         begin_anew(x);
       x->core.step(what, x->writer, node_.time(), out);
     } else {
+      if constexpr (std::is_same_v<Ptr, inbox>)
+        x->core.follow_disk(rules.writes_fail);
       x->core.step(std::forward<Event>(what), node_.time(), out);
     }
     carry_out(x, std::move(out));
@@ -212,6 +214,7 @@ public:
 
   core::shard<simulated_shard> core;
   room_rules rules;
+  webhooks_ptr hooks;
   writer_id reader; ///< Of what the shard itself asks history.
 
 private:
@@ -219,6 +222,7 @@ private:
   Ptr begin(Id id, life as) {
     auto result = std::make_shared<typename Ptr::element_type>(id, as);
     node_.own(as.writer, result);
+    result->core.follow(hooks);
     hand_to(result, [this, result] {
       actions out;
       result->core.start(node_.time(), out);

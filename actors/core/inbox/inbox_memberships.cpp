@@ -67,7 +67,9 @@ void inbox::on(const membership_change& x) {
   }
   state_.places.count(x.conversation, box);
   leave_one_of_too_many();
-  if (moves)
+  if (goes_on && !enters)
+    pushes_.before_return(x.conversation);
+  else if (moves)
     pushes_.before_change(x.conversation);
   effect change;
   change.put(keys::mailbox(state_.id, x.conversation), record::encode(box));

@@ -54,6 +54,7 @@ void simulated_node::start_node() {
     shard_id id{i};
     auto& at = shards_.try_emplace(id, *this, id, self).first->second;
     at.rules = rules_;
+    at.hooks = hooks_;
     at.reader = next_writer();
     own(at.reader, id);
     at.step([this](auto& shard) { shard.follow(self, epoch_); });
@@ -97,6 +98,12 @@ void simulated_node::restart(const room_rules& rules, faults what) {
   crash_node();
 }
 
+void simulated_node::push_with(push_settings settings, provider send) {
+  hooks_ = std::make_shared<const webhooks>(webhooks{.version = 1, .push = std::move(settings)});
+  provider_ = std::move(send);
+  crash_node();
+}
+
 void simulated_node::hand(name from, name to, std::function<void()> what) {
   queue_[{from, to}].push_back(std::move(what));
 }
@@ -127,6 +134,12 @@ void simulated_node::carry(name from, writer_id as, actions&& what) {
     files_->take(from, std::move(x));
   for (auto& x : what.outcomes)
     hand(from, {'A', 0, 0}, [this, x] { std::exchange(orders_.at(x.ticket), {})(x); });
+  for (auto& x : what.pushes)
+    provider_(x, [this, user = x.user](push_result result) {
+      inbox_mails answer;
+      answer.items.push_back({user, std::move(result)});
+      forward({'N', 0, 0}, shard_of(user), std::move(answer));
+    });
   // What somebody repeats may be lost.
   auto is_lost = [this](const auto&) { return chance(faults_.lose); };
   std::erase_if(what.tells, is_lost);
@@ -196,6 +209,7 @@ void simulated_node::write_batch() {
   if (batch.empty())
     return;
   auto code = disk_.write(batch).code;
+  note_writes_fail(code == ec::storage_full);
   for (auto& [writer, at] : writers) {
     auto done = code == ec::none || (code == ec::storage_full && at.droppable);
     if (!done)
@@ -203,6 +217,12 @@ void simulated_node::write_batch() {
     if (at.awaited)
       answer(journal, writer, done ? committed{at.upto, ec::none} : committed{0, code});
   }
+}
+
+void simulated_node::note_writes_fail(bool yes) {
+  if (hooks_ && shards_.begin()->second.rules.writes_fail != yes)
+    for (auto& [id, x] : shards_)
+      x.rules.writes_fail = yes;
 }
 
 /// What the journal has of the writer is settled first.
@@ -296,6 +316,7 @@ void simulated_node::ring_who_is_due() {
   if (full_until_ != std::chrono::microseconds{} && now_.steady >= full_until_) {
     disk_.drain();
     full_until_ = {};
+    note_writes_fail(false);
   }
   while (!timers_.empty() && timers_.begin()->first <= now_.steady) {
     auto due = timers_.extract(timers_.begin());
@@ -348,6 +369,7 @@ void simulated_node::crash_actor() {
 
 void simulated_node::no_more_faults() {
   faults_ = {};
+  note_writes_fail(false);
   disk_.drain();
   full_until_ = {};
 }

@@ -64,6 +64,12 @@ public:
   /// As an operator who has changed options. The files go: sweeping them for hours is costly.
   void restart(const room_rules& rules, faults what);
 
+  /// Takes the place of the notifier. It calls the function with the result, now or later.
+  using provider = std::function<void(const push_job&, std::function<void(push_result)>)>;
+
+  /// Restarts with these push apps.
+  void push_with(push_settings settings, provider send);
+
   std::chrono::microseconds now() const noexcept override {
     return now_.steady;
   }
@@ -146,6 +152,7 @@ private:
   void answer(name from, writer_id to, Event&& what);
   void write_batch();
   void break_something();
+  void note_writes_fail(bool yes);
 
   void crash_actor();
   void ring_who_is_due();
@@ -153,6 +160,8 @@ private:
 
   memory_store disk_;
   room_rules rules_;
+  webhooks_ptr hooks_;
+  provider provider_;
   faults faults_;
   std::mt19937_64 dice_;
   moment now_;

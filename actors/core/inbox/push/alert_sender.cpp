@@ -66,6 +66,8 @@ void alert_sender::go_on() {
   std::map<device_id, std::tuple<rank, conversation_id, record::lack>> next;
   for (auto id : book_.pending()) {
     auto& x = *book_.find(id);
+    if (x.uncounted && x.review_at <= state_.now.trusted())
+      return; // The badge is not known yet.
     for (auto& lack : x.lacking) {
       if (book_.course_of(lack.device).sending || book_.due(x, lack) > state_.now.trusted()
           || !has_place(lack.device))

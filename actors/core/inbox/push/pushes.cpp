@@ -98,6 +98,13 @@ void pushes::expect_review(conversation_id id) {
   parts_->reviews.expect(id);
 }
 
+void pushes::before_return(conversation_id id) {
+  if (!parts_ || !parts_->tokens.any())
+    return;
+  parts_->book.at(id);
+  expect_review(id);
+}
+
 void pushes::before_change_of_all() {
   for (auto id : parts_ ? parts_->book.ids() : std::vector<conversation_id>{})
     expect_review(id);

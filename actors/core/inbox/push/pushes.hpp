@@ -47,6 +47,9 @@ public:
       expect_review(id);
   }
 
+  /// The same when a block ends: what was unread before it counts again.
+  void before_return(conversation_id id);
+
   /// The same for a block or a setting, which concerns all conversations.
   void before_change_of_all();
 
