@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
+import type * as library from "../client/src/node.js";
 import { bundle } from "./site.js";
 
 const release = "632a44256ffaa46ea9dc73dc7aee07aafb889950";
@@ -23,3 +24,7 @@ export function releasedBundle(entry: string, ...options: string[]): string {
     rmSync(scratch, { recursive: true });
   }
 }
+
+/** The release's entry for Node. */
+export const loadRelease = (): Promise<typeof library> => import(`data:text/javascript,${
+  encodeURIComponent(releasedBundle("node.ts", "--platform=node"))}`) as Promise<typeof library>;

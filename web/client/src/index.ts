@@ -1,6 +1,7 @@
+export type { Attachment } from "./api/attachments.js";
 export { Chat, type ListFilter, type ListOptions, type ListTotals } from "./api/chat.js";
 export { connect, signIn } from "./api/connect.js";
-export { Conversation } from "./api/conversation.js";
+export { Conversation, type FilesOptions } from "./api/conversation.js";
 export type { Shown } from "./api/timeline.js";
 export { View, type ViewOptions } from "./api/view.js";
 export type { Credentials, Login, Options, SignInOptions } from "./device/contract.js";
@@ -16,6 +17,6 @@ export { isSilent } from "./wire/messages.js";
 export type {
   Access, Audience, Ban, Contact, Content, ConversationInfo, Data, Device, EventKind, Extras, Fields, FileRef, Frame,
   Gone, Happened, HistoryAccess, HistoryPage, Invitation, ListPage, Member, MembersPage, Message, Picture, Place,
-  Presence, Privacy, Profile, Protected, Readers, Reason, Receipt, Report, Retention, Revision, Role, RoomInfo,
-  RoomLink, Said, Stored, Unknown, Unreadable, Visibility,
+  Presence, Privacy, Profile, Protected, Reactor, Readers, Reason, Receipt, Recording, Report, Retention, Revision,
+  Role, RoomInfo, RoomLink, Said, Stored, Thread, Thumbnail, Unknown, Unreadable, Visibility,
 } from "./wire/types.js";

@@ -45,6 +45,8 @@ export const maxUnauthorized = 8;
 export const maxResumed = 192;
 /** The answer to a send may come this much later than the push of the next message. */
 export const holeTimeout = 1000;
+/** Timers stand still while the machine sleeps, so the time of a disappearing message is compared so often. */
+export const expiryLookedAtEvery = 1000;
 export const maxLiveMessages = 1000;
 /** Larger rooms have neither receipts nor typing. */
 export const maxMembersWithReceipts = 32;
@@ -89,8 +91,10 @@ export const maxSecrets = 300;
 export const keptChecks = 1000;
 export const keptChanges = 100;
 /** Those of schema/limits.hpp, in bytes or items. */
-export const contentLimits =
-  { kind: 64, fileName: 256, fileType: 255, preview: 1024, label: 256, data: 2048, mentions: 32 };
+export const contentLimits = {
+  kind: 64, fileName: 256, fileType: 255, preview: 1024, label: 256, data: 2048, mentions: 32, attachments: 10,
+  thumbnail: 262_144, waveform: 64,
+};
 
 // -- tabs and the store ---------------------------------------------------------------------------
 

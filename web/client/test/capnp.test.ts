@@ -35,7 +35,7 @@ function comparable(this: object, key: string, value: unknown): unknown {
   if (key === "device" && "user_id" in this) // Those of services are random.
     return (value as string).length;
   if (typeof value === "string")
-    return value.replace(/~\d+~[\da-f]{32}$/, "~PROOF").replace(/\b\d{16}\b/, "TIME");
+    return value.replace(/~\d+~[\da-f]{32}(?=&|$)/, "~PROOF").replace(/\b\d{16}\b/, "TIME");
   return typeof value === "number" && value > 1e15 ? "TIME" : value;
 }
 

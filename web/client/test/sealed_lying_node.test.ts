@@ -108,6 +108,19 @@ suite("a lying node", () => node.remove(), () => {
     assert.deepEqual([said(view)[1]!.reply_to, said(view)[1]!.mentions], [undefined, undefined]);
   });
 
+  it("cannot swap attachments, add one, or move a message into a thread", async () => {
+    const { lies, toBob, toAda } = await scene();
+    const view = toBob.view();
+    await view.loaded;
+    const attachments = [{ name: "forged", type: "", size: 1, sha256: "00".repeat(32) }];
+    lies.message = x => x.seq === 1 ? x.sealed?.files?.reverse()
+      : Object.assign(x, { attachments, fallback: 1, thread: 1, mention_all: true });
+    await toAda.sendFiles([new Blob(["a"]), new Blob(["b"])]);
+    await toAda.send("two");
+    await shows(view, ["(invalid)", "two"]);
+    assert.deepEqual(Object.keys(said(view)[1]!).filter(key => /attachments|thread|mention/.test(key)), []);
+  });
+
   it("cannot hide the mark of a plain record in history by naming another conversation", async () => {
     const { lies, ada, toBob, toAda } = await scene();
     await toAda.send("one");

@@ -3,17 +3,13 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 
-import { lacksRelease, releasedBundle } from "../../test/release.js";
+import { lacksRelease, loadRelease } from "../../test/release.js";
 import { defer, suite } from "../../test/suite.js";
 import { startJwtNode, User } from "../../test/users.js";
 import { becomes } from "../../test/wait.js";
-import type * as library from "../src/node.js";
 import { withKeys } from "./support/sealing.js";
 
 const node = await startJwtNode("--sealed");
-
-const loadRelease = () => import(`data:text/javascript,${
-  encodeURIComponent(releasedBundle("node.ts", "--platform=node"))}`) as Promise<typeof library>;
 
 suite("a released library in a sealed room", () => node.remove(), () => {
   for (const scheme of ["http", "parley"])
@@ -32,7 +28,8 @@ suite("a released library in a sealed room", () => node.remove(), () => {
         await becomes(() => view.get().at(0)?.seq, 1);
         await room.edit((await room.send("needle")).seq, "needles");
         await ada.chat.request("change_room", { room: room.id, title });
-        await becomes(() => view.get().some(x => x.text === title), true); // An event comes only behind all earlier records.
+        // An event comes only behind all earlier records.
+        await becomes(() => view.get().some(x => x.text === title), true);
         assert.doesNotMatch(JSON.stringify(view.get()), /needle/);
         await assert.rejects(chat.conversation(room.id).send("plain"));
         await chat.close();

@@ -125,12 +125,25 @@ describe("a device", () => {
 });
 
 describe("the content of a sealed body", () => {
+  const attached = { name: "a", hash: new Uint8Array(32), key: new Uint8Array(32) };
+
+  it("loses the line that stands for its attachments, and cannot set its own time to disappear", () => {
+    const read = (attachments: typeof attached[]) => fromFrame(encode(schema.Content,
+      { composed: { content: { text: "é\n[+1 file]" }, attachments, fallback: 10, expires: 1n } }));
+    assert.deepEqual([read([attached]).text, read([])], ["é", { text: "é\n[+1 file]" }]);
+  });
+
   it("is refused if a node would refuse it", () => {
     const text = { text: "x" };
     const contents: Init<schema.Content>[] = [
       { text: "" }, { text: "x", interrupted: true }, { sealed: { epoch: 1n } }, { file: { name: "no key" } },
       { composed: { content: { composed: { content: text } } } }, { composed: { content: text, data: "[]" } },
       { composed: { content: text, mentions: ["<b>"] } }, { location: { latitude: NaN } },
+      { composed: { content: text, attachments: [{ name: "no key" }] } },
+      { composed: { content: text, attachments: Array<typeof attached>(11).fill(attached) } },
+      { composed: { content: { file: attached }, attachments: [attached] } },
+      { file: { ...attached, thumbnail: { hash: attached.hash } } },
+      { file: { ...attached, waveform: new Uint8Array(65) } },
     ];
     for (const frame of [...contents.map(x => encode(schema.Content, x)), join(toFrame(text), "\0\x01")])
       assert.throws(() => fromFrame(frame), CodecError);
@@ -139,10 +152,15 @@ describe("the content of a sealed body", () => {
   it("is read or refused, whichever bytes are changed", () => {
     const dice = new Dice(1);
     const file = { name: "a", type: "b", size: 1, sha256: "00".repeat(32), key: "11".repeat(32), preview: "22" };
-    const content = { file, reply_to: 1, mentions: ["bob"], forwarded: "ada", data: { a: 1 } };
-    assert.deepEqual(fromFrame(join(toFrame(content), new Uint8Array(9))), content);
+    const thumbnail = { type: "c", size: 2, sha256: "33".repeat(32), key: "44".repeat(32) };
+    const contents = [
+      { file, reply_to: 1, mentions: ["bob"], forwarded: "ada", data: { a: 1 } },
+      { text: "", attachments: [file, { ...file, thumbnail, duration_ms: 1, waveform: "55" }], thread: 1 },
+    ];
+    for (const content of contents)
+      assert.deepEqual(fromFrame(join(toFrame(content), new Uint8Array(9))), content);
     for (let round = 0; round < 5000; ++round) {
-      const frame = toFrame(content);
+      const frame = toFrame(dice.pick(contents));
       for (let changes = 1 + dice.below(3); changes--;)
         frame[dice.below(frame.length)] = dice.below(dice.pick([8, 256]));
       try {

@@ -11,6 +11,7 @@ import { ClientFrame, ServerFrame } from "../src/capnp/schema.js";
 import { decode } from "../src/codec/decode.js";
 import { encode } from "../src/codec/encode.js";
 import { directId } from "../src/wire/ids.js";
+import { cutFallback } from "../src/wire/messages.js";
 
 interface Sample {
   from: "client" | "server";
@@ -39,6 +40,13 @@ function dropPlaceholders(x: { records?: Uint8Array[]; last?: Uint8Array; conver
   x.conversations?.forEach(dropPlaceholders);
 }
 
+/** The samples are those of HTTP, whose texts lack the line that stands for attachments. */
+function withoutFallback(_: string, value: unknown): unknown {
+  if (value instanceof Object)
+    cutFallback(value);
+  return value;
+}
+
 /** The request without what JSON cannot say. */
 function comparable(frame: Uint8Array): ClientFrame {
   const x = { ...decode(ClientFrame, frame), request_id: 0n };
@@ -46,6 +54,11 @@ function comparable(frame: Uint8Array): ClientFrame {
     Object.assign(x.create_room, { open: false, access: "open" });
   if (x.revoke?.others)
     x.revoke.devices = [];
+  const { composed } = x.send?.content ?? x.revise?.what.edit ?? {};
+  if (composed?.fallback) {
+    composed.content.text = composed.content.text!.slice(0, -composed.fallback);
+    composed.fallback = 0;
+  }
   Object.assign(x.put_file ?? {}, { unnamed: false, found: undefined });
   Object.assign(x.get_file ?? {}, { about: false });
   return x;
@@ -59,7 +72,8 @@ for (const [i, { from, frame, member, json }] of samples.entries())
     const answer = { ...decode(ServerFrame, frame), request_id: 0n };
     [answer.conversation, answer.conversations, answer.history, answer.versions, answer.found, answer.room_log]
       .forEach(x => x && dropPlaceholders(x));
-    assert.deepEqual(JSON.parse(toJson(answer)), JSON.parse(JSON.stringify(json, withoutPhrases)));
+    assert.deepEqual(JSON.parse(toJson(answer), withoutFallback),
+      JSON.parse(JSON.stringify(json, withoutPhrases)));
   });
 
 test("a day as the end of a range stands for its last microsecond", () => {

@@ -21,11 +21,14 @@ import { inPage } from "../util/page.js";
 import { noModule, ParleyError, toError, type Problem } from "../wire/errors.js";
 import { conversationId, directId, normalize, userId } from "../wire/ids.js";
 import type { ContactChange, ContactList } from "../wire/json.js";
+import { atTime } from "../wire/messages.js";
 import { marked } from "../wire/protection.js";
 import type {
   Access, Contact, ConversationInfo, Device, Extras, Fields, FileRef, Frame, Happened, HistoryAccess, Invitation,
-  ListPage, Message, OneOf, Presence, Privacy, Profile, Reason, Receipt, Report, Requests, RoomInfo, Said, Unknown,
+  ListPage, Message, OneOf, Presence, Privacy, Profile, Reason, Receipt, Report, Requests, RoomInfo, Said, Thread,
+  Thumbnail, Unknown,
 } from "../wire/types.js";
+import { Clock } from "./clock.js";
 import { Conversation } from "./conversation.js";
 import { Outbox } from "./outbox.js";
 
@@ -41,6 +44,8 @@ interface Events {
   presence: Presence;
   receipt: Receipt;
   typing: { conversation: string; user_id: string };
+  /** The user has read, followed or unfollowed a thread, on any device. */
+  thread: Thread;
   /** The user was invited to a room, or with `until` 0 that is over. */
   invitation: Invitation;
   /** For admins: a new entry in the log of a room. It is not repeated after a reconnect. */
@@ -60,7 +65,7 @@ interface Events {
 export interface ListFilter {
   /** Only rooms with this tag. */
   tag?: string;
-  /** Only conversations with unread messages. */
+  /** Only conversations that have unread messages, or are marked as unread. */
   unread?: boolean;
 }
 
@@ -75,7 +80,7 @@ export interface ListOptions extends ListFilter, Extras {
 
 /** Pushes that are events of the same name. */
 const pushEvents =
-  ["conversation", "contact", "presence", "receipt", "typing", "invitation", "logged", "device_added"];
+  ["conversation", "contact", "presence", "receipt", "typing", "thread", "invitation", "logged", "device_added"];
 
 /** Requests that show the node what a user writes. */
 const plainRequests = ["send", "grow", "search"];
@@ -92,6 +97,8 @@ export class Chat extends Emitter<Events> {
   declare readonly store: FallbackStore;
   /** @internal */
   declare readonly outbox: Outbox;
+  /** @internal */
+  declare readonly clock: Clock;
   /** @internal */
   declare readonly sealing: Options["sealing"];
   /** @internal */
@@ -120,6 +127,7 @@ export class Chat extends Emitter<Events> {
       options.store ?? (shared ? indexedDb(name, options.erasable) : inBrowser ? tabStorage(name) : memory()));
     this.store.on("failed", () => this.emit("store_failed", undefined));
     this.store.on("deleted", () => signal.aborted || void this.#endAsLoggedOut());
+    this.clock = new Clock(this.store, signal, () => this.#conversations.forEach(x => x.expire()));
     const tabs = this.#tabs = new Tabs(name, this.url, { ...options, user, temporary }, this.store, shared, signal);
     this.sealing = options.sealing;
     this.outbox =
@@ -127,6 +135,7 @@ export class Chat extends Emitter<Events> {
     this.#feed = new Feed(shared ? name : undefined, this.store, tabs, signal,
       (message, own) => this.#onMessage(message, !own));
     tabs.on("state", state => this.#onState(state));
+    tabs.on("skew", skew => this.#onSkew(skew));
     tabs.on("done", ([, message]) => message && this.#onMessage(message, false));
     tabs.on("entry", entry => entry.refused && this.emit("refused", entry));
     tabs.on("info", info => this.conversation(info.conversation).update(info));
@@ -150,6 +159,11 @@ export class Chat extends Emitter<Events> {
     return this.state.name === "online";
   }
 
+  /** Microseconds since 1970 by the node's clock, to compare with `expires`. It needs no connection. */
+  now(): number {
+    return this.clock.now();
+  }
+
   /** Connects now: without the pause while offline, or again after a refusal. */
   reconnect(): void {
     this.#tabs.reconnect();
@@ -168,7 +182,7 @@ export class Chat extends Emitter<Events> {
       });
     const { conversations, next }: ListPage = answer || {
       conversations: (await this.#loadList()).filter(x => which !== (x.hidden ? "shown" : "hidden"))
-        .filter(x => (!tag || x.tags?.includes(tag)) && (!unread || x.unread))
+        .filter(x => (!tag || x.tags?.includes(tag)) && (!unread || x.unread || x.unread_from))
         .sort((a, b) => +b.pinned - +a.pinned || b.active - a.active).slice(0, options.limit),
     };
     if (answer && options.with?.includes("data"))
@@ -229,8 +243,8 @@ export class Chat extends Emitter<Events> {
     }, options);
   }
 
-  /** Fetches the file of a message. One of a sealed message is checked and decrypted. */
-  async download(file: FileRef, options?: { signal?: AbortSignal }): Promise<Blob> {
+  /** Fetches a file or a thumbnail of a message. One of a sealed message is checked and decrypted. */
+  async download(file: FileRef | Thumbnail, options?: { signal?: AbortSignal }): Promise<Blob> {
     const blob = await download(this.link(file.url ?? ""), options?.signal);
     return file.key ? (await this.sealingModule()).openFile(file, blob) : blob;
   }
@@ -399,6 +413,8 @@ export class Chat extends Emitter<Events> {
   async #loadList(): Promise<ConversationInfo[]> {
     const before = new Set([...this.#conversations.values()].map(x => x.info));
     const [rows, [identity]] = await Promise.all([this.store.read("list"), this.store.read("identity")]);
+    if (identity?.skew) // A tab that was not there during the login has missed the event.
+      this.clock.setSkew(identity.skew);
     identity?.sealed?.forEach(id => this.conversation(id).markSealed());
     for (const row of rows) {
       const conversation = this.conversation(row.conversation);
@@ -422,8 +438,16 @@ export class Chat extends Emitter<Events> {
       this.emit("state", state);
   }
 
+  /** Without a login, the device's clock was set. Views may have erased messages before their time then. */
+  #onSkew(skew: number): void {
+    this.clock.setSkew(skew);
+    if (this.state.name === "online")
+      this.#conversations.forEach(x => x.reconnected());
+  }
+
   #onMessage(message: Message, isNews: boolean): void {
     const conversation = this.conversation(message.conversation);
+    message = atTime(message, this.now());
     message = marked(message, conversation.sealed); // The leading tab may be of an earlier release.
     conversation.add(message);
     if (isNews && message.type === "message")

@@ -6,15 +6,16 @@ import { maxLiveMessages, maxMembersWithReceipts } from "../limits.js";
 import type { Entry } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
-import { noModule } from "../wire/errors.js";
+import { noModule, rethrowRetryable } from "../wire/errors.js";
 import { normalize, userId } from "../wire/ids.js";
 import type { Answers, MemberList } from "../wire/json.js";
-import { bodyOf, changesPast, clientId, pick, referencesOf } from "../wire/messages.js";
+import { asStored, atTime, bodyOf, changesPast, clientId, expiryOf, pick, referencesOf } from "../wire/messages.js";
 import { marked } from "../wire/protection.js";
 import type {
-  Ban, Content, ConversationInfo, Data, Extras, Happened, Invitation, ListRow, Member, Message, OneOf, Profile, Readers,
-  Reason, Receipt, Requests, Role, RoomLink, Said, Stored, Unknown,
+  Ban, Content, ConversationInfo, Data, Extras, Happened, Invitation, ListRow, Member, Message, OneOf, Profile, Reactor,
+  Readers, Reason, Receipt, Requests, Role, RoomLink, Said, Stored, Thread, Unknown,
 } from "../wire/types.js";
+import { takeOver, uploadAll, type Attachment, type Progress } from "./attachments.js";
 import type { ChatServices } from "./contract.js";
 import { RoomData } from "./room_data.js";
 import { View, type ViewOptions } from "./view.js";
@@ -30,6 +31,9 @@ interface ConversationEvents {
 interface Owner extends ChatServices {
   emit(event: "change", conversation: Conversation): void;
 }
+
+/** What a message with files has beside them. */
+export type FilesOptions = Progress & Omit<Content, "file" | "attachments" | "location" | "kind" | "body">;
 
 const toContent = (what: string | Content): Content => typeof what === "string" ? { text: what } : what;
 
@@ -70,7 +74,8 @@ export class Conversation extends Emitter<ConversationEvents> {
   }
 
   get last(): Message | undefined {
-    return this.info?.last;
+    const last = this.info?.last;
+    return last && atTime(last, this.#chat.clock.now()); // The timers of a hidden page are late.
   }
 
   get tags(): string[] {
@@ -96,7 +101,7 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.names.get(user) ?? [this.peer, this.#chat.user].find(name => name && userId(name) === user) ?? "";
   }
 
-  /** The last messages, and all that follow. It reaches back into the history that a room shares. */
+  /** The last messages or the last replies of a thread, and all that follow. It includes shared history. */
   view(options: ViewOptions = {}): View {
     const view = new View(this.#chat, this, options);
     this.#views.push(new WeakRef(view));
@@ -112,36 +117,39 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   /** The message is in the views at once, and is sent until it is stored. Rejects if it is refused for good. */
   send(what: string | Content): Promise<Stored> {
-    return this.#enqueue("send", toContent(what));
+    return this.#enqueue("send", asStored(toContent(what)));
   }
 
-  async sendFile(file: NamedBlob,
-    options: UploadOptions & Pick<Content, "reply_to" | "mentions" | "forwarded" | "data"> = {}): Promise<Stored> {
-    if (!await this.#isSealed())
-      return this.send({ ...referencesOf(options), file: await this.#chat.upload(file, options) });
-    const { key, cipher } = await (await this.#chat.sealingModule()).sealFile(file);
-    const { name = "file", type } = file;
-    const uploaded = await this.#chat.upload(cipher, options);
-    return this.send({ ...referencesOf(options), file: { ...uploaded, name, type, key } });
+  sendFile(file: NamedBlob, options: UploadOptions & FilesOptions = {}): Promise<Stored> {
+    return this.sendFiles([{ ...options, file }], options);
+  }
+
+  /** Uploads up to 10 files, and sends them as one message, which may have a `text`. */
+  async sendFiles(files: (NamedBlob | Attachment)[], options: FilesOptions = {}): Promise<Stored> {
+    const all = files.map(file => "file" in file ? file : { file });
+    const attachments = await uploadAll(this.#chat, all, await this.#isSealed(), options);
+    return this.send({ ...referencesOf(options), ...pick(options, ["text", "thread", "mention_all"]), attachments });
   }
 
   /** Sends a message to another conversation, without its `data`. `forwarded` marks it with this user's name. */
   async forward(message: Said, to: Conversation): Promise<Stored> {
-    const { file } = message;
-    if (file && (file.key || await to.#isSealed())) { // The node's copy is encrypted, or has to be.
-      const copy = Object.assign(new Blob([await this.#chat.download(file)], file), { name: file.name });
-      return to.sendFile(copy, { ...pick(file, ["width", "height", "preview"]), forwarded: this.#chat.user });
-    }
-    if (file)
-      await this.#request("keep_file", { seq: message.edited ?? message.seq });
-    return to.send({ ...bodyOf(message), forwarded: this.#chat.user });
+    const { file, ...body } = bodyOf(message);
+    const files = file ? [file] : message.attachments;
+    const attachments = files && await takeOver(this.#chat, message, files, await to.#isSealed());
+    return to.send({ ...body, attachments, forwarded: this.#chat.user });
   }
 
-  /** Keeps `reply_to`, `mentions`, `forwarded` and `data` of a message that is in a view, unless `what` has them. */
+  /**
+   * Keeps `reply_to`, `mentions`, `forwarded` and `data` of a message that is in a view, unless `what` has them. Any
+   * message keeps its attachments, its thread and `mention_all`.
+   */
   edit(seq: number, what: string | Content): Promise<Stored> {
     const original = [...this.views().flatMap(view => view.get()), this.last].find(x => x?.seq === seq);
+    const content = toContent(what);
+    // A node takes an empty text only beside attachments.
+    const attachments = content.text === "" ? (original as Said | undefined)?.attachments : undefined;
     return this.#enqueue("revise",
-      { target: seq, change: "edit", ...referencesOf(original ?? {}), ...toContent(what) });
+      { target: seq, change: "edit", attachments, ...referencesOf(original ?? {}), ...content });
   }
 
   /** Deletes a message for everybody, also after leaving or blocking. The `seq` of the result is 0 then. */
@@ -176,7 +184,8 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   /** Marks everything as read, or everything up to a message. A caller need not wait for it. */
   read(seq = this.info?.head ?? 2 ** 50): Promise<void> {
-    const done = Promise.resolve(seq > (this.info?.read ?? 0) && this.#request("read", { seq })).then(ignore);
+    const isNews = seq > (this.info?.read ?? 0) || !!this.info?.unread_from;
+    const done = Promise.resolve(isNews && this.#request("read", { seq })).then(ignore);
     done.catch(ignore);
     return done;
   }
@@ -204,12 +213,61 @@ export class Conversation extends Emitter<ConversationEvents> {
     return all;
   }
 
-  /** Changes one of the user's settings. */
-  async change(what: { pinned: boolean } | { hidden: boolean } | { muted_until: number | "forever" }): Promise<void> {
+  /** Who has reacted to a message, and how. */
+  reactions(seq: number): Promise<Reactor[]> {
+    return this.#chat.pages("reactions", "reactions", { conversation: this.id, seq });
+  }
+
+  /** Changes one of the user's settings. `unread_from` marks the conversation as unread until the next `read`. */
+  async change(what: { pinned: boolean } | { hidden: boolean } | { muted_until: number | "forever" }
+    | { unread_from: number }): Promise<void> {
     await this.#request("change_conversation", what);
   }
 
+  /** New messages disappear after so many seconds, or with 0 stay: all in a room, the user's own in a direct chat. */
+  async setDisappearing(seconds: number): Promise<void> {
+    await this.#chat.request("set_disappearing", { to: this.peer ? `@${this.peer}` : this.id, seconds });
+  }
+
+  /** The seconds after which the user's new messages disappear; 0 if they stay. */
+  async disappearing(): Promise<number> {
+    const page = await this.#chat.request("members", { room: this.id, limit: 1 }).catch(rethrowRetryable);
+    return page?.disappearing ?? 0;
+  }
+
+  // -- threads -----------------------------------------------------------------------------------
+
+  /** Those that the user follows, newest root first. */
+  threads(): Promise<Thread[]> {
+    return this.#chat.pages("threads", "threads", { conversation: this.id });
+  }
+
+  /** Follows or unfollows the thread of a message, or marks its replies up to a seq as read. */
+  changeThread(root: number, what: { following: boolean } | { read: number }): Promise<Thread> {
+    return this.#request("change_thread", { root, ...what });
+  }
+
   // -- rooms -------------------------------------------------------------------------------------
+
+  /** For admins: pins a message for all members. */
+  pin(seq: number): Promise<void> {
+    return this.#manage("pin", undefined, { seq, pinned: true });
+  }
+
+  unpin(seq: number): Promise<void> {
+    return this.#manage("pin", undefined, { seq, pinned: false });
+  }
+
+  /** The pinned messages that the user may see, oldest first. */
+  async pins(): Promise<Message[]> {
+    const all: Message[] = [];
+    for (let more = true; more;) {
+      const page = await this.#request("history", { from: (all.at(-1)?.seq ?? 0) + 1, pinned: true, shared: true });
+      all.push(...page.messages);
+      more = page.more;
+    }
+    return all.filter(x => x.type !== "tombstone");
+  }
 
   members(which: MemberList = "members", extras?: Extras): Promise<Member[]> {
     return this.#chat.pages("members", "members", { room: this.id, which, ...extras });
@@ -295,10 +353,22 @@ export class Conversation extends Emitter<ConversationEvents> {
   /** @internal */
   update(info: ConversationInfo): void {
     this.sealed ||= !!info.sealed;
-    this.info = this.sealed && info.last ? { ...info, last: marked(info.last, true) } : info;
+    const { clock } = this.#chat;
+    const last = info.last && marked(atTime(info.last, clock.now()), this.sealed);
+    this.info = last === info.last ? info : { ...info, last };
+    clock.ringAt(expiryOf(last));
     if (info.kind === "direct")
       this.peer = info.title;
     this.#announce();
+  }
+
+  /** @internal Erases the messages whose time has come. */
+  expire(): void {
+    const { clock } = this.#chat;
+    this.views().forEach(view => view.expire());
+    if (expiryOf(this.info?.last) <= clock.now())
+      this.update(this.info!);
+    clock.ringAt(expiryOf(this.info?.last));
   }
 
   /** @internal */

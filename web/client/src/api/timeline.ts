@@ -1,8 +1,8 @@
 // Turns the records of a conversation into the messages that people see.
 
 import type { ErrorCode, Problem } from "../wire/errors.js";
-import { revised } from "../wire/messages.js";
-import type { Message, Revision, Said } from "../wire/types.js";
+import { atTime, expiryOf, revised } from "../wire/messages.js";
+import type { Gone, Message, Revision, Said } from "../wire/types.js";
 
 export type Shown = Exclude<Message, Revision> & {
   /** Unique in its view. */
@@ -40,5 +40,30 @@ export function currentMessages(records: Map<number, Message>, from: number, use
     } else if (x.type !== "tombstone" || !x.ordinal || x.ordinal !== records.get(x.seq - 1)?.ordinal) {
       messages.set(x.seq, x); // A tombstone that does not raise the ordinal was an edit of a recalled message.
     }
+  for (const x of messages.values()) { // A root of history has counted the replies up to its `last_reply`.
+    const root = x.type === "message" && messages.get(x.thread!) as Said | Gone | undefined;
+    if (root && x.seq > (root.last_reply ?? 0))
+      messages.set(root.seq, { ...root, replies: (root.replies ?? 0) + 1, last_reply: x.seq });
+  }
   return [...messages.values()];
+}
+
+/** Erases the messages and edits whose time has come. No record tells of that, so their roots are corrected here. */
+export function eraseExpired(records: Map<number, Message>, now: number): void {
+  const due = [...records.values()].filter(x => expiryOf(x) <= now) as (Said | Revision)[];
+  for (const x of due)
+    if (x.type === "revision")
+      records.delete(x.seq);
+    else
+      records.set(x.seq, atTime(x, now));
+  for (const { type, seq, thread } of due) {
+    const root = records.get(thread!) as Said | Gone | undefined;
+    if (type === "message" && root?.replies && seq <= root.last_reply!) {
+      const others = [...records.values()]
+        .flatMap(x => x.type === "message" && x.thread === thread && x.seq <= root.last_reply! ? x.seq : []);
+      const replies = root.replies - 1 || undefined;
+      const last_reply = replies && (seq === root.last_reply && others[0] ? Math.max(...others) : root.last_reply);
+      records.set(root.seq, { ...root, replies, last_reply });
+    }
+  }
 }

@@ -6,11 +6,11 @@ import { messageOf } from "../device/sender.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { rethrowRetryable, toError, type Problem } from "../wire/errors.js";
-import { clientId, tombstone } from "../wire/messages.js";
+import { clientId, expiryOf, tombstone } from "../wire/messages.js";
 import { marked } from "../wire/protection.js";
-import type { ConversationInfo, Extras, Gone, HistoryPage, Message, Receipt, Said } from "../wire/types.js";
+import type { ConversationInfo, Extras, Gone, HistoryPage, Message, Receipt, Revision, Said } from "../wire/types.js";
 import type { ChatServices } from "./contract.js";
-import { currentMessages, type Shown } from "./timeline.js";
+import { currentMessages, eraseExpired, type Shown } from "./timeline.js";
 
 /** As many records as a node gives at once. */
 const maxPage = 256;
@@ -19,6 +19,8 @@ const maxPage = 256;
 export interface ViewOptions extends Extras {
   /** Messages on a page; by default 50. */
   last?: number;
+  /** Only the replies in the thread of the message with this seq. */
+  thread?: number;
 }
 
 /** The parts of a `Conversation` that its views use. */
@@ -52,6 +54,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   #conversation: ViewedConversation;
   #pageSize: number;
   #with: Extras["with"];
+  #thread: number | undefined;
   /** The names whose profiles were asked for since the last login. */
   #asked = new Set<string>();
   #records = new Map<number, Message>();
@@ -65,6 +68,8 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   /** From `#from` up to this seq no record is missing. */
   #complete = 0;
   #more = true;
+  /** No record disappears before this time. */
+  #expires = Infinity;
   #loading: Promise<unknown>;
   /** Loads that are running or waiting. */
   #loads = 0;
@@ -79,6 +84,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     this.#conversation = conversation;
     this.#pageSize = options.last ?? 50;
     this.#with = options.with;
+    this.#thread = options.thread;
     this.#loading = this.#showCachedEnd();
     this.loaded = this.load();
   }
@@ -95,7 +101,10 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   }
 
   /** Oldest first. It is the same array until something changes. */
-  readonly get = (): readonly Shown[] => this.#shown ??= this.#render();
+  readonly get = (): readonly Shown[] => {
+    this.expire(); // The timers of a hidden page are late.
+    return this.#shown ??= this.#render();
+  };
 
   /** Calls `listener` at once and after each change. Returns a function that ends this. */
   readonly subscribe = (listener: (messages: readonly Shown[]) => void): (() => void) => {
@@ -193,7 +202,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
 
   /** @internal */
   add(message: Message): void {
-    if (!this.#loads && !this.#concerns(message)) // A load may be about to move the window.
+    if (this.#isElsewhere(message) || (!this.#loads && !this.#concerns(message))) // A load may move the window.
       return;
     this.#keep(message);
     this.#loadPeople(message);
@@ -205,6 +214,18 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
       if (seqs.includes(seq))
         this.#records.set(seq, tombstone(message, why));
     this.changed();
+  }
+
+  /** @internal Erases the messages whose time has come, and sets the alarm for the next one. */
+  expire(): void {
+    const { clock } = this.#chat;
+    const now = clock.now();
+    if (this.#expires <= now) {
+      eraseExpired(this.#records, now);
+      this.#expires = [...this.#records.values()].reduce((time, x) => Math.min(time, expiryOf(x)), Infinity);
+      this.changed();
+    }
+    clock.ringAt(this.#expires);
   }
 
   /** @internal Listeners are called once for all changes of one turn. */
@@ -227,18 +248,31 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     });
   }
 
+  #put(record: Message): void {
+    this.#records.set(record.seq, record);
+    this.#expires = Math.min(this.#expires, expiryOf(record));
+  }
+
+  /** The recall of a reaction or of a reply changes a count that only the node has. */
   #keep(message: Message): void {
     if (!this.#records.has(message.seq))
-      this.#records.set(message.seq, message);
-    if (message.type === "revision" && this.#records.has(message.message!))
-      this.#reload(message.message!).catch(ignore);
+      this.#put(message);
+    const counting = message.type === "revision" && message.change === "recall" && (message.message ?? message.thread);
+    if (counting && this.#records.has(counting))
+      this.#reload(counting).catch(ignore);
     this.changed();
   }
 
-  /** Of the records behind the window, only revisions of its messages matter. */
+  /** Whether this is a view of a thread, and the record is no reply in it and no revision. */
+  #isElsewhere(x: Message): boolean {
+    return !!this.#thread && x.type !== "revision" && (x as Said).thread !== this.#thread;
+  }
+
+  /** Of the records behind the window, only revisions of its messages and replies to them matter. */
   #concerns(x: Message): boolean {
-    return x.seq <= this.#to || (x.type === "revision" && (x.message ?? x.target) <= this.#to
-      && this.#records.has(x.message ?? x.target));
+    const { message, target, thread } = x as Revision;
+    return (x.seq <= this.#to && !(this.#thread && target))
+      || [message ?? target, thread ?? 0].some(seq => seq <= this.#to && this.#records.has(seq));
   }
 
   #forgetLater(): void {
@@ -264,17 +298,18 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     return this.#inTurn(async online => {
       const message = online && await this.#conversation.load(seq);
       if (message)
-        this.#records.set(seq, message);
+        this.#put(message);
       this.changed();
     });
   }
 
   async #showCachedEnd(): Promise<void> {
     const cached = await this.#chat.store.read("messages", this.#conversation.id);
+    await this.#chat.clock.loaded;
     if (!this.atEnd)
       this.#records.clear();
     this.#to = Infinity;
-    cached.forEach(message => this.#keep(message));
+    cached.forEach(message => this.#isElsewhere(message) || this.#keep(message));
     this.#showCached(Infinity);
   }
 
@@ -351,6 +386,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     const head = this.#conversation.info?.head ?? 0;
     const { messages = [], more }: Partial<HistoryPage> = await this.#chat.request("history", {
       conversation: this.#conversation.id, ...fields, limit: Math.min(limit, maxPage), shared: true, with: this.#with,
+      thread: this.#thread,
     }).catch(rethrowRetryable) ?? {};
     if (this.#chat.state.name === "refused")
       return;
@@ -363,7 +399,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   #take({ messages, replaces, asOf }: Page): void {
     replaces.forEach(seq => this.#records.delete(seq)); // What the page lacks was deleted.
     for (const message of messages) {
-      this.#records.set(message.seq, message);
+      this.#put(message);
       this.#asOf.set(message, asOf);
       this.#conversation.names.set(message.sender_id, message.sender);
     }
@@ -377,7 +413,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     const others = [...this.#conversation.receipts.values()];
     const stored = [
       ...currentMessages(this.#records, this.#from, this.#chat.user, this.#asOf).filter(x => x.seq <= this.#to),
-      ...this.atEnd ? this.#conversation.live.values() : [],
+      ...this.atEnd && !this.#thread ? this.#conversation.live.values() : [],
     ].sort((a, b) => a.time - b.time);
     const rows = stored.map(message => {
       const { seq } = message;
@@ -392,7 +428,8 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     const arrived = new Set(stored.map(x => x.client_id && clientId(x.client_id)));
     for (const entry of inSendingOrder(this.atEnd ? [...this.#chat.outbox.entries.values()] : [])) {
       const { key, refused, delayed } = entry;
-      if (entry.conversation === this.#conversation.id && entry.member === "send" && !arrived.has(clientId(entry)))
+      if (entry.conversation === this.#conversation.id && entry.member === "send" && !arrived.has(clientId(entry))
+        && (!this.#thread || entry.fields.thread === this.#thread))
         rows.push({ ...messageOf(entry, author), key, waiting: { key, refused, delayed } } as Shown);
     }
     return rows;

@@ -34,7 +34,7 @@ export const shapes: Record<string, (x: never, out: Output) => object | undefine
   MessageBody: messageBody,
   PictureSize: ({ width, height }: schema.Content_File) => width || height ? { width, height } : {},
   EventValues: ({ kind, role, access, keep }: schema.Event, out) => ({
-    ...(kind === "appointed" || kind === "inviters_changed") && { role },
+    ...["appointed", "inviters_changed", "mention_all_changed"].includes(kind) && { role },
     ...kind === "access_changed" && { access_kind: access },
     ...kind === "keep_changed" && { keep: out.struct(schema.Retention, keep) },
   }),

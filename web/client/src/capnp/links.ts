@@ -35,8 +35,12 @@ export class Links {
     this.#until = (time / 1_000_000n / halfDay + 2n) * halfDay; // The end of the next half day.
   }
 
-  file({ conversation, seq }: Message): string {
-    return `/v1/conversations/${idToHex(conversation)}/messages/${seq}/file?ticket=${this.#ticket(conversation, seq)}`;
+  /** The file of an edited message stands in the record of its last edit, but attachments do not. */
+  file({ conversation, seq, revised }: Message, index = 0): string {
+    if (revised?.edited && !revised.content.composed?.attachments.length)
+      seq = revised.edited;
+    return `/v1/conversations/${idToHex(conversation)}/messages/${seq}/file?ticket=${this.#ticket(conversation, seq)}`
+      + (index ? `&index=${index}` : "");
   }
 
   /** Undefined unless the avatar is an uploaded file. */

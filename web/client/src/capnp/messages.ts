@@ -29,32 +29,40 @@ export function parseJson(text: string): unknown {
   }
 }
 
-/** `message` decides the address of the file. */
+function linkedFile(x: Content_File, url: string | undefined, out: Output): object {
+  const { thumbnail, ...rest } = out.struct(Content_File, x) as { thumbnail?: object };
+  return { ...rest, url, thumbnail: thumbnail && { ...thumbnail, url: url && `${url}&thumbnail=true` } };
+}
+
+/** `message` decides the addresses of the files. */
 function content(x: Content, message: Message, out: Output): object {
   const { text, custom, file, location, composed, sealed, interrupted } = x;
   if (composed) {
-    const { reply_to, mentions, forwarded, data } = composed;
+    const { reply_to, mentions, forwarded, data, attachments, fallback, thread, mention_all, expires } = composed;
     return {
       ...content(composed.content, message, out),
       reply_to: optional(reply_to), mentions: optional(mentions), forwarded: optional(forwarded),
       data: data ? parseJson(data) : undefined,
+      attachments: optional(attachments)?.map((y, i) => linkedFile(y, out.links?.file(message, i), out)),
+      fallback: optional(fallback), thread: optional(thread), mention_all: optional(mention_all),
+      expires: optional(expires),
     };
   }
   if (file)
-    return { file: { ...out.struct(Content_File, file), url: out.links?.file(message) } };
+    return { file: linkedFile(file, out.links?.file(message), out) };
   if (sealed) {
     const { files, ...rest } = out.struct(Content_Sealed, sealed) as { files?: object[] };
-    return { sealed: { ...rest, files: files?.map(y => ({ ...y, url: out.links?.file(message) })) } };
+    return { sealed: { ...rest, files: files?.map((y, i) => ({ ...y, url: out.links?.file(message, i) })) } };
   }
   return text !== undefined ? { text, interrupted: optional(interrupted) }
     : location ? { location: out.struct(Content_Location, location) } : custom ?? unknown;
 }
 
-function revision({ target, count, message, ...what }: Revision, x: Message, out: Output): object {
+function revision({ target, count, message, thread, ...what }: Revision, x: Message, out: Output): object {
   const [change] = Object.keys(what);
   const reaction = what.react ?? what.unreact;
   return !change ? unknown : {
-    type: "revision", target, change, message: optional(message),
+    type: "revision", target, change, message: optional(message), thread: optional(thread),
     ...what.edit && content(what.edit, x, out), ...reaction && { reaction, count },
   };
 }
@@ -70,10 +78,10 @@ function body(x: Message, out: Output): object {
     return { type: "tombstone", ...out.struct(Tombstone, x.tombstone) };
   if (!x.revised)
     return unknown;
-  const { edited, reactions } = x.revised;
+  const { edited, reactions, replies, last_reply } = x.revised;
   const records = reactions.filter(y => y.record).map(y => [y.what, Number(y.record)] as const);
   return {
-    ...content(x.revised.content, x, out), edited: optional(edited),
+    ...content(x.revised.content, x, out), edited: optional(edited), ...replies && { replies, last_reply },
     reactions: optional(reactions) && Object.fromEntries(reactions.map(({ what, count }) => [what, count])),
     reaction_records: optional(records) && Object.fromEntries(records),
   };

@@ -4,6 +4,7 @@
 import type { Init, Struct } from "../codec/layout.js";
 import type { FieldReader } from "./fields.js";
 import { idFromHex } from "./hex.js";
+import { optional } from "./messages.js";
 import * as schema from "./schema.js";
 
 /** Reads a struct as its annotations say. */
@@ -37,18 +38,22 @@ const addressee = (x: FieldReader) =>
   x.text("to").startsWith("@") ? { user: x.user("to") } : { conversation: x.id("to") };
 
 function content(x: FieldReader, read: Read): Init<schema.Content> {
-  const content = x.oneOf<Init<schema.Content>>({
+  const attachments = x.objects("attachments", y => read(y, schema.Content_File));
+  const choices: Record<string, (name: string) => Init<schema.Content>> = {
     text: name => ({ text: x.text(name) }),
     kind: name => ({ custom: { kind: x.text(name), body: x.bytes("body") } }),
     file: name => ({ file: x.object(name, y => read(y, schema.Content_File)) }),
     location: name => ({ location: x.object(name, y => read(y, schema.Content_Location)) }),
     sealed: name => ({ sealed: x.object(name, y => read(y, schema.Content_Sealed)) }),
-  });
+  };
+  const content = attachments[0] && !Object.keys(choices).some(name => x.has(name)) ? { text: "" }
+    : x.oneOf<Init<schema.Content>>(choices);
   const composed = {
     content, reply_to: x.uint64("reply_to"), mentions: x.users("mentions"), forwarded: x.user("forwarded"),
-    data: x.json("data"),
+    data: x.json("data"), attachments, fallback: x.uint32("fallback"), thread: x.uint64("thread"),
+    mention_all: x.flag("mention_all"), expires: x.time("expires"),
   };
-  return composed.reply_to || composed.mentions.length || composed.forwarded || composed.data ? { composed } : content;
+  return Object.values<unknown>(composed).some(value => value !== content && optional(value)) ? { composed } : content;
 }
 
 /** Each returns further fields of its struct. */

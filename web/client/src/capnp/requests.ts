@@ -6,6 +6,8 @@ import { FieldReader, type Context } from "./fields.js";
 import { defaults, forms, shapes } from "./request_shapes.js";
 import { ClientFrame, Id } from "./schema.js";
 
+const wordLists = ["tags", "with", "features"];
+
 /** Throws a CodecError if the request is malformed. */
 export function toRequest(member: string, fields: unknown, context: Context): Init<ClientFrame> {
   const [, type] = ClientFrame.fields().find(([name, , , tag]) => name === member && tag !== undefined) ?? [];
@@ -55,14 +57,14 @@ function field(x: FieldReader, name: string, type: Type, { required, optional, f
   return flat ? struct(x, type as Struct) : form ? forms[form]!(x, name) : value(x, name, type);
 }
 
-/** The ids of users have names that end with _id. Lists of texts are names of users, except `tags` and `with`. */
+/** The ids of users have names that end with _id. Lists of texts are names of users, except those in `wordLists`. */
 function value(x: FieldReader, name: string, type: Type): unknown {
   if (type === Id)
     return name.endsWith("_id") ? x.id(name) : x.conversation(name);
   if (isStruct(type))
     return x.has(name) ? x.object(name, y => struct(y, type)) : undefined;
   if (isList(type))
-    return x.list(name, y => type.list === "Text" && !["tags", "with"].includes(name) ? y.user(name)
+    return x.list(name, y => type.list === "Text" && !wordLists.includes(name) ? y.user(name)
       : value(y, name, type.list) ?? y.need(name));
   if (typeof type === "object")
     return "names" in type ? x.word(name, type, type.names[0]) : fail(`'${name}' needs a shape`);

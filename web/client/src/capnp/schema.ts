@@ -23,7 +23,7 @@ export interface ClientFrame {
   leave?: Id; members?: ClientFrame_MembersRequest; ping?: null; pong?: null; revise?: ClientFrame_Revise;
   versions?: Cursor; hide?: ClientFrame_Hide; typing?: Id; change_room?: ClientFrame_ChangeRoom;
   change_members?: ClientFrame_ChangeMembers; put_file?: ClientFrame_PutFile; get_file?: ClientFrame_GetFile;
-  keep_file?: Cursor; change_contact?: ClientFrame_ChangeContact; contacts?: ClientFrame_ContactsRequest;
+  keep_file?: ClientFrame_KeepFile; change_contact?: ClientFrame_ChangeContact; contacts?: ClientFrame_ContactsRequest;
   set_presence?: ClientFrame_SetPresence; ask_presence?: ClientFrame_PresenceRequest;
   change_conversation?: ClientFrame_ChangeConversation; readers?: ClientFrame_ReadersRequest; devices?: null;
   revoke?: ClientFrame_Revoke; set_profile?: Profile; profile?: string; online_times?: ClientFrame_OnlineTimesRequest;
@@ -39,7 +39,9 @@ export interface ClientFrame {
   blocks?: ClientFrame_BlocksRequest; stop_growing?: ClientFrame_GrowingRequest; import_batch?: ClientFrame_ImportBatch;
   export_page?: ClientFrame_ExportRequest; chats?: ClientFrame_Page; pull?: ClientFrame_Pull;
   settle?: ClientFrame_Settle; set_keys?: ClientFrame_SetKeys; keys?: ClientFrame_KeysRequest;
-  commit?: ClientFrame_Commit; key_log?: ClientFrame_KeyLogRequest;
+  commit?: ClientFrame_Commit; key_log?: ClientFrame_KeyLogRequest; pin?: ClientFrame_Pin;
+  set_disappearing?: ClientFrame_SetDisappearing; reactions?: ClientFrame_ReactionsRequest;
+  threads?: ClientFrame_ThreadsRequest; change_thread?: ClientFrame_ChangeThread;
 }
 export const ClientFrame: Struct<ClientFrame> =
   struct(2, 1, 4, () => [
@@ -54,7 +56,7 @@ export const ClientFrame: Struct<ClientFrame> =
     ["revise", ClientFrame_Revise, 0, 20], ["versions", Cursor, 0, 21], ["hide", ClientFrame_Hide, 0, 22],
     ["typing", Id, 0, 23], ["change_room", ClientFrame_ChangeRoom, 0, 24],
     ["change_members", ClientFrame_ChangeMembers, 0, 25], ["put_file", ClientFrame_PutFile, 0, 26],
-    ["get_file", ClientFrame_GetFile, 0, 27], ["keep_file", Cursor, 0, 28],
+    ["get_file", ClientFrame_GetFile, 0, 27], ["keep_file", ClientFrame_KeepFile, 0, 28],
     ["change_contact", ClientFrame_ChangeContact, 0, 29], ["contacts", ClientFrame_ContactsRequest, 0, 30],
     ["set_presence", ClientFrame_SetPresence, 0, 31], ["ask_presence", ClientFrame_PresenceRequest, 0, 32],
     ["change_conversation", ClientFrame_ChangeConversation, 0, 33], ["readers", ClientFrame_ReadersRequest, 0, 34],
@@ -77,7 +79,9 @@ export const ClientFrame: Struct<ClientFrame> =
     ["export_page", ClientFrame_ExportRequest, 0, 73], ["chats", ClientFrame_Page, 0, 74],
     ["pull", ClientFrame_Pull, 0, 75], ["settle", ClientFrame_Settle, 0, 76], ["set_keys", ClientFrame_SetKeys, 0, 77],
     ["keys", ClientFrame_KeysRequest, 0, 78], ["commit", ClientFrame_Commit, 0, 79],
-    ["key_log", ClientFrame_KeyLogRequest, 0, 80],
+    ["key_log", ClientFrame_KeyLogRequest, 0, 80], ["pin", ClientFrame_Pin, 0, 81],
+    ["set_disappearing", ClientFrame_SetDisappearing, 0, 82], ["reactions", ClientFrame_ReactionsRequest, 0, 83],
+    ["threads", ClientFrame_ThreadsRequest, 0, 84], ["change_thread", ClientFrame_ChangeThread, 0, 85],
   ], {
     request_id: { member: "request", json: "id" }, none: { json: "" }, login: { shape: "Resume" },
     read: { member: "to" }, join: { member: "room" }, leave: { member: "room" }, typing: { member: "conversation" },
@@ -128,13 +132,15 @@ export const ClientFrame_ChangeContact: Struct<ClientFrame_ChangeContact> =
   });
 
 export interface ClientFrame_ChangeConversation {
-  id: Id; pin?: boolean; mute?: bigint; hide?: boolean;
+  id: Id; pin?: boolean; mute?: bigint; hide?: boolean; mark_unread?: bigint;
 }
 export const ClientFrame_ChangeConversation: Struct<ClientFrame_ChangeConversation> =
   struct(2, 1, 1, () => [
     ["id", Id, 0], ["pin", "Bool", 0, 0], ["mute", "BigInt64", 1, 1], ["hide", "Bool", 0, 2],
+    ["mark_unread", "BigUint64", 1, 3],
   ], {
     id: { json: "conversation" }, pin: { json: "pinned" }, mute: { json: "muted_until" }, hide: { json: "hidden" },
+    mark_unread: { json: "unread_from" },
   });
 
 export interface ClientFrame_ChangeMembers {
@@ -163,7 +169,7 @@ export const ClientFrame_ChangePassword: Struct<ClientFrame_ChangePassword> =
 export interface ClientFrame_ChangeRoom {
   room: Id; title?: string; announcement?: string; access?: Access; quiet?: boolean; transfer?: string; dissolve?: null;
   keep?: Retention; claim?: null; inviters?: Role; slow?: number; newcomers?: number; history?: HistoryAccess;
-  managed?: null; data?: string; tags?: string[]; directory?: string; sealable?: boolean;
+  managed?: null; data?: string; tags?: string[]; directory?: string; sealable?: boolean; members_mention_all?: boolean;
 }
 export const ClientFrame_ChangeRoom: Struct<ClientFrame_ChangeRoom> =
   struct(1, 2, 0, () => [
@@ -172,21 +178,33 @@ export const ClientFrame_ChangeRoom: Struct<ClientFrame_ChangeRoom> =
     ["claim", "Void", 0, 7], ["inviters", Role, 1, 8], ["slow", "Uint32", 1, 9], ["newcomers", "Uint32", 1, 10],
     ["history", HistoryAccess, 1, 11], ["managed", "Void", 0, 12], ["data", "Text", 1, 13],
     ["tags", { list: "Text" }, 1, 14], ["directory", "Text", 1, 15], ["sealable", "Bool", 16, 16],
+    ["members_mention_all", "Bool", 16, 17],
   ], {
     transfer: { json: "owner", form: "name" }, data: { form: "json" },
   });
 
+export interface ClientFrame_ChangeThread {
+  conversation: Id; root: bigint; read?: bigint; following?: boolean;
+}
+export const ClientFrame_ChangeThread: Struct<ClientFrame_ChangeThread> =
+  struct(3, 1, 8, () => [
+    ["conversation", Id, 0], ["root", "BigUint64", 0], ["read", "BigUint64", 1, 0], ["following", "Bool", 64, 1],
+  ], {
+    root: { required: true },
+  });
+
 export interface ClientFrame_Commit {
   to: ClientFrame_Commit_to; base: bigint; head: bigint; commit: Uint8Array; welcome: Uint8Array;
-  copies: ClientFrame_Commit_Copy[];
+  copies: ClientFrame_Commit_Copy[]; disappearing: boolean;
 }
 export const ClientFrame_Commit: Struct<ClientFrame_Commit> =
   struct(3, 4, 0, () => [
     ["to", { group: ClientFrame_Commit_to }, 0], ["base", "BigUint64", 1], ["head", "BigUint64", 2],
     ["commit", "Data", 1], ["welcome", "Data", 2], ["copies", { list: ClientFrame_Commit_Copy }, 3],
+    ["disappearing", "Bool", 16],
   ], {
     $: { shape: "Addressee" }, to: { json: "" }, commit: { optional: true, form: "base64" },
-    welcome: { optional: true, form: "base64" }, copies: { optional: true },
+    welcome: { optional: true, form: "base64" }, copies: { optional: true }, disappearing: { optional: true },
   });
 
 export interface ClientFrame_Commit_Copy {
@@ -330,13 +348,14 @@ export const ClientFrame_GetAvatar: Struct<ClientFrame_GetAvatar> =
   });
 
 export interface ClientFrame_GetFile {
-  conversation: Id; seq: bigint; offset: bigint; about: boolean;
+  conversation: Id; seq: bigint; offset: bigint; about: boolean; index: number; thumbnail: boolean;
 }
 export const ClientFrame_GetFile: Struct<ClientFrame_GetFile> =
   struct(3, 1, 0, () => [
     ["conversation", Id, 0], ["seq", "BigUint64", 0], ["offset", "BigUint64", 1], ["about", "Bool", 128],
+    ["index", "Uint32", 5], ["thumbnail", "Bool", 129],
   ], {
-    seq: { required: true }, about: { json: "" },
+    seq: { required: true }, about: { json: "" }, index: { optional: true }, thumbnail: { optional: true },
   });
 
 export interface ClientFrame_Grow {
@@ -383,7 +402,7 @@ export const ClientFrame_Hello: Struct<ClientFrame_Hello> =
   struct(1, 3, 0, () => [
     ["version", "Uint32", 0], ["agent", "Text", 0], ["features", { list: "Text" }, 1], ["user", "Text", 2],
   ], {
-    features: { json: "" },
+    features: { optional: true },
   });
 
 export interface ClientFrame_Hide {
@@ -398,15 +417,16 @@ export const ClientFrame_Hide: Struct<ClientFrame_Hide> =
 
 export interface ClientFrame_HistoryRequest {
   conversation: Id; from: bigint; to: bigint; limit: number; back: boolean; since: bigint; until: bigint;
-  shared: boolean; with: string[];
+  shared: boolean; with: string[]; thread: bigint; pinned: boolean;
 }
 export const ClientFrame_HistoryRequest: Struct<ClientFrame_HistoryRequest> =
-  struct(5, 2, 0, () => [
+  struct(6, 2, 0, () => [
     ["conversation", Id, 0], ["from", "BigUint64", 0], ["to", "BigUint64", 1], ["limit", "Uint32", 4],
     ["back", "Bool", 160], ["since", "BigInt64", 3], ["until", "BigInt64", 4], ["shared", "Bool", 161],
-    ["with", { list: "Text" }, 1],
+    ["with", { list: "Text" }, 1], ["thread", "BigUint64", 5], ["pinned", "Bool", 162],
   ], {
-    until: { form: "end_time" }, shared: { optional: true }, with: { optional: true },
+    until: { form: "end_time" }, shared: { optional: true }, with: { optional: true }, thread: { optional: true },
+    pinned: { optional: true },
   });
 
 export interface ClientFrame_ImportAccount {
@@ -448,15 +468,15 @@ export const ClientFrame_ImportBatch_Ban: Struct<ClientFrame_ImportBatch_Ban> =
   });
 
 export interface ClientFrame_ImportBatch_Entry {
-  sender: string; time: bigint; content: Content; reactions: ClientFrame_ImportBatch_Reacted[];
+  sender: string; time: bigint; content: Content; reactions: ClientFrame_ImportBatch_Reacted[]; pinned: boolean;
 }
 export const ClientFrame_ImportBatch_Entry: Struct<ClientFrame_ImportBatch_Entry> =
-  struct(1, 3, 0, () => [
+  struct(2, 3, 0, () => [
     ["sender", "Text", 0], ["time", "BigInt64", 0], ["content", Content, 1],
-    ["reactions", { list: ClientFrame_ImportBatch_Reacted }, 2],
+    ["reactions", { list: ClientFrame_ImportBatch_Reacted }, 2], ["pinned", "Bool", 64],
   ], {
     sender: { required: true, form: "name" }, time: { required: true }, content: { flat: true },
-    reactions: { optional: true },
+    reactions: { optional: true }, pinned: { optional: true },
   });
 
 export interface ClientFrame_ImportBatch_Reacted {
@@ -477,6 +497,16 @@ export const ClientFrame_IssueToken: Struct<ClientFrame_IssueToken> =
     ["name", "Text", 0], ["id", "Text", 1], ["seconds", "Uint32", 0], ["device", "Text", 2],
   ], {
     name: { form: "name", optional: true }, id: { optional: true }, device: { optional: true },
+  });
+
+export interface ClientFrame_KeepFile {
+  conversation: Id; seq: bigint; index: number; thumbnail: boolean;
+}
+export const ClientFrame_KeepFile: Struct<ClientFrame_KeepFile> =
+  struct(2, 1, 0, () => [
+    ["conversation", Id, 0], ["seq", "BigUint64", 0], ["index", "Uint32", 2], ["thumbnail", "Bool", 96],
+  ], {
+    seq: { required: true }, index: { optional: true }, thumbnail: { optional: true },
   });
 
 export interface ClientFrame_KeyLogRequest {
@@ -588,6 +618,16 @@ export const ClientFrame_PeopleRequest: Struct<ClientFrame_PeopleRequest> =
     names: { required: true }, with: { optional: true },
   });
 
+export interface ClientFrame_Pin {
+  room: Id; seq: bigint; pinned: boolean;
+}
+export const ClientFrame_Pin: Struct<ClientFrame_Pin> =
+  struct(2, 1, 0, () => [
+    ["room", Id, 0], ["seq", "BigUint64", 0], ["pinned", "Bool", 64],
+  ], {
+    seq: { required: true }, pinned: { required: true },
+  });
+
 export interface ClientFrame_PresenceRequest {
   names: string[]; wish: ClientFrame_PresenceRequest_Wish;
 }
@@ -658,6 +698,16 @@ export const ClientFrame_PutUser_Changes: Struct<ClientFrame_PutUser_Changes> =
     ["directory", "Bool", 4],
   ], {
     confined: { optional: true }, directory: { optional: true },
+  });
+
+export interface ClientFrame_ReactionsRequest {
+  conversation: Id; seq: bigint; after: Id; limit: number;
+}
+export const ClientFrame_ReactionsRequest: Struct<ClientFrame_ReactionsRequest> =
+  struct(2, 2, 0, () => [
+    ["conversation", Id, 0], ["seq", "BigUint64", 0], ["after", Id, 1], ["limit", "Uint32", 2],
+  ], {
+    seq: { required: true }, after: { json: "page", optional: true, form: "page" },
   });
 
 export interface ClientFrame_ReadersRequest {
@@ -762,6 +812,24 @@ export const ClientFrame_Send_to: Struct<ClientFrame_Send_to> =
     ["conversation", Id, 0, 0], ["user", "Text", 0, 1],
   ]);
 
+export interface ClientFrame_SetDisappearing {
+  to: ClientFrame_SetDisappearing_to; seconds: number;
+}
+export const ClientFrame_SetDisappearing: Struct<ClientFrame_SetDisappearing> =
+  struct(1, 1, 0, () => [
+    ["to", { group: ClientFrame_SetDisappearing_to }, 0], ["seconds", "Uint32", 1],
+  ], {
+    $: { shape: "Addressee" }, to: { json: "" }, seconds: { required: true },
+  });
+
+export interface ClientFrame_SetDisappearing_to {
+  conversation?: Id; user?: string;
+}
+export const ClientFrame_SetDisappearing_to: Struct<ClientFrame_SetDisappearing_to> =
+  struct(1, 1, 0, () => [
+    ["conversation", Id, 0, 0], ["user", "Text", 0, 1],
+  ]);
+
 export interface ClientFrame_SetKeys {
   identity: Uint8Array; replace: boolean; key: Uint8Array; package: Uint8Array;
 }
@@ -802,6 +870,16 @@ export const ClientFrame_Settle: Struct<ClientFrame_Settle> =
     feed: { required: true }, cursor: { required: true },
   });
 
+export interface ClientFrame_ThreadsRequest {
+  conversation: Id; before: bigint; limit: number;
+}
+export const ClientFrame_ThreadsRequest: Struct<ClientFrame_ThreadsRequest> =
+  struct(2, 1, 0, () => [
+    ["conversation", Id, 0], ["before", "BigUint64", 0], ["limit", "Uint32", 2],
+  ], {
+    $: { shape: "PageBefore" },
+  });
+
 export interface ClientFrame_Ticket {
   name: string; device: bigint; file: Cursor; until: bigint; proof: Uint8Array;
 }
@@ -825,12 +903,14 @@ export const Content: Struct<Content> =
   });
 
 export interface Content_Composed {
-  content: Content; reply_to: bigint; mentions: string[]; forwarded: string; data: string;
+  content: Content; reply_to: bigint; mentions: string[]; forwarded: string; data: string; attachments: Content_File[];
+  fallback: number; thread: bigint; mention_all: boolean; expires: bigint;
 }
 export const Content_Composed: Struct<Content_Composed> =
-  struct(1, 4, 0, () => [
+  struct(4, 5, 0, () => [
     ["content", Content, 0], ["reply_to", "BigUint64", 0], ["mentions", { list: "Text" }, 1], ["forwarded", "Text", 2],
-    ["data", "Text", 3],
+    ["data", "Text", 3], ["attachments", { list: Content_File }, 4], ["fallback", "Uint32", 2],
+    ["thread", "BigUint64", 2], ["mention_all", "Bool", 96], ["expires", "BigInt64", 3],
   ]);
 
 export interface Content_Custom {
@@ -843,15 +923,17 @@ export const Content_Custom: Struct<Content_Custom> =
 
 export interface Content_File {
   name: string; type: string; size: bigint; hash: Uint8Array; width: number; height: number; preview: Uint8Array;
-  key: Uint8Array;
+  key: Uint8Array; thumbnail: Content_Thumbnail; duration_ms: number; waveform: Uint8Array;
 }
 export const Content_File: Struct<Content_File> =
-  struct(2, 5, 0, () => [
+  struct(3, 7, 0, () => [
     ["name", "Text", 0], ["type", "Text", 1], ["size", "BigUint64", 0], ["hash", "Data", 2], ["width", "Uint32", 2],
-    ["height", "Uint32", 3], ["preview", "Data", 3], ["key", "Data", 4],
+    ["height", "Uint32", 3], ["preview", "Data", 3], ["key", "Data", 4], ["thumbnail", Content_Thumbnail, 5],
+    ["duration_ms", "Uint32", 4], ["waveform", "Data", 6],
   ], {
     $: { shape: "PictureSize" }, name: { required: true }, size: { required: true }, hash: { json: "sha256" },
     width: { json: "" }, height: { json: "" }, preview: { optional: true }, key: { optional: true },
+    thumbnail: { optional: true }, duration_ms: { optional: true }, waveform: { optional: true },
   });
 
 export interface Content_Location {
@@ -884,19 +966,30 @@ export const Content_Sealed_Attached: Struct<Content_Sealed_Attached> =
     $: { shape: "FileAddress" }, hash: { json: "sha256" }, size: { required: true },
   });
 
+export interface Content_Thumbnail {
+  type: string; size: bigint; hash: Uint8Array; key: Uint8Array;
+}
+export const Content_Thumbnail: Struct<Content_Thumbnail> =
+  struct(1, 3, 0, () => [
+    ["type", "Text", 0], ["size", "BigUint64", 0], ["hash", "Data", 1], ["key", "Data", 2],
+  ], {
+    $: { shape: "FileAddress" }, size: { required: true }, hash: { json: "sha256" }, key: { optional: true },
+  });
+
 export interface ConversationHead {
   time: bigint; title: string; announcement: string; access: Access; live: boolean; shared_from: bigint;
-  keep: Retention; tags: string[]; data: string; directory: string;
+  keep: Retention; tags: string[]; data: string; directory: string; members_mention_all: boolean; disappearing: number;
 }
 export const ConversationHead: Struct<ConversationHead> =
   struct(3, 6, 0, () => [
     ["time", "BigInt64", 0], ["title", "Text", 0], ["announcement", "Text", 1], ["access", Access, 4],
     ["live", "Bool", 80], ["shared_from", "BigUint64", 2], ["keep", Retention, 2], ["tags", { list: "Text" }, 3],
-    ["data", "Text", 4], ["directory", "Text", 5],
+    ["data", "Text", 4], ["directory", "Text", 5], ["members_mention_all", "Bool", 81], ["disappearing", "Uint32", 3],
   ], {
     time: { required: true }, title: { optional: true }, announcement: { optional: true }, access: { optional: true },
     live: { optional: true }, shared_from: { optional: true }, keep: { optional: true }, tags: { optional: true },
-    data: { optional: true, form: "json" }, directory: { optional: true },
+    data: { optional: true, form: "json" }, directory: { optional: true }, members_mention_all: { optional: true },
+    disappearing: { optional: true },
   });
 
 export interface Cursor {
@@ -943,15 +1036,17 @@ export const ErrorCode = { names: [
 
 export interface Event {
   kind: Event_Kind; members: string[]; text: string; until: bigint; role: Role; access: Access; keep: Retention;
-  seconds: number;
+  seconds: number; target: bigint;
 }
 export const Event: Struct<Event> =
-  struct(3, 3, 0, () => [
+  struct(4, 3, 0, () => [
     ["kind", Event_Kind, 0], ["members", { list: "Text" }, 0], ["text", "Text", 1], ["until", "BigInt64", 1],
     ["role", Role, 1], ["access", Access, 2], ["keep", Retention, 2], ["seconds", "Uint32", 4],
+    ["target", "BigUint64", 3],
   ], {
     $: { shape: "EventValues" }, kind: { json: "event_kind" }, text: { optional: true }, until: { optional: true },
     role: { json: "" }, access: { json: "" }, keep: { json: "" }, seconds: { optional: true },
+    target: { optional: true },
   });
 
 export type Event_Kind =
@@ -961,7 +1056,7 @@ export const Event_Kind = { names: [
   "quieted", "unquieted", "renamed", "announced", "access_changed", "dissolved", "keep_changed", "offered",
   "inviters_changed", "slow_changed", "newcomers_changed", "invited", "recalled", "link_made", "link_revoked",
   "history_shared", "past_shared", "history_closed", "managed", "data_changed", "tags_changed", "directory_changed",
-  "sealed", "sealable_changed",
+  "sealed", "sealable_changed", "pinned", "unpinned", "mention_all_changed", "disappearing_changed",
 ] } as const;
 
 export type HistoryAccess =
@@ -980,16 +1075,17 @@ export const Id: Struct<Id> =
 
 export interface MemberState {
   user: string; role: Role; stays: MemberState_Stay[]; unread_from: bigint; hidden: bigint[]; muted_until: bigint;
-  data: string;
+  data: string; disappearing: number;
 }
 export const MemberState: Struct<MemberState> =
   struct(3, 4, 0, () => [
     ["user", "Text", 0], ["role", Role, 0], ["stays", { list: MemberState_Stay }, 1], ["unread_from", "BigUint64", 1],
     ["hidden", { list: "BigUint64" }, 2], ["muted_until", "BigInt64", 2], ["data", "Text", 3],
+    ["disappearing", "Uint32", 1],
   ], {
     user: { required: true, form: "name" }, role: { optional: true }, stays: { optional: true },
     unread_from: { optional: true }, hidden: { optional: true }, muted_until: { optional: true, form: "end_of_mute" },
-    data: { optional: true, form: "json" },
+    data: { optional: true, form: "json" }, disappearing: { optional: true },
   });
 
 export interface MemberState_Stay {
@@ -1048,20 +1144,22 @@ export const Retention: Struct<Retention> =
   ]);
 
 export interface Revised {
-  content: Content; edited: bigint; reactions: Reaction[];
+  content: Content; edited: bigint; reactions: Reaction[]; replies: number; last_reply: bigint;
 }
 export const Revised: Struct<Revised> =
-  struct(1, 2, 0, () => [
-    ["content", Content, 0], ["edited", "BigUint64", 0], ["reactions", { list: Reaction }, 1],
+  struct(3, 2, 0, () => [
+    ["content", Content, 0], ["edited", "BigUint64", 0], ["reactions", { list: Reaction }, 1], ["replies", "Uint32", 2],
+    ["last_reply", "BigUint64", 2],
   ]);
 
 export interface Revision {
   target: bigint; edit?: Content; recall?: null; react?: string; unreact?: string; count: number; message: bigint;
+  thread: bigint;
 }
 export const Revision: Struct<Revision> =
-  struct(3, 1, 4, () => [
+  struct(4, 1, 4, () => [
     ["target", "BigUint64", 0], ["edit", Content, 0, 0], ["recall", "Void", 0, 1], ["react", "Text", 0, 2],
-    ["unreact", "Text", 0, 3], ["count", "Uint32", 3], ["message", "BigUint64", 2],
+    ["unreact", "Text", 0, 3], ["count", "Uint32", 3], ["message", "BigUint64", 2], ["thread", "BigUint64", 3],
   ]);
 
 export type Role =
@@ -1087,6 +1185,7 @@ export interface ServerFrame {
   piece?: ServerFrame_Piece; resolved?: ServerFrame_Resolved; room?: ServerFrame_RoomsPage_Room;
   user?: ServerFrame_User; token?: ServerFrame_Token; people?: ServerFrame_People; imported?: ServerFrame_Imported;
   exported?: ServerFrame_Exported; batches?: ServerFrame_Batches; keys?: ServerFrame_Keys; key_log?: ServerFrame_KeyLog;
+  reactions?: ServerFrame_ReactionsPage; threads?: ServerFrame_ThreadsPage; thread?: ServerFrame_Thread;
 }
 export const ServerFrame: Struct<ServerFrame> =
   struct(2, 1, 4, () => [
@@ -1116,6 +1215,8 @@ export const ServerFrame: Struct<ServerFrame> =
     ["people", ServerFrame_People, 0, 51], ["imported", ServerFrame_Imported, 0, 52],
     ["exported", ServerFrame_Exported, 0, 53], ["batches", ServerFrame_Batches, 0, 54],
     ["keys", ServerFrame_Keys, 0, 55], ["key_log", ServerFrame_KeyLog, 0, 56],
+    ["reactions", ServerFrame_ReactionsPage, 0, 57], ["threads", ServerFrame_ThreadsPage, 0, 58],
+    ["thread", ServerFrame_Thread, 0, 59],
   ], {
     request_id: { member: "request", json: "id", optional: true }, none: { json: "" },
     closing: { member: "why", shape: "Elsewhere" }, live: { member: "what" }, proof: { member: "bytes" },
@@ -1208,19 +1309,21 @@ export interface ServerFrame_Conversation {
   id: Id; kind: ServerFrame_Conversation_Kind; title: string; head: bigint; read: bigint; unread: bigint;
   first_seq: bigint; last_seq: bigint; last: Uint8Array; mentions: number; active: bigint; pinned: boolean;
   muted_until: bigint; hidden: boolean; trimmed: boolean; next: bigint; tags: string[]; data: string;
-  member_data: string; sealed: boolean;
+  member_data: string; sealed: boolean; unread_from: bigint;
 }
 export const ServerFrame_Conversation: Struct<ServerFrame_Conversation> =
-  struct(9, 6, 0, () => [
+  struct(10, 6, 0, () => [
     ["id", Id, 0], ["kind", ServerFrame_Conversation_Kind, 0], ["title", "Text", 1], ["head", "BigUint64", 1],
     ["read", "BigUint64", 2], ["unread", "BigUint64", 3], ["first_seq", "BigUint64", 4], ["last_seq", "BigUint64", 5],
     ["last", "Data", 2], ["mentions", "Uint32", 1], ["active", "BigInt64", 6], ["pinned", "Bool", 16],
     ["muted_until", "BigInt64", 7], ["hidden", "Bool", 17], ["trimmed", "Bool", 18], ["next", "BigUint64", 8],
     ["tags", { list: "Text" }, 3], ["data", "Text", 4], ["member_data", "Text", 5], ["sealed", "Bool", 19],
+    ["unread_from", "BigUint64", 9],
   ], {
     id: { json: "conversation" }, last: { optional: true, form: "message" }, muted_until: { form: "end_of_mute" },
     trimmed: { optional: true }, next: { optional: true }, tags: { optional: true },
     data: { optional: true, form: "json" }, member_data: { optional: true, form: "json" }, sealed: { optional: true },
+    unread_from: { optional: true },
   });
 
 export type ServerFrame_Conversation_Kind =
@@ -1360,12 +1463,15 @@ export const ServerFrame_InvitationsPage: Struct<ServerFrame_InvitationsPage> =
 
 export interface ServerFrame_KeyLog {
   epoch: bigint; head: bigint; stale: boolean; members: string[]; entries: ServerFrame_KeyLog_Entry[]; more: boolean;
+  disappearing: boolean;
 }
 export const ServerFrame_KeyLog: Struct<ServerFrame_KeyLog> =
   struct(3, 2, 0, () => [
     ["epoch", "BigUint64", 0], ["head", "BigUint64", 1], ["stale", "Bool", 128], ["members", { list: "Text" }, 0],
-    ["entries", { list: ServerFrame_KeyLog_Entry }, 1], ["more", "Bool", 129],
-  ]);
+    ["entries", { list: ServerFrame_KeyLog_Entry }, 1], ["more", "Bool", 129], ["disappearing", "Bool", 130],
+  ], {
+    disappearing: { optional: true },
+  });
 
 export interface ServerFrame_KeyLog_Entry {
   epoch: bigint; base: bigint; head: bigint; sender: Id; commit: Uint8Array; welcome: Uint8Array; copy: Uint8Array;
@@ -1435,6 +1541,7 @@ export interface ServerFrame_MembersPage {
   members: ServerFrame_Member[]; total: number; more: boolean; access: Access; quiet: boolean; announcement: string;
   keep: Retention; creator: string; offered_to: string; inviters: Role; slow: number; newcomers: number;
   history: HistoryAccess; managed: boolean; people: ServerFrame_UserProfile[]; sealed: boolean; sealable: boolean;
+  members_mention_all: boolean; disappearing: number;
 }
 export const ServerFrame_MembersPage: Struct<ServerFrame_MembersPage> =
   struct(3, 6, 0, () => [
@@ -1442,10 +1549,12 @@ export const ServerFrame_MembersPage: Struct<ServerFrame_MembersPage> =
     ["quiet", "Bool", 33], ["announcement", "Text", 1], ["keep", Retention, 2], ["creator", "Text", 3],
     ["offered_to", "Text", 4], ["inviters", Role, 4], ["slow", "Uint32", 3], ["newcomers", "Uint32", 4],
     ["history", HistoryAccess, 5], ["managed", "Bool", 34], ["people", { list: ServerFrame_UserProfile }, 5],
-    ["sealed", "Bool", 35], ["sealable", "Bool", 36],
+    ["sealed", "Bool", 35], ["sealable", "Bool", 36], ["members_mention_all", "Bool", 37],
+    ["disappearing", "Uint32", 5],
   ], {
     $: { shape: "NextPage" }, more: { json: "" }, history: { optional: true }, managed: { optional: true },
     people: { optional: true }, sealed: { optional: true }, sealable: { optional: true },
+    members_mention_all: { optional: true }, disappearing: { optional: true },
   });
 
 export interface ServerFrame_NoticesPage {
@@ -1507,16 +1616,16 @@ export const ServerFrame_People: Struct<ServerFrame_People> =
 
 export interface ServerFrame_Piece {
   conversation: Id; sender: Id; sender_name: string; counter: bigint; offset: number; text: string; reply_to: bigint;
-  over: boolean; stoppable: boolean;
+  over: boolean; stoppable: boolean; thread: bigint;
 }
 export const ServerFrame_Piece: Struct<ServerFrame_Piece> =
-  struct(3, 4, 0, () => [
+  struct(4, 4, 0, () => [
     ["conversation", Id, 0], ["sender", Id, 1], ["sender_name", "Text", 2], ["counter", "BigUint64", 0],
     ["offset", "Uint32", 2], ["text", "Text", 3], ["reply_to", "BigUint64", 2], ["over", "Bool", 96],
-    ["stoppable", "Bool", 97],
+    ["stoppable", "Bool", 97], ["thread", "BigUint64", 3],
   ], {
     sender: { json: "sender_id" }, sender_name: { json: "sender" }, counter: { form: "decimal" },
-    reply_to: { optional: true }, over: { optional: true }, stoppable: { optional: true },
+    reply_to: { optional: true }, over: { optional: true }, stoppable: { optional: true }, thread: { optional: true },
   });
 
 export interface ServerFrame_Presence {
@@ -1552,6 +1661,27 @@ export const ServerFrame_Privacy: Struct<ServerFrame_Privacy> =
     ["listed", "Bool", 49],
   ], {
     listed: { optional: true },
+  });
+
+export interface ServerFrame_ReactionsPage {
+  conversation: Id; seq: bigint; reactions: ServerFrame_ReactionsPage_Reactor[]; more: boolean;
+}
+export const ServerFrame_ReactionsPage: Struct<ServerFrame_ReactionsPage> =
+  struct(2, 2, 0, () => [
+    ["conversation", Id, 0], ["seq", "BigUint64", 0], ["reactions", { list: ServerFrame_ReactionsPage_Reactor }, 1],
+    ["more", "Bool", 64],
+  ], {
+    $: { shape: "NextPage" }, more: { json: "" },
+  });
+
+export interface ServerFrame_ReactionsPage_Reactor {
+  user: Id; name: string; with: string[];
+}
+export const ServerFrame_ReactionsPage_Reactor: Struct<ServerFrame_ReactionsPage_Reactor> =
+  struct(0, 3, 0, () => [
+    ["user", Id, 0], ["name", "Text", 1], ["with", { list: "Text" }, 2],
+  ], {
+    user: { json: "user_id" }, name: { json: "user" },
   });
 
 export interface ServerFrame_ReadersPage {
@@ -1651,13 +1781,14 @@ export const ServerFrame_RoomsPage_Room: Struct<ServerFrame_RoomsPage_Room> =
   });
 
 export interface ServerFrame_Sent {
-  conversation: Id; seq: bigint; time: bigint; repeated: boolean;
+  conversation: Id; seq: bigint; time: bigint; repeated: boolean; expires: bigint;
 }
 export const ServerFrame_Sent: Struct<ServerFrame_Sent> =
-  struct(3, 1, 0, () => [
+  struct(4, 1, 0, () => [
     ["conversation", Id, 0], ["seq", "BigUint64", 0], ["time", "BigInt64", 1], ["repeated", "Bool", 128],
+    ["expires", "BigInt64", 3],
   ], {
-    repeated: { optional: true },
+    repeated: { optional: true }, expires: { optional: true },
   });
 
 export interface ServerFrame_Session {
@@ -1670,6 +1801,25 @@ export const ServerFrame_Session: Struct<ServerFrame_Session> =
   ], {
     user: { json: "user_id" }, device: { form: "short_id" }, token: { optional: true }, ticket_key: { optional: true },
     name: { optional: true },
+  });
+
+export interface ServerFrame_Thread {
+  conversation: Id; root: bigint; replies: number; last: bigint; read: bigint; unread: number; following: boolean;
+}
+export const ServerFrame_Thread: Struct<ServerFrame_Thread> =
+  struct(5, 1, 0, () => [
+    ["conversation", Id, 0], ["root", "BigUint64", 0], ["replies", "Uint32", 2], ["last", "BigUint64", 2],
+    ["read", "BigUint64", 3], ["unread", "Uint32", 3], ["following", "Bool", 256],
+  ]);
+
+export interface ServerFrame_ThreadsPage {
+  threads: ServerFrame_Thread[]; next: bigint;
+}
+export const ServerFrame_ThreadsPage: Struct<ServerFrame_ThreadsPage> =
+  struct(1, 1, 0, () => [
+    ["threads", { list: ServerFrame_Thread }, 0], ["next", "BigUint64", 0],
+  ], {
+    next: { optional: true },
   });
 
 export interface ServerFrame_Token {
@@ -1737,13 +1887,14 @@ export const ServerFrame_Welcome: Struct<ServerFrame_Welcome> =
   ]);
 
 export interface Tombstone {
-  why: Tombstone_Why; by: bigint;
+  why: Tombstone_Why; by: bigint; expired: boolean; replies: number; last_reply: bigint;
 }
 export const Tombstone: Struct<Tombstone> =
-  struct(2, 0, 0, () => [
-    ["why", Tombstone_Why, 0], ["by", "BigUint64", 1],
+  struct(3, 0, 0, () => [
+    ["why", Tombstone_Why, 0], ["by", "BigUint64", 1], ["expired", "Bool", 16], ["replies", "Uint32", 1],
+    ["last_reply", "BigUint64", 2],
   ], {
-    by: { json: "" },
+    by: { json: "" }, expired: { optional: true }, replies: { optional: true }, last_reply: { optional: true },
   });
 
 export type Tombstone_Why =

@@ -42,6 +42,8 @@ export interface DeviceEvents {
   message: [message: Message, own: boolean, previous?: number];
   /** Another deployment answers at the address, so seqs begin anew. */
   reset: undefined;
+  /** The device has measured by how many microseconds the node's clock is ahead of its own. */
+  skew: number;
   /** A row of the list has changed. */
   info: ConversationInfo;
   push: Frame;

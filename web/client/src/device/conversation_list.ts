@@ -2,7 +2,7 @@
 // Where the count is in doubt, the row is requested.
 
 import { ignore } from "../util/basics.js";
-import { isSilent, revised, tombstone } from "../wire/messages.js";
+import { atTime, expiryOf, isSilent, revised, tombstone } from "../wire/messages.js";
 import type { ConversationInfo, Gone, ListRow, Message, Said } from "../wire/types.js";
 import type { Session } from "./session.js";
 
@@ -37,7 +37,9 @@ export class ConversationList {
       this.#stale.add(id);
       this.#set({ ...row, head, read, unread, mentions, active, last });
     } else {
-      const keepsLast = row.last?.type === "revision" || isSilent(row.last);
+      // An edit that has disappeared is a tombstone too. It was not the last message when it came.
+      const wasEdit = (row.last as Gone | undefined)?.expired && row.last!.seq <= head && row.last!.seq !== last?.seq;
+      const keepsLast = row.last?.type === "revision" || isSilent(row.last) || wasEdit;
       this.#set({ ...row, last: keepsLast ? last ?? row.last : row.last ?? last });
     }
   }
@@ -69,7 +71,7 @@ export class ConversationList {
         row.unread = row.mentions = 0;
       } else if (message.type === "message" && seq > row.read) {
         ++row.unread;
-        if (message.mentions?.includes(this.#user)) {
+        if (message.mention_all || message.mentions?.includes(this.#user)) {
           ++row.mentions;
           this.#stale.add(id); // The user's privacy settings and blocks decide whether it counts.
         }
@@ -99,6 +101,13 @@ export class ConversationList {
     const row = this.#rows.get(id);
     if (row?.last && seqs.includes(row.last.seq))
       this.#set({ ...row, last: tombstone(row.last, why) });
+  }
+
+  /** Erases the last messages whose time has come. */
+  expire(now: number): void {
+    for (const row of this.#rows.values())
+      if (expiryOf(row.last) <= now)
+        this.#set({ ...row, last: atTime(row.last!, now) });
   }
 
   /** Other devices may have read, pinned or muted while this one was away. */

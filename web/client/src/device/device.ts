@@ -7,6 +7,7 @@
 // SealedConversations seals for the Sender, and opens for the Receiver and for the answers to requests.
 
 import { ticksPerOutboxScan, ticksPerUpkeep } from "../limits.js";
+import { CacheExpiry } from "../store/cache_expiry.js";
 import type { FallbackStore } from "../store/fallback.js";
 import { MessageCache } from "../store/message_cache.js";
 import { clearing, type Rows } from "../store/store.js";
@@ -39,6 +40,7 @@ export class Device {
   #receiver: Receiver;
   #list: ConversationList;
   #cache: MessageCache;
+  #expiry: CacheExpiry;
   #writer: Writer;
   #emit: Emit;
   #ticker: ReturnType<typeof setInterval>;
@@ -56,6 +58,10 @@ export class Device {
       frame: (frame, isPush) => this.#onFrame(frame, isPush),
       resume: () => this.#receiver.resume(),
       reset: () => this.#reset(),
+      skew: skew => {
+        emit("skew", skew);
+        this.#list.connected(); // A clock that was set may have erased last messages before their time.
+      },
     });
     const sealed = this.#sealed = new SealedConversations(session, store, writer, options, {
       sealed: conversation => emit("sealed", conversation),
@@ -69,6 +75,7 @@ export class Device {
     this.#receiver =
       new Receiver(session, writer, sealed, cursors, (message, previous) => this.#deliver(message, previous));
     this.#cache = new MessageCache(store, writer, size);
+    this.#expiry = new CacheExpiry(store, writer, session);
     this.#list = new ConversationList(session, user, rows, row => {
       void writer.write(["list", row.conversation, row]);
       emit("info", row);
@@ -100,7 +107,7 @@ export class Device {
         await this.#sealed.openAll(page.messages, conversationId(this.#user, fields.conversation as string));
     if (member === "conversations")
       await this.#rowsOpened;
-    if (member === "history" && fields.back && !fields.to && !fields.until)
+    if (member === "history" && fields.back && !fields.to && !fields.until && !fields.thread && !fields.pinned)
       this.#cacheEnd((answer as HistoryPage).messages);
     if (member === "hide")
       this.#onFrame({ member: "hidden", value: fields } as Frame, true);
@@ -119,11 +126,19 @@ export class Device {
   /** Leaves out what precedes the user's stay, so the cache stays right when a room stops sharing that. */
   #cacheEnd(page: Message[]): void {
     const first = page.filter(message => beginsStay(message, this.#user)).at(-1)?.seq ?? 0;
-    page.forEach(message => message.seq < first || this.#cache.add(message));
+    page.forEach(message => message.seq < first || this.#keep(message));
+  }
+
+  #keep(message: Message): void {
+    this.#cache.add(message);
+    this.#expiry.add(message);
   }
 
   #tick(): void {
     this.session.tick();
+    const now = this.session.expiryTime();
+    this.#expiry.tick(now);
+    this.#list.expire(now);
     if (this.#ticks++ % ticksPerOutboxScan === 0)
       void this.sender.load();
     if (this.session.online) {
@@ -200,7 +215,7 @@ export class Device {
   #deliver(message: Message, previous?: number): void {
     message = marked(message, this.#sealed.has(message.conversation));
     if (message.seq) { // Messages of live rooms have none.
-      this.#cache.add(message);
+      this.#keep(message);
       this.#list.add(message);
     }
     this.#emit("message", [message, this.#isOwn(message), previous]);

@@ -70,7 +70,11 @@ export class SealedConversations {
   }
 
   async seal({ conversation, peer, fields }: Entry): Promise<SealedBody> {
-    return (await this.#load()).write({ conversation, peer }, fields, fields.target ?? 0);
+    const sealer = await this.#load();
+    const { target = 0 } = fields;
+    const content =
+      target && this.#session.features.includes("rich") ? await sealer.wholeEdit(conversation, target, fields) : fields;
+    return sealer.write({ conversation, peer }, content, target);
   }
 
   /** Rejects only if a later attempt may open the message. */

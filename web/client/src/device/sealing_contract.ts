@@ -26,6 +26,7 @@ export interface Address {
 /** The part of a device's keys that the core uses. `Sealer` implements it, and documents the members. */
 export interface SealerServices {
   write(address: Address, content: Content, target: number): Promise<SealedBody>;
+  wholeEdit(conversation: string, target: number, edit: Content): Promise<Content>;
   read<T extends Said | Revision>(record: T): Promise<T>;
   secrets(conversation: string, seqs: number[]): Promise<Requests["report"]["secrets"]>;
   keys(): Promise<unknown>;

@@ -8,7 +8,7 @@ import { getOrAdd, steadyTime } from "../util/basics.js";
 import { interrupted, ParleyError, rethrowRetryable, toProblem } from "../wire/errors.js";
 import { userId } from "../wire/ids.js";
 import type { Answers } from "../wire/json.js";
-import { pick, storedOf } from "../wire/messages.js";
+import { filesOf, pick, storedOf } from "../wire/messages.js";
 import { forNode } from "../wire/older_nodes.js";
 import type { HistoryPage, Message } from "../wire/types.js";
 import type { Emit, Options } from "./contract.js";
@@ -27,8 +27,9 @@ export const hasContent = ({ member, fields }: Pick<Entry, "member" | "fields">)
   member === "send" || fields.change === "edit";
 
 /** The fields that the node gets. It needs the references of a sealed message for threads and for mentions. */
-const outerFields = ({ fields, sealed }: Entry): Entry["fields"] =>
-  sealed ? { ...pick(fields, ["target", "change", "reply_to", "mentions", "forwarded"]), ...{ sealed } } : fields;
+const outerFields = ({ fields, sealed }: Entry): Entry["fields"] => !sealed ? fields : {
+  ...pick(fields, ["target", "change", "reply_to", "mentions", "forwarded", "thread", "mention_all"]), ...{ sealed },
+};
 
 export class Sender {
   #session: Session;
@@ -92,7 +93,8 @@ export class Sender {
     this.#inFlight.add(entry);
     try {
       const orphaned = entry.device && entry.device !== this.#session.identity.devices[0];
-      if (!orphaned && hasContent(entry) && (entry.fields.file?.key || !this.#sealed.isPlain(entry.conversation)))
+      if (!orphaned && hasContent(entry)
+        && (filesOf(entry.fields).some(x => x.key) || !this.#sealed.isPlain(entry.conversation)))
         await this.#seal(entry);
       const message = await (orphaned ? findSent(this.#session, entry) : this.#send(entry, previous));
       if (message)
@@ -123,10 +125,10 @@ export class Sender {
 
   /** Seals an entry if its conversation is sealed. It keeps those bytes until the node has answered them. */
   async #seal(entry: Entry): Promise<void> {
-    const { online } = this.#session;
-    const { file } = entry.fields;
+    const { online, features } = this.#session;
     const sealed = await this.#sealed.check(entry.conversation);
-    if (file && sealed !== !!file.key)
+    forNode(features, entry.member, entry.fields); // The node does not see what a sealed body has.
+    if (filesOf(entry.fields).some(x => sealed !== !!x.key))
       throw new ParleyError("malformed", `the file is ${sealed ? "not " : ""}encrypted: send it with sendFile`);
     if (sealed && this.#seals && !entry.guarded) {
       void this.#writer.write(["outbox", entry.key]);
@@ -153,16 +155,18 @@ export class Sender {
     if (!await this.#writer.write())
       throw interrupted();
     const address = member === "send" ? { to: peer ? `@${peer}` : conversation } : { conversation };
-    const { seq, time, repeated } = await online!.request<Answers["send"]>(member,
+    const { seq, time, repeated, expires } = await online!.request<Answers["send"]>(member,
       forNode(features, member, { ...fields, ...address, counter, previous }));
-    const mayBePlain = entry.sealed && repeated; // An attempt from before the sealing may be the stored one.
+    // An attempt from before the sealing may be the stored one, and a repeated answer lacks `expires`.
+    const isInDoubt = repeated && (entry.sealed || features.includes("rich"));
     // Only the node has the link to a file, the count of a reaction, and the message of a recalled reaction.
-    const page = seq && (entry.fields.file || fields.reaction || fields.change === "recall" || mayBePlain)
+    const hasFiles = filesOf(entry.fields)[0] || entry.sealed?.files;
+    const page = seq && (hasFiles || fields.reaction || fields.change === "recall" || isInDoubt)
       ? await online!.request<HistoryPage>("history", { conversation, from: seq, to: seq }).catch(rethrowRetryable)
       : undefined;
     return page?.messages[0] ?? {
       ...messageOf({ ...entry, fields }, this.#author), type: member === "send" ? "message" : "revision",
-      seq, time, client_id: { device, counter: `${counter}` },
+      seq, time, client_id: { device, counter: `${counter}` }, ...expires && { expires },
     } as Message;
   }
 

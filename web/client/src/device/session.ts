@@ -7,6 +7,7 @@ import { backoff, ignore, steadyTime, type Timer } from "../util/basics.js";
 import { Connection, type OnFrame, type Socket } from "../wire/connection.js";
 import { interrupted, ParleyError, toProblem, type Problem } from "../wire/errors.js";
 import type { Answers } from "../wire/json.js";
+import { atTime, recordsIn } from "../wire/messages.js";
 import { Reachability } from "../wire/reachability.js";
 import type { Frame, Requests } from "../wire/types.js";
 import type { Credentials, Options } from "./contract.js";
@@ -18,6 +19,7 @@ interface Owner {
   resume(): object[];
   /** Another deployment answers at this address, so what is stored of conversations is void. */
   reset(): void;
+  skew(microseconds: number): void;
 }
 
 export class Session {
@@ -56,6 +58,11 @@ export class Session {
     return Math.round(this.#nodeClock + steadyTime() * 1000);
   }
 
+  /** The same for messages that disappear. It also holds without a connection, and after the machine has slept. */
+  expiryTime(): number {
+    return Math.max(this.online ? this.now() : 0, Date.now() * 1000 + (this.identity.skew ?? 0));
+  }
+
   update(changes: Partial<Identity>): void {
     void this.#writer.write(["identity", "me", this.identity = { ...this.identity, ...changes }]);
   }
@@ -92,10 +99,13 @@ export class Session {
   tick(): void {
     const before = this.#wallClock;
     this.#wallClock = Date.now() - steadyTime();
-    if (Math.abs(this.#wallClock - before) > clockLeap)
+    if (Math.abs(this.#wallClock - before) > clockLeap) {
       this.wake();
-    else if (this.#connection && steadyTime() - this.#connection.receivedAt > maxSilence)
+      // A connection does not outlast a long sleep, so an answer shows that the clock was set.
+      this.request("ping", {}).then(() => this.#measureSkew(), ignore);
+    } else if (this.#connection && steadyTime() - this.#connection.receivedAt > maxSilence) {
       this.#ping(this.online ? pingTimeout : 0);
+    }
   }
 
   close(): void {
@@ -121,6 +131,7 @@ export class Session {
     const connection: Connection = this.#connection = new Connection(
       socket(`${url.replace(/^http/, "ws")}/v1/stream`, "parley.json.1"),
       (frame, isPush) => {
+        this.#eraseExpired(frame);
         this.#receive(frame, url);
         this.#owner.frame(frame, isPush);
       },
@@ -135,6 +146,23 @@ export class Session {
     connection.request("login", { name: user, label, kind, ...proof }).catch(ignore);
   }
 
+  /** The node may be late. The records are changed in place, because the promise of an answer has them already. */
+  #eraseExpired({ value }: Frame): void {
+    for (const record of recordsIn(value)) {
+      const left = atTime(record, this.expiryTime());
+      if (left !== record) {
+        Object.keys(record).forEach(key => Reflect.deleteProperty(record, key));
+        Object.assign(record, left);
+      }
+    }
+  }
+
+  #measureSkew(): void {
+    const skew = this.now() - Date.now() * 1000;
+    this.update({ skew });
+    this.#owner.skew(skew);
+  }
+
   #receive({ member, value }: Frame, url: string): void {
     const { deployment, devices, since, token, behind } = this.identity;
     if (member === "welcome") {
@@ -145,6 +173,7 @@ export class Session {
       this.update({ deployment: value.deployment });
     } else if (member === "session" && !this.online) {
       this.#nodeClock = value.time - steadyTime() * 1000;
+      this.#measureSkew();
       const given = (this.#credentials as { token?: string } | undefined)?.token;
       const lent = this.#credentials ? !!given : this.identity.lent;
       this.update({

@@ -3,10 +3,13 @@
 import { maxUnauthorized, partBytes } from "../limits.js";
 import { backoff, delay } from "../util/basics.js";
 import { ParleyError, type Problem } from "../wire/errors.js";
-import type { FileRef, Picture } from "../wire/types.js";
+import { pick } from "../wire/messages.js";
+import type { FileRef, Picture, Recording } from "../wire/types.js";
 import { Sha256 } from "./sha256.js";
 
-export interface UploadOptions extends Picture {
+export interface UploadOptions extends Picture, Recording {
+  /** A small picture of the file, of up to 256 KiB. */
+  thumbnail?: Blob;
   /** The share of the file that the node holds, from 0 to 1. */
   onProgress?: (fraction: number) => void;
   signal?: AbortSignal;
@@ -14,10 +17,23 @@ export interface UploadOptions extends Picture {
 
 export type NamedBlob = Blob & { name?: string };
 
+/** What a sender tells about a file, and no node checks. */
+export const traitsOf = (x: Picture & Recording): Picture & Recording =>
+  pick(x, ["width", "height", "preview", "duration_ms", "waveform"]);
+
 /** Fetches from the current node with the current token. */
 type Fetch = (path: string, init: RequestInit) => Promise<Response>;
 
 export async function upload(file: NamedBlob, fetch: Fetch, options: UploadOptions = {}): Promise<FileRef> {
+  const { thumbnail, signal, onProgress } = options;
+  const small = thumbnail && await uploadBytes(thumbnail, fetch, { signal });
+  return {
+    ...await uploadBytes(file, fetch, { signal, onProgress }), ...traitsOf(options),
+    ...small && { thumbnail: pick(small, ["type", "size", "sha256"]) },
+  };
+}
+
+async function uploadBytes(file: NamedBlob, fetch: Fetch, options: UploadOptions): Promise<FileRef> {
   const { name = "file", type, size } = file;
   const hash = new Sha256();
   let at = 0;
@@ -40,7 +56,7 @@ export async function upload(file: NamedBlob, fetch: Fetch, options: UploadOptio
           response.status === 401 ? ++unauthorized < maxUnauthorized : answer.retryable);
       options.onProgress?.(answer.stored ? 1 : answer.held / size);
       if (answer.stored)
-        return { name, type, size, sha256, width: options.width, height: options.height, preview: options.preview };
+        return { name, type, size, sha256 };
       if (length)
         failures = 0;
       from = answer.held;

@@ -9,7 +9,8 @@ import { fail, type Init } from "../codec/layout.js";
 import { contentLimits as most, maxTextBytes } from "../limits.js";
 import { ParleyError } from "../wire/errors.js";
 import { normalize } from "../wire/ids.js";
-import type { Content, Data } from "../wire/types.js";
+import { cutFallback, filesOf } from "../wire/messages.js";
+import type { Content, Data, FileRef, Thumbnail } from "../wire/types.js";
 import { hex, unhex, type Bytes } from "./mls/bytes.js";
 
 const sizeOf = (text = "") => new TextEncoder().encode(text).length;
@@ -23,17 +24,39 @@ export function toFrame(x: Content): Bytes {
   if (problem)
     throw problem;
   const { text, file, location, kind, body = "", reply_to = 0, mentions = [], forwarded = "", data } = x;
-  const content: Init<schema.Content> = file ? {
-    file: {
-      name: file.name, type: file.type, size: BigInt(file.size), hash: unhex(file.sha256), key: unhex(file.key!),
-      width: file.width, height: file.height, preview: unhex(file.preview ?? ""),
-    },
-  } : location ? { location } : kind ? { custom: { kind, body: unhex(body) } } : { text };
+  const { attachments = [], thread = 0, mention_all } = x;
+  const content: Init<schema.Content> = file ? { file: packFile(file) }
+    : location ? { location } : kind ? { custom: { kind, body: unhex(body) } } : { text };
   const composed = {
     content, reply_to: BigInt(reply_to), mentions: mentions.map(normalize), forwarded: normalize(forwarded),
-    data: data && JSON.stringify(data),
+    data: data && JSON.stringify(data), attachments: attachments[0] && attachments.map(packFile),
+    thread: BigInt(thread), mention_all,
   };
-  return encode(schema.Content, reply_to || mentions[0] || forwarded || data ? { composed } : content);
+  const isComposed = reply_to || mentions[0] || forwarded || data || attachments[0] || thread || mention_all;
+  return encode(schema.Content, isComposed ? { composed } : content);
+}
+
+const packBytes = ({ type, size, sha256, key }: Thumbnail) =>
+  ({ type, size: BigInt(size), hash: unhex(sha256), key: unhex(key!) });
+
+const unpackBytes = ({ type, size, hash, key }: schema.Content_Thumbnail): Thumbnail =>
+  ({ type, size: Number(size), sha256: hex(hash), key: hex(key) });
+
+function packFile(file: FileRef): Init<schema.Content_File> {
+  const { name, width, height, preview = "", thumbnail, duration_ms, waveform } = file;
+  return {
+    name, ...packBytes(file), width, height, preview: unhex(preview), duration_ms,
+    ...thumbnail && { thumbnail: packBytes(thumbnail) }, ...waveform && { waveform: unhex(waveform) },
+  };
+}
+
+function unpackFile(file: schema.Content_File): FileRef {
+  const { name, width, height, preview, thumbnail, duration_ms, waveform } = file;
+  return {
+    name, ...unpackBytes(file), ...width && height && { width, height }, ...preview.length && { preview: hex(preview) },
+    ...thumbnail.hash.length && { thumbnail: unpackBytes(thumbnail) }, ...duration_ms && { duration_ms },
+    ...waveform.length && { waveform: hex(waveform) },
+  };
 }
 
 /** Throws a CodecError if a node would refuse the content. */
@@ -42,11 +65,15 @@ export function fromFrame(padded: Bytes): Content {
   if (padded.subarray(end).some(byte => byte))
     fail("the padding is not zero");
   const root = decode(schema.Content, padded.subarray(0, end));
-  const { content = root, reply_to, mentions, forwarded, data } = root.composed ?? {};
+  const { content = root, reply_to, mentions, forwarded, data, attachments, fallback, thread, mention_all } =
+    root.composed ?? {};
   const result = {
     ...bodyOf(content), ...reply_to && { reply_to: Number(reply_to) }, ...mentions?.length && { mentions },
     ...forwarded && { forwarded }, ...data && { data: parse(data) },
+    ...attachments?.length && { attachments: attachments.map(unpackFile), fallback },
+    ...thread && { thread: Number(thread) }, ...mention_all && { mention_all },
   } as Content;
+  cutFallback(result);
   const problem = problemOf(result);
   return problem ? fail(problem.message) : result;
 }
@@ -54,15 +81,8 @@ export function fromFrame(padded: Bytes): Content {
 function bodyOf({ text, custom, file, location, interrupted }: schema.Content): Content {
   if (interrupted)
     fail("only the node marks a text as interrupted");
-  if (!file)
-    return custom ? { kind: custom.kind, body: hex(custom.body) } : location ? { location } : { text };
-  const { name, type, size, hash, key, width, height, preview } = file;
-  return {
-    file: {
-      name, type, size: Number(size), sha256: hex(hash), key: hex(key),
-      ...width && height && { width, height }, ...preview.length && { preview: hex(preview) },
-    },
-  };
+  return file ? { file: unpackFile(file) }
+    : custom ? { kind: custom.kind, body: hex(custom.body) } : location ? { location } : { text };
 }
 
 function parse(text: string): Data {
@@ -73,14 +93,27 @@ function parse(text: string): Data {
   }
 }
 
-function problemOf({ text, file, location, kind, body, reply_to = 0, mentions = [], forwarded, data }: Content):
-  ParleyError | undefined {
-  const sizes: [size: number, most: number, what: string][] = [
+type Size = [size: number, most: number, what: string];
+
+const sizesOf = ({ name, type, preview = "", waveform = "", thumbnail }: FileRef): Size[] => [
+  [sizeOf(name), most.fileName, "bytes in the name of a file"],
+  [Math.max(sizeOf(type), sizeOf(thumbnail?.type)), most.fileType, "bytes in the type of a file"],
+  [preview.length / 2, most.preview, "bytes in the preview of a picture"],
+  [waveform.length / 2, most.waveform, "bytes in a waveform"],
+  [thumbnail?.size ?? 0, most.thumbnail, "bytes in a thumbnail"],
+];
+
+function problemOf(content: Content): ParleyError | undefined {
+  const { text, file, location, kind, body, reply_to = 0, mentions = [], forwarded, data } = content;
+  const { attachments = [], thread = 0 } = content;
+  const shown = file ? [file] : attachments;
+  const files = filesOf(content);
+  const numbers = [reply_to, thread, ...files.map(x => x.size), ...shown.map(x => x.duration_ms ?? 0)];
+  const sizes: Size[] = [
     [sizeOf(text) + (body?.length ?? 0) / 2, maxTextBytes, "bytes in a message"],
     [sizeOf(kind), most.kind, "bytes in the kind of a message"],
-    [sizeOf(file?.name), most.fileName, "bytes in the name of a file"],
-    [sizeOf(file?.type), most.fileType, "bytes in the type of a file"],
-    [(file?.preview?.length ?? 0) / 2, most.preview, "bytes in the preview of a picture"],
+    [attachments.length, most.attachments, "attachments in a message"],
+    ...shown.flatMap(sizesOf),
     [sizeOf(location?.label), most.label, "bytes in the label of a place"],
     [sizeOf(JSON.stringify(data)), most.data, "bytes in 'data'"],
     [mentions.length, most.mentions, "mentions in a message"],
@@ -88,16 +121,17 @@ function problemOf({ text, file, location, kind, body, reply_to = 0, mentions = 
   const [, limit, what] = sizes.find(([size, limit]) => size > limit) ?? [];
   if (what)
     return new ParleyError("too_large", `at most ${limit} ${what}`);
-  if (text === "" || kind === "" || file?.name === "")
+  if ((text === "" && !attachments[0]) || kind === "" || shown.some(x => x.name === ""))
     return new ParleyError("bad_text", "a text must not be empty");
   if (!mentions.every(isName) || (forwarded && !isName(forwarded)))
     return new ParleyError("bad_name", "a message names something that is no user name");
   const demands: [holds: boolean, what: string][] = [
     [[text, file, location, kind].filter(x => x !== undefined).length === 1, "one of text, file, location and kind"],
-    [typeof (text ?? kind ?? file?.name ?? "") === "string", "a text that is a string"],
-    [isHex(body) && isHex(file?.preview), "bytes in hexadecimal digits"],
-    [!file || [file.sha256, file.key].every(x => x?.length === 64 && isHex(x)), "the hash and the key of its file"],
-    [[reply_to, file?.size ?? 0].every(x => Number.isSafeInteger(x) && x >= 0), "whole numbers of at least 0"],
+    [!attachments[0] || text !== undefined, "a text beside its attachments, if only an empty one"],
+    [[text ?? kind, ...shown.map(x => x.name)].every(x => typeof (x ?? "") === "string"), "a text that is a string"],
+    [isHex(body) && shown.every(x => isHex(x.preview) && isHex(x.waveform)), "bytes in hexadecimal digits"],
+    [files.flatMap(x => [x.sha256, x.key]).every(x => x?.length === 64 && isHex(x)), "hashes and keys of its files"],
+    [numbers.every(x => Number.isSafeInteger(x) && x >= 0), "whole numbers of at least 0"],
     [!location || (Math.abs(location.latitude) <= 90 && Math.abs(location.longitude) <= 180), "a place on the earth"],
     [data === undefined || isObject(data), "an object as 'data'"],
   ];

@@ -178,7 +178,9 @@ export class GroupKeeper {
       device: toBase64(this.#context.own.device!.key),
       request: {
         to: peer ? `@${peer}` : conversation, base: log.epoch, head: log.head, commit: toBase64(commit),
-        welcome: await paced(toBase64)(welcome), copies: await historyCopies(group, unhex(conversation)),
+        welcome: await paced(toBase64)(welcome),
+        // With a history copy, a recovery key would open a backup of messages that have disappeared.
+        ...log.disappearing ? { disappearing: true } : { copies: await historyCopies(group, unhex(conversation)) },
       },
     };
   }

@@ -2,6 +2,7 @@
 
 import { toBase64 } from "../capnp/base64.js";
 import { rethrowRetryable } from "../wire/errors.js";
+import { filesOf, pick } from "../wire/messages.js";
 import { envelopeOf, unreadable } from "../wire/protection.js";
 import type { Content, Revision, Said, SealedBody, Unreadable } from "../wire/types.js";
 import { bytesOf, unlessRefused } from "./bad_input.js";
@@ -45,7 +46,8 @@ export class SealedConversation {
       const { epoch, group } = await this.keeper.prepare(peer);
       const place = { conversation: unhex(this.log.conversation), target };
       const body = toBase64(seal(epochKey(group), this.#context.own.device!, place, frame));
-      return { epoch, body, ...content.file && { files: [{ sha256: content.file.sha256, size: content.file.size }] } };
+      const files = filesOf(content).map(x => pick(x, ["sha256", "size"]));
+      return { epoch, body, ...files[0] && { files } };
     });
   }
 
@@ -91,10 +93,16 @@ export class SealedConversation {
   }
 }
 
-/** A file must be one that the record lists, because the node guards only those. Only the sender forwards. */
+/**
+ * The record must list the files in their order, because the node guards only those, and a link names a place in that
+ * list. Only the sender forwards.
+ */
 function contentOf(frame: Bytes, { sealed, sender }: Said | Revision): Content {
-  const { file, forwarded, ...rest } = fromFrame(frame);
-  const listed = file && sealed!.files?.find(x => x.sha256 === file.sha256 && x.size === file.size);
-  need(!file || listed, "the record does not list the file");
-  return { ...rest, ...file && { file: { ...file, url: listed!.url } }, ...forwarded === sender && { forwarded } };
+  const { forwarded, ...rest } = fromFrame(frame);
+  for (const [i, file] of filesOf(rest).entries()) {
+    const listed = sealed!.files?.[i];
+    need(listed?.sha256 === file.sha256 && listed.size === file.size, "the record does not list the file");
+    file.url = listed.url;
+  }
+  return { ...rest, ...forwarded === sender && { forwarded } };
 }

@@ -25,6 +25,10 @@ export interface Identity {
   state?: State;
   /** The conversations that the device has seen sealed. */
   sealed?: string[];
+  /** Microseconds by which the node's clock is ahead of the device's. */
+  skew?: number;
+  /** By conversation: when the first of its cached messages disappears. */
+  expiring?: Record<string, number>;
 }
 
 /** A message or a revision in the outbox. It keeps its counter and its body until the node has stored it. */

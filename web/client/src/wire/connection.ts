@@ -3,8 +3,8 @@
 import { maxBatch } from "../limits.js";
 import { steadyTime } from "../util/basics.js";
 import { interrupted, toError, type ParleyError } from "./errors.js";
-import { markUnknown } from "./messages.js";
-import type { Frame, HistoryPage, ListPage, ListRow, Message } from "./types.js";
+import { cutFallback, markUnknown, recordsIn } from "./messages.js";
+import type { Frame, Said } from "./types.js";
 
 /** The part of a browser's WebSocket that the library uses. */
 export interface Socket<Data = string> {
@@ -23,7 +23,7 @@ export type OnFrame = (frame: Frame, isPush: boolean) => void;
 
 /** These requests take 64 KiB of credit for their answers. */
 const paged = new RegExp("^(history|conversations|members|search|versions|readers|contacts|room_log|invitations|links"
-  + "|reports|people|find_|key)");
+  + "|reports|people|find_|key|reactions|threads)");
 
 /** A text may be cut within an emoji. A node cannot parse that, and would answer no request of the batch. */
 const wellFormed = (_: string, x: unknown) => typeof x === "string" ? x.replace(/\p{Cs}/gu, "\ufffd") : x;
@@ -112,8 +112,10 @@ export class Connection {
   }
 
   #receive(id: number | undefined, { member, value }: Frame): void {
-    const { messages = [], conversations = [value as ListRow] } = value as Partial<HistoryPage & ListPage>;
-    [value as Message, ...messages, ...conversations.map(x => x.last)].forEach(markUnknown);
+    for (const record of recordsIn(value)) {
+      markUnknown(record);
+      cutFallback(record as Said);
+    }
     if (member === "welcome") {
       this.#maxRequests = value.credit_sends;
       this.#maxBytes = value.credit_bytes;

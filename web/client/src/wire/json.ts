@@ -127,7 +127,9 @@ export type BroadcastRequest = {
   counter?: CounterInput;
   /** As in `send`. */
   previous?: CounterInput;
-  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
+  /**
+   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   */
   text?: string;
   file?: FileInput;
   location?: LocationInput;
@@ -146,6 +148,18 @@ export type BroadcastRequest = {
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
   sealed?: SealedInput;
+  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  attachments?: FileInput[];
+  /** The seq of the message in whose thread this one is a reply. */
+  thread?: number;
+  /** All members of the room are mentioned. */
+  mention_all?: boolean;
+  /** When the message disappears. Only the node sets it. */
+  expires?: TimeInput;
+  /**
+   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   */
+  fallback?: number;
 };
 
 /** Bytes in hexadecimal digits. */
@@ -174,7 +188,10 @@ export type ChangeContactRequest = {
   text?: string;
 };
 
-/** Pins, mutes or hides a conversation. It does exactly one of these, and the user's other devices are told. */
+/**
+ * Pins, mutes or hides a conversation, or marks it as unread. It does exactly one of these, and the user's other
+ * devices are told.
+ */
 export type ChangeConversationRequest = {
   conversation: ConversationInput;
   /** Pinned conversations stand before others. */
@@ -183,6 +200,8 @@ export type ChangeConversationRequest = {
   muted_until?: TimeInput;
   /** A hidden conversation is shown again when something is written in it. */
   hidden?: boolean;
+  /** Marks it as unread from this seq on, until the next `read`; 0 lifts the mark. No other user learns of it. */
+  unread_from?: number;
 };
 
 /** Bans, unbans, appoints, mutes, lets in or refuses users. It does exactly one of these. */
@@ -245,6 +264,22 @@ export type ChangeRoomRequest = {
   directory?: string;
   /** For API keys: any member may seal the managed room. A room that is sealed stays so. */
   sealable?: boolean;
+  /** Every member may send with `mention_all`, and not only admins. */
+  members_mention_all?: boolean;
+};
+
+/**
+ * Marks replies of a thread as read, or follows or unfollows it. It does exactly one of these, and the user's devices
+ * are told.
+ */
+export type ChangeThreadRequest = {
+  conversation: ConversationInput;
+  /** The seq of the message that begins the thread. */
+  root: number;
+  /** The user has read the replies up to this seq. */
+  read?: number;
+  /** Whether `threads` lists it. After false, no reply or mention makes the user follow it again. */
+  following?: boolean;
 };
 
 /** Lists all direct chats, ordered by id. They have no titles. */
@@ -323,7 +358,10 @@ export type ClientFrame = {
   set_presence?: SetPresenceRequest;
   /** Asks for the presence of users, and watches it. */
   ask_presence?: AskPresenceRequest;
-  /** Pins, mutes or hides a conversation. It does exactly one of these, and the user's other devices are told. */
+  /**
+   * Pins, mutes or hides a conversation, or marks it as unread. It does exactly one of these, and the user's other
+   * devices are told.
+   */
   change_conversation?: ChangeConversationRequest;
   /** Lists who has read a message, ordered by id. */
   readers?: ReadersRequest;
@@ -430,6 +468,19 @@ export type ClientFrame = {
   commit?: CommitRequest;
   /** Reads the commits of a conversation, oldest first. */
   key_log?: KeyLogRequest;
+  /** Pins a message of a room for all members, or unpins it. An event tells them. */
+  pin?: PinRequest;
+  /** Sets after how long new messages disappear: all in a room, or the user's own in a direct chat. */
+  set_disappearing?: SetDisappearingRequest;
+  /** Lists who has reacted to a message and how, ordered by id. */
+  reactions?: ReactionsRequest;
+  /** Lists the threads of a conversation that the user follows, newest root first. */
+  threads?: ThreadsRequest;
+  /**
+   * Marks replies of a thread as read, or follows or unfollows it. It does exactly one of these, and the user's devices
+   * are told.
+   */
+  change_thread?: ChangeThreadRequest;
 };
 
 /** The id that the sender gave a message. */
@@ -470,6 +521,8 @@ export type CommitRequest = {
   /** An MLS Welcome, if devices are added. With the commit it has up to 116 KiB. */
   welcome?: Base64;
   copies?: HistoryCopyInput[];
+  /** As the key log says. Then the commit has no copies. */
+  disappearing?: boolean;
   /** A conversation. The first message to @bob creates the direct chat. */
   to: ConversationInput;
 };
@@ -575,7 +628,9 @@ export type ContentMessage = {
   sender: string;
   client_id?: ClientId;
   type: "message";
-  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
+  /**
+   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   */
   text?: string;
   file?: File;
   location?: Location;
@@ -594,12 +649,28 @@ export type ContentMessage = {
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
   sealed?: Sealed;
+  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  attachments?: File[];
+  /** The seq of the message in whose thread this one is a reply. */
+  thread?: number;
+  /** All members of the room are mentioned. */
+  mention_all?: boolean;
+  /** When the message disappears. Only the node sets it. */
+  expires?: Time;
+  /**
+   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   */
+  fallback?: number;
   /** In history: the seq of the last edit. */
   edited?: number;
   /** In history: how many members react in each way. */
   reactions?: Record<string, number>;
   /** In history: the seq of the latest reaction of each kind, by which an admin recalls it. */
   reaction_records?: Record<string, number>;
+  /** In history: how many replies its thread has. */
+  replies?: number;
+  /** In history: the seq of the last one. */
+  last_reply?: number;
 };
 
 /** A conversation in the user's list. */
@@ -639,6 +710,8 @@ export type Conversation = {
   member_data?: AppData;
   /** Its messages are encrypted end to end. */
   sealed?: boolean;
+  /** The user has marked it as unread from this seq on. */
+  unread_from?: number;
 };
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
@@ -655,6 +728,9 @@ export type ConversationHead = {
   tags?: string[];
   data?: AppData;
   directory?: string;
+  members_mention_all?: boolean;
+  /** Seconds after which new messages disappear. */
+  disappearing?: number;
 };
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
@@ -671,6 +747,9 @@ export type ConversationHeadInput = {
   tags?: string[];
   data?: AppData;
   directory?: string;
+  members_mention_all?: boolean;
+  /** Seconds after which new messages disappear. */
+  disappearing?: number;
 };
 
 /** The id of a conversation, or @bob for the direct chat with bob. */
@@ -715,7 +794,7 @@ export type ConversationsRequest = {
   with?: string[];
   /** Only rooms with this tag. The totals follow the filters. */
   tag?: string;
-  /** Only conversations with unread messages. */
+  /** Only conversations that have unread messages, or are marked as unread. */
   unread?: boolean;
   /** By default those that are shown. */
   which?: ConversationList;
@@ -915,8 +994,8 @@ export type Error = {
  * - `unknown_message`: The message does not exist, was recalled, or is not visible to the user.
  * - `too_late`: The time in which the message may be changed is over (`edit_within`, `recall_within`).
  * - `unchanged`: The request would change nothing.
- * - `too_many`: The message has as many edits or reactions as are kept (`edits_per_message`, `reactions_per_message`,
- * `reactions_per_member`).
+ * - `too_many`: The message has as many edits, reactions or replies as are kept (`edits_per_message`,
+ * `reactions_per_message`, `reactions_per_member`, `replies_per_thread`).
  * - `muted`: The user may not write in this room now: the user is muted, or the room is quiet.
  * - `banned`: The user is banned from the room.
  * - `dissolved`: The room was dissolved.
@@ -931,7 +1010,8 @@ export type Error = {
  * - `too_many_contacts`: One of the two users has a full list of contacts, or the user has blocked as many
  * (`contacts_per_user`).
  * - `too_many_requests`: The user has `contact_requests` open contact requests, or the room has `links_per_room` links.
- * - `too_many_pins`: The user has pinned `pins_per_user` conversations.
+ * - `too_many_pins`: The user has pinned `pins_per_user` conversations, or the room has `pins_per_room` pinned
+ * messages.
  * - `token_expired`: The device was not used for `--token-days`. A login with the password makes a new token.
  * - `revoked`: The device was logged out: by itself, by another device or by an operator, or because the account was
  * closed.
@@ -984,13 +1064,17 @@ export type ErrorCode =
  * - `data_changed`: A backend has changed the data of the room, or of the named members.
  * - `sealed`: Messages are encrypted end to end from now on.
  * - `sealable_changed`: A backend has changed whether members may seal the room.
+ * - `unpinned`: The recall of a pinned message unpins it without this event.
+ * - `mention_all_changed`: Another role is the lowest that may mention all members.
+ * - `disappearing_changed`: New messages disappear after another time, or no longer.
  */
 export type EventKind =
   | "created" | "added" | "joined" | "left" | "removed" | "banned" | "unbanned" | "asked" | "refused" | "appointed"
   | "muted" | "quieted" | "unquieted" | "renamed" | "announced" | "access_changed" | "dissolved" | "keep_changed"
   | "offered" | "inviters_changed" | "slow_changed" | "newcomers_changed" | "invited" | "recalled" | "link_made"
   | "link_revoked" | "history_shared" | "past_shared" | "history_closed" | "managed" | "data_changed" | "tags_changed"
-  | "directory_changed" | "sealed" | "sealable_changed";
+  | "directory_changed" | "sealed" | "sealable_changed" | "pinned" | "unpinned" | "mention_all_changed"
+  | "disappearing_changed";
 
 /** A change of a room, in its timeline or in its log. */
 export type EventMessage = {
@@ -1015,11 +1099,16 @@ export type EventMessage = {
   text?: string;
   /** The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link. */
   until?: Time;
-  /** The new value of `slow_changed` and `newcomers_changed`. Of `banned`: how far back messages were recalled. */
+  /**
+   * The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of `banned`: how far back messages
+   * were recalled.
+   */
   seconds?: number;
+  /** Of `pinned` and `unpinned`: the seq of the message. */
+  target?: number;
   /** The kind in English words, for people. */
   event: string;
-  /** Of `appointed` and `inviters_changed`. */
+  /** Of `appointed`, `inviters_changed` and `mention_all_changed`. */
   role?: Role;
   /** Of `access_changed`. */
   access_kind?: Access;
@@ -1092,6 +1181,11 @@ export type File = {
   preview?: Bytes;
   /** Decrypts the file. It stands only inside a sealed body, and nodes refuse it elsewhere. */
   key?: Bytes;
+  thumbnail?: Thumbnail;
+  /** The length of a voice note or a film. */
+  duration_ms?: number;
+  /** The loudness of a voice note from its start to its end, in up to 64 bytes. */
+  waveform?: Bytes;
   /** Of a picture or film, in pixels, so that clients can leave room for it. */
   width?: number;
   height?: number;
@@ -1112,6 +1206,11 @@ export type FileInput = {
   preview?: Bytes;
   /** Decrypts the file. It stands only inside a sealed body, and nodes refuse it elsewhere. */
   key?: Bytes;
+  thumbnail?: ThumbnailInput;
+  /** The length of a voice note or a film. */
+  duration_ms?: number;
+  /** The loudness of a voice note from its start to its end, in up to 64 bytes. */
+  waveform?: Bytes;
   /** Of a picture or film, in pixels, so that clients can leave room for it. */
   width?: number;
   height?: number;
@@ -1178,6 +1277,10 @@ export type GetFileRequest = {
   seq: number;
   /** How many bytes stand before the piece. */
   offset?: number;
+  /** Which of the message's attachments, or of the `files` of a sealed message, from 0 on. */
+  index?: number;
+  /** Asks for the thumbnail of that file. */
+  thumbnail?: boolean;
 };
 
 /** Shows a room to its members and to backends. */
@@ -1199,7 +1302,9 @@ export type GrowRequest = {
   stoppable?: boolean;
   /** A conversation. The first message to @bob creates the direct chat. */
   to: ConversationInput;
-  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
+  /**
+   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   */
   text?: string;
   file?: FileInput;
   location?: LocationInput;
@@ -1218,12 +1323,24 @@ export type GrowRequest = {
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
   sealed?: SealedInput;
+  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  attachments?: FileInput[];
+  /** The seq of the message in whose thread this one is a reply. */
+  thread?: number;
+  /** All members of the room are mentioned. */
+  mention_all?: boolean;
+  /** When the message disappears. Only the node sets it. */
+  expires?: TimeInput;
+  /**
+   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   */
+  fallback?: number;
 };
 
 /**
  * What a `grow` does.
  * - `piece`: Adds whole characters; an empty piece shows that the writer is still there. The answer is `grown`. The
- * `reply_to` of the first piece holds.
+ * `reply_to` and `thread` of the first piece hold.
  * - `end`: Has the whole message, which begins with all pieces. The answer is `sent`.
  * - `interrupt`: Gives up, and the node stores what it has. It has no content. The answer is `sent`.
  */
@@ -1248,6 +1365,8 @@ export type HelloRequest = {
   version?: number;
   /** The name of the client, for the node's log. */
   agent?: string;
+  /** With `rich`, a connection in JSON gets texts without the line that stands for their attachments. */
+  features?: string[];
   /** Who is going to log in, so that `welcome` can name the nearest node; may be empty. */
   user?: string;
 };
@@ -1314,6 +1433,10 @@ export type HistoryRequest = {
   shared?: boolean;
   /** `people` adds the profiles of the users whom the page names. `data` adds their data. */
   with?: string[];
+  /** Only the replies in the thread of the message with this seq. A page has up to 64. */
+  thread?: number;
+  /** Only pinned messages. */
+  pinned?: boolean;
 };
 
 /** The id of a user or a conversation: 32 hexadecimal digits. */
@@ -1382,7 +1505,9 @@ export type ImportedBanInput = {
 export type ImportedMessageInput = {
   sender: string;
   time: TimeInput;
-  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
+  /**
+   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   */
   text?: string;
   file?: FileInput;
   location?: LocationInput;
@@ -1401,7 +1526,20 @@ export type ImportedMessageInput = {
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
   sealed?: SealedInput;
+  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  attachments?: FileInput[];
+  /** The seq of the message in whose thread this one is a reply. */
+  thread?: number;
+  /** All members of the room are mentioned. */
+  mention_all?: boolean;
+  /** When the message disappears. Only the node sets it. */
+  expires?: TimeInput;
+  /**
+   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   */
+  fallback?: number;
   reactions?: ImportedReactionInput[];
+  pinned?: boolean;
 };
 
 /** A reaction from another system. It gets the time of its message. */
@@ -1465,6 +1603,9 @@ export type KeepFileRequest = {
   conversation: ConversationInput;
   /** The number of a message. */
   seq: number;
+  index?: number;
+  /** As in `get_file`. */
+  thumbnail?: boolean;
 };
 
 /** Some commits of a conversation. Members of a room get those that were made during their stays. */
@@ -1473,13 +1614,15 @@ export type KeyLog = {
   epoch: number;
   /** The seq of the last message. */
   head: number;
-  /** Members have changed since the last commit, so the next message needs another one. */
+  /** Members or `disappearing` have changed since the last commit, so the next message needs another one. */
   stale: boolean;
   /** The names of the current members. Past members get none, and neither do those of a room of more than 50. */
   members: string[];
   entries: KeyLogEntry[];
   /** There may be more entries behind the last one. */
   more: boolean;
+  /** Messages of some member disappear, so commits have no history copies. */
+  disappearing?: boolean;
 };
 
 /** One commit. */
@@ -1784,6 +1927,8 @@ export type MemberState = {
   hidden?: number[];
   muted_until?: TimeOrForever;
   data?: AppData;
+  /** In a direct chat: seconds after which the user's new messages disappear. */
+  disappearing?: number;
 };
 
 /** A current or past member, as imported or exported. By default a member sees and has read everything. */
@@ -1798,6 +1943,8 @@ export type MemberStateInput = {
   hidden?: number[];
   muted_until?: TimeOrForever;
   data?: AppData;
+  /** In a direct chat: seconds after which the user's new messages disappear. */
+  disappearing?: number;
 };
 
 /** A ban was lifted. */
@@ -1840,6 +1987,10 @@ export type MembersPage = {
   sealed?: boolean;
   /** Any member may seal the managed room. */
   sealable?: boolean;
+  /** Every member may send with `mention_all`. */
+  members_mention_all?: boolean;
+  /** Seconds after which new messages of the user who asks disappear. */
+  disappearing?: number;
   /** The `page` of the next request; none: that was all. */
   next?: string;
 };
@@ -1895,7 +2046,9 @@ export type MessageData = {
   /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
   people?: Profile[];
   room?: RoomContext;
-  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
+  /**
+   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   */
   text?: string;
   file?: File;
   location?: Location;
@@ -1915,6 +2068,18 @@ export type MessageData = {
   data?: AppData;
   /** The content is encrypted end to end, and is left out. */
   sealed?: boolean;
+  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  attachments?: File[];
+  /** The seq of the message in whose thread this one is a reply. */
+  thread?: number;
+  /** All members of the room are mentioned. */
+  mention_all?: boolean;
+  /** When the message disappears. Only the node sets it. */
+  expires?: Time;
+  /**
+   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   */
+  fallback?: number;
 };
 
 /** A message was edited. */
@@ -2055,6 +2220,16 @@ export type Piece = {
   over?: boolean;
   /** Readers may stop it. */
   stoppable?: boolean;
+  /** The seq of the message in whose thread it grows. */
+  thread?: number;
+};
+
+/** Pins a message of a room for all members, or unpins it. An event tells them. */
+export type PinRequest = {
+  room: Id;
+  seq: number;
+  /** With false the message is unpinned. */
+  pinned: boolean;
 };
 
 /** Push: the node asks for a `pong`. */
@@ -2257,6 +2432,32 @@ export type ReactionRemovedEvent = {
   data: RevisionData;
 };
 
+/** Some of the users who have reacted to a message. */
+export type ReactionsPage = {
+  conversation: Id;
+  seq: number;
+  reactions: Reactor[];
+  /** The `page` of the next request; none: that was all. */
+  next?: string;
+};
+
+/** Lists who has reacted to a message and how, ordered by id. */
+export type ReactionsRequest = {
+  conversation: ConversationInput;
+  seq: number;
+  /** Where the page before ended; none: the first page. */
+  page?: string;
+  /** At most so many users, up to 256. */
+  limit?: number;
+};
+
+/** How one user has reacted. */
+export type Reactor = {
+  user_id: Id;
+  user: string;
+  with: string[];
+};
+
 /** Marks all messages up to this one as read. */
 export type ReadRequest = {
   conversation: ConversationInput;
@@ -2323,6 +2524,10 @@ export type RecallData = {
   target: number;
   change?: RevisionKind;
   why?: TombstoneWhy;
+  /** The seq of the message whose thread has lost this reply. */
+  thread?: number;
+  /** The message has disappeared before its turn. One that disappears later causes no event. */
+  expired?: boolean;
 };
 
 /** How far a member has come in a conversation. */
@@ -2435,7 +2640,9 @@ export type ReviseRequest = {
   /** The seq of the message. */
   target: number;
   change: RevisionKind;
-  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
+  /**
+   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   */
   text?: string;
   file?: FileInput;
   location?: LocationInput;
@@ -2454,6 +2661,18 @@ export type ReviseRequest = {
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
   sealed?: SealedInput;
+  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  attachments?: FileInput[];
+  /** The seq of the message in whose thread this one is a reply. */
+  thread?: number;
+  /** All members of the room are mentioned. */
+  mention_all?: boolean;
+  /** When the message disappears. Only the node sets it. */
+  expires?: TimeInput;
+  /**
+   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   */
+  fallback?: number;
   /** An emoji or a word. */
   reaction?: string;
 };
@@ -2486,7 +2705,9 @@ export type RevisionData = {
   /** The seq of the message that is changed. */
   target: number;
   change: RevisionKind;
-  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
+  /**
+   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   */
   text?: string;
   file?: File;
   location?: Location;
@@ -2506,6 +2727,18 @@ export type RevisionData = {
   data?: AppData;
   /** The content is encrypted end to end, and is left out. */
   sealed?: boolean;
+  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  attachments?: File[];
+  /** The seq of the message in whose thread this one is a reply. */
+  thread?: number;
+  /** All members of the room are mentioned. */
+  mention_all?: boolean;
+  /** When the message disappears. Only the node sets it. */
+  expires?: Time;
+  /**
+   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   */
+  fallback?: number;
   reaction?: string;
   /** How many members react in this way now. */
   count?: number;
@@ -2540,7 +2773,9 @@ export type RevisionMessage = {
   /** The seq of the message that is changed. */
   target: number;
   change: RevisionKind;
-  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
+  /**
+   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   */
   text?: string;
   file?: File;
   location?: Location;
@@ -2559,6 +2794,18 @@ export type RevisionMessage = {
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
   sealed?: Sealed;
+  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  attachments?: File[];
+  /** The seq of the message in whose thread this one is a reply. */
+  thread?: number;
+  /** All members of the room are mentioned. */
+  mention_all?: boolean;
+  /** When the message disappears. Only the node sets it. */
+  expires?: Time;
+  /**
+   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   */
+  fallback?: number;
   reaction?: string;
   /** How many members react in this way now. */
   count?: number;
@@ -2661,11 +2908,16 @@ export type RoomData = {
   text?: string;
   /** The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link. */
   until?: Time;
-  /** The new value of `slow_changed` and `newcomers_changed`. Of `banned`: how far back messages were recalled. */
+  /**
+   * The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of `banned`: how far back messages
+   * were recalled.
+   */
   seconds?: number;
+  /** Of `pinned` and `unpinned`: the seq of the message. */
+  target?: number;
   /** The kind in English words, for people. */
   event: string;
-  /** Of `appointed` and `inviters_changed`. */
+  /** Of `appointed`, `inviters_changed` and `mention_all_changed`. */
   role?: Role;
   /** Of `access_changed`. */
   access_kind?: Access;
@@ -2713,11 +2965,16 @@ export type RoomLogData = {
   text?: string;
   /** The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link. */
   until?: Time;
-  /** The new value of `slow_changed` and `newcomers_changed`. Of `banned`: how far back messages were recalled. */
+  /**
+   * The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of `banned`: how far back messages
+   * were recalled.
+   */
   seconds?: number;
+  /** Of `pinned` and `unpinned`: the seq of the message. */
+  target?: number;
   /** The kind in English words, for people. */
   event: string;
-  /** Of `appointed` and `inviters_changed`. */
+  /** Of `appointed`, `inviters_changed` and `mention_all_changed`. */
   role?: Role;
   /** Of `access_changed`. */
   access_kind?: Access;
@@ -2768,7 +3025,7 @@ export type Sealed = {
   epoch: number;
   /** Up to 32 KiB. */
   body: Base64;
-  /** The file that the body names, if there is one. */
+  /** The files that the body names, and then their thumbnails. */
   files?: SealedFile[];
 };
 
@@ -2798,7 +3055,7 @@ export type SealedInput = {
   epoch: number;
   /** Up to 32 KiB. */
   body: Base64;
-  /** The file that the body names, if there is one. */
+  /** The files that the body names, and then their thumbnails. */
   files?: SealedFileInput[];
 };
 
@@ -2828,7 +3085,9 @@ export type SendRequest = {
    * overtook its predecessor is refused with `out_of_order`.
    */
   previous?: CounterInput;
-  /** Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. */
+  /**
+   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   */
   text?: string;
   file?: FileInput;
   location?: LocationInput;
@@ -2847,6 +3106,18 @@ export type SendRequest = {
   /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
   data?: AppData;
   sealed?: SealedInput;
+  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  attachments?: FileInput[];
+  /** The seq of the message in whose thread this one is a reply. */
+  thread?: number;
+  /** All members of the room are mentioned. */
+  mention_all?: boolean;
+  /** When the message disappears. Only the node sets it. */
+  expires?: TimeInput;
+  /**
+   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   */
+  fallback?: number;
   /** A conversation. The first message to @bob creates the direct chat. */
   to: ConversationInput;
 };
@@ -2859,6 +3130,8 @@ export type Sent = {
   time: Time;
   /** It had been stored before, and this is the first answer. Over HTTP the header Idempotent-Replayed says so. */
   repeated?: boolean;
+  /** When the message disappears. A repeated answer lacks it; history has it. */
+  expires?: Time;
 };
 
 /** What a node sends: exactly one answer or push. */
@@ -2947,6 +3220,10 @@ export type ServerFrame = {
   batches?: BatchesPage;
   keys?: KeysPage;
   key_log?: KeyLog;
+  reactions?: ReactionsPage;
+  threads?: ThreadsPage;
+  /** Also a push: the user has read, followed or unfollowed a thread on some device. */
+  thread?: Thread;
 };
 
 /** A device is logged in. */
@@ -2961,6 +3238,14 @@ export type Session = {
   ticket_key?: Bytes;
   /** The name of the user. It comes with `token`. */
   name?: string;
+};
+
+/** Sets after how long new messages disappear: all in a room, or the user's own in a direct chat. */
+export type SetDisappearingRequest = {
+  /** From 10 seconds to a year, counted from sending; 0: messages stay. */
+  seconds: number;
+  /** A conversation. The first message to @bob creates the direct chat. */
+  to: ConversationInput;
 };
 
 /** Publishes the user's identity key and this device's key package. */
@@ -3055,6 +3340,67 @@ export type TestData = {
   webhook: number;
 };
 
+/** A thread, as one user sees it. */
+export type Thread = {
+  conversation: Id;
+  /** The seq of the message that begins it. */
+  root: number;
+  replies: number;
+  /** The seq of the last reply. */
+  last: number;
+  /** The user has read the replies up to this seq. */
+  read: number;
+  /** How many stand behind it, counted up to 100. They add nothing to the unread messages of the conversation. */
+  unread: number;
+  following: boolean;
+};
+
+/** Some of the threads that the user follows in a conversation. */
+export type ThreadsPage = {
+  threads: Thread[];
+  /** The `before` of the next request; none: that was all. There may be more though this page is empty. */
+  next?: number;
+};
+
+/** Lists the threads of a conversation that the user follows, newest root first. */
+export type ThreadsRequest = {
+  conversation: ConversationInput;
+  /** Only threads whose root has a lower seq; 0: from the head on. */
+  before?: number;
+  /** At most so many, up to 50. */
+  limit?: number;
+  /** The `next` of the answer before. It takes the place of `before`. */
+  page?: number;
+};
+
+/** A small picture of a file. It is another file of the sender. */
+export type Thumbnail = {
+  /** As in MIME: image/webp. */
+  type: string;
+  /** In bytes, up to 256 KiB. */
+  size: number;
+  /** The SHA-256 of the bytes. */
+  sha256: Bytes;
+  /** Decrypts the thumbnail. It stands only inside a sealed body. */
+  key?: Bytes;
+  /** Where the bytes are, as for a plain file. */
+  url?: string;
+};
+
+/** A small picture of a file. It is another file of the sender. */
+export type ThumbnailInput = {
+  /** As in MIME: image/webp. */
+  type?: string;
+  /** In bytes, up to 256 KiB. */
+  size: number;
+  /** The SHA-256 of the bytes. */
+  sha256?: Bytes;
+  /** Decrypts the thumbnail. It stands only inside a sealed body. */
+  key?: Bytes;
+  /** Where the bytes are, as for a plain file. */
+  url?: string;
+};
+
 /** Microseconds since 1970. */
 export type Time = number;
 
@@ -3081,6 +3427,12 @@ export type TombstoneMessage = {
   client_id?: ClientId;
   type: "tombstone";
   why: TombstoneWhy;
+  /** It has disappeared at its time, and nobody has recalled it. */
+  expired?: boolean;
+  /** In history: how many replies its thread has. */
+  replies?: number;
+  /** In history: the seq of the last one. */
+  last_reply?: number;
 };
 
 /**
@@ -3254,8 +3606,8 @@ export type VersionsRequest = {
 export type Visibility = "contacts" | "everyone" | "nobody";
 
 /**
- * Something that happened. A webhook without content gets no text, body, file, location, reaction, data, title or
- * label.
+ * Something that happened. A webhook without content gets no text, body, file, attachments, location, reaction, data,
+ * title or label.
  */
 export type WebhookEvent =
   | MessageCreatedEvent | MessageEditedEvent | MessageRecalledEvent | ReactionAddedEvent | ReactionRemovedEvent
@@ -3378,6 +3730,11 @@ export type Answers = {
   keys: KeysPage;
   commit: Done;
   key_log: KeyLog;
+  pin: Change;
+  set_disappearing: Change;
+  reactions: ReactionsPage;
+  threads: ThreadsPage;
+  change_thread: Thread;
 };
 
 export const eventKinds: readonly EventKind[] = [
@@ -3385,5 +3742,5 @@ export const eventKinds: readonly EventKind[] = [
   "quieted", "unquieted", "renamed", "announced", "access_changed", "dissolved", "keep_changed", "offered",
   "inviters_changed", "slow_changed", "newcomers_changed", "invited", "recalled", "link_made", "link_revoked",
   "history_shared", "past_shared", "history_closed", "managed", "data_changed", "tags_changed", "directory_changed",
-  "sealed", "sealable_changed",
+  "sealed", "sealable_changed", "pinned", "unpinned", "mention_all_changed", "disappearing_changed",
 ];

@@ -1,7 +1,22 @@
 // Pure functions on messages.
 
 import { eventKinds } from "./json.js";
-import type { Content, Gone, Message, Revision, Said, Stored } from "./types.js";
+import type {
+  Content, Gone, HistoryPage, ListPage, ListRow, Message, Revision, Said, Stored, Thumbnail,
+} from "./types.js";
+
+/** The objects of an answer or a push that may be messages. */
+export function recordsIn(value: object): Message[] {
+  const { messages = [], conversations = [value as ListRow] } = value as Partial<HistoryPage & ListPage>;
+  return [value as Message, ...messages, ...conversations.flatMap(x => x.last ?? [])];
+}
+
+/** Removes the last line of a text, which stands for the attachments in clients that cannot show them. */
+export function cutFallback(x: Pick<Said, "text" | "attachments" | "fallback">): void {
+  if (x.fallback && x.attachments)
+    x.text = x.text?.slice(0, -x.fallback);
+  delete x.fallback;
+}
 
 /** Gives the type "unknown" to a message of a later release, and removes the marks that only the library may set. */
 export function markUnknown(x: Message | undefined): void {
@@ -19,14 +34,39 @@ export const pick = <T, K extends keyof T>(x: T, keys: K[]): Pick<T, K> =>
 export const headerOf = (x: Message) =>
   pick(x, ["conversation", "seq", "ordinal", "time", "sender", "sender_id", "client_id"]);
 
-export const storedOf = (x: Stored): Stored => pick(x, ["conversation", "seq", "time"]);
+export const storedOf = (x: Stored): Stored => pick(x, ["conversation", "seq", "time", "expires"]);
 
 export const bodyOf = (x: Content): Content => pick(x, ["text", "file", "location", "kind", "body"]);
 
-/** What a message has beside its body. */
+/** What a message has beside its body, and an edit replaces. */
 export const referencesOf = (x: Content): Content => pick(x, ["reply_to", "mentions", "forwarded", "data"]);
 
-export const tombstone = (x: Message, why: Gone["why"]): Gone => ({ ...headerOf(x), type: "tombstone", why });
+/** The `file` of a message or its attachments, and then their thumbnails. A sealed message lists them in this order. */
+export function filesOf({ file, attachments = [] }: Content): Thumbnail[] {
+  const shown = file ? [file] : attachments;
+  return [...shown, ...shown.flatMap(x => x.thumbnail ?? [])];
+}
+
+/** A new message as a node stores it: a lone attachment without text is its `file`, and a reply answers its root. */
+export function asStored({ attachments = [], ...x }: Content): Content {
+  const [file, second] = attachments;
+  const isLone = !second && !(x.text || x.file || x.location || x.kind);
+  return {
+    ...x, ...x.thread && { reply_to: x.reply_to || x.thread },
+    ...file && (isLone ? { text: undefined, file } : { text: x.text ?? "", attachments }),
+  };
+}
+
+/** A thread outlasts its root. */
+export const tombstone = (x: Message, why: Gone["why"]): Gone =>
+  ({ ...headerOf(x), ...pick(x as Said, ["replies", "last_reply"]), type: "tombstone", why });
+
+/** When a message or an edit disappears; Infinity if it stays. */
+export const expiryOf = (x?: Message): number => (x?.type && (x as Said).expires) || Infinity;
+
+/** The record as it is at a time of the node's clock. */
+export const atTime = (x: Message, now: number): Message =>
+  expiryOf(x) > now ? x : { ...tombstone(x, "recalled"), expired: true };
 
 export const clientId = (x?: { device?: string; counter?: string | number }): string => `${x?.device} ${x?.counter}`;
 
@@ -52,7 +92,10 @@ export function revised(target: Message, x: Revision): Message {
   if (x.change === "edit")
     // A sealed edit proves its own sender, and must not speak for another one.
     return target.edited! >= x.seq || (x.protection && x.sender_id !== target.sender_id) ? target : {
-      ...headerOf(target), ...pick(target, ["type", "reactions"]), ...bodyOf(x), ...referencesOf(x),
+      ...headerOf(target),
+      ...pick(target, ["type", "reactions", "thread", "mention_all", "expires", "replies", "last_reply"]),
+      ...pick(x.protection && x.protection !== "plain" ? x : target, ["attachments"]), // A sealed edit repeats them.
+      ...target.thread && { reply_to: target.thread }, ...bodyOf(x), ...referencesOf(x),
       ...pick(x, ["protection", "unreadable"]), edited: x.seq,
     };
   const reactions = { ...target.reactions, [x.reaction!]: x.count! };

@@ -1,6 +1,7 @@
 // An older node refuses fields that it lacks, or in Cap'n Proto ignores them.
 
 import { ParleyError } from "./errors.js";
+import type { Content } from "./types.js";
 
 /** By request: the fields of the feature `apps` that must not be ignored. */
 const needApps: Record<string, string[] | undefined> = {
@@ -14,8 +15,30 @@ const needApps: Record<string, string[] | undefined> = {
   set_privacy: ["listed"],
 };
 
+const richContent = ["attachments", "thread", "mention_all", "thumbnail", "duration_ms", "waveform"];
+
+/** The same for `rich`, with the fields of a `file`. A request of that feature is listed with a field that it needs. */
+const needRich: Record<string, string[] | undefined> = {
+  send: richContent,
+  revise: richContent,
+  grow: richContent,
+  history: ["thread", "pinned"],
+  get_file: ["index", "thumbnail"],
+  keep_file: ["index", "thumbnail"],
+  change_conversation: ["unread_from"],
+  change_room: ["members_mention_all"],
+  pin: ["room"],
+  set_disappearing: ["to"],
+  reactions: ["conversation"],
+  threads: ["conversation"],
+  change_thread: ["conversation"],
+};
+
 /** The fields for a node with these features. Without `apps`, no room shares history, and pages have no extras. */
 export function forNode(features: string[], member: string, fields: object): object {
+  if (!features.includes("rich") && Object.entries({ ...fields, ...(fields as Content).file })
+    .some(([name, value]) => value !== undefined && needRich[member]?.includes(name)))
+    throw new ParleyError("unsupported", "the node lacks the feature rich");
   if (features.includes("apps"))
     return fields;
   if (Object.entries(fields).some(([name, value]) => value && needApps[member]?.includes(name)))

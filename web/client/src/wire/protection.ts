@@ -18,14 +18,15 @@ export const hasContent = (x: Message): x is Said | Revision =>
 
 export const isSealed = (x?: Message): x is Said | Revision => !!x && hasContent(x) && !!x.sealed;
 
-/** A record without the content and the references that the node gave. */
+/** A record without the content and the references that the node gave. It keeps what only the node knows. */
 export const envelopeOf = <T extends Said | Revision>(x: T): T => ({
-  ...headerOf(x), ...pick(x as Said, ["type", "edited", "reactions", "reaction_records"]),
-  ...pick(x as Revision, ["target", "change"]),
+  ...headerOf(x), ...pick(x as Revision, ["target", "change"]),
+  ...pick(x as Said, ["type", "edited", "reactions", "reaction_records", "expires", "replies", "last_reply"]),
 }) as Message as T;
 
+/** It stays in its thread, where the node counts it. */
 export const unreadable = <T extends Said | Revision>(x: T, why: Unreadable["why"]): T =>
-  ({ ...envelopeOf(x), protection: "unreadable", unreadable: { why, text: lines[why] } });
+  ({ ...envelopeOf(x), ...pick(x, ["thread"]), protection: "unreadable", unreadable: { why, text: lines[why] } });
 
 /** Marks a message that no module has opened. */
 export function marked<T extends Message>(x: T, inSealedConversation: boolean): T {

@@ -6,7 +6,7 @@ import type * as json from "./json.js";
 export type {
   Access, Audience, Contact, EventKind, File as FileRef, HistoryAccess, Invitation,
   Link as RoomLink, Location as Place, Member, MembersPage, Piece, Presence, Privacy, Profile, Reason, Receipt, Report,
-  Retention, Role, Room as RoomInfo, Sealed as SealedBody, Visibility,
+  Reactor, Retention, Role, Room as RoomInfo, Sealed as SealedBody, Thread, Thumbnail, Visibility,
 } from "./json.js";
 
 /** Only the fields `K` are required, so that a program that builds such an object need not give the others. */
@@ -26,9 +26,12 @@ export interface Extras {
 /** Lets a page lay out a picture before it is loaded. */
 export type Picture = Pick<json.File, "width" | "height" | "preview">;
 
-/** What somebody writes: a text, a file, a place, or a kind and a body of your own. */
-export type Content =
-  Pick<json.ContentMessage, Exclude<keyof json.ContentMessage & keyof json.SendRequest, "interrupted" | "sealed">>;
+/** Lets a page draw a voice note or a film before it is loaded. */
+export type Recording = Pick<json.File, "duration_ms" | "waveform">;
+
+/** What somebody writes: a text with its attachments, a file, a place, or a kind and a body of your own. */
+export type Content = Pick<json.ContentMessage,
+  Exclude<keyof json.ContentMessage & keyof json.SendRequest, "interrupted" | "sealed" | "expires" | "fallback">>;
 
 /** Why a sealed message has no content here. */
 export interface Unreadable {

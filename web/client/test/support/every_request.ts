@@ -291,6 +291,39 @@ async function sealing(ada: Caller, bob: Caller): Promise<void> {
   await ada.ask("history", { conversation: room });
 }
 
+async function rich(ada: Caller, bob: Caller): Promise<void> {
+  const { room } = await ada.ask("create_room", { title: "rich", members: ["bob"], nonce: 70 });
+  const conversation = room;
+  await bob.ask("join", { room });
+  const voice = { ...file, thumbnail: { type: "image/png", size: 3, sha256 }, duration_ms: 6200, waveform: "007f" };
+  await ada.ask("send", { to: room, attachments: [voice] }, { to: room, attachments: [file, file] });
+  const { seq } = await ada.ask("send", { to: room, text: "é", attachments: [file, voice], mention_all: true });
+  await ada.ask("revise", { conversation, target: seq, change: "edit", text: "root" });
+  await bob.ask("get_file", { conversation, seq, index: 1 }, { conversation, seq, index: 1, thumbnail: true });
+  await bob.ask("keep_file", { conversation, seq, index: 1, thumbnail: true });
+  const { seq: target } = await bob.ask("send", ...each({ to: room, thread: seq }, { text: "one" }, { text: "two" }));
+  await bob.ask("revise", { conversation, target, change: "recall" });
+  for (const caller of [ada, bob])
+    await caller.ask("revise", { conversation, target: seq, change: "react", reaction: "x" });
+  await ada.pages("reactions", { conversation, seq });
+  await ada.pages("threads", { conversation });
+  await ada.ask("change_thread", ...each({ conversation, root: seq }, { read: target }, { following: false }));
+  await ada.pushed("thread");
+  await ada.ask("pin", { room, seq, pinned: true });
+  await ada.ask("history", { conversation, pinned: true }, { conversation, thread: seq });
+  await ada.ask("pin", { room, seq, pinned: false });
+  await ada.ask("change_room", { room, members_mention_all: true });
+  await ada.ask("set_disappearing", { to: "@eve", seconds: 3600 }, { to: room, seconds: 3600 });
+  await ada.refused("set_disappearing", { to: room, seconds: 1 }, { to: room });
+  await ada.ask("members", { room, which: "banned" });
+  const { seq: last } = await ada.ask("send", { to: room, text: "soon gone" });
+  await ada.ask("history", { conversation });
+  await bob.askUntil("read", { conversation, seq: last }, RegExp(`"read":${last as number}`));
+  await bob.ask("change_conversation", { conversation, unread_from: seq });
+  await ada.ask("revise", { conversation, target: seq, change: "recall" });
+  await ada.ask("history", { conversation, from: seq, to: seq });
+}
+
 export async function everyRequest(node: Node, open: OpenSocket): Promise<Transcript> {
   const transcript: Transcript = [];
   const greeted = async () => {
@@ -308,7 +341,7 @@ export async function everyRequest(node: Node, open: OpenSocket): Promise<Transc
   }
   await eve.ask("change_password", { old: password, new: "battery staple" });
   await service.ask("login", { name: "service", token: readFileSync(`${node.dataDir}/service.token`, "utf8").trim() });
-  for (const part of [people, messages, growing, rooms, contacts, safety, mistakes, sealing])
+  for (const part of [people, messages, growing, rooms, contacts, safety, mistakes, sealing, rich])
     await part(ada, bob);
   await services(service);
   const key = await node.addKey("app", "users", "act", "rooms", "read", "import");
