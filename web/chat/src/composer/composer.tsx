@@ -2,6 +2,7 @@ import { h } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
 import type { Said, Shown } from "../client.js";
+import { useUnexpired } from "../message/expiry.js";
 import { EmojiPicker } from "../message/reactions.js";
 import { inBackground } from "../state/background.js";
 import type { Room } from "../state/room.js";
@@ -98,7 +99,7 @@ export function Composer({ room, task, setTask, editLast, sent }: Props) {
     if (editing?.waiting) // It was refused, and goes out as a new message.
       session.chat.drop(editing.waiting.key);
     if (!editing || editing.waiting) {
-      inBackground(conversation.send(content));
+      inBackground(conversation.send({ ...content, attachments: editing?.attachments }));
       sent();
     } else if (message !== editing.text) {
       conversation.edit(editing.seq, content).catch((error: unknown) => {
@@ -166,12 +167,13 @@ export function Composer({ room, task, setTask, editLast, sent }: Props) {
 
 function TaskLine({ task: { kind, message }, cancel }: { task: Task; cancel: () => void }) {
   const { people: { nameOf } } = useSession();
+  const [shown] = useUnexpired([message]);
   return (
     <div class="task">
       <Icon name={kind} />
       <div class="lines" role="status">
         <strong>{kind === "edit" ? t("editing") : t("replyingTo", nameOf(message.sender))}</strong>
-        <small>{summary(message, nameOf)}</small>
+        <small>{shown ? summary(shown, nameOf) : t("earlierMessage")}</small>
       </div>
       <IconButton icon="close" label={t("cancel")} onClick={cancel} />
     </div>

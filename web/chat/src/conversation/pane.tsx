@@ -19,7 +19,8 @@ import { Typing } from "./typing.js";
 
 const mutedPollMs = 15_000;
 
-const isForPeople = (item: Shown) => item.type === "tombstone" ? item.why === "recalled" : !isSilent(item);
+const isForPeople = (item: Shown) =>
+  item.type === "tombstone" ? item.why === "recalled" && !item.expired : !isSilent(item);
 
 export function ConversationPane({ conversation }: { conversation: Conversation }) {
   const session = useSession();

@@ -2,6 +2,7 @@ import { h } from "preact";
 import { useEffect, useState } from "preact/hooks";
 
 import type { Conversation, Message } from "../client.js";
+import { useUnexpired } from "../message/expiry.js";
 import { openChat } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { shortTime } from "../texts/format.js";
@@ -26,6 +27,7 @@ export function Search({ conversation, close }: { conversation: Conversation; cl
   const panel = useInitialFocus();
   const [{ text, before }, setQuery] = useState({ text: "", before: 0 });
   const [found, setFound] = useState<Found>();
+  const shown = useUnexpired(found?.messages);
   const words = text.match(/[\p{L}\p{N}\p{M}]+/gu) ?? [];
   useEffect(() => {
     if (words.length === 0)
@@ -54,9 +56,9 @@ export function Search({ conversation, close }: { conversation: Conversation; cl
       </div>
       <div class="scroller">
         <ErrorLine error={found?.error} />
-        <small role="status">{!found ? t("searchHint") : !found.next && t("foundCount", found.messages.length)}</small>
+        <small role="status">{!found ? t("searchHint") : !found.next && t("foundCount", shown.length)}</small>
         <ul class="rows">
-          {found?.messages.map(message => <li key={message.seq}>
+          {shown.map(message => <li key={message.seq}>
             <button class="row" onClick={() => show(message.seq)}>
               <div class="lines">
                 <div><strong>{nameOf(message.sender)}</strong><time>{shortTime(message.time)}</time></div>

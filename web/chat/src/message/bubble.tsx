@@ -14,6 +14,7 @@ import { useLoad } from "../ui/hooks.js";
 import { Icon } from "../ui/icon.js";
 import { Attachment } from "./attachment.js";
 import { openVersions } from "./dialogs.js";
+import { useUnexpired } from "./expiry.js";
 import { RichText } from "./rich_text.js";
 
 export interface MessageProps {
@@ -79,7 +80,8 @@ function Quote({ conversation, message, quoted, tabIndex }: MessageProps & { quo
     : chat.request<{ messages: Message[] }>("history",
       { conversation: conversation.id, from: seq, to: seq, shared: true }),
   [!quoted]);
-  const original = quoted ?? page?.messages[0];
+  const [loaded] = useUnexpired(page?.messages);
+  const original = quoted ?? loaded;
   const folded = original && !conversation.peer && people.isBlocked(original.sender);
   return (
     <a class="quote lines" href={`${chatPath(conversation)}/${seq}`} tabIndex={tabIndex}>

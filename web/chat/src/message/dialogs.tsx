@@ -13,6 +13,7 @@ import { ErrorLine } from "../ui/form.js";
 import { useLoad } from "../ui/hooks.js";
 import { openOverlay } from "../ui/overlays.js";
 import type { MessageProps } from "./bubble.js";
+import { useUnexpired } from "./expiry.js";
 import { RichText } from "./rich_text.js";
 
 export function openVersions(props: MessageProps): void {
@@ -22,11 +23,12 @@ export function openVersions(props: MessageProps): void {
 function Versions({ conversation, message: { seq, edited } }: MessageProps) {
   const { people: { nameOf } } = useSession();
   const { value: messages, error } = useLoad(() => conversation.versions(seq));
+  const shown = useUnexpired(messages);
   return (
     <Dialog title={t("versions")}>
-      <ErrorLine error={messages?.length === 0 ? { code: "unknown_message" } : error} />
+      <ErrorLine error={messages && shown.length === 0 ? { code: "unknown_message" } : error} />
       <ol class="stack">
-        {messages?.map(message => <li key={message.seq} class="version" aria-current={message.seq === edited}>
+        {shown.map(message => <li key={message.seq} class="version" aria-current={message.seq === edited}>
           <small>{nameOf(message.sender)} · {dateAndTime(message.time)}</small>
           <RichText text={summary(message, nameOf)} />
         </li>)}

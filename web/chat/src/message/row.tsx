@@ -81,7 +81,8 @@ function Row({ room, message, quoted, grouped, marked, focused, isTabStop, setFo
 
   const own = sender === chat.user;
   const said = message.type === "message" && message;
-  const flags = { own, grouped, marked, waiting: message.waiting, mention: said && said.mentions?.includes(chat.user) };
+  const mention = said && (said.mentions?.includes(chat.user) || (said.mention_all && !own));
+  const flags = { own, grouped, marked, waiting: message.waiting, mention };
   const openMenu = (at: Point) => said && openMessageMenu(at, { room, message: said, own, begin });
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === "Enter" && event.target === event.currentTarget) {

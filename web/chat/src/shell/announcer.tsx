@@ -2,6 +2,7 @@ import { h } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 
 import type { Conversation } from "../client.js";
+import { useUnexpired } from "../message/expiry.js";
 import { isAttended } from "../state/attention.js";
 import { isMuted } from "../state/chat_list.js";
 import { openChat } from "../state/route.js";
@@ -16,9 +17,10 @@ const linesKept = 5;
 export function Announcer({ open }: { open: Conversation | undefined }) {
   const session = useSession();
   const { chat, people: { nameOf } } = session;
-  const [lines, setLines] = useState<{ text: string }[]>([]);
+  const [lines, setLines] = useState<{ text: string; expires?: number }[]>([]);
+  const shown = useUnexpired(lines);
   useLayoutEffect(() => chat.on("message", message => {
-    const { sender, seq } = message;
+    const { sender, seq, expires } = message;
     const conversation = chat.conversation(message.conversation);
     const { info, peer, title } = conversation;
     const inSight = conversation === open && isAttended();
@@ -27,12 +29,12 @@ export function Announcer({ open }: { open: Conversation | undefined }) {
       return;
     const author = peer || inSight || !title ? nameOf(sender) : t("authorInRoom", nameOf(sender), title);
     const text = summary(message, nameOf) + (message.interrupted ? ` (${t("interrupted")})` : "");
-    setLines(before => [...before, { text: t("authorAndText", author, text) }].slice(-linesKept));
+    setLines(before => [...before, { text: t("authorAndText", author, text), expires }].slice(-linesKept));
     if (!inSight)
       playSound();
     notify(author, { body: text, tag: conversation.id }, () => openChat(conversation, seq));
   }), [open]);
   return (
-    <div class="offscreen" role="log" aria-live="polite">{lines.map(line => <p key={line}>{line.text}</p>)}</div>
+    <div class="offscreen" role="log" aria-live="polite">{shown.map(line => <p key={line}>{line.text}</p>)}</div>
   );
 }

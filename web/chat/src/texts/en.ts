@@ -274,6 +274,10 @@ export const en = {
   event_inviters_changed: "{0} changed who can invite: {2}",
   event_slow_changed: "{0} changed slow mode: {2}",
   event_newcomers_changed: "{0} changed how long newcomers wait: {2}",
+  event_mention_all_changed: "{0} changed who can mention everybody: {2}",
+  event_disappearing_changed: "{0} changed when new messages disappear: {2}",
+  event_pinned: "{0} pinned a message",
+  event_unpinned: "{0} unpinned a message",
   event_invited: "{0} invited {1}",
   event_recalled: "{0} removed a message or reaction of {1}",
   event_link_made: "{0} made a link",
@@ -287,6 +291,7 @@ export const en = {
   event_directory_changed: "{0} changed where the room is listed",
   event_other: "{0} changed the room",
   operator: "The operator",
+  moreFiles: { one: "[+{0} file]", other: "[+{0} files]" },
   others: { one: "{0} other", other: "{0} others" },
 
   // Contacts

@@ -25,14 +25,16 @@ export function contentText(message: Message, nameOf: NameOf): string {
   if (message.type === "event")
     return describeEvent(message, nameOf);
   if (message.type === "tombstone")
-    return message.why === "recalled" ? t("recalled") : "";
+    return message.why === "recalled" && !message.expired ? t("recalled") : "";
   if (message.type === "unknown")
     return t("unknownMessage");
   if (message.type === "revision" && message.change !== "edit")
     return message.change === "react" ? t("reacted", message.reaction!) : t(`revision_${message.change}`);
   if (message.unreadable)
     return t(`unreadable_${message.unreadable.why}`);
-  const { text, file, location } = message;
+  const { text, file, location, attachments } = message;
+  if (attachments)
+    return [text, t("moreFiles", attachments.length)].filter(Boolean).join("\n");
   return text ?? file?.name ?? (location ? location.label || t("location") : t("unknownMessage"));
 }
 
@@ -59,9 +61,9 @@ function describeEvent(event: Happened, nameOf: NameOf): string {
 }
 
 function detailOf({ event_kind: kind, role, access_kind, keep, seconds, text = "" }: Happened): string {
-  if (kind === "slow_changed" || kind === "newcomers_changed")
+  if (kind === "slow_changed" || kind === "newcomers_changed" || kind === "disappearing_changed")
     return seconds ? duration(seconds) : t("off");
-  if (kind === "inviters_changed")
+  if (kind === "inviters_changed" || kind === "mention_all_changed")
     return t(`inviters_${role!}`);
   if (keep) {
     const limits = [keep.seconds ? duration(keep.seconds) : [], keep.messages ? t("lastMessages", keep.messages) : []];

@@ -275,6 +275,10 @@ export const zh: Texts = {
   event_inviters_changed: "{0} 将可邀请的人改为：{2}",
   event_slow_changed: "{0} 将慢速模式改为：{2}",
   event_newcomers_changed: "{0} 将新成员等待时间改为：{2}",
+  event_mention_all_changed: "{0} 将可提及所有人的人改为：{2}",
+  event_disappearing_changed: "{0} 将新消息的自动消失时间改为：{2}",
+  event_pinned: "{0} 置顶了一条消息",
+  event_unpinned: "{0} 取消置顶了一条消息",
   event_invited: "{0} 邀请了 {1}",
   event_recalled: "{0} 删除了 {1} 的消息或回应",
   event_link_made: "{0} 创建了链接",
@@ -288,6 +292,7 @@ export const zh: Texts = {
   event_directory_changed: "{0} 修改了群聊所在的目录",
   event_other: "{0} 修改了群聊",
   operator: "服务器管理员",
+  moreFiles: "[+{0} 个文件]",
   others: "其他 {0} 人",
 
   // Contacts
