@@ -1,8 +1,9 @@
 #!/bin/sh
-# Makes one file each of the web chat, the library and its module for sealed conversations, and compressed copies:
+# Makes the files of the web chat and the library that a node serves, and compressed copies:
 #
-#   web/build.sh ESBUILD CHAT.html LIBRARY.js SEALED.js
+#   web/build.sh ESBUILD FOLDER
 set -eu
+out=$(realpath "$2")
 cd "$(dirname "$0")/chat"
 esbuild=$1
 bundle() {
@@ -15,7 +16,11 @@ bundle() {
   printf '</style>\n<body>\n<script type="module">'
   bundle src/main.tsx --format=esm --tsconfig=tsconfig.json
   printf '</script>\n'
-} >"$2"
-bundle ../client/src/index.ts --format=esm >"$3"
-bundle ../client/src/sealed.ts --format=esm >"$4"
-gzip -9nkf "$2" "$3" "$4"
+} >"$out/chat.html"
+bundle worker/main.ts >"$out/parley-worker.js"
+cp manifest.json "$out/parley.webmanifest"
+cp icon.png "$out/parley-icon.png"
+bundle ../client/src/index.ts --format=esm >"$out/parley.js"
+bundle ../client/src/sealed.ts --format=esm >"$out/parley-sealed.js"
+cd "$out"
+gzip -9nkf chat.html parley-worker.js parley.webmanifest parley-icon.png parley.js parley-sealed.js

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <string_view>
 
 namespace parley {
@@ -12,6 +13,16 @@ struct page_bytes {
 
 /// The web chat: one HTML file.
 page_bytes chat_page() noexcept;
+
+/// A file of the web chat that browsers take only from a path of its own.
+struct chat_file {
+  std::string_view path;
+  std::string_view type;
+  page_bytes bytes;
+};
+
+/// The service worker, the manifest and the icon, which make the chat installable.
+std::array<chat_file, 3> chat_files() noexcept;
 
 /// The JavaScript library: one module.
 page_bytes client_library() noexcept;

@@ -27,8 +27,9 @@ web_file::web_file(std::string_view type, std::string_view plain, std::string_vi
 }
 
 http_answer web_file::answer(const http_request& to) const {
+  auto charset = type_.starts_with("text/") ? "; charset=utf-8" : "";
   http_answer result{200,
-                     {{"Content-Type", std::string{type_} + "; charset=utf-8"},
+                     {{"Content-Type", std::string{type_} + charset},
                       {"Cache-Control", "no-cache"},
                       {"Vary", "Accept-Encoding"},
                       {"ETag", tag_}}};
@@ -50,7 +51,18 @@ web_page::web_page(std::string_view plain, std::string_view packed)
   // nop
 }
 
+void web_page::add(std::string_view path, web_file file) {
+  others_.insert_or_assign(path, std::move(file));
+}
+
 http_answer web_page::answer(const http_request& to, const std::vector<std::string>& nodes) const {
+  if (auto other = others_.find(to.path()); other != others_.end()) {
+    auto result = other->second.answer(to);
+    // A service worker runs under the policy of its own answer, not under that of the page.
+    result.fields.emplace_back("Content-Security-Policy",
+                               "default-src 'none'; connect-src 'self'; img-src 'self'");
+    return result;
+  }
   auto result = file_.answer(to);
   result.fields.emplace_back("Content-Security-Policy", policy(nodes));
   result.fields.emplace_back("Referrer-Policy", "no-referrer");
@@ -62,7 +74,7 @@ std::string web_page::policy(const std::vector<std::string>& nodes) const {
   for (auto& x : nodes)
     others += " " + x + " ws" + x.substr(std::string_view{"http"}.size());
   return "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
-         "script-src 'self' "
+         "worker-src 'self'; manifest-src 'self'; script-src 'self' "
          + script_ + "; style-src " + style_ + "; img-src 'self' blob: data:" + others
          + "; media-src 'self' blob:" + others + "; connect-src 'self'" + others;
 }

@@ -3,6 +3,7 @@
 #include "actors/core/web/http_answer.hpp"
 #include "actors/core/web/http_request.hpp"
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,7 +33,11 @@ class web_page {
 public:
   web_page(std::string_view plain, std::string_view packed);
 
-  /// Browsers let it run this script and no other, and connect to `nodes` and the one it came from.
+  /// Adds a file that browsers take only from a path of its own, such as a service worker.
+  void add(std::string_view path, web_file file);
+
+  /// Returns the file with the request's path, or else the page. Browsers let the page run its
+  /// script and no other, and connect to `nodes` and the one it came from.
   http_answer answer(const http_request& to, const std::vector<std::string>& nodes) const;
 
 private:
@@ -41,6 +46,7 @@ private:
   web_file file_;
   std::string script_;
   std::string style_;
+  std::map<std::string_view, web_file> others_;
 };
 
 } // namespace parley::core

@@ -1,0 +1,1 @@
+// The chat's service worker.
