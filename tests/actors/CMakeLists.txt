@@ -38,6 +38,7 @@ parley_test(NAME inbox_test
           core/inbox/people/presence_book_test.cpp core/inbox/people/presence_pace_test.cpp
           core/inbox/delivery/receipt_queue_test.cpp core/inbox/erasing/held_copies_test.cpp
           core/inbox/inbox_catch_up_test.cpp core/inbox/inbox_erasing_test.cpp
+          core/inbox/inbox_push_test.cpp core/inbox/push/quiet_hours_test.cpp
   LIBS parley_core parley_persistence)
 
 parley_test(NAME core_test

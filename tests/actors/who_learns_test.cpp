@@ -142,6 +142,12 @@ const std::map<std::string, story> stories{
   {"which threads he follows, and what he marks as unread", then(follow_and_mark)},
   {"that his messages to Ada disappear",
    then([](town& x) { x.does("bob", wire::set_disappearing{{}, "ada", 60}); })},
+  {"his quiet hours, and what notifies him", then([](town& x) {
+     x.does("bob", wire::quiet_hours{"22:00", "07:00", "UTC"});
+     x.does("bob", wire::change_conversation{.id = x.hall,
+                                             .what = wire::conversation_change::notify,
+                                             .notify = wire::notify_level::none});
+   })},
   {"that he asked to join, was refused, banned or muted", then(be_turned_away)},
   {"that he was invited", then(be_invited)},
   {"that he reported somebody", then(report_all)},

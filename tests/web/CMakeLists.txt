@@ -13,7 +13,7 @@ foreach(FILE ${FILES})
     ENVIRONMENT PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 endforeach()
 
-foreach(NAME conversations sealed)
+foreach(NAME conversations rich sealed)
   add_test(NAME web_client_${NAME}_tcp_test COMMAND ${WEB}/test/run.sh client/test/${NAME}.test.ts)
   set_tests_properties(web_client_${NAME}_tcp_test PROPERTIES LABELS process TIMEOUT 400
     RESOURCE_LOCK pages

@@ -1,0 +1,304 @@
+#include "tests/actors/core/inbox/devices_on_disk.hpp"
+#include "tests/actors/core/with_clocks.hpp"
+
+#include "schema/text/base64.hpp"
+
+BOOST_AUTO_TEST_SUITE(inbox_push_test)
+
+using namespace parley;
+using namespace parley::testing;
+using namespace std::chrono_literals;
+
+namespace {
+
+const conversation_id club{1, 2};
+
+/// Ada is in the club, where Bob writes. Her phone has a token of the app `ios`.
+struct fixture : with_clocks<devices_on_disk> {
+  fixture() {
+    put(keys::mailbox(ada, club),
+        record::encode(record::mailbox{wire::conversation_kind::room, "Club", 1, 1, 0, 0, 0, {}}));
+    record::account bob{"bob", record::role::person, {}, {}, 1};
+    bob.profile.display_name = "Bob B.";
+    put(keys::account(user_of("bob")), record::encode(bob));
+    wake();
+    BOOST_REQUIRE(asks(phone, wire::set_push{"ios", "0A1B"}) == ec::none);
+  }
+
+  void wake() {
+    restart();
+    inbox->follow(std::make_shared<const webhooks>(
+      webhooks{.version = 1,
+               .push = {{{.name = "ios", .text = true},
+                         {.name = "plain"},
+                         {.name = "web", .provider = wire::push_provider::web}}}}));
+  }
+
+  void carry(actions&& out) override {
+    jobs.insert(jobs.end(), out.pushes.begin(), out.pushes.end());
+    for (auto& x : out.relays)
+      if (auto added = std::get_if<outbox_added>(&x.what))
+        claims.push_back(added->row.claim);
+      else
+        ++confirmed;
+    outcomes.insert(outcomes.end(), out.outcomes.begin(), out.outcomes.end());
+    devices_on_disk::carry(std::move(out));
+  }
+
+  /// As over HTTP: the device does not come online.
+  ec asks(device_id device, const wire::client_body& what) {
+    auto from = connection();
+    auto bytes = wire::encode(wire::client_frame{1, what});
+    auto who = std::make_shared<const origin>(origin{from, ada, device, {}, "ada", true});
+    step(inbox_event{requests{who, {{1, wire::decode_client(bytes)->body, bytes}}}});
+    step(inbox_event{parley::head{club, head, head}});
+    return code_of(wire::decode_server(answers.at({from, 1}))->body);
+  }
+
+  /// Bob writes, and the club's note comes.
+  void bob_writes(std::string_view words, wire::content_extra extra = {}, bool crowded = false) {
+    ++head;
+    if (!extra.mentions.empty())
+      put(keys::mention(club, ada, head), record::encode(record::mention{user_of("bob")}));
+    auto rings = extra.alert == wire::alert::ring;
+    wire::content content{{}, words, std::make_shared<const wire::content_extra>(std::move(extra))};
+    put(keys::message(club, head),
+        wire::encode_answer(
+          0, wire::message{club, head, head, now.wall, user_of("bob"), "bob", {}, head, content}));
+    step(inbox_event{missed_messages{club, head, {head, now.wall, rings, crowded}}});
+  }
+
+  /// Answers the only job, and returns it.
+  push_job answer(push_outcome outcome = push_outcome::sent,
+                  std::chrono::seconds retry_after = {}) {
+    BOOST_REQUIRE(jobs.size() == 1u);
+    auto job = std::exchange(jobs, {})[0];
+    step(inbox_event{push_result{job.number, outcome, retry_after}});
+    return job;
+  }
+
+  /// Lets the inbox sleep and be woken for its timer, as its shard does. Returns the time until a
+  /// job.
+  std::chrono::microseconds wait_for_job(std::chrono::microseconds most = 1h) {
+    auto began = now.steady;
+    while (jobs.empty() && now.steady < began + most) {
+      auto sleeps = inbox->idle(now) && inbox->timer() != 0;
+      slept += sleeps;
+      pass(sleeps
+             ? std::chrono::microseconds{inbox->timer() - now.wall}
+             : std::clamp(inbox->next_deadline(), now.steady + 1ms, now.steady + 1s) - now.steady);
+      if (sleeps)
+        wake();
+      step(inbox_event{tick{}});
+    }
+    return now.steady - began;
+  }
+
+  size_t rows_of(char kind) {
+    std::vector<row> found;
+    BOOST_REQUIRE(
+      run_query(disk, {keys::with_prefix(key{}.byte(shard_of(ada).value).byte(kind))}, found).ok());
+    return found.size();
+  }
+
+  std::vector<push_job> jobs;
+  std::vector<record::token_claim> claims;
+  std::vector<outcome> outcomes;
+  size_t confirmed = 0;
+  size_t slept = 0;
+  seq_t head = 0;
+};
+
+} // namespace
+
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
+
+BOOST_AUTO_TEST_CASE(a_note_is_confirmed_before_the_provider_answers_and_a_read_withdraws) {
+  bob_writes("lunch?");
+  BOOST_TEST((confirmed == 1u && rows_of('T') == 1u));
+  auto job = answer();
+  BOOST_TEST((job.title == "Club" && job.text == "Bob B.: lunch?" && job.to.address == "0a1b"));
+  BOOST_TEST((job.sounds && job.badge == 1u && job.seq == 1u && rows_of('T') == 0u));
+  BOOST_TEST(asks(laptop, wire::read{{club, 1}}) == ec::none);
+  job = answer();
+  BOOST_TEST((job.kind == push_kind::withdrawal && job.badge == 0u && !job.sounds));
+  BOOST_TEST(rows_of('J') + rows_of('Y') + rows_of('T') == 0u);
+}
+
+BOOST_AUTO_TEST_CASE(only_a_plain_text_is_shown_and_only_if_app_and_device_allow_it) {
+  bob_writes("secret", {.expires = now.wall + 1});
+  BOOST_TEST(answer().text == "Bob B.: New message");
+  bob_writes("", {wire::sealed{1, "a body"}});
+  BOOST_TEST(answer().text == "Bob B.: New message");
+  std::string long_text;
+  while (long_text.size() < 1000)
+    long_text += "\u20ac";
+  bob_writes(long_text);
+  auto cut = answer().text;
+  BOOST_TEST((cut.size() == 254u && is_utf8(cut)));
+  for (auto token :
+       {wire::set_push{"plain", "0a1b"}, {.app = "ios", .token = "0a1b", .hide_text = true}}) {
+    token.words.message = "Neu";
+    asks(phone, token);
+    bob_writes("secret");
+    BOOST_TEST(answer().text == "Bob B.: Neu");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_device_that_fails_waits_on_disk_twice_as_long_each_time) {
+  bob_writes("lunch?");
+  for (auto expected : {10s, 20s, 40s, 80s, 160s, 300s, 300s}) {
+    answer(push_outcome::later);
+    auto waited = wait_for_job();
+    BOOST_TEST((waited >= expected * (1 - limits::resend_jitter)
+                && waited <= expected * (1 + limits::resend_jitter) + 1ms));
+  }
+  BOOST_TEST(slept >= 6u);
+  answer(push_outcome::later, 900s);
+  BOOST_TEST((wait_for_job() == 900s));
+  BOOST_TEST(answer().sounds);
+  BOOST_TEST(inbox->timer() == 0);
+}
+
+BOOST_AUTO_TEST_CASE(a_notification_is_given_up_after_a_day) {
+  bob_writes("lunch?");
+  auto began = now.steady;
+  for (; !jobs.empty() && now.steady < began + 48h; wait_for_job(10min))
+    answer(push_outcome::later);
+  BOOST_TEST((now.steady > began + 23h && now.steady < began + 25h && rows_of('T') == 0u));
+}
+
+BOOST_AUTO_TEST_CASE(a_device_has_one_request_under_way_and_twenty_in_a_minute) {
+  bob_writes("one");
+  bob_writes("two");
+  BOOST_TEST(answer().seq == 1u);
+  BOOST_TEST(answer().seq == 2u);
+  while (head < limits::pushes_per_minute) {
+    bob_writes("more");
+    answer();
+  }
+  bob_writes("too much");
+  BOOST_TEST((wait_for_job() == 3s));
+}
+
+BOOST_AUTO_TEST_CASE(a_token_that_is_gone_is_deleted_unless_it_was_set_again) {
+  bob_writes("one");
+  asks(phone, wire::set_push{"ios", "0a1b"});
+  answer(push_outcome::gone);
+  claims.clear();
+  answer(push_outcome::refused);
+  BOOST_TEST((claims.empty() && jobs.empty()));
+  bob_writes("two");
+  answer(push_outcome::gone);
+  BOOST_TEST((claims.at(0).what == record::token_claim::verb::release));
+  BOOST_TEST(rows_of('J') + rows_of('T') == 0u);
+}
+
+BOOST_AUTO_TEST_CASE(a_revocation_takes_the_token_and_what_waits_for_it) {
+  bob_writes("one");
+  answer(push_outcome::later);
+  asks(laptop, wire::revoke{{phone.value}});
+  BOOST_TEST(rows_of('Q') + rows_of('J') + rows_of('Y') + rows_of('T') == 0u);
+  BOOST_TEST((claims.back().what == record::token_claim::verb::release && jobs.empty()));
+}
+
+BOOST_AUTO_TEST_CASE(a_ring_goes_to_the_voip_token_at_once_though_it_is_read) {
+  asks(phone, wire::set_push{.app = "ios", .token = "ff", .voip = true});
+  bob_writes("words");
+  BOOST_TEST(answer(push_outcome::later).to.address == "0a1b");
+  bob_writes("offer", {.alert = wire::alert::ring});
+  asks(laptop, wire::read{{club, head}});
+  auto job = answer();
+  BOOST_TEST((job.kind == push_kind::ring && job.to.voip && job.text == "Bob B.: Incoming call"));
+  BOOST_TEST(job.expires == now.wall + 45'000'000);
+  BOOST_TEST((answer().kind == push_kind::badge));
+  BOOST_TEST((wait_for_job() == limits::ring_for));
+  BOOST_TEST((answer().kind == push_kind::withdrawal));
+}
+
+BOOST_AUTO_TEST_CASE(in_a_crowded_room_only_mentions_count_and_they_sound_twice_a_minute) {
+  bob_writes("words", {}, true);
+  BOOST_TEST(jobs.empty());
+  for (auto [later, sounds] : {std::pair{0s, true}, {29s, false}, {1s, true}}) {
+    pass(later);
+    bob_writes("you", {.mentions = {"ada"}}, true);
+    auto job = answer();
+    BOOST_TEST((job.kind == push_kind::mention && job.sounds == sounds && job.badge == head - 1));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(quiet_hours_take_the_sound_and_postpone_nothing) {
+  BOOST_TEST(asks(laptop, wire::quiet_hours{"22:00", "23:00", "UTC"}) == ec::none);
+  wake();
+  bob_writes("late");
+  BOOST_TEST(!answer().sounds);
+  pass(1h);
+  bob_writes("later");
+  BOOST_TEST(answer().sounds);
+}
+
+BOOST_AUTO_TEST_CASE(a_first_token_counts_what_is_unread_and_notifies_nothing) {
+  asks(phone, wire::set_push{});
+  bob_writes("one");
+  bob_writes("two");
+  pass(1s);
+  asks(laptop, wire::set_push{"ios", "cc"});
+  BOOST_TEST((jobs.empty() && confirmed == 2u));
+  bob_writes("three");
+  BOOST_TEST(answer().badge == 3u);
+}
+
+BOOST_AUTO_TEST_CASE(nothing_is_sent_while_the_disk_is_full) {
+  bob_writes("one");
+  answer(push_outcome::later, 1s);
+  inbox->follow_disk(true);
+  bob_writes("two");
+  wait_for_job(1min);
+  BOOST_TEST((jobs.empty() && confirmed == 1u));
+  inbox->follow_disk(false);
+  BOOST_TEST((wait_for_job() <= limits::push_retry_after));
+}
+
+BOOST_AUTO_TEST_CASE(wrong_tokens_and_an_eleventh_one_in_an_hour_are_refused) {
+  auto point = to_base64(std::string(1, 4) + std::string(64, 'a'));
+  auto secret = to_base64(std::string(16, 'a'));
+  auto at = [&](std::string_view url) {
+    return wire::set_push{.app = "web", .subscription = {url, {point, secret}}};
+  };
+  for (auto& wrong : {wire::set_push{"other", "0a"},
+                      {"", "0a"},
+                      {"ios"},
+                      {"ios", "<0a 1b>"},
+                      {"ios", "0a", "a fid"},
+                      {"web", "0a"},
+                      at("http://fcm.googleapis.com/a"),
+                      at("https://example.org/a"),
+                      at("https://fcm.googleapis.com.example.org/a"),
+                      at("https://notfcm.googleapis.com/a"),
+                      at("https://fcm.googleapis.com:8/a"),
+                      at("https://example.org\\@fcm.googleapis.com/a")})
+    BOOST_TEST(asks(laptop, wrong) == ec::malformed, wrong.token << wrong.subscription.endpoint);
+  BOOST_TEST(asks(laptop, wire::set_push{"ios", std::string(limits::push_token_bytes + 2, 'a')})
+             == ec::too_large);
+  for (size_t i = 0; i < limits::push_registrations_per_hour; ++i)
+    BOOST_TEST(asks(laptop, at("https://web.push.apple.com/" + std::to_string(i))) == ec::none);
+  BOOST_TEST(asks(laptop, at("https://web.push.apple.com/9")) == ec::none);
+  BOOST_TEST(asks(laptop, at("https://web.push.apple.com/new")) == ec::too_many);
+}
+
+BOOST_AUTO_TEST_CASE(an_operator_is_told_which_rule_holds_a_message_back) {
+  auto reason = [this] {
+    step(inbox_event{command{1, test_push{club}}});
+    return std::get<std::string>(outcomes.back().facts.at(2).value);
+  };
+  bob_writes("words");
+  BOOST_TEST(reason() == "");
+  bob_writes("words", {.alert = wire::alert::none});
+  BOOST_TEST(reason() == "its 'alert' is none");
+  asks(laptop, wire::change_conversation{
+                 .id = club, .what = wire::conversation_change::mute, .until = wire::for_ever});
+  BOOST_TEST(reason() == "the user has muted the conversation");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
+BOOST_AUTO_TEST_SUITE_END()
