@@ -51,6 +51,7 @@ add_library(parley_core STATIC
   core/inbox/people/user_contacts.cpp
   core/inbox/webhook_book.cpp
   core/inbox/webhook_changes.cpp
+  core/inbox/push/app_changes.cpp
   core/mail/batches.cpp
   core/mail/before_send.cpp
   core/mail/mail.cpp

@@ -89,7 +89,13 @@ private:
   void command_webhooks(admin::give_command& x);
   void send_to_every_leader(const decltype(parley::command::what)& what);
   void show_webhook_outcomes(const admin::give_command& x);
+  void copy_to_every_shard();
   void show_webhooks_so_far(const admin::give_command& x);
+
+  // Push apps (admin_query_push.cpp).
+  bool has_push();
+  void command_push_apps(admin::give_command& x);
+  void show_push_outcomes(const admin::give_command& x);
 
   // How far an erasure is (admin_query_erasure.cpp).
   void count_orders();
@@ -129,7 +135,7 @@ private:
   facts found_;
 
   facts decided_;                ///< A case whose author is being locked, or what shard 0 has said.
-  bool second_round_ = false;    ///< It has, of webhooks.
+  bool second_round_ = false;    ///< It has, of webhooks or push apps.
   user_id erased_next_;          ///< When all shards have searched their outboxes.
   unsigned empty_counts_ = 0;    ///< In a row, of orders to erase.
   std::vector<node_id> purging_; ///< Nodes that were asked to.

@@ -24,10 +24,21 @@ std::string_view word_of(const change_webhook& x) {
   return words[at < words.size() ? at : 1];
 }
 
+std::string_view word_of(const change_push& x) {
+  constexpr std::array<std::string_view, 4> words{"add-push-app", "change-push-app",
+                                                  "remove-push-app", "set-push-delay"};
+  auto at = static_cast<size_t>(x.what);
+  return words[at < words.size() ? at : 1];
+}
+
 /// Nothing for one that only looks.
 std::string_view word_of(const decltype(command::what)& x) {
   if (auto change = std::get_if<change_webhook>(&x))
     return word_of(*change);
+  if (auto change = std::get_if<change_push>(&x))
+    return word_of(*change);
+  if (std::holds_alternative<test_push>(x))
+    return "test-push";
   if (auto asked = std::get_if<ask_dispatcher>(&x))
     return asked->what == ask_dispatcher::verb::test ? "test-webhook" : "";
   if (auto letters = std::get_if<dead_letters>(&x))
@@ -183,6 +194,12 @@ std::string ids_of(const request_body& x) {
     return kept->until == 0 ? "deleted" : "until " + std::to_string(kept->until);
   if (auto id = webhook_in(given->what))
     return std::to_string(id.value);
+  if (auto change = std::get_if<change_push>(&given->what))
+    return change->what == change_push::verb::delay
+             ? std::to_string(change->delay_ms) + " ms"
+             : change->values.name.substr(0, limits::push_app_name_bytes);
+  if (auto test = std::get_if<test_push>(&given->what); test != nullptr && test->conversation)
+    return in_hex(test->conversation);
   std::string result;
   if (auto messages = std::get_if<erase_messages>(&given->what))
     for (auto seq : messages->seqs)

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/webhook_book.hpp"
 
+#include "actors/core/inbox/push/app_changes.hpp"
 #include "actors/core/inbox/webhook_changes.hpp"
 #include "schema/limits.hpp"
 
@@ -28,15 +29,32 @@ void webhook_book::keep(const webhooks_ptr& x, outcome then) {
   });
 }
 
+void webhook_book::keep_changed(webhooks next, outcome result) {
+  if (result.code != ec::none)
+    return keep(own_, std::move(result));
+  result.facts.emplace_back("version", ++next.version);
+  keep(std::make_shared<const webhooks>(std::move(next)), std::move(result));
+}
+
 void webhook_book::execute(uint64_t ticket, const change_webhook& x) {
   state_.use();
   auto next = own_ ? *own_ : webhooks{};
   outcome result{ticket};
   result.code = apply(x, next, state_.now.wall, result.facts);
-  if (result.code != ec::none)
-    return keep(own_, std::move(result));
-  result.facts.emplace_back("version", ++next.version);
-  keep(std::make_shared<const webhooks>(std::move(next)), std::move(result));
+  keep_changed(std::move(next), std::move(result));
+}
+
+void webhook_book::execute(uint64_t ticket, const change_push& x) {
+  state_.use();
+  auto next = own_ ? *own_ : webhooks{};
+  outcome result{ticket};
+  result.code = apply(x, next.push, result.facts);
+  keep_changed(std::move(next), std::move(result));
+}
+
+void webhook_book::execute(uint64_t ticket, const show_push&) {
+  state_.use();
+  keep(own_, {ticket, ec::none, describe(own_ ? own_->push : push_settings{})});
 }
 
 void webhook_book::execute(uint64_t ticket, const show_webhooks& x) {

@@ -9,7 +9,7 @@ namespace parley::core {
 
 /// The webhooks of the cluster, in the inbox of nobody. That of shard 0 has the original and
 /// decides changes; all others keep a copy. So whichever node leads a shard reads from the shard's
-/// own rows who is to be told of its messages.
+/// own rows who is to be told of its messages. The push settings stand in the same row.
 ///
 /// It also writes for the dispatcher, which is no writer itself, and passes questions on to it.
 class webhook_book {
@@ -25,6 +25,8 @@ public:
   // Of shard 0.
   void execute(uint64_t ticket, const change_webhook& x);
   void execute(uint64_t ticket, const show_webhooks& x);
+  void execute(uint64_t ticket, const change_push& x);
+  void execute(uint64_t ticket, const show_push& x);
 
   void execute(uint64_t ticket, const copy_webhooks& x);
   void execute(uint64_t ticket, const ask_dispatcher& x);
@@ -38,6 +40,7 @@ public:
 private:
   void pass_on(const waiting_request& x, uint64_t feed, decltype(worker_request::what) what);
   void keep(const webhooks_ptr& x, outcome then);
+  void keep_changed(webhooks next, outcome result);
   void send_again(const keys::event_key& letter);
 
   inbox_state& state_;
