@@ -242,6 +242,7 @@ add_library(parley_actors STATIC
   admin/admin_query_actors.cpp
   admin/admin_query_cases.cpp
   admin/admin_query_erasure.cpp
+  admin/admin_query_push.cpp
   admin/admin_query_webhooks.cpp
   admin/admin_session.cpp
   chat/outbox_relay.cpp

@@ -204,7 +204,10 @@ void admin_query_state::ask(const admin::give_command& x) {
   if (!admit(std::get<admin::give_command>(question_)))
     return;
   missing_ = 1;
-  wait(limits::report_within);
+  if (std::holds_alternative<test_push>(x.what))
+    wait(limits::push_leaves_within + limits::push_answer_within + limits::report_within);
+  else
+    wait(limits::report_within);
   std::visit([this](const auto& to) { command(to); }, x.to);
 }
 
@@ -291,6 +294,8 @@ void admin_query_state::command(admin::every_shard) {
   auto& given = std::get<admin::give_command>(question_);
   if (is_of_webhooks(given.what))
     return command_webhooks(given);
+  if (is_of_push_apps(given.what))
+    return command_push_apps(given);
   send_to_every_shard(given.what);
 }
 
@@ -317,6 +322,8 @@ void admin_query_state::show_outcomes() {
   auto given = std::get_if<admin::give_command>(&question_);
   if (given != nullptr && is_of_webhooks(given->what))
     return show_webhook_outcomes(*given);
+  if (given != nullptr && is_of_push_apps(given->what))
+    return show_push_outcomes(*given);
   if (given != nullptr && travels(given->what))
     return show_travelled(*given);
   auto session = given == nullptr ? nullptr : std::get_if<session_id>(&given->to);

@@ -14,9 +14,10 @@ namespace {
 bool is_for(const admin::addressee& to, const decltype(command::what)& what) {
   if (is_any<erase_unlisted>(what))
     return false; // A step of erase_user.
-  if (is_any<erase_file, count_erasures, list_cases>(what) || is_of_webhooks(what))
+  if (is_any<erase_file, count_erasures, list_cases>(what) || is_of_webhooks(what)
+      || is_of_push_apps(what))
     return std::holds_alternative<admin::every_shard>(to);
-  if (is_any<erase_user, suspend_account, check_key>(what))
+  if (is_any<erase_user, suspend_account, check_key, test_push>(what))
     return std::holds_alternative<std::string>(to) || std::holds_alternative<user_id>(to);
   if (travels(what))
     return std::holds_alternative<conversation_id>(to);
@@ -47,6 +48,8 @@ status check_order(const admin::give_command& x, time_us now) {
 
 /// Empty if the usual words will do.
 std::string_view words_for(ec code, const decltype(command::what)& what) {
+  if (std::holds_alternative<test_push>(what))
+    return {};
   if (code == ec::no_request)
     return "no such case";
   if (code == ec::unknown_file && std::holds_alternative<read_case_file>(what))
@@ -85,6 +88,8 @@ bool admin_query_state::admit(admin::give_command& x) {
   if (auto list = std::get_if<list_cases>(&x.what))
     list->limit =
       list->limit == 0 ? limits::cases_listed : std::min(list->limit, limits::cases_listed);
+  if (is_any<change_push, show_push, test_push>(x.what))
+    return has_push();
   return !travels(x.what) || has_safety();
 }
 

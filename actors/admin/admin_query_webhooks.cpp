@@ -106,13 +106,21 @@ void admin_query_state::show_webhook_outcomes(const admin::give_command& x) {
     return refuse(refusal_, words_for(refusal_));
   if (std::holds_alternative<dead_letters>(x.what))
     return answer(facts{newest_letters(std::move(found_), limits::dead_letters_listed)});
-  if (!is_any<change_webhook, show_webhooks>(x.what))
+  if (std::holds_alternative<change_webhook>(x.what))
+    return copy_to_every_shard();
+  if (!std::holds_alternative<show_webhooks>(x.what))
     return answer(std::move(found_));
   second_round_ = true;
   decided_ = std::exchange(found_, {});
   wait(limits::report_within);
-  if (std::holds_alternative<show_webhooks>(x.what))
-    return send_to_every_leader(ask_dispatcher{});
+  send_to_every_leader(ask_dispatcher{});
+}
+
+/// Shard 0 has made a change. The last fact of its answer is the new version.
+void admin_query_state::copy_to_every_shard() {
+  second_round_ = true;
+  decided_ = std::exchange(found_, {});
+  wait(limits::report_within);
   auto version = value_in<int64_t>(decided_, "version");
   decided_.pop_back();
   send_to_every_shard(copy_webhooks{static_cast<uint64_t>(version)});

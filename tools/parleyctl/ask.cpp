@@ -35,6 +35,8 @@ std::chrono::milliseconds rest_of(const admin::request_body& what) {
   auto asked = given != nullptr ? std::get_if<ask_dispatcher>(&given->what) : nullptr;
   if (asked != nullptr && asked->what == ask_dispatcher::verb::test)
     return limits::webhook_answer_within;
+  if (given != nullptr && std::holds_alternative<test_push>(given->what))
+    return limits::push_leaves_within + limits::push_answer_within;
   auto list = std::get_if<admin::list_workers>(&what);
   return std::chrono::milliseconds{list == nullptr ? 0 : list->over_ms};
 }

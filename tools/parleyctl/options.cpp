@@ -10,6 +10,7 @@
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/erase_commands.hpp"
 #include "tools/parleyctl/health.hpp"
+#include "tools/parleyctl/push_commands.hpp"
 #include "tools/parleyctl/report_commands.hpp"
 #include "tools/parleyctl/store_commands.hpp"
 #include "tools/parleyctl/transfer/transfer_commands.hpp"
@@ -110,6 +111,7 @@ options parse_options(int argc, char** argv) {
   add_report_commands(app, result);
   add_erase_commands(app, result);
   add_webhook_commands(app, result);
+  add_push_commands(app, result);
   add_transfer_commands(app, result);
   add_backup_commands(app, result);
   add_store_commands(app, result);

@@ -10,14 +10,6 @@ namespace {
 
 using wire::push_provider;
 
-bool is_push_app_name(std::string_view x) {
-  return !x.empty() && x.size() <= limits::push_app_name_bytes
-         && std::ranges::all_of(x, [](char c) {
-              return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '_'
-                     || c == '.';
-            });
-}
-
 ec refuse_app(ec code, const std::string& reason, facts& shown) {
   shown = {{"reason", reason}};
   return code;
@@ -49,9 +41,6 @@ facts facts_of_app(const push_app& x) {
 }
 
 ec show_changed_app(const push_app& x, facts& shown) {
-  if (x.hosts.size() > limits::push_hosts)
-    return refuse_app(ec::too_many,
-                      "an app has at most " + std::to_string(limits::push_hosts) + " hosts", shown);
   shown = facts_of_app(x);
   shown.insert(shown.begin(), {"name", x.name});
   return ec::none;
@@ -113,12 +102,6 @@ ec apply(const change_push& x, push_settings& to, facts& shown) {
     return refuse_app(ec::unsupported, "there is no such change of push apps", shown);
   if (x.what == change_push::verb::delay)
     return set_push_delay(x.delay_ms, to, shown);
-  if (!is_push_app_name(name))
-    return refuse_app(ec::malformed,
-                      "the name of a push app has 1 to "
-                        + std::to_string(limits::push_app_name_bytes)
-                        + " of a-z, 0-9, '.', '_' and '-'",
-                      shown);
   if (x.what == change_push::verb::add)
     return add_app(x.values, to, shown);
   auto app = std::ranges::find(to.apps, name, &push_app::name);

@@ -10,7 +10,7 @@ namespace parley::core {
 void set_app_values(const change_push& x, push_app& to);
 
 /// Makes the change, and returns its result in `shown`. After a refusal `to` is to be dropped, and
-/// `shown` has the fact `reason`. The caller has checked the credentials.
+/// `shown` has the fact `reason`. The caller has checked the app.
 ec apply(const change_push& x, push_settings& to, facts& shown);
 
 facts describe(const push_settings& x);
