@@ -210,6 +210,16 @@ target_link_libraries(parley_webhooks
   PUBLIC parley_core parley_web
   PRIVATE parley_signature CURL::libcurl Threads::Threads)
 
+# What leaves a node for the providers of push notifications.
+add_library(parley_push STATIC
+  core/push/credentials.cpp
+  core/push/origin.cpp
+  core/push/signing_key.cpp)
+set_target_properties(parley_push PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+target_link_libraries(parley_push
+  PUBLIC parley_webhooks
+  PRIVATE nlohmann_json::nlohmann_json OpenSSL::Crypto CURL::libcurl Threads::Threads)
+
 # Checks JSON Web Tokens.
 add_library(parley_jwt STATIC
   core/session/jwt.cpp core/session/jwt_keys.cpp core/session/key_ring.cpp)
@@ -269,6 +279,6 @@ add_library(parley_actors STATIC
   webhooks/dispatcher.cpp
   webhooks/screener.cpp)
 target_link_libraries(parley_actors
-  PUBLIC parley_core parley_tls parley_web parley_webhooks parley_files parley_replica parley_persistence CAF::io spdlog::spdlog
+  PUBLIC parley_core parley_tls parley_web parley_webhooks parley_push parley_files parley_replica parley_persistence CAF::io spdlog::spdlog
   PRIVATE parley_jwt PkgConfig::SODIUM)
 target_precompile_headers(parley_actors PRIVATE <caf/all.hpp> <caf/io/all.hpp>)

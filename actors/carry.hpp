@@ -58,6 +58,11 @@ inline void hand_to_dispatcher(directory& to, std::vector<dispatcher_event>&& wh
   }
 }
 
+inline void hand_to_notifier(const directory& to, std::vector<push_job>&& what) {
+  if (to.notifier)
+    caf::anon_send(to.notifier, push_jobs{std::move(what)});
+}
+
 /// To the sessions of all I/O threads.
 template <class Message>
 void tell_routers(const directory& to, const Message& what) {
@@ -143,6 +148,8 @@ void carry(Self* self, directory& to, writer_id as, actions&& what) {
     detail::send_home(self, to.file_replicator, std::move(x));
   if (!what.webhooks.empty())
     hand_to_dispatcher(to, std::move(what.webhooks));
+  if (!what.pushes.empty()) // After the webhooks, which have their apps.
+    hand_to_notifier(to, std::move(what.pushes));
   if (!what.outcomes.empty())
     hand_to_queries(to, std::move(what.outcomes));
   to.hashes_waiting += what.hashes.size();

@@ -121,6 +121,16 @@ using screener_actor = caf::typed_actor<
   // A question has had its time (to itself).
   caf::reacts_to<tick>>;
 
+/// NOTIFIER: brings push notifications to their providers (core/push/notifier.hpp decides).
+/// Detached: it signs and encrypts.
+using notifier_actor = caf::typed_actor<
+  // Sends them; the user's inbox gets one `push_result` for each.
+  caf::reacts_to<push_jobs>,
+  // Takes the answers that its HTTP client has collected.
+  caf::reacts_to<caf::unit_t>,
+  // Something is due (to itself).
+  caf::reacts_to<tick>>;
+
 /// ROOM: one conversation with activity (core/room/room.hpp decides).
 using room_actor = caf::typed_actor<
   // What its shard forwards, counted.

@@ -11,6 +11,7 @@
 #include "actors/core/session/address_limits.hpp"
 #include "actors/core/session/key_ring.hpp"
 #include "actors/core/session/session_commons.hpp"
+#include "actors/core/telemetry/push_meters.hpp"
 #include "actors/core/telemetry/tracer.hpp"
 #include "actors/core/telemetry/webhook_meters.hpp"
 #include "actors/core/web/web_rules.hpp"
@@ -142,6 +143,10 @@ struct directory : core::session_commons {
   screener_actor screener;
   std::shared_ptr<http_client> http;
   parley::webhook_meters webhook_meters;
+
+  /// Sends push notifications. Their apps stand in `webhooks`.
+  notifier_actor notifier;
+  parley::push_meters push_meters;
 
   /// How many devices of a kind, and for how long.
   login_rules logins;

@@ -181,6 +181,11 @@ struct make_backup {
 
 struct merge_files {};
 
+/// The notifications of one step.
+struct push_jobs {
+  std::vector<push_job> items;
+};
+
 /// What was waited for has had its time.
 struct overdue {
   uint64_t number = 0; ///< Of the wait.
@@ -242,6 +247,7 @@ CAF_ADD_TYPE_ID(parley, (parley::wake_inbox))
 CAF_ADD_TYPE_ID(parley, (parley::wake_room))
 CAF_ADD_TYPE_ID(parley, (parley::writer_failed))
 CAF_ADD_TYPE_ID(parley, (parley::actors_report))
+CAF_ADD_TYPE_ID(parley, (parley::push_jobs))
 
 CAF_END_TYPE_ID_BLOCK(parley)
 
@@ -297,3 +303,4 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::wake_inbox)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::wake_room)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::writer_failed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::actors_report)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::push_jobs)

@@ -107,6 +107,7 @@ private:
   void spawn_all(const node_options& options);
   void spawn_engine(const node_options& options);
   void spawn_webhooks(const node_options& options);
+  void spawn_notifier(const node_options& options);
   status open_admin_endpoint(const node_options& options);
   status open_http_endpoint(const node_options& options);
   std::vector<prometheus::MetricFamily> figures() const;

@@ -227,6 +227,18 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
   app
+    .add_option("--push-allow", out.push_networks,
+                "A network in which Web Push services may be, besides public addresses; may be "
+                "given several times")
+    ->type_name("ADDRESS[/BITS]")
+    ->check(check_network);
+  app
+    .add_option("--push-ca", out.push_authorities,
+                "Certificates that vouch for providers of push notifications, instead of the "
+                "system's")
+    ->type_name("FILE")
+    ->check(CLI::ExistingFile);
+  app
     .add_option("--web-origin", out.web_origins,
                 "Whose pages may connect to this node besides its own, as in "
                 "https://app.example.org; may be given several times; *: all")

@@ -82,6 +82,12 @@ struct node_options {
   /// Whose certificates receivers of webhooks may have; empty: as the system says.
   std::filesystem::path webhook_authorities;
 
+  /// Where Web Push may go besides public addresses, as networks.
+  std::vector<std::string> push_networks;
+
+  /// Whose certificates providers of push notifications may have; empty: as the system says.
+  std::filesystem::path push_authorities;
+
   client_tls tls;
 
   /// Plain text is by default spoken on loopback only.

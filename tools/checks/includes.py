@@ -10,7 +10,7 @@ In actors/core, every folder may include `base`, `net`, `telemetry` and `timelin
 subjects `mail` besides, but no subject another one. Each layer names the folders and libraries
 that it may include; std is free everywhere. A few files are let through by name, with the
 reason. And no actor includes another actor's header: what several share has no .cpp of its own,
-or is no actor: actors/threads, the loop over sockets, and the HTTP client.
+or is no actor: actors/threads, the loop over sockets, and the HTTP clients.
 
     tools/checks/includes.py              checks the tree
     tools/checks/includes.py --self-test  checks the checker
@@ -27,7 +27,8 @@ CORE = {"schema", "actors/core/base", "actors/core/net", "actors/core/telemetry"
         "actors/core/timeline"}
 SUBJECTS = ("session", "room", "inbox", "shard")
 CARRIED_OUT = {f"actors/core/{subject}"
-               for subject in (*SUBJECTS, "mail", "files", "cluster", "web", "webhooks")}
+               for subject in (*SUBJECTS, "mail", "files", "cluster", "web", "webhooks",
+                               "push")}
 
 # Folder: (folders, libraries). The longest matching folder counts.
 LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
@@ -40,6 +41,8 @@ LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
                         {"nlohmann"}),
     "actors/core/webhooks": (CORE | {"actors/core/mail", "actors/core/web", "actors/core/webhooks"},
                              {"nlohmann"}),
+    "actors/core/push": (CORE | {"actors/core/mail", "actors/core/web", "actors/core/push"},
+                         {"nlohmann"}),
     "actors/core/mail": (CORE | {"actors/core/mail"}, set()),
     **{f"actors/core/{subject}": (CORE | {"actors/core/mail", f"actors/core/{subject}"}, set())
        for subject in SUBJECTS},
@@ -73,6 +76,8 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"actors/core/web/credentials\.cpp", {"openssl"}),  # Base64.
     (r"tools/parleyctl/(check_web|health)\.cpp", {"httplib"}),
     (r"actors/webhooks/http_client_transfer\.cpp", {"curl"}),
+    (r"actors/push/push_client_channel\.cpp", {"curl"}),
+    (r"actors/core/push/(openssl_parts\.hpp|(signing_key|web_encryption)\.cpp)", {"openssl"}),
     (r"schema/webhook_signature\.cpp", {"openssl"}),
     (r"actors/core/web/network\.cpp", {"posix"}),  # What an address is.
     (r"actors/core/net/websocket(_client)?\.cpp", {"wslay", "openssl"}),
@@ -138,7 +143,8 @@ def library_of(header: str) -> str | None:
 
 def is_actor_header(header: str, files: Container[str]) -> bool:
     return (re.fullmatch(r"actors/(?!core/|threads/)(\w+/)?\w+\.hpp", header) is not None
-            and not header.startswith(("actors/webhooks/http_client", "actors/io/multiplexer"))
+            and not header.startswith(("actors/webhooks/http_client", "actors/push/push_client",
+                                       "actors/io/multiplexer"))
             and header.replace(".hpp", ".cpp") in files)
 
 

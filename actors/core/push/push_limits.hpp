@@ -1,0 +1,57 @@
+#pragma once
+
+#include "schema/limits.hpp"
+
+// The numbers that only the notifier needs.
+
+namespace parley::limits {
+
+/// The key of a push app, in PEM: RSA of 4,096 bits fits. And each of its other settings.
+inline constexpr size_t push_key_bytes = 4 << 10;
+inline constexpr size_t push_setting_bytes = 255;
+
+/// RFC 7518 demands so many bits of a key for RS256.
+inline constexpr int push_rsa_bits = 2048;
+
+/// Apple refuses a signature that is an hour old, and a new one within 20 minutes of the last.
+inline constexpr auto apns_signature_for = 45min;
+
+/// The life of an assertion for Google, and the most that is believed of an access token.
+inline constexpr auto fcm_access_for = 1h;
+
+/// The life of a signature for Web Push; RFC 8292 allows a day. It is used for half of that.
+inline constexpr auto vapid_signature_for = 12h;
+
+/// Lanes for the Web Push hosts that only users have named. Windows alone has some dozens of hosts.
+inline constexpr size_t push_user_lanes = 128;
+
+/// An unused lane is forgotten after this time, which is longer than the waits of devices.
+inline constexpr auto push_lane_idle = 20min;
+
+/// Devices whose notification was returned, and counts for the age of the oldest one.
+inline constexpr size_t push_returns_counted = 4096;
+
+/// How often that age is computed while notifications wait.
+inline constexpr auto push_figures_every = 1s;
+
+/// The time for finding a provider's address, and for a connection with TLS. It leaves time to
+/// report the failure within push_answer_within.
+inline constexpr auto push_connect_within = 4s;
+
+/// The headers and the body of an answer. An access token of Google may have 2 KiB.
+inline constexpr size_t push_answer_bytes = 16 << 10;
+
+/// Connections of one lane. Only a host without HTTP/2 needs more than a few.
+inline constexpr size_t push_lane_connections = 64;
+
+/// Hosts that have connections or a thread that resolves their name: more than there are lanes.
+inline constexpr size_t push_channels = 512;
+
+/// How long the addresses of a provider are used before its name is resolved again.
+inline constexpr auto push_address_for = 60s;
+
+/// Apple takes one request on a new connection until it has seen a valid signature. The others wait
+/// for its answer, but no longer than this.
+inline constexpr auto apns_first_request_for = 500ms;
+
+} // namespace parley::limits
