@@ -1,19 +1,40 @@
-// What the stand-ins for APNs and FCM share. They use no code of the gateway.
+// What the stand-ins for push providers share. They use no code of the node.
 
 import { verify, type KeyObject } from "node:crypto";
-import { once } from "node:events";
-import type { AddressInfo, Server, Socket } from "node:net";
-
-import { defer } from "../../../test/suite.js";
+import type { IncomingHttpHeaders } from "node:http";
 
 export type Json = Record<string, unknown>;
+
+export interface Request {
+  method: string;
+  origin: string;
+  path: string;
+  headers: IncomingHttpHeaders;
+  body: Buffer;
+  /** The same object for all requests of one connection. */
+  connection: object;
+}
+
+export interface Answer {
+  status: number;
+  body?: object;
+  headers?: Record<string, string>;
+  /** Of a refusal: the rule that the request broke. */
+  mistake?: string;
+  /** Of a correct notification: its device, and what that gets. */
+  notification?: { token: string; payload: Json; signer?: string };
+}
+
+export interface StandIn {
+  answer(request: Request): Answer | Promise<Answer>;
+}
 
 export const isObject = (x: unknown): x is Json => typeof x === "object" && x !== null && !Array.isArray(x);
 
 /** Empty if the text is no JSON object. */
-export function parse(text: string): Json {
+export function parse(text: string | Buffer): Json {
   try {
-    const value: unknown = JSON.parse(text);
+    const value: unknown = JSON.parse(String(text));
     return isObject(value) ? value : {};
   } catch {
     return {};
@@ -33,16 +54,5 @@ export function openJwt(jwt: string, key: KeyObject): [Json, Json] {
   const [, header = "", claims = "", signature = ""] = /^([\w-]+)\.([\w-]+)\.([\w-]+)$/.exec(jwt) ?? [];
   const decode = (part: string) => Buffer.from(part, "base64url");
   return signature && verify("sha256", Buffer.from(`${header}.${claims}`), { key, dsaEncoding: "ieee-p1363" },
-    decode(signature)) ? [parse(String(decode(header))), parse(String(decode(claims)))] : [{}, {}];
-}
-
-/** Listens on loopback until the test ends. Returns the address. */
-export async function listen(server: Server): Promise<string> {
-  const sockets: Socket[] = [];
-  await once(server.on("connection", socket => sockets.push(socket)).listen(0, "127.0.0.1"), "listening");
-  defer(() => {
-    server.close();
-    sockets.forEach(socket => socket.destroy());
-  });
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    decode(signature)) ? [parse(decode(header)), parse(decode(claims))] : [{}, {}];
 }
