@@ -119,3 +119,4 @@ foreach(NAME app_ids_test app_cluster_test backend_rooms_test backend_reading_te
     "PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
 endforeach()
 include(apps/import_tests.cmake OPTIONAL)
+include(push/push_tests.cmake)

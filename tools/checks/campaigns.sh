@@ -57,6 +57,11 @@ processes() {
     PARLEY_LONG=yes PARLEY_BIN=build/bin PYTHONPATH=tests/node \
       /usr/bin/python3 tests/node/apps/$test.py
   done
+  for test in push_faults_test push_cluster_test; do
+    echo "campaign: $test at its full size"
+    PARLEY_LONG=yes PARLEY_BIN=build/bin PYTHONPATH=tests/node:tests/node/apps \
+      /usr/bin/python3 tests/node/push/$test.py
+  done
   campaign $rounds persistence_log_test
   campaign $rounds power_loss_test
   campaign $rounds kill_points_test
