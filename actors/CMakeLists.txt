@@ -212,9 +212,20 @@ target_link_libraries(parley_webhooks
 
 # What leaves a node for the providers of push notifications.
 add_library(parley_push STATIC
+  core/push/apns.cpp
   core/push/credentials.cpp
+  core/push/fcm.cpp
+  core/push/lane.cpp
+  core/push/notifier.cpp
   core/push/origin.cpp
-  core/push/signing_key.cpp)
+  core/push/payload.cpp
+  core/push/protocol.cpp
+  core/push/returned_jobs.cpp
+  core/push/signing_key.cpp
+  core/push/web_encryption.cpp
+  core/push/web_push.cpp
+  push/push_client.cpp
+  push/push_client_channel.cpp)
 set_target_properties(parley_push PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 target_link_libraries(parley_push
   PUBLIC parley_webhooks
@@ -277,7 +288,8 @@ add_library(parley_actors STATIC
   threads/scheduler.cpp
   threads/timer_clock.cpp
   webhooks/dispatcher.cpp
-  webhooks/screener.cpp)
+  webhooks/screener.cpp
+  push/notifier.cpp)
 target_link_libraries(parley_actors
   PUBLIC parley_core parley_tls parley_web parley_webhooks parley_push parley_files parley_replica parley_persistence CAF::io spdlog::spdlog
   PRIVATE parley_jwt PkgConfig::SODIUM)

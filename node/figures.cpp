@@ -4,6 +4,7 @@
 #include "persistence/rocks/rocks_metrics.hpp"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <cmath>
 #include <filesystem>
@@ -181,6 +182,44 @@ void gather_webhooks(const webhook_figures& x, gathering& out) {
         x.questions);
 }
 
+/// Every app has its series from the start, so that its first failure shows as an increase.
+void gather_push_apps(push_figures x, const std::vector<push_app>& apps, gathering& out) {
+  constexpr std::array outcomes{"sent", "gone", "refused", "later"}; // By push_outcome.
+  auto results = family("parley_push_results_total",
+                        "Push notifications, by app and outcome: sent; gone, and the token is "
+                        "deleted; refused, and dropped; later, for each attempt that failed. "
+                        "Absent without push apps.",
+                        MetricType::Counter);
+  for (auto& app : apps)
+    for (size_t i = 0; i < outcomes.size(); ++i)
+      add(results, static_cast<double>(x.apps[app.name].results[i]),
+          {{"app", app.name}, {"outcome", outcomes[i]}});
+  out.put(std::move(results));
+  auto paused = family("parley_push_lanes_paused",
+                       "Lanes of a push app that have no connection, or whose key is refused. "
+                       "Absent without push apps.",
+                       MetricType::Gauge);
+  for (auto& app : apps)
+    add(paused, x.apps[app.name].paused_lanes, {{"app", app.name}});
+  out.put(std::move(paused));
+}
+
+void gather_push(const push_figures& x, const webhooks_ptr& known, gathering& out) {
+  if (known && !known->push.apps.empty())
+    gather_push_apps(x, known->push.apps, out);
+  auto delays = family("parley_push_delay_seconds",
+                       "The time from a message until a provider has taken its push notification.",
+                       MetricType::Histogram);
+  delays.metric.emplace_back().histogram = in_seconds(x.delays);
+  out.put(std::move(delays));
+  out.gauge("parley_push_waiting", "Push notifications that are queued or under way.",
+            static_cast<double>(x.waiting));
+  out.gauge("parley_push_oldest_seconds",
+            "The age of the oldest push notification that waits. One that waits on disk counts "
+            "with its age at its last attempt.",
+            std::chrono::duration<double>{x.oldest}.count());
+}
+
 void gather_store(const store& disk, gathering& out) {
   auto x = metrics_of(disk);
   auto number = [](uint64_t y) { return static_cast<double>(y); };
@@ -272,6 +311,7 @@ std::vector<MetricFamily> gather_figures(const directory& dir, const store& disk
   gather_state(dir, result);
   gather_files(dir.file_board.found().report, result);
   gather_webhooks(dir.webhook_meters.read(), result);
+  gather_push(dir.push_meters.read(), dir.webhooks.get(), result);
   gather_store(disk, result);
   gather_dates(when, result);
   gather_process(result);
@@ -283,7 +323,9 @@ facts as_facts(const std::vector<MetricFamily>& all) {
   for (auto& x : all) {
     auto& shown = result.emplace_back(x.name);
     for (auto& metric : x.metric) {
-      auto name = metric.label.empty() ? std::string{} : metric.label.front().value;
+      std::string name;
+      for (auto& label : metric.label)
+        name += (name.empty() ? "" : " ") + label.value;
       if (x.type == MetricType::Histogram) {
         auto& histogram = metric.histogram;
         facts buckets;

@@ -7,6 +7,7 @@
 #include "actors/core/net/trial_certificate.hpp"
 #include "actors/end_process.hpp"
 #include "actors/log.hpp"
+#include "actors/push/notifier.hpp"
 #include "actors/storage/file_replicator.hpp"
 #include "actors/storage/history.hpp"
 #include "actors/storage/purger.hpp"
@@ -240,6 +241,7 @@ status node::renew_certificate() {
 void node::spawn_all(const node_options& options) {
   spawn_engine(options);
   spawn_webhooks(options);
+  spawn_notifier(options);
   auto alone = !options.clustered();
   if (!alone)
     cluster_ =
@@ -281,6 +283,13 @@ void node::spawn_webhooks(const node_options& options) {
   dir_->dispatcher = engine_->system().spawn<caf::detached>(dispatcher, dir_);
 }
 
+void node::spawn_notifier(const node_options& options) {
+  push_client::options how{.authorities = options.push_authorities.string()};
+  for (auto& x : options.push_networks)
+    how.rules.allowed.push_back(*core::network::parse(x));
+  dir_->notifier = engine_->system().spawn<caf::detached>(notifier, dir_, std::move(how));
+}
+
 void node::look_after() {
   if (journal_watch_.look(dir_->journal)
       >= std::chrono::seconds{limits::journal_hangs_after}.count())
@@ -316,6 +325,8 @@ void node::stop() {
     self->wait_for(archiver_);
   }
   end(dir_->dispatcher);
+  end(dir_->notifier);
+  self->wait_for(dir_->notifier); // Its thread must not be in OpenSSL when the process ends.
   end(dir_->purger);
   self->wait_for(dir_->purger);
   // The journal writes what it has before it sees the exit.

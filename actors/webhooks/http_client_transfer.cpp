@@ -17,28 +17,6 @@ namespace {
 
 using namespace std::chrono;
 
-void begin_curl() {
-  static const auto begun = curl_global_init(CURL_GLOBAL_DEFAULT);
-  (void)begun; // If it has failed, no handle is made.
-}
-
-std::vector<std::string> ask_the_system(const std::string& host) {
-  addrinfo wanted{};
-  wanted.ai_socktype = SOCK_STREAM;
-  addrinfo* found = nullptr;
-  std::vector<std::string> result;
-  if (::getaddrinfo(host.c_str(), nullptr, &wanted, &found) != 0)
-    return result;
-  std::array<char, NI_MAXHOST> text{};
-  for (auto x = found; x != nullptr; x = x->ai_next)
-    if (::getnameinfo(x->ai_addr, x->ai_addrlen, text.data(), text.size(), nullptr, 0,
-                      NI_NUMERICHOST)
-        == 0)
-      result.emplace_back(text.data());
-  ::freeaddrinfo(found);
-  return result;
-}
-
 using lines = std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)>;
 
 lines lines_of(std::initializer_list<std::string> all) {
@@ -79,19 +57,46 @@ long in_ms(steady_clock::duration x) {
   return std::max<long>(ceil<milliseconds>(x).count(), 1); // 0 would be for ever.
 }
 
+constexpr auto debian_authorities = "/etc/ssl/certs/ca-certificates.crt";
+
 /// The libcurl of the tarball looks where Debian has them. Returns null if they are there.
 const char* authorities_of_other_systems() {
+  auto file = system_authorities();
+  return file != nullptr && std::string_view{file} == debian_authorities ? nullptr : file;
+}
+
+} // namespace
+
+void begin_curl() {
+  static const auto begun = curl_global_init(CURL_GLOBAL_DEFAULT);
+  (void)begun; // If it has failed, no handle is made.
+}
+
+std::vector<std::string> ask_the_system(const std::string& host) {
+  addrinfo wanted{};
+  wanted.ai_socktype = SOCK_STREAM;
+  addrinfo* found = nullptr;
+  std::vector<std::string> result;
+  if (::getaddrinfo(host.c_str(), nullptr, &wanted, &found) != 0)
+    return result;
+  std::array<char, NI_MAXHOST> text{};
+  for (auto x = found; x != nullptr; x = x->ai_next)
+    if (::getnameinfo(x->ai_addr, x->ai_addrlen, text.data(), text.size(), nullptr, 0,
+                      NI_NUMERICHOST)
+        == 0)
+      result.emplace_back(text.data());
+  ::freeaddrinfo(found);
+  return result;
+}
+
+const char* system_authorities() {
   std::error_code ignored;
-  if (std::filesystem::exists("/etc/ssl/certs/ca-certificates.crt", ignored))
-    return nullptr;
-  for (auto file :
-       {"/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"})
+  for (auto file : {debian_authorities, "/etc/pki/tls/certs/ca-bundle.crt",
+                    "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"})
     if (std::filesystem::exists(file, ignored))
       return file;
   return nullptr;
 }
-
-} // namespace
 
 http_transfer::http_transfer(const http_client::options& how)
     : how_(how), curl_((begin_curl(), curl_easy_init())) {

@@ -101,3 +101,23 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} gets no verdicts from the before-send hook ({{ $labels.outcome }})"
+      - alert: ParleyPushPaused
+        expr: parley_push_lanes_paused > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} cannot send the push notifications of {{ $labels.app }}"
+      - alert: ParleyPushWaiting
+        expr: parley_push_oldest_seconds > 60
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "push notifications have waited at {{ $labels.instance }} for more than five minutes"
+      - alert: ParleyPushRefused
+        expr: >
+          sum without (outcome) (rate(parley_push_results_total{outcome="refused"}[5m]))
+          > sum without (outcome) (rate(parley_push_results_total{outcome=~"sent|gone"}[5m]))
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "most push notifications of {{ $labels.app }} at {{ $labels.instance }} are refused"

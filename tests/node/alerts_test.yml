@@ -23,6 +23,12 @@ tests:
       - {series: 'parley_webhook_events_total{instance="a", outcome="refused"}', values: '0+1x200'}
       - {series: 'parley_webhook_events_total{instance="a", outcome="lost"}', values: '0+1x200'}
       - {series: 'parley_before_send_total{instance="a", outcome="failed_open"}', values: '0+1x200'}
+      - {series: 'parley_push_lanes_paused{instance="a", app="ios"}', values: '0 1x200'}
+      - {series: 'parley_push_oldest_seconds{instance="a"}', values: '0+60x200'}
+      - {series: 'parley_push_results_total{instance="a", app="ios", outcome="refused"}', values: '0+2x200'}
+      - {series: 'parley_push_results_total{instance="a", app="ios", outcome="sent"}', values: '0+1x200'}
+      - {series: 'parley_push_results_total{instance="a", app="web", outcome="refused"}', values: '0+1x200'}
+      - {series: 'parley_push_results_total{instance="a", app="web", outcome="sent"}', values: '0+2x200'}
     promql_expr_test:
       - {eval_time: 0m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
@@ -44,6 +50,9 @@ tests:
           - {labels: '{alertname="ParleyWebhookRefuses"}', value: 1}
           - {labels: '{alertname="ParleyWebhookEventsLost"}', value: 1}
           - {labels: '{alertname="ParleyBeforeSendFails"}', value: 1}
+          - {labels: '{alertname="ParleyPushPaused"}', value: 1}
+          - {labels: '{alertname="ParleyPushWaiting"}', value: 1}
+          - {labels: '{alertname="ParleyPushRefused"}', value: 1}
   - interval: 4m
     input_series:
       - {series: 'parley_backup_last_timestamp_seconds{instance="a"}', values: '3600x800'}
