@@ -20,7 +20,7 @@ parley_test(NAME room_test
           core/room/room_app_settings_test.cpp core/room/room_import_test.cpp
           core/room/room_sealed_test.cpp core/room/room_attachments_test.cpp
           core/room/room_marks_test.cpp core/room/room_threads_test.cpp
-          core/room/room_disappearing_test.cpp
+          core/room/room_disappearing_test.cpp core/room/room_push_test.cpp
   LIBS parley_core parley_persistence parley_sealing)
 target_compile_definitions(room_test PRIVATE DOCS="${CMAKE_SOURCE_DIR}/docs")
 
@@ -38,6 +38,7 @@ parley_test(NAME inbox_test
           core/inbox/people/presence_book_test.cpp core/inbox/people/presence_pace_test.cpp
           core/inbox/delivery/receipt_queue_test.cpp core/inbox/erasing/held_copies_test.cpp
           core/inbox/inbox_catch_up_test.cpp core/inbox/inbox_erasing_test.cpp
+          core/inbox/inbox_push_test.cpp core/inbox/push/quiet_hours_test.cpp
   LIBS parley_core parley_persistence)
 
 parley_test(NAME core_test
