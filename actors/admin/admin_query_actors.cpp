@@ -97,6 +97,7 @@ void admin_query_state::add_who_is_always_there() {
   add("purger", dir_->purger);
   add("dispatcher", dir_->dispatcher);
   add("screener", dir_->screener);
+  add("notifier", dir_->notifier);
   add("keeper", dir_->file_replicator);
   add("controller", dir_->controller);
   add("fetcher", dir_->fetcher);

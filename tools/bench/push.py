@@ -57,8 +57,9 @@ class Provider:
         self.port = free_port()
         subprocess.run(
             ["openssl", "req", "-x509", "-nodes", "-newkey", "ec", "-pkeyopt",
-             "ec_paramgen_curve:P-256", "-keyout", "tls.key", "-out", "tls.pem", "-subj", "/CN=apns",
-             "-addext", "subjectAltName=IP:127.0.0.1"], cwd=place, check=True, capture_output=True)
+             "ec_paramgen_curve:P-256", "-keyout", "tls.key", "-out", "tls.pem",
+             "-subj", "/CN=apns", "-addext", "subjectAltName=IP:127.0.0.1"],
+            cwd=place, check=True, capture_output=True)
         with open(f"{place}/conf", "w", encoding="utf-8") as file:
             file.write(NGINX.format(place=place, port=self.port))
 

@@ -38,7 +38,7 @@ class Cluster(ClusterApp, Phones):
         return self.nodes[collections.Counter(wait_until(leaders)).most_common(1)[0][0] - 1]
 
     def write_once_to_each(self, users: list[User], killed: threading.Event) -> dict[str, User]:
-        """Returns the reader of each conversation. No later message can mend a lost notification."""
+        """Returns the reader of each chat. It has one message, so no other can mend a loss."""
         readers = {}
         senders = (self.user() for _ in itertools.count())
         for sender in itertools.takewhile(lambda _: not killed.is_set(), senders):

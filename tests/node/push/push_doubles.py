@@ -117,7 +117,7 @@ class Push(NamedTuple):
         """The title and the text."""
         shown = (self.payload.get("aps", {}).get("alert") or self.payload.get("notification")
                  or self.data)
-        return shown.get("title", ""), shown.get("body", "")
+        return shown.get("title", ""), shown.get("body") or shown.get("text", "")
 
     @property
     def sounds(self) -> bool:
@@ -241,7 +241,7 @@ class Phone(NamedTuple):
                 if x.conversation == conversation and x.kind not in ("badge", "withdrawal")]
 
     def gets(self, after: int = 0, patience: float = PATIENCE, **wanted: Any) -> Push:
-        """Returns the first push with these properties behind the first `after`, once it is there."""
+        """Waits for a push with these properties. It skips the first `after` pushes."""
         def find() -> Push | None:
             return next((x for x in self.pushes[after:]
                          if all(getattr(x, name) == y for name, y in wanted.items())), None)

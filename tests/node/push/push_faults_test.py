@@ -80,10 +80,10 @@ class Outage(PushApp):
                 seqs = [self.send(self.ada.token, x, text) for x in rooms]
                 for number, phone in enumerate(androids):
                     phone.gets(seq=seqs[number // 10])
-            wait_until(lambda: figure(self.node, "parley_push_notifications_total", app="ios",
-                                      result="later") >= count, RETRY_PATIENCE)
+            wait_until(lambda: figure(self.node, "parley_push_results_total", app="ios",
+                                      outcome="later") >= count, RETRY_PATIENCE)
             wait_until(lambda: figure(self.node, "parley_push_lanes_paused", app="ios") == 1)
-            self.assertGreater(figure(self.node, "parley_push_oldest_seconds"), 0)
+            wait_until(lambda: figure(self.node, "parley_push_oldest_seconds") > 0)
         self.doubles.listen("apns")
         for number, phone in enumerate(iphones):
             push = phone.gets(patience=RETRY_PATIENCE)
@@ -144,7 +144,8 @@ class Kills(PushApp):
         for syncs in itertools.count(1):
             has_died = self.dies_before(syncs, self.pocket, room)
             self.restart()
-            stored = [x["seq"] for x in self.history(self.ada.token, room) if x["type"] == "message"]
+            stored = [x["seq"] for x in self.history(self.ada.token, room)
+                      if x["type"] == "message"]
             if stored:
                 self.pocket.gets(seq=stored[-1], badge=len(stored))
             if not has_died:

@@ -30,7 +30,8 @@ class Commands(PushApp):
         self.assertEqual([apps["android-2"][x] for x in ("project", "text")], ["chat-1", False])
         self.assertEqual([apps["web-2"][x] for x in ("contact", "text")], [CONTACT, True])
         self.assertNotEqual(apps["web"]["public_key"], apps["web-2"]["public_key"])
-        self.assertRegex(run_ctl(self.node, "push", "list").stdout, r"name +ios\n +provider +apns\n")
+        self.assertRegex(run_ctl(self.node, "push", "list").stdout,
+                         r"name +ios\n +provider +apns\n")
 
     def test_a_change_sets_only_what_it_names(self) -> None:
         self.add_app("web-2", *self.doubles.options_of("web"))
@@ -79,7 +80,8 @@ class Commands(PushApp):
     def test_a_wrong_key_file_is_named(self) -> None:
         keys = self.doubles
         apple = pathlib.Path(keys.path("apple.p8")).read_text(encoding="utf-8")
-        keys.openssl("pkey", "-in", "apple.p8", "-aes128", "-passout", "pass:word", "-out", "locked")
+        keys.openssl("pkey", "-in", "apple.p8", "-aes128", "-passout", "pass:word",
+                     "-out", "locked")
         for file, words in ((keys.path("missing"), "No such file"), (keys.path(""), "directory"),
                             (keys.write(""), "is empty"), (keys.write("x" * 20000), "too large"),
                             (keys.service_account(), "give it to --fcm"),
@@ -132,7 +134,8 @@ class Trials(PushApp):
     def test_a_test_explains_the_answers_of_providers(self) -> None:
         def of_fcm(status: str, code: str) -> object:
             return {"error": {"status": status, "details": [
-                {"@type": "type.googleapis.com/google.firebase.fcm.v1.FcmError", "errorCode": code}]}}
+                {"@type": "type.googleapis.com/google.firebase.fcm.v1.FcmError",
+                 "errorCode": code}]}}
         self.assert_explains("ios", "refused", "--sandbox", 400, {"reason": "BadDeviceToken"})
         self.assert_explains("ios", "gone", "Unregistered", 410, {"reason": "Unregistered"})
         self.assert_explains("ios", "later", "TooManyRequests", 429, {"reason": "TooManyRequests"})
@@ -180,7 +183,8 @@ class Secrets(PushApp):
         said = [self.node.metrics(), json.dumps(events.bodies),
                 json.dumps(self.does(self.bob.token, "GET devices")),
                 json.dumps(self.does(phones[0].login, "GET me/push")),
-                json.dumps(self.does(add_key(self.node, *SCOPES), f"GET conversations/{chat}/export"))]
+                json.dumps(self.does(add_key(self.node, *SCOPES),
+                                     f"GET conversations/{chat}/export"))]
         for command in (("push", "test", self.bob.name), ("push", "list"), ("webhook", "list"),
                         ("inspect", "user", self.bob.name), ("inspect", "shard", "0"),
                         ("trace", "message", chat, str(seq)), ("backup", "create", backups),

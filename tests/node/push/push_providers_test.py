@@ -58,7 +58,8 @@ class StandIns(PushApp):
         self.assertGreater(expirations[1], time.time())
 
     def test_fcm_shows_messages_itself_and_leaves_the_rest_to_the_app(self) -> None:
-        phone, own = self.phone(self.bob, "android"), self.phone(self.bob, "android", data_only=True)
+        phone = self.phone(self.bob, "android")
+        own = self.phone(self.bob, "android", data_only=True)
         chat, seq = self.chat(self.ada, self.bob, "hello")
         message = phone.gets(kind="message").payload
         self.assertEqual((message["android"]["priority"], message["android"]["notification"]["tag"],
@@ -148,9 +149,10 @@ class Pushy(PushApp):
         self.assertEqual({x.split()[0] for x in self.lines}, {"ACCEPTED"})
 
         self.add_app("stranger", *self.doubles.apns(self.url, "stranger.p8"))
-        for app, token, result, reason in (("pushy", self.removed, "gone", "Unregistered"),
-                                           ("pushy", "", "refused", "DeviceTokenNotForTopic"),
-                                           ("stranger", self.token, "later", "InvalidProviderToken")):
+        for app, token, result, reason in (
+                ("pushy", self.removed, "gone", "Unregistered"),
+                ("pushy", "", "refused", "DeviceTokenNotForTopic"),
+                ("stranger", self.token, "later", "InvalidProviderToken")):
             user = self.user()
             self.phone(user, app, token)
             status, (outcome,) = self.push_test(user)

@@ -258,7 +258,8 @@ class Rules(PushApp):
         phones = [self.phone(self.bob, x) for x in APPS]
         route = f"conversations/{self.room}"
         custom = {"kind": "order", "body": base64.b64encode(b"private").decode()}
-        self.assert_no_text(phones, self.does(self.ada.token, f"POST {route}/messages", custom)["seq"])
+        sent = self.does(self.ada.token, f"POST {route}/messages", custom)
+        self.assert_no_text(phones, sent["seq"])
         self.does(self.ada.token, f"PATCH {route}/disappearing", {"seconds": 3600})
         self.assert_no_text(phones, self.write("private"))
 
