@@ -179,6 +179,16 @@ class Rules(PushApp):
         push = self.pocket.gets(conversation=self.room, seq=self.write(mentions=[self.bob.name]))
         self.assertEqual((push.kind, push.badge, push.sounds), ("mention", 1, True))
 
+    def test_in_a_room_of_more_than_256_only_mentions_by_name_notify(self) -> None:
+        room = self.managed_room(self.ada, self.bob, *(self.user() for _ in range(98)))
+        for _ in range(2):
+            members = [self.user().name for _ in range(80)]
+            self.does(self.key, f"POST rooms/{room}/members", {"members": members})
+        self.send(self.ada.token, room, "hello")
+        self.assert_held_back(room, "so large a room")
+        seq = self.send(self.ada.token, room, "hello", mentions=[self.bob.name])
+        self.assertEqual(self.pocket.gets(conversation=room, seq=seq).badge, 1)
+
     def test_a_message_without_an_alert_only_counts(self) -> None:
         self.send(self.ada.token, self.room, "hello", alert="none")
         self.pocket.has_badge(1)
