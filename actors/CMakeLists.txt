@@ -51,6 +51,7 @@ add_library(parley_core STATIC
   core/inbox/people/user_contacts.cpp
   core/inbox/webhook_book.cpp
   core/inbox/webhook_changes.cpp
+  core/inbox/push/app_changes.cpp
   core/mail/batches.cpp
   core/mail/before_send.cpp
   core/mail/mail.cpp
@@ -222,6 +223,27 @@ target_link_libraries(parley_webhooks
   PUBLIC parley_core parley_web
   PRIVATE parley_signature CURL::libcurl Threads::Threads)
 
+# What leaves a node for the providers of push notifications.
+add_library(parley_push STATIC
+  core/push/apns.cpp
+  core/push/credentials.cpp
+  core/push/fcm.cpp
+  core/push/lane.cpp
+  core/push/notifier.cpp
+  core/push/origin.cpp
+  core/push/payload.cpp
+  core/push/protocol.cpp
+  core/push/returned_jobs.cpp
+  core/push/signing_key.cpp
+  core/push/web_encryption.cpp
+  core/push/web_push.cpp
+  push/push_client.cpp
+  push/push_client_channel.cpp)
+set_target_properties(parley_push PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+target_link_libraries(parley_push
+  PUBLIC parley_webhooks
+  PRIVATE nlohmann_json::nlohmann_json OpenSSL::Crypto CURL::libcurl Threads::Threads)
+
 # Checks JSON Web Tokens.
 add_library(parley_jwt STATIC
   core/session/jwt.cpp core/session/jwt_keys.cpp core/session/key_ring.cpp)
@@ -253,6 +275,7 @@ add_library(parley_actors STATIC
   admin/admin_query_actors.cpp
   admin/admin_query_cases.cpp
   admin/admin_query_erasure.cpp
+  admin/admin_query_push.cpp
   admin/admin_query_webhooks.cpp
   admin/admin_session.cpp
   chat/outbox_relay.cpp
@@ -279,8 +302,9 @@ add_library(parley_actors STATIC
   threads/scheduler.cpp
   threads/timer_clock.cpp
   webhooks/dispatcher.cpp
-  webhooks/screener.cpp)
+  webhooks/screener.cpp
+  push/notifier.cpp)
 target_link_libraries(parley_actors
-  PUBLIC parley_core parley_tls parley_web parley_webhooks parley_files parley_replica parley_persistence CAF::io spdlog::spdlog
+  PUBLIC parley_core parley_tls parley_web parley_webhooks parley_push parley_files parley_replica parley_persistence CAF::io spdlog::spdlog
   PRIVATE parley_jwt PkgConfig::SODIUM)
 target_precompile_headers(parley_actors PRIVATE <caf/all.hpp> <caf/io/all.hpp>)
