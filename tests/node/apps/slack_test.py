@@ -62,7 +62,7 @@ class Slack(Transfers):
             user(bob, display_name="bob", locked=True), user("id:U9", display_name="U9"),
             room("C1", title="büro", announcement="Q&A", access="open", history="shared"),
             message(1, ada, "Hi @bob", mentions=[bob], reactions=waves),
-            message(2, bob, "this (https://example.org) < #büro", reply_to="m1"),
+            message(2, bob, "this (https://example.org) < #büro", reply_to="m1", thread="m1"),
             message(3, "id:B1", "built"), message(4, ada, "a.png https://example.org/a"),
             message(5, ada, "ü" * 8192), message(6, ada, "ü", time=at(5)),
             member(ada, role="admin"), member(bob),

@@ -24,6 +24,7 @@ Object = dict[str, Any]
 # Parley's limits (docs/reference/limits.md).
 TEXT_BYTES, NAME_BYTES, TITLE_BYTES, ANNOUNCEMENT_BYTES, AVATAR_BYTES = 16384, 128, 256, 2048, 512
 MENTIONS, REACTIONS, REACTION_KINDS, REACTIONS_OF_USER, REACTION_BYTES = 32, 255, 32, 8, 64
+REPLIES = 10_000
 
 # Other subtypes are events, such as channel_join.
 WRITTEN = (None, "bot_message", "me_message", "file_share", "file_comment", "thread_broadcast")
@@ -121,9 +122,9 @@ class Converter:
         if times := [x for x in (about.get("created"), *(y["ts"] for y in messages[:1])) if x]:
             head["time"] = min(times, key=Decimal)
         yield head
-        written: set[str] = set()
+        roots: dict[str, int] = {}
         for x in messages:
-            yield from self.message(x, written)
+            yield from self.message(x, roots)
         for user in [] if is_direct else members:
             role = "admin" if user == about.get("creator") else "member"
             yield {"type": "member", "user": f"id:{user}", "role": role}
@@ -141,20 +142,24 @@ class Converter:
                     line["announcement"] = cut(text, ANNOUNCEMENT_BYTES)
         return line | ({"dissolved": True} if about.get("is_archived") else {})
 
-    def message(self, x: Object, written: set[str]) -> Iterator[Object]:
-        """A message in a thread becomes a reply to the first one. `written` has the ids so far."""
+    def message(self, x: Object, roots: dict[str, int]) -> Iterator[Object]:
+        """`roots` counts the replies of the messages so far that are in no thread, by their ids.
+        Replies beyond the limit of a thread only quote its root."""
         source = x.get("text") or "\n".join(y.get("fallback", "") for y in x.get("attachments", []))
         files = [f"{y['name']} {y.get('permalink', '')}".strip()
                  for y in x.get("files", []) if y.get("name")]
         mentions = dict.fromkeys(re.findall(r"<@(\w+)", source))
-        first = {"id": x["ts"],
-                 "reply_to": x["thread_ts"] if x.get("thread_ts") in written else None,
-                 "mentions": [f"id:{y}" for y in mentions][:MENTIONS],
+        root = x["thread_ts"] if x.get("thread_ts") in roots else None
+        first = {"id": x["ts"], "mentions": [f"id:{y}" for y in mentions][:MENTIONS],
                  "reactions": reactions_of(x)}
         for part in parts_of("\n".join([self.plain(source), *files]).strip()):
+            if root:
+                roots[root] += 1
+                first |= {"reply_to": root, "thread": root if roots[root] <= REPLIES else None}
+            else:
+                roots[x["ts"]] = 0
             yield {"type": "message", "sender": f"id:{sender_of(x)}", "time": x["ts"], "text": part,
                    **{name: value for name, value in first.items() if value}}
-            written.add(x["ts"])
             first = {}
 
     def plain(self, text: str) -> str:
