@@ -15,8 +15,9 @@ export { ParleyError, type ErrorCode } from "./wire/errors.js";
 export { directId, userId } from "./wire/ids.js";
 export { isSilent } from "./wire/messages.js";
 export type {
-  Access, Audience, Ban, Contact, Content, ConversationInfo, Data, Device, EventKind, Extras, Fields, FileRef, Frame,
-  Gone, Happened, HistoryAccess, HistoryPage, Invitation, ListPage, Member, MembersPage, Message, Picture, Place,
-  Presence, Privacy, Profile, Protected, Reactor, Readers, Reason, Receipt, Recording, Report, Retention, Revision,
-  Role, RoomInfo, RoomLink, Said, Stored, Thread, Thumbnail, Unknown, Unreadable, Visibility,
+  Access, Alert, Audience, Ban, Contact, Content, ConversationInfo, Data, Device, EventKind, Extras, Fields, FileRef,
+  Frame, Gone, Happened, HistoryAccess, HistoryPage, Invitation, ListPage, Member, MembersPage, Message, Notify,
+  Picture, Place, Presence, Privacy, Profile, Protected, PushApp, PushState, PushTarget, QuietHours, Reactor, Readers,
+  Reason, Receipt, Recording, Report, Retention, Revision, Role, RoomInfo, RoomLink, Said, Stored, Thread, Thumbnail,
+  Unknown, Unreadable, Visibility,
 } from "./wire/types.js";

@@ -8,11 +8,11 @@ import { defer, suite } from "../../test/suite.js";
 import { startJwtNode, User } from "../../test/users.js";
 import { becomes, eventually } from "../../test/wait.js";
 import { grow } from "../src/growing.js";
-import { connect, type Gone, type OpenSocket, type Said, type Thread, type View } from "../src/node.js";
-import { openSocket } from "../src/wire/node_socket.js";
+import { connect, type Gone, type Said, type Thread, type View } from "../src/node.js";
 import { Client, pair, texts } from "./support/clients.js";
 import { contentsOf, named } from "./support/files.js";
 import { said, withKeys, withoutKeys } from "./support/sealing.js";
+import { withoutFeature } from "./support/transports.js";
 
 const node = await startJwtNode("--sealed");
 
@@ -40,17 +40,6 @@ const counts = (view: View, root: number, replies?: number, last?: number) =>
   becomes(() => [at(view, root)?.replies, at(view, root)?.last_reply], [replies, last]);
 
 const album = [named("a"), { file: named("b"), thumbnail: named("small b"), width: 4, height: 3 }];
-
-/** Shows the node as one that lacks the feature. */
-const withoutRich: OpenSocket = (url, protocol) => {
-  const inner = openSocket(url, protocol);
-  return new Proxy(inner, {
-    get: (_, name: "send" | "close") => inner[name].bind(inner),
-    set: (_, name: string, listener: (event: { data?: string }) => void) => Reflect.set(inner, name,
-      name !== "onmessage" ? listener
-        : ({ data }: { data: string }) => listener({ data: data.replace(/,"rich"|"rich",/, "") })),
-  });
-};
 
 /** A note that disappears as soon as a node allows. Its time passes while the other tests run. */
 const writer = await User.create(node);
@@ -199,7 +188,7 @@ suite("richer messages", () => writerChat.close().then(() => node.remove()), () 
   });
 
   it("a node without the feature gets nothing of it", async () => {
-    const ada = await Client.online(node, { socket: withoutRich });
+    const ada = await Client.online(node, { socket: withoutFeature("rich") });
     const room = await ada.chat.createRoom("old");
     const { seq } = await room.sendFile(named("as ever"));
     for (const attempt of [

@@ -20,10 +20,11 @@ export interface Call {
 
 export type Answer = "call.accept" | "call.decline" | "call.hangup";
 
-/** Bodies are JSON, and the library takes them in hexadecimal digits. */
+/** Bodies are JSON, and the library takes them in hexadecimal digits. Only a ring notifies. */
 export function signal(kind: "call.ring" | Answer, body: object): Content {
   const bytes = new TextEncoder().encode(JSON.stringify(body));
-  return { kind, body: Array.from(bytes, x => x.toString(16).padStart(2, "0")).join("") };
+  const alert = kind === "call.ring" ? "ring" : "none";
+  return { kind, body: Array.from(bytes, x => x.toString(16).padStart(2, "0")).join(""), alert };
 }
 
 /** Empty if it is no JSON: users can send any body. */

@@ -25,8 +25,8 @@ import { atTime } from "../wire/messages.js";
 import { marked } from "../wire/protection.js";
 import type {
   Access, Contact, ConversationInfo, Device, Extras, Fields, FileRef, Frame, Happened, HistoryAccess, Invitation,
-  ListPage, Message, OneOf, Presence, Privacy, Profile, Reason, Receipt, Report, Requests, RoomInfo, Said, Thread,
-  Thumbnail, Unknown,
+  ListPage, Message, OneOf, Presence, Privacy, Profile, PushState, PushTarget, QuietHours, Reason, Receipt, Report,
+  Requests, RoomInfo, Said, Thread, Thumbnail, Unknown,
 } from "../wire/types.js";
 import { Clock } from "./clock.js";
 import { Conversation } from "./conversation.js";
@@ -197,6 +197,11 @@ export class Chat extends Emitter<Events> {
     return { total, unread, muted_unread, mentions };
   }
 
+  /** The number that notifications put on the app's icon. It is 0 while the user has no push token. */
+  async badge(): Promise<number> {
+    return (await this.request<ListPage>("conversations", { limit: 1 })).badge ?? 0;
+  }
+
   /** The rooms in the user's directory in whose titles each word of `prefix` begins a word. */
   async findRooms(prefix: string): Promise<RoomInfo[]> {
     return (await this.request<{ rooms: RoomInfo[] }>("find_rooms", { prefix })).rooms;
@@ -333,6 +338,24 @@ export class Chat extends Emitter<Events> {
     names = names.map(normalize);
     names.forEach(name => this.#watched.delete(name));
     await this.request("ask_presence", { names, wish: "unwatch" });
+  }
+
+  // -- push notifications ------------------------------------------------------------------------
+
+  /** The node's push apps, whether this device has a token for each, and the user's quiet hours. */
+  pushState(): Promise<PushState> {
+    return this.request("push");
+  }
+
+  /** Gives the node this device's token or subscription: call it at each start. Without `target` it removes them. */
+  setPush(target?: PushTarget): Promise<PushState> {
+    // A browser's subscription cannot be posted to the leading tab.
+    return this.request("set_push", JSON.parse(JSON.stringify(target ?? {})) as object);
+  }
+
+  /** In these hours the user's notifications make no sound. Without `hours` there are none. */
+  setQuietHours(hours?: Required<QuietHours>): Promise<PushState> {
+    return this.request("set_quiet_hours", hours);
   }
 
   // -- any request -------------------------------------------------------------------------------

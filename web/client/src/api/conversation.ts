@@ -9,11 +9,11 @@ import { Emitter } from "../util/emitter.js";
 import { noModule, rethrowRetryable } from "../wire/errors.js";
 import { normalize, userId } from "../wire/ids.js";
 import type { Answers, MemberList } from "../wire/json.js";
-import { asStored, atTime, bodyOf, changesPast, clientId, expiryOf, pick, referencesOf } from "../wire/messages.js";
+import { asStored, atTime, bodyOf, changesPast, clientId, expiryOf, lastingOf, referencesOf } from "../wire/messages.js";
 import { marked } from "../wire/protection.js";
 import type {
-  Ban, Content, ConversationInfo, Data, Extras, Happened, Invitation, ListRow, Member, Message, OneOf, Profile, Reactor,
-  Readers, Reason, Receipt, Requests, Role, RoomLink, Said, Stored, Thread, Unknown,
+  Ban, Content, ConversationInfo, Data, Extras, Happened, Invitation, ListRow, Member, Message, Notify, OneOf, Profile,
+  Reactor, Readers, Reason, Receipt, Requests, Role, RoomLink, Said, Stored, Thread, Unknown,
 } from "../wire/types.js";
 import { takeOver, uploadAll, type Attachment, type Progress } from "./attachments.js";
 import type { ChatServices } from "./contract.js";
@@ -128,7 +128,7 @@ export class Conversation extends Emitter<ConversationEvents> {
   async sendFiles(files: (NamedBlob | Attachment)[], options: FilesOptions = {}): Promise<Stored> {
     const all = files.map(file => "file" in file ? file : { file });
     const attachments = await uploadAll(this.#chat, all, await this.#isSealed(), options);
-    return this.send({ ...referencesOf(options), ...pick(options, ["text", "thread", "mention_all"]), attachments });
+    return this.send({ ...referencesOf(options), ...lastingOf(options), text: options.text, attachments });
   }
 
   /** Sends a message to another conversation, without its `data`. `forwarded` marks it with this user's name. */
@@ -141,7 +141,7 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   /**
    * Keeps `reply_to`, `mentions`, `forwarded` and `data` of a message that is in a view, unless `what` has them. Any
-   * message keeps its attachments, its thread and `mention_all`.
+   * message keeps its attachments, its thread, `mention_all` and `alert`.
    */
   edit(seq: number, what: string | Content): Promise<Stored> {
     const original = [...this.views().flatMap(view => view.get()), this.last].find(x => x?.seq === seq);
@@ -218,9 +218,12 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.#chat.pages("reactions", "reactions", { conversation: this.id, seq });
   }
 
-  /** Changes one of the user's settings. `unread_from` marks the conversation as unread until the next `read`. */
+  /**
+   * Changes one of the user's settings. `unread_from` marks the conversation as unread until the next `read`, and
+   * `notify` says which messages cause push notifications.
+   */
   async change(what: { pinned: boolean } | { hidden: boolean } | { muted_until: number | "forever" }
-    | { unread_from: number }): Promise<void> {
+    | { unread_from: number } | { notify: Notify }): Promise<void> {
     await this.#request("change_conversation", what);
   }
 

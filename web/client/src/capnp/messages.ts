@@ -38,14 +38,14 @@ function linkedFile(x: Content_File, url: string | undefined, out: Output): obje
 function content(x: Content, message: Message, out: Output): object {
   const { text, custom, file, location, composed, sealed, interrupted } = x;
   if (composed) {
-    const { reply_to, mentions, forwarded, data, attachments, fallback, thread, mention_all, expires } = composed;
+    const { reply_to, mentions, forwarded, data, attachments, fallback, thread, mention_all, expires, alert } = composed;
     return {
       ...content(composed.content, message, out),
       reply_to: optional(reply_to), mentions: optional(mentions), forwarded: optional(forwarded),
       data: data ? parseJson(data) : undefined,
       attachments: optional(attachments)?.map((y, i) => linkedFile(y, out.links?.file(message, i), out)),
       fallback: optional(fallback), thread: optional(thread), mention_all: optional(mention_all),
-      expires: optional(expires),
+      expires: optional(expires), alert: alert === "normal" ? undefined : alert,
     };
   }
   if (file)

@@ -53,7 +53,9 @@ function content(x: FieldReader, read: Read): Init<schema.Content> {
     data: x.json("data"), attachments, fallback: x.uint32("fallback"), thread: x.uint64("thread"),
     mention_all: x.flag("mention_all"), expires: x.time("expires"),
   };
-  return Object.values<unknown>(composed).some(value => value !== content && optional(value)) ? { composed } : content;
+  const alert = x.word("alert", schema.Alert, "normal");
+  return alert !== "normal" || Object.values<unknown>(composed).some(value => value !== content && optional(value))
+    ? { composed: { ...composed, alert } } : content;
 }
 
 /** Each returns further fields of its struct. */

@@ -8,6 +8,12 @@ export const Access = { names: [
   "closed", "open", "by_request",
 ] } as const;
 
+export type Alert =
+  typeof Alert.names[number] | "unknown";
+export const Alert = { names: [
+  "normal", "none", "ring",
+] } as const;
+
 export type Audience =
   typeof Audience.names[number] | "unknown";
 export const Audience = { names: [
@@ -41,7 +47,8 @@ export interface ClientFrame {
   settle?: ClientFrame_Settle; set_keys?: ClientFrame_SetKeys; keys?: ClientFrame_KeysRequest;
   commit?: ClientFrame_Commit; key_log?: ClientFrame_KeyLogRequest; pin?: ClientFrame_Pin;
   set_disappearing?: ClientFrame_SetDisappearing; reactions?: ClientFrame_ReactionsRequest;
-  threads?: ClientFrame_ThreadsRequest; change_thread?: ClientFrame_ChangeThread;
+  threads?: ClientFrame_ThreadsRequest; change_thread?: ClientFrame_ChangeThread; set_push?: ClientFrame_SetPush;
+  push?: null; set_quiet_hours?: QuietHours;
 }
 export const ClientFrame: Struct<ClientFrame> =
   struct(2, 1, 4, () => [
@@ -82,6 +89,7 @@ export const ClientFrame: Struct<ClientFrame> =
     ["key_log", ClientFrame_KeyLogRequest, 0, 80], ["pin", ClientFrame_Pin, 0, 81],
     ["set_disappearing", ClientFrame_SetDisappearing, 0, 82], ["reactions", ClientFrame_ReactionsRequest, 0, 83],
     ["threads", ClientFrame_ThreadsRequest, 0, 84], ["change_thread", ClientFrame_ChangeThread, 0, 85],
+    ["set_push", ClientFrame_SetPush, 0, 86], ["push", "Void", 0, 87], ["set_quiet_hours", QuietHours, 0, 88],
   ], {
     request_id: { member: "request", json: "id" }, none: { json: "" }, login: { shape: "Resume" },
     read: { member: "to" }, join: { member: "room" }, leave: { member: "room" }, typing: { member: "conversation" },
@@ -132,12 +140,12 @@ export const ClientFrame_ChangeContact: Struct<ClientFrame_ChangeContact> =
   });
 
 export interface ClientFrame_ChangeConversation {
-  id: Id; pin?: boolean; mute?: bigint; hide?: boolean; mark_unread?: bigint;
+  id: Id; pin?: boolean; mute?: bigint; hide?: boolean; mark_unread?: bigint; notify?: Notify;
 }
 export const ClientFrame_ChangeConversation: Struct<ClientFrame_ChangeConversation> =
   struct(2, 1, 1, () => [
     ["id", Id, 0], ["pin", "Bool", 0, 0], ["mute", "BigInt64", 1, 1], ["hide", "Bool", 0, 2],
-    ["mark_unread", "BigUint64", 1, 3],
+    ["mark_unread", "BigUint64", 1, 3], ["notify", Notify, 4, 4],
   ], {
     id: { json: "conversation" }, pin: { json: "pinned" }, mute: { json: "muted_until" }, hide: { json: "hidden" },
     mark_unread: { json: "unread_from" },
@@ -860,6 +868,49 @@ export const ClientFrame_SetPrivacy: Struct<ClientFrame_SetPrivacy> =
     ["listed", "Bool", 0, 4],
   ]);
 
+export interface ClientFrame_SetPush {
+  app: string; token: string; fid: string; subscription: ClientFrame_SetPush_Subscription; voip: boolean;
+  hide_text: boolean; data_only: boolean; words: ClientFrame_SetPush_Words;
+}
+export const ClientFrame_SetPush: Struct<ClientFrame_SetPush> =
+  struct(1, 5, 0, () => [
+    ["app", "Text", 0], ["token", "Text", 1], ["fid", "Text", 2], ["subscription", ClientFrame_SetPush_Subscription, 3],
+    ["voip", "Bool", 0], ["hide_text", "Bool", 1], ["data_only", "Bool", 2], ["words", ClientFrame_SetPush_Words, 4],
+  ], {
+    app: { optional: true }, token: { optional: true }, fid: { optional: true }, subscription: { optional: true },
+    voip: { optional: true }, hide_text: { optional: true }, data_only: { optional: true }, words: { optional: true },
+  });
+
+export interface ClientFrame_SetPush_Subscription {
+  endpoint: string; keys: ClientFrame_SetPush_Subscription_Keys; expiration_time: number;
+}
+export const ClientFrame_SetPush_Subscription: Struct<ClientFrame_SetPush_Subscription> =
+  struct(1, 2, 0, () => [
+    ["endpoint", "Text", 0], ["keys", ClientFrame_SetPush_Subscription_Keys, 1], ["expiration_time", "Float64", 0],
+  ], {
+    endpoint: { required: true }, keys: { required: true }, expiration_time: { json: "expirationTime", optional: true },
+  });
+
+export interface ClientFrame_SetPush_Subscription_Keys {
+  p256dh: string; auth: string;
+}
+export const ClientFrame_SetPush_Subscription_Keys: Struct<ClientFrame_SetPush_Subscription_Keys> =
+  struct(0, 2, 0, () => [
+    ["p256dh", "Text", 0], ["auth", "Text", 1],
+  ], {
+    p256dh: { required: true }, auth: { required: true },
+  });
+
+export interface ClientFrame_SetPush_Words {
+  message: string; deleted: string; call: string;
+}
+export const ClientFrame_SetPush_Words: Struct<ClientFrame_SetPush_Words> =
+  struct(0, 3, 0, () => [
+    ["message", "Text", 0], ["deleted", "Text", 1], ["call", "Text", 2],
+  ], {
+    message: { optional: true }, deleted: { optional: true }, call: { optional: true },
+  });
+
 export interface ClientFrame_Settle {
   feed: bigint; cursor: Uint8Array; keep: number;
 }
@@ -904,13 +955,13 @@ export const Content: Struct<Content> =
 
 export interface Content_Composed {
   content: Content; reply_to: bigint; mentions: string[]; forwarded: string; data: string; attachments: Content_File[];
-  fallback: number; thread: bigint; mention_all: boolean; expires: bigint;
+  fallback: number; thread: bigint; mention_all: boolean; expires: bigint; alert: Alert;
 }
 export const Content_Composed: Struct<Content_Composed> =
   struct(4, 5, 0, () => [
     ["content", Content, 0], ["reply_to", "BigUint64", 0], ["mentions", { list: "Text" }, 1], ["forwarded", "Text", 2],
     ["data", "Text", 3], ["attachments", { list: Content_File }, 4], ["fallback", "Uint32", 2],
-    ["thread", "BigUint64", 2], ["mention_all", "Bool", 96], ["expires", "BigInt64", 3],
+    ["thread", "BigUint64", 2], ["mention_all", "Bool", 96], ["expires", "BigInt64", 3], ["alert", Alert, 7],
   ]);
 
 export interface Content_Custom {
@@ -1113,6 +1164,12 @@ export const Message: Struct<Message> =
     counter: { json: "" },
   });
 
+export type Notify =
+  typeof Notify.names[number] | "unknown";
+export const Notify = { names: [
+  "all", "mentions", "none",
+] } as const;
+
 export interface Profile {
   display_name: string; avatar: string;
 }
@@ -1120,6 +1177,22 @@ export const Profile: Struct<Profile> =
   struct(0, 2, 0, () => [
     ["display_name", "Text", 0], ["avatar", "Text", 1],
   ]);
+
+export type PushProvider =
+  typeof PushProvider.names[number] | "unknown";
+export const PushProvider = { names: [
+  "apns", "fcm", "web",
+] } as const;
+
+export interface QuietHours {
+  from: string; to: string; zone: string;
+}
+export const QuietHours: Struct<QuietHours> =
+  struct(0, 3, 0, () => [
+    ["from", "Text", 0], ["to", "Text", 1], ["zone", "Text", 2],
+  ], {
+    from: { optional: true }, to: { optional: true }, zone: { optional: true },
+  });
 
 export interface Reaction {
   what: string; count: number; record: bigint;
@@ -1186,6 +1259,7 @@ export interface ServerFrame {
   user?: ServerFrame_User; token?: ServerFrame_Token; people?: ServerFrame_People; imported?: ServerFrame_Imported;
   exported?: ServerFrame_Exported; batches?: ServerFrame_Batches; keys?: ServerFrame_Keys; key_log?: ServerFrame_KeyLog;
   reactions?: ServerFrame_ReactionsPage; threads?: ServerFrame_ThreadsPage; thread?: ServerFrame_Thread;
+  push?: ServerFrame_PushState;
 }
 export const ServerFrame: Struct<ServerFrame> =
   struct(2, 1, 4, () => [
@@ -1216,7 +1290,7 @@ export const ServerFrame: Struct<ServerFrame> =
     ["exported", ServerFrame_Exported, 0, 53], ["batches", ServerFrame_Batches, 0, 54],
     ["keys", ServerFrame_Keys, 0, 55], ["key_log", ServerFrame_KeyLog, 0, 56],
     ["reactions", ServerFrame_ReactionsPage, 0, 57], ["threads", ServerFrame_ThreadsPage, 0, 58],
-    ["thread", ServerFrame_Thread, 0, 59],
+    ["thread", ServerFrame_Thread, 0, 59], ["push", ServerFrame_PushState, 0, 60],
   ], {
     request_id: { member: "request", json: "id", optional: true }, none: { json: "" },
     closing: { member: "why", shape: "Elsewhere" }, live: { member: "what" }, proof: { member: "bytes" },
@@ -1309,21 +1383,21 @@ export interface ServerFrame_Conversation {
   id: Id; kind: ServerFrame_Conversation_Kind; title: string; head: bigint; read: bigint; unread: bigint;
   first_seq: bigint; last_seq: bigint; last: Uint8Array; mentions: number; active: bigint; pinned: boolean;
   muted_until: bigint; hidden: boolean; trimmed: boolean; next: bigint; tags: string[]; data: string;
-  member_data: string; sealed: boolean; unread_from: bigint;
+  member_data: string; sealed: boolean; unread_from: bigint; notify: Notify;
 }
 export const ServerFrame_Conversation: Struct<ServerFrame_Conversation> =
-  struct(10, 6, 0, () => [
+  struct(11, 6, 0, () => [
     ["id", Id, 0], ["kind", ServerFrame_Conversation_Kind, 0], ["title", "Text", 1], ["head", "BigUint64", 1],
     ["read", "BigUint64", 2], ["unread", "BigUint64", 3], ["first_seq", "BigUint64", 4], ["last_seq", "BigUint64", 5],
     ["last", "Data", 2], ["mentions", "Uint32", 1], ["active", "BigInt64", 6], ["pinned", "Bool", 16],
     ["muted_until", "BigInt64", 7], ["hidden", "Bool", 17], ["trimmed", "Bool", 18], ["next", "BigUint64", 8],
     ["tags", { list: "Text" }, 3], ["data", "Text", 4], ["member_data", "Text", 5], ["sealed", "Bool", 19],
-    ["unread_from", "BigUint64", 9],
+    ["unread_from", "BigUint64", 9], ["notify", Notify, 40],
   ], {
     id: { json: "conversation" }, last: { optional: true, form: "message" }, muted_until: { form: "end_of_mute" },
     trimmed: { optional: true }, next: { optional: true }, tags: { optional: true },
     data: { optional: true, form: "json" }, member_data: { optional: true, form: "json" }, sealed: { optional: true },
-    unread_from: { optional: true },
+    unread_from: { optional: true }, notify: { optional: true },
   });
 
 export type ServerFrame_Conversation_Kind =
@@ -1334,15 +1408,15 @@ export const ServerFrame_Conversation_Kind = { names: [
 
 export interface ServerFrame_ConversationsPage {
   conversations: ServerFrame_Conversation[]; more: boolean; total: number; unread: bigint; muted_unread: bigint;
-  mentions: number; people: ServerFrame_UserProfile[];
+  mentions: number; people: ServerFrame_UserProfile[]; badge: number;
 }
 export const ServerFrame_ConversationsPage: Struct<ServerFrame_ConversationsPage> =
   struct(4, 2, 0, () => [
     ["conversations", { list: ServerFrame_Conversation }, 0], ["more", "Bool", 0], ["total", "Uint32", 1],
     ["unread", "BigUint64", 1], ["muted_unread", "BigUint64", 2], ["mentions", "Uint32", 6],
-    ["people", { list: ServerFrame_UserProfile }, 1],
+    ["people", { list: ServerFrame_UserProfile }, 1], ["badge", "Uint32", 7],
   ], {
-    $: { shape: "NextPage" }, more: { json: "" }, people: { optional: true },
+    $: { shape: "NextPage" }, more: { json: "" }, people: { optional: true }, badge: { optional: true },
   });
 
 export interface ServerFrame_Device {
@@ -1661,6 +1735,26 @@ export const ServerFrame_Privacy: Struct<ServerFrame_Privacy> =
     ["listed", "Bool", 49],
   ], {
     listed: { optional: true },
+  });
+
+export interface ServerFrame_PushState {
+  apps: ServerFrame_PushState_App[]; quiet_hours: QuietHours;
+}
+export const ServerFrame_PushState: Struct<ServerFrame_PushState> =
+  struct(0, 2, 0, () => [
+    ["apps", { list: ServerFrame_PushState_App }, 0], ["quiet_hours", QuietHours, 1],
+  ], {
+    quiet_hours: { optional: true },
+  });
+
+export interface ServerFrame_PushState_App {
+  name: string; provider: PushProvider; public_key: string; registered: boolean;
+}
+export const ServerFrame_PushState_App: Struct<ServerFrame_PushState_App> =
+  struct(1, 2, 0, () => [
+    ["name", "Text", 0], ["provider", PushProvider, 0], ["public_key", "Text", 1], ["registered", "Bool", 16],
+  ], {
+    public_key: { optional: true },
   });
 
 export interface ServerFrame_ReactionsPage {

@@ -8,7 +8,7 @@ import { getOrAdd, steadyTime } from "../util/basics.js";
 import { interrupted, ParleyError, rethrowRetryable, toProblem } from "../wire/errors.js";
 import { userId } from "../wire/ids.js";
 import type { Answers } from "../wire/json.js";
-import { filesOf, pick, storedOf } from "../wire/messages.js";
+import { filesOf, lastingOf, pick, storedOf } from "../wire/messages.js";
 import { forNode } from "../wire/older_nodes.js";
 import type { HistoryPage, Message } from "../wire/types.js";
 import type { Emit, Options } from "./contract.js";
@@ -26,9 +26,9 @@ export const messageOf = ({ fields, conversation, time }: Entry, author: Author)
 export const hasContent = ({ member, fields }: Pick<Entry, "member" | "fields">): boolean =>
   member === "send" || fields.change === "edit";
 
-/** The fields that the node gets. It needs the references of a sealed message for threads and for mentions. */
+/** The fields that the node gets. It needs the references of a sealed message for threads, mentions and push. */
 const outerFields = ({ fields, sealed }: Entry): Entry["fields"] => !sealed ? fields : {
-  ...pick(fields, ["target", "change", "reply_to", "mentions", "forwarded", "thread", "mention_all"]), ...{ sealed },
+  ...pick(fields, ["target", "change", "reply_to", "mentions", "forwarded"]), ...lastingOf(fields), ...{ sealed },
 };
 
 export class Sender {

@@ -24,15 +24,15 @@ export function toFrame(x: Content): Bytes {
   if (problem)
     throw problem;
   const { text, file, location, kind, body = "", reply_to = 0, mentions = [], forwarded = "", data } = x;
-  const { attachments = [], thread = 0, mention_all } = x;
+  const { attachments = [], thread = 0, mention_all, alert } = x;
   const content: Init<schema.Content> = file ? { file: packFile(file) }
     : location ? { location } : kind ? { custom: { kind, body: unhex(body) } } : { text };
   const composed = {
     content, reply_to: BigInt(reply_to), mentions: mentions.map(normalize), forwarded: normalize(forwarded),
     data: data && JSON.stringify(data), attachments: attachments[0] && attachments.map(packFile),
-    thread: BigInt(thread), mention_all,
+    thread: BigInt(thread), mention_all, alert,
   };
-  const isComposed = reply_to || mentions[0] || forwarded || data || attachments[0] || thread || mention_all;
+  const isComposed = reply_to || mentions[0] || forwarded || data || attachments[0] || thread || mention_all || alert;
   return encode(schema.Content, isComposed ? { composed } : content);
 }
 
@@ -65,13 +65,14 @@ export function fromFrame(padded: Bytes): Content {
   if (padded.subarray(end).some(byte => byte))
     fail("the padding is not zero");
   const root = decode(schema.Content, padded.subarray(0, end));
-  const { content = root, reply_to, mentions, forwarded, data, attachments, fallback, thread, mention_all } =
+  const { content = root, reply_to, mentions, forwarded, data, attachments, fallback, thread, mention_all, alert } =
     root.composed ?? {};
   const result = {
     ...bodyOf(content), ...reply_to && { reply_to: Number(reply_to) }, ...mentions?.length && { mentions },
     ...forwarded && { forwarded }, ...data && { data: parse(data) },
     ...attachments?.length && { attachments: attachments.map(unpackFile), fallback },
     ...thread && { thread: Number(thread) }, ...mention_all && { mention_all },
+    ...(alert === "none" || alert === "ring") && { alert },
   } as Content;
   cutFallback(result);
   const problem = problemOf(result);
@@ -105,7 +106,7 @@ const sizesOf = ({ name, type, preview = "", waveform = "", thumbnail }: FileRef
 
 function problemOf(content: Content): ParleyError | undefined {
   const { text, file, location, kind, body, reply_to = 0, mentions = [], forwarded, data } = content;
-  const { attachments = [], thread = 0 } = content;
+  const { attachments = [], thread = 0, alert = "normal" } = content;
   const shown = file ? [file] : attachments;
   const files = filesOf(content);
   const numbers = [reply_to, thread, ...files.map(x => x.size), ...shown.map(x => x.duration_ms ?? 0)];
@@ -134,6 +135,7 @@ function problemOf(content: Content): ParleyError | undefined {
     [numbers.every(x => Number.isSafeInteger(x) && x >= 0), "whole numbers of at least 0"],
     [!location || (Math.abs(location.latitude) <= 90 && Math.abs(location.longitude) <= 180), "a place on the earth"],
     [data === undefined || isObject(data), "an object as 'data'"],
+    [schema.Alert.names.includes(alert), "normal, none or ring as 'alert'"],
   ];
   const [, lacking] = demands.find(([holds]) => !holds) ?? [];
   return lacking ? new ParleyError("malformed", `a message needs ${lacking}`) : undefined;

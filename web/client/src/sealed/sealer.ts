@@ -8,7 +8,7 @@ import { getOrAdd } from "../util/basics.js";
 import { ParleyError, rethrowRetryable } from "../wire/errors.js";
 import { userId } from "../wire/ids.js";
 import type { MessageSecretInput } from "../wire/json.js";
-import { pick } from "../wire/messages.js";
+import { lastingOf } from "../wire/messages.js";
 import { isSealed } from "../wire/protection.js";
 import type { Content, ConversationInfo, Revision, Said, SealedBody } from "../wire/types.js";
 import { evidenceOf } from "./evidence.js";
@@ -97,18 +97,18 @@ export class Sealer implements SealerServices {
 
   /**
    * The content of an edit, with what its message keeps. History has only the body of the last edit, so that repeats
-   * the attachments, the thread and `mention_all`. The node refuses the edit of a message that is not the user's.
+   * the attachments, the thread, `mention_all` and `alert`. The node refuses the edit of another user's message.
    */
   async wholeEdit(conversation: string, target: number, edit: Content): Promise<Content> {
     const { user, port } = this.#context;
     const [record] = (await port.request("history", { conversation, from: target, to: target })).messages;
     if (record?.type !== "message" || record.sender !== user)
       return edit;
-    const { attachments, thread, mention_all, unreadable }: Partial<Said> =
-      isSealed(record) ? await this.read({ ...record, conversation }) : pick(record, ["thread", "mention_all"]);
+    const { attachments, thread, mention_all, alert, unreadable }: Partial<Said> =
+      isSealed(record) ? await this.read({ ...record, conversation }) : lastingOf(record);
     if (unreadable && record.sealed!.files?.[0])
       throw new ParleyError("no_keys", "this device cannot read the message, so an edit would lose its files");
-    return { ...edit, attachments, thread, mention_all, reply_to: edit.reply_to || thread };
+    return { ...edit, attachments, thread, mention_all, alert, reply_to: edit.reply_to || thread };
   }
 
   /** The record with its content, or marked as unreadable. */

@@ -41,6 +41,9 @@ export const bodyOf = (x: Content): Content => pick(x, ["text", "file", "locatio
 /** What a message has beside its body, and an edit replaces. */
 export const referencesOf = (x: Content): Content => pick(x, ["reply_to", "mentions", "forwarded", "data"]);
 
+/** What a message has beside its body, and no edit changes. */
+export const lastingOf = (x: Content): Content => pick(x, ["thread", "mention_all", "alert"]);
+
 /** The `file` of a message or its attachments, and then their thumbnails. A sealed message lists them in this order. */
 export function filesOf({ file, attachments = [] }: Content): Thumbnail[] {
   const shown = file ? [file] : attachments;
@@ -52,7 +55,7 @@ export function asStored({ attachments = [], ...x }: Content): Content {
   const [file, second] = attachments;
   const isLone = !second && !(x.text || x.file || x.location || x.kind);
   return {
-    ...x, ...x.thread && { reply_to: x.reply_to || x.thread },
+    ...x, ...x.thread && { reply_to: x.reply_to || x.thread }, ...x.alert === "normal" && { alert: undefined },
     ...file && (isLone ? { text: undefined, file } : { text: x.text ?? "", attachments }),
   };
 }
@@ -93,7 +96,7 @@ export function revised(target: Message, x: Revision): Message {
     // A sealed edit proves its own sender, and must not speak for another one.
     return target.edited! >= x.seq || (x.protection && x.sender_id !== target.sender_id) ? target : {
       ...headerOf(target),
-      ...pick(target, ["type", "reactions", "thread", "mention_all", "expires", "replies", "last_reply"]),
+      ...pick(target, ["type", "reactions", "expires", "replies", "last_reply"]), ...lastingOf(target),
       ...pick(x.protection && x.protection !== "plain" ? x : target, ["attachments"]), // A sealed edit repeats them.
       ...target.thread && { reply_to: target.thread }, ...bodyOf(x), ...referencesOf(x),
       ...pick(x, ["protection", "unreadable"]), edited: x.seq,

@@ -1,7 +1,7 @@
 // An older node refuses fields that it lacks, or in Cap'n Proto ignores them.
 
 import { ParleyError } from "./errors.js";
-import type { Content } from "./types.js";
+import type { Content, Fields } from "./types.js";
 
 /** By request: the fields of the feature `apps` that must not be ignored. */
 const needApps: Record<string, string[] | undefined> = {
@@ -34,11 +34,17 @@ const needRich: Record<string, string[] | undefined> = {
   change_thread: ["conversation"],
 };
 
+/** The requests of `push`. Its fields in other requests are `alert` and `notify`. */
+const pushRequests = ["set_push", "push", "set_quiet_hours"];
+
 /** The fields for a node with these features. Without `apps`, no room shares history, and pages have no extras. */
 export function forNode(features: string[], member: string, fields: object): object {
   if (!features.includes("rich") && Object.entries({ ...fields, ...(fields as Content).file })
     .some(([name, value]) => value !== undefined && needRich[member]?.includes(name)))
     throw new ParleyError("unsupported", "the node lacks the feature rich");
+  const { alert, notify } = fields as Fields;
+  if (!features.includes("push") && (alert || notify || pushRequests.includes(member)))
+    throw new ParleyError("unsupported", "the node lacks the feature push");
   if (features.includes("apps"))
     return fields;
   if (Object.entries(fields).some(([name, value]) => value && needApps[member]?.includes(name)))

@@ -7,6 +7,7 @@ export type {
   Access, Audience, Contact, EventKind, File as FileRef, HistoryAccess, Invitation,
   Link as RoomLink, Location as Place, Member, MembersPage, Piece, Presence, Privacy, Profile, Reason, Receipt, Report,
   Reactor, Retention, Role, Room as RoomInfo, Sealed as SealedBody, Thread, Thumbnail, Visibility,
+  Alert, Notify, PushApp, PushState, QuietHours,
 } from "./json.js";
 
 /** Only the fields `K` are required, so that a program that builds such an object need not give the others. */
@@ -82,6 +83,12 @@ export interface Ban extends Omit<json.ExpelRequest, "room" | "members"> {
 export interface Device extends Omit<json.Device, "kind"> {
   /** Later nodes may add kinds. */
   kind: string;
+}
+
+/** Where a device is reached: by one of `token`, `fid` and `subscription`, which may be a browser's own object. */
+export interface PushTarget extends Omit<Requests["set_push"], "subscription"> {
+  app: string;
+  subscription?: Requests["set_push"]["subscription"] | { toJSON(): object };
 }
 
 export type Stored = Omit<json.Sent, "repeated">;

@@ -324,6 +324,21 @@ async function rich(ada: Caller, bob: Caller): Promise<void> {
   await ada.ask("history", { conversation, from: seq, to: seq });
 }
 
+/** The node has no push app. */
+async function push(ada: Caller): Promise<void> {
+  const keys = { p256dh: "BA", auth: "AA" };
+  await ada.refused("set_push", { app: "ios", token: "0a1b", voip: true, words: { call: "Anruf" } },
+    { app: "web", subscription: { endpoint: "https://127.0.0.1/push", keys, expirationTime: null } });
+  await ada.ask("set_push", {});
+  await ada.ask("set_quiet_hours", {}, { from: "22:00", to: "07:00", zone: "Europe/Berlin" });
+  await ada.refused("set_quiet_hours", { from: "22:00" });
+  await ada.ask("push", {});
+  const { room: conversation } = await ada.ask("create_room", { title: "push", nonce: 71 });
+  await ada.ask("send", ...each({ to: conversation, text: "a" }, { alert: "normal" }, { alert: "ring" }));
+  await ada.ask("history", { conversation });
+  await ada.ask("change_conversation", { conversation, notify: "mentions" }, { conversation, notify: "all" });
+}
+
 export async function everyRequest(node: Node, open: OpenSocket): Promise<Transcript> {
   const transcript: Transcript = [];
   const greeted = async () => {
@@ -341,7 +356,7 @@ export async function everyRequest(node: Node, open: OpenSocket): Promise<Transc
   }
   await eve.ask("change_password", { old: password, new: "battery staple" });
   await service.ask("login", { name: "service", token: readFileSync(`${node.dataDir}/service.token`, "utf8").trim() });
-  for (const part of [people, messages, growing, rooms, contacts, safety, mistakes, sealing, rich])
+  for (const part of [people, messages, growing, rooms, contacts, safety, mistakes, sealing, rich, push])
     await part(ada, bob);
   await services(service);
   const key = await node.addKey("app", "users", "act", "rooms", "read", "import");

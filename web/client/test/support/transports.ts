@@ -13,3 +13,14 @@ export const transport = transports[process.env.PARLEY_TRANSPORT ?? "json"] ?? a
 
 /** Unless a transport is selected, bots use all of them side by side. */
 export const botTransports = process.env.PARLEY_TRANSPORT ? [transport] : Object.values(transports);
+
+/** Shows the node as one that lacks a feature. */
+export const withoutFeature = (feature: string): OpenSocket => (url, protocol) => {
+  const inner = openSocket(url, protocol);
+  const mention = new RegExp(`,"${feature}"(?!:)|"${feature}",`);
+  return new Proxy(inner, {
+    get: (_, name: "send" | "close") => inner[name].bind(inner),
+    set: (_, name: string, listener: (event: { data?: string }) => void) => Reflect.set(inner, name,
+      name !== "onmessage" ? listener : ({ data }: { data: string }) => listener({ data: data.replace(mention, "") })),
+  });
+};
