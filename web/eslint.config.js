@@ -6,7 +6,7 @@ export default ts.config(
   js.configs.recommended,
   ts.configs.recommendedTypeChecked,
   {
-    languageOptions: { parserOptions: { project: ["*/tsconfig.json", "*/test/tsconfig.json"] } },
+    languageOptions: { parserOptions: { project: ["*/tsconfig.json", "*/{test,worker}/tsconfig.json"] } },
     rules: {
       "max-len": ["error", 120],
       "no-undef": "off", // The type checker finds these, in JavaScript too.

@@ -1,8 +1,10 @@
 import { Fragment, h } from "preact";
 
+import { PushSetting } from "../push/setting.js";
 import { enableNotifications, notificationsEnabled, playSound } from "../shell/notifications.js";
 import { ShortcutHelp } from "../shell/shortcuts.js";
 import { preferences, setPreference } from "../state/preferences.js";
+import { useSession } from "../state/session.js";
 import { languages, t } from "../texts/index.js";
 import { Button, Checkbox, Select } from "../ui/controls.js";
 import { attempt, openOverlay } from "../ui/overlays.js";
@@ -16,13 +18,16 @@ export function LanguageSelect() {
 }
 
 export function Preferences() {
+  const { push } = useSession();
   return <>
     <Select {...bind("theme")} options={[["", t("automatic")], ["light", t("light")], ["dark", t("dark")]]} />
     <LanguageSelect />
     <Select {...bind("textSize")}
       options={[["small", t("small")], ["", t("normal")], ["large", t("large")], ["huge", t("huge")]]} />
-    <Checkbox label={t("notifications")} hint={t("notificationsHint")} checked={notificationsEnabled()}
+    <Checkbox label={t("notifications")} hint={t(push.works ? "notificationsByPush" : "notificationsHint")}
+      checked={push.works || notificationsEnabled()} disabled={push.works}
       change={on => on ? attempt(enableNotifications()) : setPreference("notifications", "")} />
+    <PushSetting />
     <Checkbox label={t("sound")} checked={preferences.sound !== ""} change={on => {
       setPreference("sound", on ? "on" : "");
       playSound();

@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 
-import type { Conversation } from "../client.js";
+import type { Conversation, ConversationInfo, Said } from "../client.js";
 import { useUnexpired } from "../message/expiry.js";
 import { isAttended } from "../state/attention.js";
 import { isMuted } from "../state/chat_list.js";
@@ -12,6 +12,12 @@ import { summary } from "../texts/summary.js";
 import { notify, playSound } from "./notifications.js";
 
 const linesKept = 5;
+
+function alerts({ alert, mentions, mention_all }: Said, info: ConversationInfo | undefined, user: string): boolean {
+  const level = info?.notify ?? "all";
+  return !isMuted(info) && alert !== "none"
+    && (level === "all" || (level === "mentions" && Boolean(mention_all || mentions?.includes(user))));
+}
 
 /** Reports the messages of others: to screen readers, by notification and by sound. */
 export function Announcer({ open }: { open: Conversation | undefined }) {
@@ -24,7 +30,7 @@ export function Announcer({ open }: { open: Conversation | undefined }) {
     const conversation = chat.conversation(message.conversation);
     const { info, peer, title } = conversation;
     const inSight = conversation === open && isAttended();
-    const wanted = !isMuted(info) && seq > (info?.read ?? 0); // Live messages have no seq.
+    const wanted = alerts(message, info, chat.user) && seq > (info?.read ?? 0); // Live messages have no seq.
     if (sender === chat.user || session.people.isBlocked(sender) || !(inSight || wanted))
       return;
     const author = peer || inSight || !title ? nameOf(sender) : t("authorInRoom", nameOf(sender), title);
@@ -32,7 +38,8 @@ export function Announcer({ open }: { open: Conversation | undefined }) {
     setLines(before => [...before, { text: t("authorAndText", author, text), expires }].slice(-linesKept));
     if (!inSight)
       playSound();
-    notify(author, { body: text, tag: conversation.id }, () => openChat(conversation, seq));
+    if (!session.push.works)
+      notify(author, { body: text, tag: conversation.id }, () => openChat(conversation, seq));
   }), [open]);
   return (
     <div class="offscreen" role="log" aria-live="polite">{shown.map(line => <p key={line}>{line.text}</p>)}</div>

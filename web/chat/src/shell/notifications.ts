@@ -28,17 +28,26 @@ export async function enableNotifications(): Promise<void> {
   setPreference("notifications", "on");
 }
 
+/** By tag. */
+const shown = new Map<string | undefined, Notification>();
+
 export function notify(title: string, options: NotificationOptions, open: () => void): void {
   if (isAttended() || !notificationsEnabled())
     return;
   try {
     const notification = new Notification(title, { ...options, silent: true });
+    shown.set(options.tag, notification);
     notification.onclick = () => {
       window.focus();
       notification.close();
       open();
     };
   } catch { /* Phones allow notifications from service workers only. */ }
+}
+
+export function closeNotifications(): void {
+  shown.forEach(notification => notification.close());
+  shown.clear();
 }
 
 let audio: AudioContext | undefined;

@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import type { Conversation } from "../client.js";
 import { ConversationPane } from "../conversation/pane.js";
 import { Sidebar } from "../list/sidebar.js";
+import { usePush } from "../push/tidy.js";
 import { Join } from "../room/join.js";
 import { navigate, route } from "../state/route.js";
 import { useSession } from "../state/session.js";
@@ -24,6 +25,7 @@ export function Shell() {
   const { screen, target, code } = route();
   const open = screen !== "chat" ? undefined : target.startsWith("@") ? chat.with(target) : chat.conversation(target);
   useShortcuts(open);
+  usePush();
   useWindowEvent("popstate", closeOverlays);
   useWindowEvent("beforeunload", event => uploads.all.size > 0 && event.preventDefault());
   return (

@@ -1,6 +1,8 @@
 // Signing in and out.
 
 import { Chat, memory, ParleyError, type Credentials, type Options } from "../client.js";
+import { removeWorker } from "../push/browser.js";
+import { closeNotifications } from "../shell/notifications.js";
 import { errorCode, t } from "../texts/index.js";
 import { closeOverlays, toast } from "../ui/overlays.js";
 import { loadSealedModule } from "./keys.js";
@@ -23,6 +25,8 @@ class Account {
     void loadLimits();
     addEventListener("hashchange", () => void this.#takeToken());
     this.#resume();
+    if (!this.session) // The page may have been closed in the middle of a logout.
+      void removeWorker();
     void this.#takeToken();
   }
 
@@ -109,6 +113,8 @@ class Account {
   #end(code: string): Chat | undefined {
     const chat = this.session?.chat;
     this.session?.uploads.cancelAll();
+    void this.session?.push.end();
+    closeNotifications();
     this.session = undefined;
     this.endedBy = code;
     closeOverlays();
@@ -117,6 +123,7 @@ class Account {
 
   #forgetUser(): void {
     storage.set("user", "");
+    storage.set("push", "");
     this.session?.drafts.delete();
   }
 }

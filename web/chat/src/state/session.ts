@@ -3,6 +3,7 @@ import { useContext } from "preact/hooks";
 
 import { Growing, type Chat, type Conversation, type Device } from "../client.js";
 import { deletedName } from "../people/names.js";
+import { Push } from "../push/push.js";
 import { errorText, t } from "../texts/index.js";
 import { toast } from "../ui/overlays.js";
 import { ChatList } from "./chat_list.js";
@@ -23,6 +24,7 @@ export class Session {
   readonly invitations: Invitations;
   readonly growing: Growing;
   readonly keys: Keys;
+  readonly push: Push;
   readonly pictures = new KeptPictures();
   /** Logins that the user has not looked at yet, by device id. */
   readonly newDevices = new Map<string, Device>();
@@ -34,6 +36,7 @@ export class Session {
     this.invitations = new Invitations(chat);
     this.growing = new Growing(chat);
     this.keys = new Keys(chat);
+    this.push = new Push(chat);
     chat.on("device_added", device => {
       this.newDevices.set(device.device, device);
       redraw();

@@ -30,8 +30,16 @@ export function Select<Value extends string | number>({ label, options, change, 
   );
 }
 
-export function Checkbox({ label, hint, change, ...rest }:
-  { label: string; hint?: string; name?: string; checked?: boolean; change?: (checked: boolean) => void }) {
+interface CheckboxProps {
+  label: string;
+  hint?: string;
+  name?: string;
+  checked?: boolean;
+  disabled?: boolean;
+  change?: (checked: boolean) => void;
+}
+
+export function Checkbox({ label, hint, change, ...rest }: CheckboxProps) {
   return (
     <label class="checkbox">
       <input type="checkbox" {...rest} onChange={event => change?.(event.currentTarget.checked)} />
