@@ -105,3 +105,8 @@ parley_test(NAME threads_test
 find_package(rapidcheck REQUIRED)
 parley_test(NAME unread_test SOURCES unread_test.cpp LIBS parley_actors rapidcheck LABELS actors HOT)
 set_property(TEST unread_test APPEND PROPERTY ENVIRONMENT RC_PARAMS=max_success=250)
+
+parley_test(NAME push_test
+  SOURCES core/push/credentials_test.cpp core/push/notifier_test.cpp core/push/protocol_test.cpp
+          core/push/web_encryption_test.cpp push_client_test.cpp
+  LIBS parley_push parley_tls OpenSSL::SSL nlohmann_json::nlohmann_json)
