@@ -176,7 +176,10 @@ status node::rule_web(const node_options& options) {
   dir_->web.tls = options.tls.enabled();
   dir_->web_behind_proxy = rules_at(options.web_host, web_port(), options);
   auto [plain, packed] = chat_page();
-  auto chat = options.no_chat ? nullptr : std::make_shared<const core::web_page>(plain, packed);
+  auto chat = options.no_chat ? nullptr : std::make_shared<core::web_page>(plain, packed);
+  if (chat)
+    for (auto& x : chat_files())
+      chat->add(x.path, {x.type, x.bytes.plain, x.bytes.packed});
   for (auto rules : {&dir_->web, &dir_->web_behind_proxy}) {
     rules->chat = chat;
     rules->library = {"text/javascript", client_library().plain, client_library().packed};

@@ -43,6 +43,7 @@ class Walk(unittest.TestCase):
 
     def node_itself(self) -> None:
         for path in ("/", "/parley-1.js", "/parley-sealed.js", "/v1/limits", "/v1/route",
+                     "/parley-worker.js", "/parley.webmanifest", "/parley-icon.png",
                      "/healthz", "/readyz",
                      "/docs/api"):
             self.go("", f"GET {path}")
