@@ -17,6 +17,9 @@ namespace parley {
 /// A name is resolved in a thread of its own, and every address of it is checked. libcurl connects
 /// to one of those and resolves nothing. It follows no redirect, and takes no proxy from the
 /// environment. A request without an answer ends after limits::push_answer_within.
+///
+/// libcurl repeats a request whose connection has ended under it, so a provider may get one twice.
+/// Version 7.88 also resets each finished stream, for which some servers end a busy connection.
 class push_client {
 public:
   struct options {

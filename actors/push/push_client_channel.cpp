@@ -135,6 +135,7 @@ push_channel::push_channel(commons& shared, uint32_t id, core::origin at, const 
   curl_multi_setopt(multi_, CURLMOPT_TIMERDATA, this);
   curl_multi_setopt(multi_, CURLMOPT_MAX_HOST_CONNECTIONS, long{limits::push_lane_connections});
   curl_multi_setopt(multi_, CURLMOPT_MAXCONNECTS, long{limits::push_lane_connections});
+  curl_multi_setopt(multi_, CURLMOPT_MAX_CONCURRENT_STREAMS, long{limits::push_lane_requests});
 }
 
 push_channel::~push_channel() {
@@ -205,7 +206,8 @@ void push_channel::work(clock::time_point now) {
     auto overdue = std::move(running_.extract(running_.begin()).mapped());
     curl_multi_remove_handle(multi_, overdue->easy.get());
     is_deaf_ = is_deaf_ || answered_at_ < overdue->since;
-    fail(*overdue, ending::broken, "no answer in time");
+    fail(*overdue, ending::broken,
+         "no answer in " + std::to_string(limits::push_answer_within.count()) + " s");
   }
   start_waiting(now);
   if (curl_due_ > clock::now())
@@ -250,8 +252,8 @@ void push_channel::start_waiting(clock::time_point now) {
 void push_channel::start(std::unique_ptr<transfer> x, clock::time_point now) {
   if (!configure(*x) || curl_multi_add_handle(multi_, x->easy.get()) != CURLM_OK)
     return fail(*x, ending::broken, "libcurl could not begin the request");
-  if (to_apns_ && sockets_ == 0 && running_.empty())
-    held_until_ = now + limits::apns_first_request_for;
+  if (may_multiplex() && sockets_ == 0 && running_.empty())
+    held_until_ = now + limits::push_first_request_for;
   x->openers_seen = openers_;
   auto arrival = x->arrival;
   running_.emplace(arrival, std::move(x));
@@ -293,7 +295,7 @@ bool push_channel::configure(transfer& x) const {
   set(CURLOPT_CONNECTTIMEOUT_MS, count_of<milliseconds>(limits::push_connect_within));
   set(CURLOPT_MAXAGE_CONN, count_of<seconds>(limits::push_lane_idle));
   set(CURLOPT_TCP_KEEPALIVE, 1L);
-  set(CURLOPT_PIPEWAIT, at_.https || to_apns_ ? 1L : 0L);
+  set(CURLOPT_PIPEWAIT, may_multiplex() ? 1L : 0L);
   if (to_apns_ && !at_.https && !x.only_joins) {
     set(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_2_PRIOR_KNOWLEDGE});
     set(CURLOPT_FRESH_CONNECT, 1L);
@@ -323,7 +325,9 @@ void push_channel::end(uint64_t arrival, int result, clock::time_point now) {
   auto code = static_cast<CURLcode>(result);
   auto x = std::move(running_.extract(arrival).mapped());
   long status = 0;
+  long version = 0;
   curl_off_t pause = 0;
+  curl_easy_getinfo(x->easy.get(), CURLINFO_HTTP_VERSION, &version);
   curl_easy_getinfo(x->easy.get(), CURLINFO_RESPONSE_CODE, &status);
   curl_easy_getinfo(x->easy.get(), CURLINFO_RETRY_AFTER, &pause);
   curl_multi_remove_handle(multi_, x->easy.get());
@@ -337,6 +341,10 @@ void push_channel::end(uint64_t arrival, int result, clock::time_point now) {
   held_until_ = {};
   if (status >= 200 && (code == CURLE_OK || x->answer_bytes > limits::push_answer_bytes)) {
     answered_at_ = now;
+    // Or libcurl opens one for each request that finds the present ones full.
+    curl_multi_setopt(multi_, CURLMOPT_MAX_HOST_CONNECTIONS,
+                      version == CURL_HTTP_VERSION_2_0 ? long{limits::push_lane_shared_connections}
+                                                       : long{limits::push_lane_connections});
     return shared_.answers.push_back({.number = x->request.number,
                                       .status = static_cast<uint16_t>(status),
                                       .body = std::move(x->body),

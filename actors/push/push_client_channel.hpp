@@ -75,6 +75,10 @@ private:
   /// Returns why no request may go to this IP address, or an empty text.
   std::string why_not(std::string_view address) const;
 
+  bool may_multiplex() const noexcept {
+    return at_.https || to_apns_;
+  }
+
   void start_waiting(clock::time_point now);
   void start(std::unique_ptr<transfer> x, clock::time_point now);
   bool configure(transfer& x) const;

@@ -41,8 +41,10 @@ inline constexpr auto push_connect_within = 4s;
 /// The headers and the body of an answer. An access token of Google may have 2 KiB.
 inline constexpr size_t push_answer_bytes = 16 << 10;
 
-/// Connections of one lane. Only a host without HTTP/2 needs more than a few.
+/// Connections of one lane, without and with HTTP/2. Hosts take at least 100 requests on each of
+/// the latter.
 inline constexpr size_t push_lane_connections = 64;
+inline constexpr size_t push_lane_shared_connections = 8;
 
 /// Hosts that have connections or a thread that resolves their name: more than there are lanes.
 inline constexpr size_t push_channels = 512;
@@ -50,8 +52,8 @@ inline constexpr size_t push_channels = 512;
 /// How long the addresses of a provider are used before its name is resolved again.
 inline constexpr auto push_address_for = 60s;
 
-/// Apple takes one request on a new connection until it has seen a valid signature. The others wait
-/// for its answer, but no longer than this.
-inline constexpr auto apns_first_request_for = 500ms;
+/// Requests wait for the answer to the first one on a new connection, but no longer than this. It
+/// shows whether the host has HTTP/2, and Apple takes only one until it has seen a valid signature.
+inline constexpr auto push_first_request_for = 500ms;
 
 } // namespace parley::limits

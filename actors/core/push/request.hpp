@@ -19,7 +19,7 @@ struct push_request {
   /// Requests of different pools share no connection: Apple binds a connection to one key.
   uint64_t pool = 0;
   bool by_user = false; ///< A user has named the URL, so its addresses must be public.
-  bool to_apns = false; ///< It needs HTTP/2, and a new connection takes only one request at first.
+  bool to_apns = false; ///< It needs HTTP/2, even without TLS.
 };
 
 struct push_answer {
