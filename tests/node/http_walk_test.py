@@ -36,8 +36,8 @@ class Walk(unittest.TestCase):
     def test_every_route_works_with_the_ids_of_real_answers(self) -> None:
         paths = self.go("", "GET /v1/openapi.json")["paths"]
         for part in (self.node_itself, self.accounts, self.messages, self.files, self.rooms,
-                     self.links, self.backends, self.apps, self.imports, self.feeds, self.stops,
-                     self.ends):
+                     self.links, self.threads, self.pushes, self.backends, self.apps, self.imports,
+                     self.feeds, self.stops, self.ends):
             part()
         self.assertEqual(self.walked, {f"{y.upper()} {x}" for x in paths for y in paths[x]})
 
@@ -128,6 +128,34 @@ class Walk(unittest.TestCase):
         self.go(self.ada, f"DELETE {ROOM}/links/{{link}}", room=room, link=link)
         late = self.node.ask("POST", f"/v1/rooms/{room}/enter", code, self.eve)
         self.assertEqual(late.status // 100, 4)
+
+    def threads(self) -> None:
+        room = self.go(self.ada, "POST /v1/rooms", {"title": "lunch", "members": ["bob"]})["room"]
+        chat = "/v1/conversations/{conversation}"
+        self.go(self.ada, f"PATCH {chat}/disappearing", {"seconds": 3600}, conversation=room)
+        root = self.go(self.ada, f"POST {MESSAGES}", {"text": "when?"}, conversation=room)["seq"]
+        self.go(self.bob, f"POST {MESSAGES}", {"text": "one", "thread": root}, conversation=room)
+        thread, = self.go(self.ada, f"GET {chat}/threads", conversation=room)["threads"]
+        message = {"conversation": thread["conversation"], "seq": thread["root"]}
+        self.go(self.ada, f"PUT {chat}/threads/{{seq}}", {"read": thread["last"]}, **message)
+        self.go(self.ada, f"GET {MESSAGES}/{{seq}}/reactions", **message)
+        self.go(self.ada, f"PUT {ROOM}/pins/{{seq}}", room=room, seq=root)
+        pinned, = self.go(self.bob, f"GET {ROOM}/pins", room=room)["messages"]
+        self.go(self.ada, f"DELETE {ROOM}/pins/{{seq}}", room=room, seq=pinned["seq"])
+
+    def pushes(self) -> None:
+        """The app is off, so nothing is sent."""
+        self.node.ctl("push", "add", "web", "--web", "mailto:ops@example.org",
+                      "--host", "localhost:1")
+        self.node.ctl("push", "off", "web")
+        app, = self.go(self.ada, "GET /v1/me/push")["apps"]
+        keys = {"p256dh": app["public_key"], "auth": "A" * 22}
+        self.go(self.ada, "PUT /v1/me/push", {"app": app["name"], "subscription": {
+            "endpoint": "https://localhost:1/a", "expirationTime": None, "keys": keys}})
+        state = self.go(self.ada, "PUT /v1/me/quiet-hours",
+                        {"from": "22:00", "to": "07:00", "zone": "Europe/Berlin"})
+        self.go(self.bob, "PUT /v1/me/quiet-hours", state["quiet_hours"])
+        self.assertFalse(self.go(self.ada, "DELETE /v1/me/push")["apps"][0]["registered"])
 
     def backends(self) -> None:
         self.go(self.service, "GET /v1/rooms")

@@ -28,8 +28,8 @@ class Setting(App):
         self.does(ada.token, route, {"seconds": 60})
         self.assertEqual(self.events(bob.token, room)[-1], "disappearing_changed")
         self.assertEqual(self.does(bob.token, f"GET rooms/{room}/members")["disappearing"], 60)
-        sent = self.stream(bob.token).ask("send", conversation=room, counter=1, text="words",
-                                          expires=1)["sent"]
+        sent = self.stream(bob.token).ask("send", to=room, counter="1", text="words",
+                                          expires=time.time_ns() // 1000)["sent"]
         self.assertAlmostEqual(sent["expires"], sent["time"] + 60_000_000, delta=1_000_000)
         self.assertEqual(self.history(ada.token, room)[-1]["expires"], sent["expires"])
 

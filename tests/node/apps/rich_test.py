@@ -122,8 +122,7 @@ class Conversations(App, Albums):
         for root in roots:
             self.send(self.bob.token, self.room, "yes", thread=root)
         for who in (self.ada, self.bob):
-            self.does(who.token, f"PUT {self.path}/messages/{self.root}/reactions",
-                      {"reaction": "+1"})
+            self.does(who.token, f"PUT {self.path}/messages/{self.root}/reactions?reaction=ok")
         for path, listed, field, wanted in (
                 ("threads", "threads", "root", roots),
                 (f"messages/{self.root}/reactions", "reactions", "user",
