@@ -263,7 +263,7 @@ private:
       add(304, "The client has this version.");
       add(416, "The range lies outside the file.");
     } else if (x.gives.find('/') != std::string_view::npos) {
-      auto is_json = x.gives == "application/json";
+      auto is_json = x.gives.ends_with("json");
       add(200, "The document.", content_of(x.gives, {{"type", is_json ? "object" : "string"}}));
       add(304, "The client has this version.");
     } else if (types.empty()) {
