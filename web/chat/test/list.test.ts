@@ -99,6 +99,7 @@ suite("the list", fixture.stop, () => {
     await ada.setHidden(true);
     await room.send("noise");
     await ada.sees(".row small", ": noise");
+    await toAda.send({ text: "no alert", alert: "none" });
     await toAda.send("come back");
     await becomes(() => shown.evaluate(all => all.map(x => [x.title, x.options.body])), [[bob.user, "come back"]]);
     await becomes(() => ada.page.locator("[aria-live=polite] p").allTextContents(),

@@ -11,6 +11,7 @@ import { openProfile } from "../../test/browser.js";
 import type { PushService, Subscription } from "../../test/push/service.js";
 import { defer } from "../../test/suite.js";
 import { eventually } from "../../test/wait.js";
+import { notificationsLock } from "../worker/contract.js";
 import { Visitor } from "./visitor.js";
 
 type Made = Subscription & { key: string };
@@ -90,10 +91,11 @@ export class PushBrowser {
 
   /** Some fields of each notification on the screen. */
   async shown(...fields: string[]): Promise<unknown[][]> {
-    return (await this.worker()).evaluate(async names => {
+    return (await this.worker()).evaluate(async ({ lock, names }) => {
       const { registration } = self as unknown as { registration: ServiceWorkerRegistration };
-      return (await registration.getNotifications()).map(x => names.map(name => x[name as keyof Notification])).sort();
-    }, fields);
+      const all = await navigator.locks.request(lock, () => registration.getNotifications());
+      return all.map(x => names.map(name => x[name as keyof Notification])).sort();
+    }, { lock: notificationsLock, names: fields });
   }
 
   /** Clicks the only notification. Returns the address of the window that the worker opens, or else "focus". */

@@ -11,6 +11,7 @@ import { Fixture, phone } from "./fixture.js";
 import { tour } from "./tour.js";
 
 const fixture = await Fixture.start();
+await fixture.parleyctl("push", "add", "web", "--web", "mailto:ops@example.org");
 
 // These three run in the page.
 

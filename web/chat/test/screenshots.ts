@@ -12,6 +12,7 @@ import { tour } from "./tour.js";
 
 const { OUT = "../build/screenshots", CHAT_LANGUAGE = "en", SCREENS = "", WIDTHS = "1400,800,360" } = process.env;
 const fixture = await Fixture.start();
+await fixture.parleyctl("push", "add", "web", "--web", "mailto:ops@example.org");
 
 suite("screenshots", fixture.stop, () => {
   test(`are saved in ${OUT}`, async () => {

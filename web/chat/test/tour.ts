@@ -39,7 +39,9 @@ export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen:
   await visitor.click("settings");
   await screen("profile");
   await tab("privacy", "[type=checkbox]");
-  await tab("general");
+  await visitor.tab("general");
+  await visitor.checkbox("push").waitFor();
+  await screen("general");
   await tab("devices", ".person");
   await tab("account");
   await visitor.click("deleteAccount");

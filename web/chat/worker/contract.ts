@@ -13,3 +13,18 @@ export interface WorkerNews {
   what: "shown" | "clicked";
   conversation: string;
 }
+
+export const notificationsLock = "parley-notifications";
+
+const lockPatienceMs = 3000;
+
+/**
+ * For showing and for listing notifications. Chromium forgets one that appears while they are listed, and then nobody
+ * can close it. A frozen page may hold the lock, so the job runs without it after a while.
+ */
+export async function alone<T>(job: () => Promise<T>): Promise<T> {
+  let result: Promise<T> | undefined;
+  await navigator.locks.request(notificationsLock, { signal: AbortSignal.timeout(lockPatienceMs) },
+    () => result = job()).catch(() => undefined);
+  return result ?? job();
+}

@@ -1,6 +1,6 @@
 // Shows what the node pushes, and opens its conversation.
 
-import type { Subject, WorkerNews } from "./contract.js";
+import { alone, type Subject, type WorkerNews } from "./contract.js";
 import { isPage } from "./page.js";
 
 declare const self: ServiceWorkerGlobalScope;
@@ -17,7 +17,7 @@ export async function show(message: PushMessageData | null): Promise<void> {
   const { user = "", conversation = "", seq = 0, kind = "test", title, text, badge, silent } = payloadOf(message);
   const data: Subject = { user, conversation, seq, kind };
   const options = { body: text, tag: conversation || kind, icon: "/parley-icon.png", silent, renotify: !silent, data };
-  await self.registration.showNotification(title || "Parley", options);
+  await alone(() => self.registration.showNotification(title || "Parley", options));
   if (badge !== undefined && "setAppBadge" in navigator)
     await navigator.setAppBadge(badge).catch(() => undefined);
   for (const page of await pages())

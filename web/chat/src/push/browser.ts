@@ -1,6 +1,6 @@
 // The browser's side of push: the service worker, its subscription, its notifications and the badge.
 
-import type { WorkerNews } from "../../worker/contract.js";
+import { alone, type WorkerNews } from "../../worker/contract.js";
 import { pageError } from "../texts/index.js";
 
 /** Browsers have none without HTTPS, and some have none in a private window. */
@@ -16,8 +16,9 @@ export function obstacle(): "push_insecure" | "push_unsupported" | undefined {
 /** Resolves when the worker is active. `serviceWorker.ready` may give one that a logout has removed. */
 export async function installWorker(): Promise<ServiceWorkerRegistration> {
   const registration = await workers!.register("/parley-worker.js");
-  for (let next; !registration.active && (next = registration.installing ?? registration.waiting);)
-    await new Promise(next.addEventListener.bind(next, "statechange"));
+  const next = registration.installing ?? registration.waiting;
+  while (next && !registration.active && next.state !== "redundant")
+    await new Promise(resolve => next.addEventListener("statechange", resolve, { once: true }));
   return registration;
 }
 
@@ -49,7 +50,8 @@ function keyOf({ options }: PushSubscription): string {
 }
 
 export async function shownNotifications(): Promise<Notification[]> {
-  return await (await workers?.getRegistration())?.getNotifications?.() ?? [];
+  const registration = await workers?.getRegistration();
+  return registration?.getNotifications ? alone(() => registration.getNotifications()) : [];
 }
 
 export async function setBadge(count: number): Promise<void> {

@@ -75,6 +75,13 @@ export type ActForRequest = {
   name?: string;
 };
 
+/**
+ * How a message notifies the devices of those who have not read it.
+ * - `none`: It notifies nobody.
+ * - `ring`: A call: it notifies at once, even if it is read, and expires after 45 seconds.
+ */
+export type Alert = "normal" | "none" | "ring";
+
 /** The app's own JSON object. */
 export type AppData = Record<string, unknown>;
 
@@ -160,6 +167,7 @@ export type BroadcastRequest = {
    * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
    */
   fallback?: number;
+  alert?: Alert;
 };
 
 /** Bytes in hexadecimal digits. */
@@ -202,6 +210,7 @@ export type ChangeConversationRequest = {
   hidden?: boolean;
   /** Marks it as unread from this seq on, until the next `read`; 0 lifts the mark. No other user learns of it. */
   unread_from?: number;
+  notify?: Notify;
 };
 
 /** Bans, unbans, appoints, mutes, lets in or refuses users. It does exactly one of these. */
@@ -481,6 +490,15 @@ export type ClientFrame = {
    * are told.
    */
   change_thread?: ChangeThreadRequest;
+  /**
+   * Gives the node the push token of this device. A client calls it at each start. Without an `app` it removes the
+   * device's tokens.
+   */
+  set_push?: SetPushRequest;
+  /** Shows the push apps, which of them this device has a token for, and the user's quiet hours. */
+  push?: PushRequest;
+  /** Sets when the user's notifications make no sound. */
+  set_quiet_hours?: SetQuietHoursRequest;
 };
 
 /** The id that the sender gave a message. */
@@ -661,6 +679,7 @@ export type ContentMessage = {
    * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
    */
   fallback?: number;
+  alert?: Alert;
   /** In history: the seq of the last edit. */
   edited?: number;
   /** In history: how many members react in each way. */
@@ -712,6 +731,7 @@ export type Conversation = {
   sealed?: boolean;
   /** The user has marked it as unread from this seq on. */
   unread_from?: number;
+  notify?: Notify;
 };
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
@@ -782,6 +802,8 @@ export type ConversationsPage = {
   mentions: number;
   /** The profiles of the users whom this page names, if they were asked for. */
   people?: Profile[];
+  /** The number that notifications put on the app's icon. It is counted while the user has a push token. */
+  badge?: number;
   /** The `page` of the next request; none: that was all. */
   next?: string;
 };
@@ -1335,6 +1357,7 @@ export type GrowRequest = {
    * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
    */
   fallback?: number;
+  alert?: Alert;
 };
 
 /**
@@ -1538,6 +1561,7 @@ export type ImportedMessageInput = {
    * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
    */
   fallback?: number;
+  alert?: Alert;
   reactions?: ImportedReactionInput[];
   pinned?: boolean;
 };
@@ -2080,6 +2104,7 @@ export type MessageData = {
    * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
    */
   fallback?: number;
+  alert?: Alert;
 };
 
 /** A message was edited. */
@@ -2154,6 +2179,9 @@ export type NoticesRequest = {
   /** At most so many, up to 256. */
   limit?: number;
 };
+
+/** Which messages of a conversation notify a user's devices, and count for the badge. */
+export type Notify = "all" | "mentions" | "none";
 
 /** A day of UTC. */
 export type OnlineDay = {
@@ -2347,6 +2375,52 @@ export type PullRequest = {
   limit?: number;
 };
 
+/** A set of credentials that the operator has added. */
+export type PushApp = {
+  name: string;
+  provider: PushProvider;
+  /** Of Web Push: the `application_server_key` of a subscription, in base64 for URLs. */
+  public_key?: string;
+  /** This device has a token for it. */
+  registered: boolean;
+};
+
+/** The service that wakes the devices of a push app. */
+export type PushProvider = "apns" | "fcm" | "web";
+
+/** Shows the push apps, which of them this device has a token for, and the user's quiet hours. */
+export type PushRequest = object;
+
+/** How the user and this device are notified. */
+export type PushState = {
+  apps: PushApp[];
+  quiet_hours?: QuietHours;
+};
+
+/** What `to_j_s_o_n` of a browser's push subscription gives. */
+export type PushSubscriptionInput = {
+  endpoint: string;
+  keys: PushSubscriptionKeysInput;
+  /** The node ignores it. */
+  expirationTime?: number;
+};
+
+/** The browser's keys, in base64 for URLs. */
+export type PushSubscriptionKeysInput = {
+  p256dh: string;
+  auth: string;
+};
+
+/** What notifications say in place of a text, in the user's language. Each has up to 64 bytes. */
+export type PushWordsInput = {
+  /** By default "New message". */
+  message?: string;
+  /** By default "Message deleted". */
+  deleted?: string;
+  /** By default "Incoming call". */
+  call?: string;
+};
+
 /**
  * Uploads a piece of a file. Pieces come in order. Without data it only asks how far the file has come. A complete file
  * is stored on enough disks before the answer.
@@ -2379,6 +2453,15 @@ export type PutUserRequest = {
   directory?: string;
   /** A merge patch (RFC 7396) for the user's data. */
   data?: AppData;
+};
+
+/** The time of each day in which notifications make no sound. Without any field there is none. */
+export type QuietHours = {
+  /** As in 22:00. */
+  from?: string;
+  to?: string;
+  /** An IANA time zone, such as Europe/Berlin. */
+  zone?: string;
 };
 
 /**
@@ -2673,6 +2756,7 @@ export type ReviseRequest = {
    * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
    */
   fallback?: number;
+  alert?: Alert;
   /** An emoji or a word. */
   reaction?: string;
 };
@@ -2739,6 +2823,7 @@ export type RevisionData = {
    * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
    */
   fallback?: number;
+  alert?: Alert;
   reaction?: string;
   /** How many members react in this way now. */
   count?: number;
@@ -2806,6 +2891,7 @@ export type RevisionMessage = {
    * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
    */
   fallback?: number;
+  alert?: Alert;
   reaction?: string;
   /** How many members react in this way now. */
   count?: number;
@@ -3118,6 +3204,7 @@ export type SendRequest = {
    * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
    */
   fallback?: number;
+  alert?: Alert;
   /** A conversation. The first message to @bob creates the direct chat. */
   to: ConversationInput;
 };
@@ -3224,6 +3311,7 @@ export type ServerFrame = {
   threads?: ThreadsPage;
   /** Also a push: the user has read, followed or unfollowed a thread on some device. */
   thread?: Thread;
+  push?: PushState;
 };
 
 /** A device is logged in. */
@@ -3291,6 +3379,36 @@ export type SetProfileRequest = {
   display_name?: string;
   /** Where the user's picture is. file:SHA256 names a file that the user has uploaded. */
   avatar?: string;
+};
+
+/**
+ * Gives the node the push token of this device. A client calls it at each start. Without an `app` it removes the
+ * device's tokens.
+ */
+export type SetPushRequest = {
+  /** The name that the operator has given to the credentials. */
+  app?: string;
+  /** Of APNs in hexadecimal digits, or of FCM. A request has exactly one of `token`, `fid` and `subscription`. */
+  token?: string;
+  /** A Firebase installation id. */
+  fid?: string;
+  subscription?: PushSubscriptionInput;
+  /** The token is one of PushKit. It gets only rings, and the device keeps its other token. */
+  voip?: boolean;
+  /** Notifications have no text of a message, whatever the app allows. */
+  hide_text?: boolean;
+  /** FCM sends data messages, which the app shows itself. */
+  data_only?: boolean;
+  words?: PushWordsInput;
+};
+
+/** Sets when the user's notifications make no sound. */
+export type SetQuietHoursRequest = {
+  /** As in 22:00. */
+  from?: string;
+  to?: string;
+  /** An IANA time zone, such as Europe/Berlin. */
+  zone?: string;
 };
 
 /** Confirms a batch of a feed, or extends its lease. If the lease is over, the answer is `conflict`. */
@@ -3735,6 +3853,9 @@ export type Answers = {
   reactions: ReactionsPage;
   threads: ThreadsPage;
   change_thread: Thread;
+  set_push: PushState;
+  push: PushState;
+  set_quiet_hours: PushState;
 };
 
 export const eventKinds: readonly EventKind[] = [

@@ -88,7 +88,7 @@ export interface Device extends Omit<json.Device, "kind"> {
 /** Where a device is reached: by one of `token`, `fid` and `subscription`, which may be a browser's own object. */
 export interface PushTarget extends Omit<Requests["set_push"], "subscription"> {
   app: string;
-  subscription?: Requests["set_push"]["subscription"] | { toJSON(): object };
+  subscription?: { toJSON(): object } | { endpoint?: string; keys?: object; expirationTime?: number | null };
 }
 
 export type Stored = Omit<json.Sent, "repeated">;
