@@ -194,6 +194,22 @@ suite("push", fixture.stop, () => {
     await becomes(() => browser.shown("body"), []);
   });
 
+  test("a call stays although it is read, until something later is read", async () => {
+    const { browser, ada, other, bob, toAda } = await withPush();
+    await ada.setFocused(false);
+    const room = await bob.createRoom("Hike", [ada.name]);
+    await room.send("hello");
+    await browser.receive();
+    const { seq } = await toAda.send({ text: "call", alert: "ring" });
+    await browser.receive();
+    await becomes(() => browser.shown("title"), [["Hike"], [bob.user]]);
+    await other.with(bob.user).read(seq);
+    await other.conversation(room.id).read();
+    await becomes(() => browser.shown("body"), [["Incoming call"]]);
+    await other.with(bob.user).send("not now");
+    await becomes(() => browser.shown("body"), []);
+  });
+
   test("the page registers again for another language, an expired subscription and a new key", async () => {
     const { browser, ada, other, toAda } = await withPush();
     const first = browser.subscription!;
@@ -261,6 +277,7 @@ suite("push", fixture.stop, () => {
     assert.deepEqual(await ada.page.evaluate("axe.run('dialog').then(result => result.violations)"), []);
     browser.subscribeFails = false;
     await node.parleyctl("push", "change", "web", "--host", "none");
+    defer(() => node.parleyctl("push", "remove", "web").then(() => service.addApp(node)));
     await isRefused("error_push_service");
     await browser.context.clearPermissions();
     await browser.context.grantPermissions([]);
@@ -275,8 +292,6 @@ suite("push", fixture.stop, () => {
       await openSettings(ada);
       await ada.sees(".checkbox:has(:disabled)", ada.text(line));
     }
-    await node.parleyctl("push", "remove", "web");
-    await service.addApp(node);
   });
 
   test("a permission that was taken back turns push off, with a line", async () => {

@@ -9,7 +9,9 @@ import { Emitter } from "../util/emitter.js";
 import { noModule, rethrowRetryable } from "../wire/errors.js";
 import { normalize, userId } from "../wire/ids.js";
 import type { Answers, MemberList } from "../wire/json.js";
-import { asStored, atTime, bodyOf, changesPast, clientId, expiryOf, lastingOf, referencesOf } from "../wire/messages.js";
+import {
+  asStored, atTime, bodyOf, changesPast, clientId, expiryOf, lastingOf, referencesOf,
+} from "../wire/messages.js";
 import { marked } from "../wire/protection.js";
 import type {
   Ban, Content, ConversationInfo, Data, Extras, Happened, Invitation, ListRow, Member, Message, Notify, OneOf, Profile,

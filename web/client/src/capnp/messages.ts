@@ -38,7 +38,8 @@ function linkedFile(x: Content_File, url: string | undefined, out: Output): obje
 function content(x: Content, message: Message, out: Output): object {
   const { text, custom, file, location, composed, sealed, interrupted } = x;
   if (composed) {
-    const { reply_to, mentions, forwarded, data, attachments, fallback, thread, mention_all, expires, alert } = composed;
+    const { reply_to, mentions, forwarded, data, attachments, fallback, thread, mention_all, expires, alert } =
+      composed;
     return {
       ...content(composed.content, message, out),
       reply_to: optional(reply_to), mentions: optional(mentions), forwarded: optional(forwarded),
