@@ -19,9 +19,9 @@ struct fixture : town {
 
   /// Returns the hall as the list of this user has it.
   std::optional<wire::conversation> listed(const std::string& who, bool only_unread = false) {
-    for (auto& x :
-         does<wire::conversations_page>(who, wire::list_conversations{.unread = only_unread})
-           .conversations)
+    for (auto& x : does<wire::conversations_page>(
+                     who, wire::list_conversations{.after{}, .unread = only_unread})
+                     .conversations)
       if (x.id == hall)
         return x;
     return std::nullopt;

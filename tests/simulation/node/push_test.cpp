@@ -184,7 +184,7 @@ private:
     if (own == phones_.end())
       return;
     auto list = std::get<wire::conversations_page>(
-      ask(who, wire::list_conversations{.which = wire::conversation_list::shown}));
+      ask(who, wire::list_conversations{.after{}, .which = wire::conversation_list::shown}));
     uint64_t badge = 0;
     for (auto& x : list.conversations) {
       auto is_off = x.muted_until != 0 || x.notify == wire::notify_level::none || x.last_seq != 0;

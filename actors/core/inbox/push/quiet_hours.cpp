@@ -29,7 +29,9 @@ std::unique_ptr<icu::TimeZone> zone_named(std::string_view name) {
     return nullptr;
   std::unique_ptr<icu::TimeZone> result{icu::TimeZone::createTimeZone(
     icu::UnicodeString::fromUTF8({name.data(), static_cast<int32_t>(name.size())}))};
-  return result && *result != icu::TimeZone::getUnknown() ? std::move(result) : nullptr;
+  icu::UnicodeString id;
+  return result && result->getID(id) != icu::UnicodeString{UCAL_UNKNOWN_ZONE_ID} ? std::move(result)
+                                                                                 : nullptr;
 }
 
 } // namespace

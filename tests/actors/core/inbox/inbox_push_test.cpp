@@ -21,17 +21,12 @@ struct fixture : with_clocks<devices_on_disk> {
     record::account bob{"bob", record::role::person, {}, {}, 1};
     bob.profile.display_name = "Bob B.";
     put(keys::account(user_of("bob")), record::encode(bob));
-    wake();
-    BOOST_REQUIRE(asks(phone, wire::set_push{"ios", "0A1B"}) == ec::none);
-  }
-
-  void wake() {
+    push_settings apps{{{.name = "ios", .text = true},
+                        {.name = "plain"},
+                        {.name = "web", .provider = wire::push_provider::web}}};
+    hooks = std::make_shared<const webhooks>(webhooks{.version = 1, .push = std::move(apps)});
     restart();
-    inbox->follow(std::make_shared<const webhooks>(
-      webhooks{.version = 1,
-               .push = {{{.name = "ios", .text = true},
-                         {.name = "plain"},
-                         {.name = "web", .provider = wire::push_provider::web}}}}));
+    BOOST_REQUIRE(asks(phone, wire::set_push{"ios", "0A1B"}) == ec::none);
   }
 
   void carry(actions&& out) override {
@@ -88,7 +83,7 @@ struct fixture : with_clocks<devices_on_disk> {
              ? std::chrono::microseconds{inbox->timer() - now.wall}
              : std::clamp(inbox->next_deadline(), now.steady + 1ms, now.steady + 1s) - now.steady);
       if (sleeps)
-        wake();
+        restart();
       step(inbox_event{tick{}});
     }
     return now.steady - began;
@@ -229,7 +224,7 @@ BOOST_AUTO_TEST_CASE(in_a_crowded_room_only_mentions_count_and_they_sound_twice_
 
 BOOST_AUTO_TEST_CASE(quiet_hours_take_the_sound_and_postpone_nothing) {
   BOOST_TEST(asks(laptop, wire::quiet_hours{"22:00", "23:00", "UTC"}) == ec::none);
-  wake();
+  restart();
   bob_writes("late");
   BOOST_TEST(!answer().sounds);
   pass(1h);
