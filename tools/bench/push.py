@@ -111,7 +111,7 @@ class Chats:
                  "--url", f"https://127.0.0.1:{provider.port}")
         self.ctl("push", "delay", "0")
         self.key: str = self.ctl("key", "add", "shop", "bench", "--scope", "send",
-                                 "--scope", "rooms", "--scope", "users")["key"]
+                                 "--scope", "rooms", "--scope", "users", "--scope", "act")["key"]
         ids = [f"id:{x}" for x in range(users - users % MEMBERS)]
         for_each(node, ids, self.add_user)
         seats = [x for _ in range(ROOMS_PER_USER) for x in random.sample(ids, len(ids))]

@@ -8,9 +8,12 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.io.File;
+import java.math.BigInteger;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Set;
 
@@ -24,18 +27,40 @@ import java.util.Set;
 public final class PushyServer implements MockApnsServerListener {
   public static void main(String[] args) throws Exception {
     var folder = new File(args[0]);
-    var key = ApnsVerificationKey.loadFromPkcs8File(new File(folder, "apple.pub"), args[2], args[1]);
+    var key =
+        ApnsVerificationKey.loadFromPkcs8File(new File(folder, "apple.pub"), args[2], args[1]);
     var tokens = Map.of(args[3], Set.of(args[4], args[6]), args[3] + ".voip", Set.of(args[5]));
+    var rules = new ValidatingPushNotificationHandlerFactory(
+        tokens, Map.of(args[6], Instant.now()), Map.of(args[1], key), Map.of(key, tokens.keySet()));
     var server = new MockApnsServerBuilder()
         .setServerCredentials(new File(folder, "tls.pem"), new File(folder, "tls.key"), null)
         .setUseAlpn(true)
-        .setHandlerFactory(new ValidatingPushNotificationHandlerFactory(
-            tokens, Map.of(args[6], Instant.now()), Map.of(args[1], key), Map.of(key, tokens.keySet())))
+        .setHandlerFactory(session -> {
+          var handler = rules.buildHandler(session);
+          return (headers, payload) -> handler.handlePushNotification(withDer(headers), payload);
+        })
         .setListener(new PushyServer())
         .build();
     System.out.println(listenOnLoopback(server));
     System.in.readAllBytes();
     System.exit(0);
+  }
+
+  /**
+   * RFC 7518 has the two numbers of a signature side by side. Pushy verifies only their DER form,
+   * and answers 500 to the other.
+   */
+  private static Http2Headers withDer(Http2Headers headers) {
+    var jwt = headers.get("authorization").toString();
+    var end = jwt.lastIndexOf('.') + 1;
+    var numbers = Base64.getUrlDecoder().decode(jwt.substring(end));
+    var r = new BigInteger(1, numbers, 0, 32).toByteArray();
+    var s = new BigInteger(1, numbers, 32, 32).toByteArray();
+    var der = ByteBuffer.allocate(6 + r.length + s.length);
+    der.put(new byte[] {0x30, (byte) (der.capacity() - 2), 2, (byte) r.length}).put(r);
+    der.put(new byte[] {2, (byte) s.length}).put(s);
+    var signature = Base64.getUrlEncoder().withoutPadding().encodeToString(der.array());
+    return headers.set("authorization", jwt.substring(0, end) + signature);
   }
 
   /** The server's own `start` listens on all interfaces. */

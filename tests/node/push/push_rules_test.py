@@ -267,7 +267,7 @@ class Rules(PushApp):
     def test_custom_and_disappearing_messages_show_no_text(self) -> None:
         phones = [self.phone(self.bob, x) for x in APPS]
         route = f"conversations/{self.room}"
-        custom = {"kind": "order", "body": base64.b64encode(b"private").decode()}
+        custom = {"kind": "order", "body": b"private".hex()}
         sent = self.does(self.ada.token, f"POST {route}/messages", custom)
         self.assert_no_text(phones, sent["seq"])
         self.does(self.ada.token, f"PATCH {route}/disappearing", {"seconds": 3600})
@@ -279,8 +279,10 @@ class Rules(PushApp):
         key = base64.b64encode(os.urandom(32)).decode()
         device.ask("set_keys", identity=key, key=key, package=key)
         log = device.ask("key_log", conversation=self.room)["key_log"]
-        device.ask("commit", to=self.room, base=log["epoch"], head=log["head"])
-        sealed = {"epoch": log["epoch"] + 1, "body": base64.b64encode(b"private").decode()}
+        self.assertEqual(device.ask("commit", to=self.room, base=log["epoch"], head=log["head"]),
+                         {"done": {}})
+        sealed = {"epoch": device.ask("key_log", conversation=self.room)["key_log"]["epoch"],
+                  "body": base64.b64encode(b"private").decode()}
         self.assert_no_text(phones, device.ask("send", to=self.room, sealed=sealed)["sent"]["seq"])
 
     def test_an_app_that_is_off_sends_nothing_and_keeps_its_tokens(self) -> None:
