@@ -149,10 +149,11 @@ def rate(chats: Chats, provider: Provider, _: float) -> dict[str, Any]:
 
 
 def outage(chats: Chats, provider: Provider, seconds: float) -> dict[str, Any]:
-    """Each tenth of the time begins with a round of messages, and ends with a reading."""
+    """Reads the memory after each tenth of the time. The first five have a round of messages."""
     began, before, memory = time.time(), round(chats.node.memory_mib("RssAnon")), []
     for tenth in range(1, 11):
-        chats.write_round()
+        if tenth <= 5:
+            chats.write_round()
         time.sleep(max(0.0, began + tenth * seconds / 10 - time.time()))
         memory.append(round(chats.node.memory_mib("RssAnon")))
     with provider.up():

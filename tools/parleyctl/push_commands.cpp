@@ -139,6 +139,8 @@ int list_push_apps(const options& how, const push_words&) {
 int run_push_delay(const options& how, const push_words& x) {
   if (!x.has("SECONDS"))
     return print_push_facts(how, {ask_every_shard(how, show_push{}).at(0)});
+  if (std::isnan(x.seconds)) // It passes the check of the range.
+    return fail(bad_usage, "SECONDS must be a number");
   change_push change{.what = change_push::verb::delay,
                      .delay_ms = static_cast<uint32_t>(std::lround(x.seconds * 1000))};
   return print_push_facts(how, ask_every_shard(how, std::move(change)));

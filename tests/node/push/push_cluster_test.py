@@ -2,6 +2,7 @@
 """Credentials hold for a whole cluster, and the death of a leader loses no notification."""
 import collections
 import itertools
+import json
 import random
 import threading
 import unittest
@@ -9,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from app_backend import LONG, ClusterApp, User
 from http_node import Node
-from push_doubles import APPS, RETRY_PATIENCE, Phones, wait_until
+from push_doubles import APPS, RETRY_PATIENCE, Phones, run_ctl, wait_until
 
 
 class Cluster(ClusterApp, Phones):
@@ -31,7 +32,10 @@ class Cluster(ClusterApp, Phones):
     def leading_node(self) -> Node:
         """Returns the node that leads most, once all groups have a leader and three voters."""
         def leaders() -> list[int]:
-            statuses = [x.ctl("cluster", "status") for x in self.nodes]
+            answers = [run_ctl(x, "--json", "cluster", "status") for x in self.nodes]
+            if any(x.returncode for x in answers):
+                return []
+            statuses = [json.loads(x.stdout) for x in answers]
             is_whole = all(x["leader"] and len(x["voters"]) == 3
                            for status in statuses for x in status["groups"])
             return [x["leader"] for x in statuses[0]["groups"]] if is_whole else []

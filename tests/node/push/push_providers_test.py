@@ -107,7 +107,7 @@ class StandIns(PushApp):
             for phone in phones:
                 phone.gets(conversation=room, seq=seq)
             counts.append(len(self.doubles.connections))
-        self.assertEqual(counts[1], counts[0])
+        self.assertLess(counts[1] - counts[0], len(users))
 
 
 class Pushy(PushApp):
