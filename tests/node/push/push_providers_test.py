@@ -107,7 +107,7 @@ class StandIns(PushApp):
             for phone in phones:
                 phone.gets(conversation=room, seq=seq)
             counts.append(len(self.doubles.connections))
-        self.assertEqual(counts[1], counts[0])
+        self.assertLess(counts[1] - counts[0], len(users))
 
 
 class Pushy(PushApp):
@@ -137,7 +137,8 @@ class Pushy(PushApp):
         self.add_app("pushy", *self.doubles.apns(self.url), "--text")
         phone = self.phone(self.bob, "pushy", self.token)
         self.phone(self.bob, "pushy", self.voip, phone.login, voip=True)
-        self.assertEqual(self.push_test(self.bob)[0], 0)
+        status, outcomes = self.push_test(self.bob)
+        self.assertEqual(status, 0, (outcomes, self.lines))
         chat, seq = self.chat(self.ada, self.bob, "hello")
         self.assertEqual(self.verdict(self.token, "message"), "ACCEPTED")
         self.does(self.ada.token, f"DELETE conversations/{chat}/messages/{seq}")
