@@ -47,6 +47,7 @@ wire::content sample_album() {
   wire::file photo{"a.png", "image/png", 77, "a hash of thirty-two bytes ....."};
   photo.thumbnail = {"image/webp", 9, "another hash of thirty-two bytes"};
   wire::file note{.name = "note.ogg",
+                  .type = "audio/ogg",
                   .size = 78,
                   .hash = photo.hash,
                   .duration_ms = 6200,

@@ -85,6 +85,7 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"actors/core/session/address_limits\.cpp", {"posix"}),  # What an address is.
     (r"actors/core/timeline/search_terms\.cpp", {"icu"}),  # What a word is, in any script.
     (r"actors/core/session/reserved_names\.cpp", {"icu"}),  # And what is invisible.
+    (r"actors/core/inbox/push/quiet_hours\.cpp", {"icu"}),  # Time zones.
     (r"schema/rows/effect_codec\.cpp", {"lz4"}),  # Packed entries.
     (r"schema/(text/base64|identity)\.cpp", {"sodium"}),  # All hashing is there.
     (r"schema/sealed/suite\.cpp", {"sodium"}),

@@ -37,7 +37,7 @@ struct fixture : with_clocks<room_on_disk> {
   /// Reads all pages.
   reactors reactions(const std::string& who, seq_t seq, uint32_t limit = 0) {
     reactors result;
-    for (wire::reactions_page page{.more = true}; page.more;) {
+    for (wire::reactions_page page{.conversation = id, .more = true}; page.more;) {
       auto after = page.reactions.empty() ? user_id{} : page.reactions.back().user;
       page = std::get<wire::reactions_page>(ask(who, wire::list_reactions{id, seq, after, limit}));
       BOOST_REQUIRE(limit == 0 || page.reactions.size() <= limit);
@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(a_newcomer_cannot_read_an_older_pinned_message) {
   BOOST_TEST(pins("bob") == (seqs{older, newer}));
   BOOST_TEST(pins("eve") == seqs{newer});
   auto told = std::get<wire::event>(history("eve").back().body);
-  BOOST_TEST((told.kind == wire::event_kind::pinned && told.target == older && told.title.empty()));
+  BOOST_TEST((told.kind == wire::event_kind::pinned && told.target == older && told.text.empty()));
 }
 
 BOOST_AUTO_TEST_CASE(only_a_message_is_pinned_and_a_recall_unpins_it) {
