@@ -6,20 +6,7 @@
 
 namespace parley::core {
 
-namespace {
-
-bool is_within(time_us since, std::chrono::microseconds time, const moment& now) {
-  return now.trusted() < since + time.count();
-}
-
-} // namespace
-
-/// A note may overtake the row that lets the user in. It is not confirmed then, and comes again.
 void alert_reviews::take(const missed_messages& x) {
-  auto at = state_.list.find(x.conversation);
-  auto is_early = at == state_.list.end() || visible_end(at->second.box, x.what.seq) < x.what.seq;
-  if (is_early && is_within(x.what.due, limits::push_life, state_.now))
-    return;
   auto& known = waiting_[x.conversation];
   known.notes = {std::max(known.notes.seq, x.what.seq),
                  std::max(known.notes.ring, x.what.ring ? x.what.seq : 0), x.what.crowded};
@@ -77,10 +64,14 @@ void alert_reviews::finish(conversation_id id, const cause& why, const rows& fou
   if (found.code != ec::none)
     return postpone(id);
   conversation_excerpt seen{found};
-  if (seen.head.seq < why.notes.seq && is_within(why.due, limits::outbox_repeat_max, state_.now))
+  auto& listed = state_.list.at(id);
+  if (seen.is_member && listed.box.left != 0)
+    return postpone(id); // The note has overtaken the row that lets the user in.
+  if (seen.head.seq < why.notes.seq
+      && state_.now.trusted()
+           < why.due + std::chrono::microseconds{limits::outbox_repeat_max}.count())
     return postpone(id); // The node that has answered no longer leads.
   auto is_outdated = running_.at(id);
-  auto& listed = state_.list.at(id);
   for (auto& [seq, message] :
        seen.messages) // Without a device online, nothing else tells of these.
     if (message.sender == state_.id && message.counter != 0 && listed.box.left == 0)

@@ -15,6 +15,7 @@ using record::alert_kind;
 enum excerpt_part : uint8_t {
   of_head,
   of_room,
+  of_user,
   of_recent,
   of_shown,
   of_ring,
@@ -55,6 +56,7 @@ std::vector<query> conversation_excerpt::queries(conversation_id id, user_id use
   auto recent = std::max(unread, upto - std::min(upto, limits::reviewed_messages - 1));
   std::vector<query> result{{.range = keys::messages(id, 0, UINT64_MAX), .last = true},
                             query::of_row(keys::conversation(id)),
+                            query::of_row(keys::member(id, user)),
                             {keys::messages(id, recent, upto)},
                             {keys::messages(id, now.shown, now.shown)},
                             {keys::messages(id, notes.ring, notes.ring)},
@@ -73,6 +75,9 @@ conversation_excerpt::conversation_excerpt(const rows& found)
   for (auto& x : found.results[of_room])
     if (auto room = record::decode<record::conversation>(x.value.bytes()))
       first = room->first;
+  for (auto& x : found.results[of_user])
+    if (auto member = record::decode<record::member>(x.value.bytes()))
+      is_member = member->left == 0;
   for (auto part : {of_recent, of_shown, of_ring})
     for (auto& x : found.results[part])
       if (auto message = message_in_row(x))

@@ -29,8 +29,9 @@ public:
   /// Returns null if it was not read.
   const wire::message* find(seq_t seq) const;
 
-  seq_t first = 0;    ///< Retention has deleted what is before it.
-  wire::message head; ///< Its seq is 0 if there is none.
+  seq_t first = 0;        ///< Retention has deleted what is before it.
+  wire::message head;     ///< Its seq is 0 if there is none.
+  bool is_member = false; ///< As the room has it, of which the inbox learns later.
   std::map<seq_t, wire::message> messages;
   std::set<seq_t> hidden;
   std::map<seq_t, record::mention> by_name; ///< The unread mentions of the user ...
