@@ -139,6 +139,8 @@ public:
     } else {
       if constexpr (std::is_same_v<Ptr, inbox>)
         x->core.follow_disk(rules.writes_fail);
+      else if constexpr (!is_relay)
+        x->core.rule(rules);
       x->core.step(std::forward<Event>(what), node_.time(), out);
     }
     carry_out(x, std::move(out));

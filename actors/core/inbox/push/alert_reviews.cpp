@@ -51,14 +51,11 @@ void alert_reviews::start(conversation_id id, const cause& why) {
   io_.load_elsewhere(
     conversation_excerpt::queries(id, state_.id, state_.list.at(id).box,
                                   known != nullptr ? *known : record::alerted{}, why.notes),
-    [this, id, why](const rows& found) {
-      finish(id, why, found);
-      running_.erase(id);
-    },
-    true);
+    [this, id, why](const rows& found) { finish(id, why, found); }, true);
 }
 
-void alert_reviews::finish(conversation_id id, const cause& why, const rows& found) {
+void alert_reviews::finish(conversation_id id, cause why, const rows& found) {
+  auto is_outdated = running_.extract(id).mapped();
   if (!tokens_.any())
     return io_.commit({}, [this, id, why] { confirm(id, why.versions); });
   if (found.code != ec::none)
@@ -71,7 +68,9 @@ void alert_reviews::finish(conversation_id id, const cause& why, const rows& fou
       && state_.now.trusted()
            < why.due + std::chrono::microseconds{limits::outbox_repeat_max}.count())
     return postpone(id); // The node that has answered no longer leads.
-  auto is_outdated = running_.at(id);
+  if (seen.is_member && seen.read > listed.box.read_seq
+      && std::exchange(why.notes.own, seen.read) == 0 && seen.find(seen.read) == nullptr)
+    return start(id, why);
   for (auto& [seq, message] :
        seen.messages) // Without a device online, nothing else tells of these.
     if (message.sender == state_.id && message.counter != 0 && listed.box.left == 0)

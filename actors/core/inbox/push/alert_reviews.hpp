@@ -44,7 +44,7 @@ private:
   };
 
   void start(conversation_id id, const cause& why);
-  void finish(conversation_id id, const cause& why, const rows& found);
+  void finish(conversation_id id, cause why, const rows& found);
   void postpone(conversation_id id);
   void confirm(conversation_id id, const std::vector<uint64_t>& versions);
 

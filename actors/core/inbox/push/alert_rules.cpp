@@ -19,6 +19,7 @@ enum excerpt_part : uint8_t {
   of_recent,
   of_shown,
   of_ring,
+  of_own,
   of_hidden,
   of_names,
   of_everybody,
@@ -60,6 +61,7 @@ std::vector<query> conversation_excerpt::queries(conversation_id id, user_id use
                             {keys::messages(id, recent, upto)},
                             {keys::messages(id, now.shown, now.shown)},
                             {keys::messages(id, notes.ring, notes.ring)},
+                            {keys::messages(id, notes.own, notes.own)},
                             {keys::hidden(id, user, unread, upto), limits::mentions_counted}};
   add_mention_queries(id, user, box.read_seq + 1, UINT64_MAX - 1, limits::mentions_counted, result);
   if (now.uncounted && box.kind != wire::conversation_kind::direct)
@@ -76,9 +78,11 @@ conversation_excerpt::conversation_excerpt(const rows& found)
     if (auto room = record::decode<record::conversation>(x.value.bytes()))
       first = room->first;
   for (auto& x : found.results[of_user])
-    if (auto member = record::decode<record::member>(x.value.bytes()))
+    if (auto member = record::decode<record::member>(x.value.bytes())) {
       is_member = member->left == 0;
-  for (auto part : {of_recent, of_shown, of_ring})
+      read = member->truly.read;
+    }
+  for (auto part : {of_recent, of_shown, of_ring, of_own})
     for (auto& x : found.results[part])
       if (auto message = message_in_row(x))
         messages.emplace(message->seq, *message);

@@ -15,6 +15,7 @@ struct noted_messages {
   seq_t seq = 0;  ///< The highest one.
   seq_t ring = 0; ///< The highest one that is a call.
   std::optional<bool> crowded{};
+  seq_t own = 0; ///< A message of the user that lies outside the others which are read.
 };
 
 /// What a review reads of a conversation. The messages point into the rows.
@@ -32,6 +33,7 @@ public:
   seq_t first = 0;        ///< Retention has deleted what is before it.
   wire::message head;     ///< Its seq is 0 if there is none.
   bool is_member = false; ///< As the room has it, of which the inbox learns later.
+  seq_t read = 0; ///< As the room has it. It is ahead of the inbox if the user wrote while offline.
   std::map<seq_t, wire::message> messages;
   std::set<seq_t> hidden;
   std::map<seq_t, record::mention> by_name; ///< The unread mentions of the user ...

@@ -100,7 +100,7 @@ std::vector<user_id> push_notes::members_behind(seq_t seq) const {
 
 void push_notes::put(record::push_note x) {
   std::ranges::sort(x.users);
-  x.users.erase(std::ranges::unique(x.users).begin(), x.users.end());
+  x.users.erase(std::unique(x.users.begin(), x.users.end()), x.users.end());
   std::erase_if(x.users, [this](user_id user) { return room_.members.current(user) == nullptr; });
   if (x.users.empty())
     return;

@@ -50,19 +50,20 @@ bool room_tasks::step() {
 /// Notes come last, because they add a task, which the rows that were read do not have.
 void room_tasks::do_due_tasks(const std::vector<seq_t>& expired) {
   auto timers = log_.timers();
-  auto notes = std::ranges::stable_partition(
-    due_, [](const timer_rows::task& x) { return x.what.kind == record::task_kind::expiry; });
-  for (auto& task : std::span{due_}.first(expired.size())) {
-    if (redaction_.can_redact(task.number))
+  auto is_expiry = [](const timer_rows::task& x) {
+    return x.what.kind == record::task_kind::expiry;
+  };
+  std::stable_partition(due_.begin(), due_.end(), is_expiry);
+  for (auto& task : due_) {
+    if (is_expiry(task) && redaction_.can_redact(task.number))
       redaction_.redact(task.number, {.expired = true});
     timers.erase(task, log_.rows());
-    log_.flush_if_complete();
+    if (is_expiry(task))
+      log_.flush_if_complete();
   }
-  for (auto& task : notes)
-    timers.erase(task, log_.rows());
   if (timers.advance(*found_, due_.size(), log_.rows()))
     log_.put_conversation();
-  if (!notes.empty())
+  if (expired.size() < due_.size())
     notes_.write_planned();
   if (!expired.empty())
     notes_.on_expiries();
