@@ -63,9 +63,14 @@ public:
     node_.no_more_faults();
     providers_fail_ = false;
     pass(2 * limits::outbox_repeat_max + limits::push_retry_max + 2min);
+    judge_rows();
+    for (auto& [who, client] : clients_) { // Only a login reveals that a last push was lost.
+      client.reconnect();
+      ask(who, wire::ask_push{});
+    }
+    pass(1min);
     for (auto& who : people)
       judge(who);
-    judge_rows();
     return why_;
   }
 
