@@ -94,7 +94,7 @@ private:
     auto now = clock::now();
     for (auto& x : lookups)
       if (auto at = channels_.find(x.channel); at != channels_.end())
-        at->second.take_addresses(std::move(x.addresses), now);
+        at->second.take_addresses(x.addresses, now);
     for (auto& x : requests)
       take(std::move(x), now);
     return true;

@@ -167,7 +167,7 @@ bool push_channel::begin_lookup(clock::time_point now) {
   return looks_up_ = true;
 }
 
-void push_channel::take_addresses(std::vector<std::string> found, clock::time_point now) {
+void push_channel::take_addresses(const std::vector<std::string>& found, clock::time_point now) {
   looks_up_ = false;
   if (found.empty()) { // Earlier ones stay: their connections may well work.
     look_up_at_ = addresses_.empty() ? now : now + limits::push_lane_probe_every;

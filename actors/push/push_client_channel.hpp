@@ -39,7 +39,7 @@ public:
 
   /// Returns true if the caller is to resolve `host`, and to pass the result to `take_addresses`.
   bool begin_lookup(clock::time_point now);
-  void take_addresses(std::vector<std::string> found, clock::time_point now);
+  void take_addresses(const std::vector<std::string>& found, clock::time_point now);
 
   void on_socket(int socket, uint32_t events);
 
