@@ -3,6 +3,7 @@
 #include "actors/core/net/frame_decoder.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits.hpp"
+#include "tests/support/ctl.hpp"
 #include "tests/support/device.hpp"
 #include "tools/client/token_store.hpp"
 
@@ -156,6 +157,18 @@ struct fixture {
         return done();
       },
       limit);
+  }
+
+  /// Returns the answer that `call` gets for its handler. Its views dangle.
+  template <class Answer, class Call>
+  Answer answer_to(Call call) {
+    std::optional<Answer> result;
+    call([&result](const wire::error& why, const Answer& x) {
+      BOOST_REQUIRE_MESSAGE(why.code == ec::none, why.text);
+      result = x;
+    });
+    wait("it is answered", [&] { return result.has_value(); });
+    return *result;
   }
 };
 
@@ -359,6 +372,51 @@ BOOST_AUTO_TEST_CASE(who_is_out_of_a_room_recalls_without_learning_a_place) {
   wait("it is recalled", [&] { return heard.sent.size() == 2; });
   BOOST_TEST(heard.sent[1] == 0u);
   BOOST_TEST(bob.unacknowledged() == 0u);
+}
+
+BOOST_AUTO_TEST_CASE(threads_pins_and_marks_have_functions) {
+  register_person(node, "ada");
+  client::client ada{context, options_of("ada"), heard};
+  ada.start();
+  auto room = answer_to<wire::change>([&](auto done) {
+                ada.request<wire::change>(wire::create_room{1, "room", {}}, done);
+              }).room;
+  ada.send(room, {{}, "lunch?"});
+  wait("it is stored", [&] { return heard.sent.size() == 1; });
+  auto root = heard.sent[0];
+  auto reply = ada.grow_in_thread(room, root);
+  reply.append("yes");
+  reply.finish();
+  wait("the reply is stored", [&] { return heard.sent.size() == 2; });
+  BOOST_TEST(
+    answer_to<wire::threads_page>([&](auto done) { ada.threads({room}, done); }).threads.at(0).last
+    == heard.sent[1]);
+  BOOST_TEST(!answer_to<wire::thread>([&](auto done) {
+                ada.follow_thread(room, root, false, done);
+              }).following);
+  BOOST_TEST(
+    answer_to<wire::change>([&](auto done) { ada.pin_message(room, root, true, done); }).seq
+    == heard.sent[1] + 1);
+  BOOST_TEST(
+    answer_to<wire::conversation>([&](auto done) { ada.mark_unread(room, root, done); }).unread_from
+    == root);
+}
+
+BOOST_AUTO_TEST_CASE(a_push_token_is_set_and_removed) {
+  ctl_json(node,
+           {"push", "add", "web", "--web", "mailto:ops@example.org", "--host", "localhost:1"});
+  register_person(node, "ada");
+  client::client ada{context, options_of("ada"), heard};
+  ada.start();
+  auto is_registered_after = [&](const wire::set_push& x) {
+    return answer_to<wire::push_state>([&](auto done) { ada.set_push(x, done); })
+      .apps.at(0)
+      .registered;
+  };
+  auto point = "BA" + std::string(85, 'A');
+  BOOST_TEST(is_registered_after(
+    {.app = "web", .subscription = {"https://localhost:1/a", {point, std::string(22, 'A')}}}));
+  BOOST_TEST(!is_registered_after({}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
