@@ -14,7 +14,8 @@
 
 set(CORE ${CMAKE_SOURCE_DIR}/actors/core)
 set(CHECKS ${CORE}/session/app_fields.cpp ${CORE}/session/import_check.cpp
-  ${CORE}/session/request_check.cpp ${CORE}/session/reserved_names.cpp)
+  ${CORE}/session/request_check.cpp ${CORE}/session/reserved_names.cpp
+  ${CORE}/session/rich_check.cpp ${CORE}/session/sealed_check.cpp)
 set(client_SOURCES ${CHECKS} ${CORE}/session/request_route.cpp ${CMAKE_SOURCE_DIR}/schema/json/app_data.cpp)
 set(client_LIBS nlohmann_json::nlohmann_json PkgConfig::ICU)
 set(frame_decoder_SOURCES ${CORE}/net/frame_decoder.cpp)
