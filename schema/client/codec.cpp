@@ -129,8 +129,22 @@ void put_fields(Content::Builder out, const content& x) {
 
 // -- frames -----------------------------------------------------------------------------------
 
+namespace {
+
+/// Reads only the version: the other fields may mean something else, as in a hello of parleyctl.
+std::optional<client_frame> hello_of_another_version(schema::ClientFrame::Reader in) {
+  if (!in.isHello() || in.getHello().getVersion() == protocol_version)
+    return std::nullopt;
+  return client_frame{in.getRequest(), hello{in.getHello().getVersion(), {}, {}}};
+}
+
+} // namespace
+
 std::optional<client_frame> decode_client(const frame& bytes) {
-  return mapping::decode<schema::ClientFrame, client_frame>(bytes.bytes());
+  auto result = mapping::decode<schema::ClientFrame, client_frame>(bytes.bytes());
+  if (!result)
+    result = with_root<schema::ClientFrame>(bytes.bytes(), hello_of_another_version);
+  return result;
 }
 
 std::optional<server_frame> decode_server(std::string_view bytes) {

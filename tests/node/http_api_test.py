@@ -12,14 +12,14 @@ from typing import Any
 from api_document import resolved
 from http_node import Cluster, Node, ask
 
-# What only services may ask for, or would end the tour.
+# What only services may ask for, what would end the tour, and what needs more than it has made.
 LEFT_OUT = {"GET /v1/users/{name}/online-times", "POST /v1/users/{name}/sessions",
             "POST /v1/broadcasts", "GET /v1/notices", "POST /v1/notices/confirm", "GET /v1/users",
             "GET /v1/rooms", "DELETE /v1/users/{name}", "DELETE /v1/rooms/{room}/members/me",
             "PUT /v1/users/{name}", "PUT /v1/rooms/{room}", "POST /v1/users/{name}/tokens",
             "GET /v1/users/{name}/blocks", "POST /v1/imports", "GET /v1/chats",
             "GET /v1/conversations/{conversation}/export", "POST /v1/feeds/{feed}/pull",
-            "POST /v1/feeds/{feed}/settle"}
+            "POST /v1/feeds/{feed}/settle", "PUT /v1/me/push", "PUT /v1/rooms/{room}/pins/{seq}"}
 
 
 def in_query(value: Any) -> str:

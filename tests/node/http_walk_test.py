@@ -150,8 +150,11 @@ class Walk(unittest.TestCase):
         self.node.ctl("push", "off", "web")
         app, = self.go(self.ada, "GET /v1/me/push")["apps"]
         keys = {"p256dh": app["public_key"], "auth": "A" * 22}
-        self.go(self.ada, "PUT /v1/me/push", {"app": app["name"], "subscription": {
-            "endpoint": "https://localhost:1/a", "expirationTime": None, "keys": keys}})
+        token = {"app": app["name"],
+                 "subscription": {"endpoint": "https://localhost:1/a", "keys": keys}}
+        self.go(self.ada, "PUT /v1/me/push", token)
+        token["subscription"]["expirationTime"] = None  # As browsers give it.
+        self.assertEqual(self.node.ask("PUT", Lenient("/v1/me/push"), token, self.ada).status, 200)
         state = self.go(self.ada, "PUT /v1/me/quiet-hours",
                         {"from": "22:00", "to": "07:00", "zone": "Europe/Berlin"})
         self.go(self.bob, "PUT /v1/me/quiet-hours", state["quiet_hours"])

@@ -10,7 +10,8 @@ class Console(sealed_clients_test.Town):
 
     def setUp(self) -> None:
         super().setUp()
-        self.ada.console("/create club bob", "lunch?")
+        self.ada("room", "create", "club", "bob")
+        self.ada("send", "--room", "club", "lunch?")
 
     def test_a_thread_is_written_listed_read_and_unfollowed(self) -> None:
         self.bob.console("/room club", "/thread 2 at one")
@@ -30,7 +31,7 @@ class Console(sealed_clients_test.Town):
 
     def test_members_mention_all_once_the_owner_allows_it(self) -> None:
         self.assertIn("only admins", self.bob.console("/room club", "/all listen"))
-        self.ada.console("/room club", "/mentioners members")
+        self.ada.console("/room club", "/mentioners member")
         self.bob.console("/room club", "/all listen")
         self.assertTrue(self.ada.history("--room", "club")[-1]["mention_all"])
 
@@ -39,14 +40,14 @@ class Console(sealed_clients_test.Town):
             (self.place / name).write_text(f"the {name}")
         self.ada.console("/room club", f"/attach {self.place}/menu", f"/attach {self.place}/map",
                          "look")
-        self.assertRegex(self.bob("history", "--room", "club"), "look.*menu.*map")
+        self.assertRegex(self.bob("history", "--room", "club"), "menu.*map.*look")
         self.bob.console("/room club", f"/save 3.2 {self.place}/saved")
         self.assertEqual((self.place / "saved").read_text(), "the map")
 
     def test_a_message_says_when_it_disappears(self) -> None:
         self.assertIn("from 10s to 365d", self.ada.console("/room club", "/disappear soon"))
         self.ada.console("/room club", "/disappear 1h", "psst")
-        self.assertRegex(self.bob("history", "--room", "club"), "psst.*disappears")
+        self.assertRegex(self.bob("history", "--room", "club"), r"\(until .*\) psst")
 
 
 if __name__ == "__main__":

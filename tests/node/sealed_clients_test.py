@@ -163,7 +163,7 @@ class Scripts(Town):
         self.assertIn("expires", self.bob.history("--to", "ada")[-1])
         phone = self.machine("bob")
         phone("keys", "add")
-        self.assertEqual(phone.texts("--to", "ada"), ["for ever", "unreadable"])
+        self.assertEqual(phone.texts("--to", "ada"), ["for ever", "outside"])
 
     def test_a_listener_reads_with_the_keys_of_the_scripts(self) -> None:
         self.bob("listen", "--seconds", "0.01")

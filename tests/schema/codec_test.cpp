@@ -31,12 +31,12 @@ T client(size_t index) {
   return std::get<T>(wire::decode_client(kept.back()).value().body);
 }
 
-/// The last sample of this kind.
+/// The last sample of this kind, but for so many `later` ones.
 template <class T>
-T last_client() {
+T last_client(int later = 0) {
   auto samples = client_samples();
   for (auto i = samples.size(); i-- > 0;)
-    if (std::holds_alternative<T>(samples[i].body))
+    if (std::holds_alternative<T>(samples[i].body) && later-- == 0)
       return client<T>(i);
   throw std::logic_error("no sample");
 }
@@ -48,12 +48,12 @@ T server(size_t index) {
   return std::get<T>(wire::decode_server(kept.back()).value().body);
 }
 
-/// The last sample of this kind.
+/// The last sample of this kind, but for so many `later` ones.
 template <class T>
-T last_server() {
+T last_server(int later = 0) {
   auto samples = server_samples();
   for (auto i = samples.size(); i-- > 0;)
-    if (std::holds_alternative<T>(samples[i].body))
+    if (std::holds_alternative<T>(samples[i].body) && later-- == 0)
       return server<T>(i);
   throw std::logic_error("no sample");
 }
@@ -169,7 +169,7 @@ BOOST_AUTO_TEST_CASE(a_list_of_conversations_keeps_every_field) {
 }
 
 BOOST_AUTO_TEST_CASE(a_wish_for_history_keeps_every_field) {
-  auto asked = last_client<wire::read_history>();
+  auto asked = last_client<wire::read_history>(1);
   BOOST_TEST(asked.from == 1u);
   BOOST_TEST(asked.to == 100u);
   BOOST_TEST(asked.limit == 20u);
@@ -193,7 +193,7 @@ BOOST_AUTO_TEST_CASE(readers_keep_every_field) {
 }
 
 BOOST_AUTO_TEST_CASE(a_change_of_a_conversation_says_what) {
-  auto hide = last_client<wire::change_conversation>();
+  auto hide = last_client<wire::change_conversation>(2);
   BOOST_TEST((hide.what == wire::conversation_change::hide));
   BOOST_TEST(bool(hide.id));
   BOOST_TEST(hide.yes);
@@ -453,13 +453,12 @@ BOOST_AUTO_TEST_CASE(golden_bytes_of_stored_revisions) {
         "0300000000000000 0800000001000100 1d00000016000000 290000002a000000 0300000000000000 "
         "0000000002000100 0000000000204840 00000000000027c0 010000002a000000 686f6d6500000000 "
         "0500000022000000 0500000032000000 626f620000000000 6361726f6c000000 6461766500000000");
-  BOOST_TEST(
-    hex(wire::encode(server_samples().at(23)).bytes())
-    == "0000000015000000 0000000002000100 1700000000000000 0100000000000000 0000000006000400 "
-       "0500000000000000 0400000000000000 00401e18240a0600 5857565554535251 0600000000000000 "
-       "0400000000000000 0c00000002000000 1000000002000000 1500000032000000 1400000002000000 "
-       "1817161514131211 2827262524232221 3837363534333231 4847464544434241 616c696365000000 "
-       "0100000000000000 0900000000000000");
+  has_grown_from(
+    23, "0000000015000000 0000000002000100 1700000000000000 0100000000000000 0000000006000400 "
+        "0500000000000000 0400000000000000 00401e18240a0600 5857565554535251 0600000000000000 "
+        "0400000000000000 0c00000002000000 1000000002000000 1500000032000000 1400000002000000 "
+        "1817161514131211 2827262524232221 3837363534333231 4847464544434241 616c696365000000 "
+        "0100000000000000 0900000000000000");
 }
 
 BOOST_AUTO_TEST_CASE(golden_bytes_of_a_growing_message) {
@@ -469,12 +468,13 @@ BOOST_AUTO_TEST_CASE(golden_bytes_of_a_growing_message) {
     "2827262524232221 0000000000000000 010000002a000000 6d6f726500000000")};
   BOOST_TEST(hex(wire::encode(*wire::decode_client(step_of_0_2_0)).bytes())
              == hex(wire::encode(wire::client_frame{0, last_client<wire::grow>()}).bytes()));
-  BOOST_TEST(
-    hex(wire::encode_answer(0, last_server<wire::piece>()).bytes())
-    == "0000000011000000 0000000002000100 0000000000000000 2e00000000000000 0000000003000400 "
-       "4d00000000000000 0500000001000000 0300000000000000 0c00000002000000 1000000002000000 "
-       "1500000032000000 150000002a000000 1817161514131211 2827262524232221 3837363534333231 "
-       "4847464544434241 616c696365000000 6d6f726500000000");
+  frame piece_of_0_2_0{testing::bytes_in(
+    "0000000011000000 0000000002000100 0000000000000000 2e00000000000000 0000000003000400 "
+    "4d00000000000000 0500000001000000 0300000000000000 0c00000002000000 1000000002000000 "
+    "1500000032000000 150000002a000000 1817161514131211 2827262524232221 3837363534333231 "
+    "4847464544434241 616c696365000000 6d6f726500000000")};
+  BOOST_TEST(hex(wire::encode(*wire::decode_server(piece_of_0_2_0)).bytes())
+             == hex(wire::encode_answer(0, last_server<wire::piece>()).bytes()));
   frame of_0_2_0{testing::bytes_in(
     "000000001c000000 0000000002000100 0000000000000000 0100000000000000 0000000006000400 "
     "0500000000000000 0400000000000000 4d00000000000000 0700000000000000 4d00000000000000 "
@@ -483,7 +483,7 @@ BOOST_AUTO_TEST_CASE(golden_bytes_of_a_growing_message) {
     "0400000000000000 0000000001000300 0300000000000000 0800000001000100 0000000000000000 "
     "0000000000000000 0000010000000000 010000002a000000 68616c6600000000")};
   BOOST_TEST(hex(wire::encode(*wire::decode_server(of_0_2_0)).bytes())
-             == hex(wire::encode_answer(0, last_server<wire::message>()).bytes()));
+             == hex(wire::encode_answer(0, last_server<wire::message>(3)).bytes()));
 }
 
 BOOST_AUTO_TEST_CASE(golden_bytes_of_a_hello) {

@@ -94,7 +94,7 @@ BOOST_AUTO_TEST_CASE(what_an_answer_said_is_understood_again) {
 
 BOOST_AUTO_TEST_CASE(a_mistake_is_named) {
   BOOST_TEST(complaint_of("send", {{"to", "@bob"}, {"txt", "hi"}})
-             == "one of these is missing: text, kind, file, location");
+             == "one of these is missing: text, kind, file, location, sealed");
   BOOST_TEST(complaint_of("send", {{"to", "@bob"}, {"text", "hi"}, {"colour", 1}})
              == "'colour' is not known here");
   BOOST_TEST(complaint_of("send", {{"to", "@bob"}, {"text", 1}}) == "'text' must be a text, not 1");

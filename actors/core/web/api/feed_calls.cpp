@@ -4,6 +4,7 @@
 #include "actors/core/web/http_call.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/fields.hpp"
+#include "schema/json/json.hpp"
 #include "schema/limits.hpp"
 #include "schema/webhook.hpp"
 
