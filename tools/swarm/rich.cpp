@@ -188,7 +188,7 @@ private:
   }
 
   /// The node's clock was at `node_now` before the read. It may have been set, so a message is
-  /// early only if this program's clock agrees. One that is late is asked for again.
+  /// early or late only if this program's clock agrees. One that is late is asked for again.
   void check_expiries(seq_t from, time_us node_now) {
     read(listener(), {expiring_in_, from}, [this, node_now](const auto& messages, bool more) {
       late_ = 0;
@@ -198,7 +198,9 @@ private:
           continue;
         auto is_due = at->second.stored + message_life.count() <= node_now;
         auto is_gone = std::holds_alternative<wire::tombstone>(x.body);
-        if (is_due && !is_gone) {
+        auto has_leapt = std::chrono::microseconds{node_now - at->second.stored}
+                         > clock::now() - at->second.began + 1s;
+        if (is_due && !is_gone && !has_leapt) {
           late_ = 1;
           return questions_.later([this, seq = x.seq, node_now] { check_expiries(seq, node_now); });
         }
