@@ -135,7 +135,7 @@ namespace {
 std::optional<client_frame> hello_of_another_version(schema::ClientFrame::Reader in) {
   if (!in.isHello() || in.getHello().getVersion() == protocol_version)
     return std::nullopt;
-  return client_frame{in.getRequest(), hello{in.getHello().getVersion(), {}, {}}};
+  return client_frame{in.getRequestId(), hello{in.getHello().getVersion(), {}, {}}};
 }
 
 } // namespace

@@ -43,7 +43,7 @@ private:
       node.step(never);
   }
 
-  /// The life is too short for rooms to come about by chance.
+  /// The life is too short for rooms, and a reaction in one, to come about by chance.
   void meet_in_rooms() {
     for (auto& x : devices)
       x->connect();
@@ -51,6 +51,12 @@ private:
     for (uint64_t i = 0; i < 2; ++i)
       devices[i]->create_room(i, {name_of_user(i + 1)});
     let_pass(100ms);
+    for (auto room : std::set{devices[0]->rooms()}) {
+      devices[0]->send_to(room, next_text(*devices[0], {}));
+      let_pass(100ms);
+      if (devices[1]->rooms().contains(room))
+        devices[1]->react(room, 0);
+    }
   }
 
   void act() override {

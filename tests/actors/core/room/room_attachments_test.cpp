@@ -78,7 +78,8 @@ BOOST_AUTO_TEST_CASE(an_index_picks_a_file_or_its_thumbnail) {
   BOOST_TEST((file_at(seq, 9) == owned[8]));
   BOOST_TEST((file_at(seq, 9, true) == owned[9]));
   BOOST_TEST(!file_at(seq, 3, true));
-  BOOST_TEST(!file_at(seq, 10));
+  BOOST_TEST((file_at(seq, 10) == owned[9])); // As in a sealed message, thumbnails follow.
+  BOOST_TEST(!file_at(seq, 11));
 }
 
 BOOST_AUTO_TEST_CASE(an_edit_replaces_the_text_and_keeps_the_attachments) {

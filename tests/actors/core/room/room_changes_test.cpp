@@ -144,7 +144,9 @@ const attempt attempts[] = {
    }},
   {core::permission::pin,
    [](fixture& x, auto& who) {
-     return x.does(who, wire::pin_message{x.id, x.write("max", "words"), true});
+     return x.does(
+       who, wire::pin_message{x.id, x.writes("max") == ec::none ? x.history("max").back().seq : 1,
+                              true});
    }},
   {core::permission::mention_all,
    [](fixture& x, auto& who) { return x.does(who, x.text(who, "words", {.mention_all = true})); }},

@@ -72,9 +72,10 @@ BOOST_AUTO_TEST_CASE(after_the_delay_a_note_names_all_but_those_online_who_have_
 }
 
 BOOST_AUTO_TEST_CASE(the_timer_is_in_the_append_of_the_message_and_outlives_a_crash) {
-  appends = 0;
-  write("ada", "one");
-  BOOST_TEST(appends == 1u);
+  holds_commits = true;
+  say("ada", text("ada", "one"));
+  BOOST_TEST((held.size() == 1u && rows_in(keys::tasks(id, 0, INT64_MAX)).size() == 1u));
+  release_commits();
   auto last = write("ada", "two");
   wake();
   turn_on();

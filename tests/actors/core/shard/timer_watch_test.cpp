@@ -72,7 +72,7 @@ struct fixture {
   }
 
   const keys::timer_owner room = conversation_id{1, 2};
-  const keys::timer_owner user = user_id{1, 2};
+  const keys::timer_owner user = user_id{1, 3};
   memory_store disk;
   moment now{1'700'000'000 * second, 1h};
   core::timer_watch watch{shard_id{0}};
