@@ -182,7 +182,7 @@ BOOST_AUTO_TEST_CASE(holes_among_large_rows_are_closed_while_others_are_written)
   wait_until("what is left is most of what is there", [&] {
     for (seq_t seq = 1; seq <= 16; ++seq)
       at.add(keys::message(other, seq), row_of_large_message(size, dice));
-    return metrics_of(*at.rows).file_bytes < 2 * (20 + 16) * size;
+    return metrics_of(*at.rows).file_bytes < size * 2 * (20 + 16);
   });
   BOOST_TEST(at.left(room).size() == 20u);
 }
