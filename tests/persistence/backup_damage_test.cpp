@@ -47,15 +47,12 @@ BOOST_DATA_TEST_CASE(damage_of_the_node_does_not_get_into_a_backup, plain_and_en
     if (file.extension() == ".sst" && !fs::exists(backups / "1" / "rocksdb" / file.filename()))
       fresh = file;
   BOOST_REQUIRE(!fresh.empty());
-  flip(fresh, fs::file_size(fresh) / 2);
+  // The middle of a small encrypted file is padding, which nothing reads.
+  flip(fresh, (fs::file_size(fresh) + (encrypted ? disk_cipher::header_bytes : 0)) / 2);
   backup_progress progress;
-  auto made = back_up(progress, 1, [] {});
-  if (made.ok()) // A compaction had read the file before it was damaged.
-    BOOST_TEST(!fs::exists(backups / "2" / "rocksdb" / fresh.filename()));
-  else
-    BOOST_TEST(says(made, fresh.filename().string() + " is not what was"));
+  BOOST_TEST(says(back_up(progress, 1, [] {}), fresh.filename().string() + " is not what was"));
   BOOST_TEST(known().size() == 1u);
-  BOOST_TEST(verify(made.ok() ? 2 : 1).text == "");
+  BOOST_TEST(verify(1).text == "");
 }
 
 BOOST_DATA_TEST_CASE(a_damaged_file_is_left_out_until_it_is_whole_again, plain_and_encrypted,
