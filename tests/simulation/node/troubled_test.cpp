@@ -43,7 +43,7 @@ private:
       node.step(never);
   }
 
-  /// The life is too short for rooms, and a reaction in one, to come about by chance.
+  /// The life is too short for rooms, and an admin's recall of a reaction, to come about by chance.
   void meet_in_rooms() {
     for (auto& x : devices)
       x->connect();
@@ -56,6 +56,8 @@ private:
       let_pass(100ms);
       if (devices[1]->rooms().contains(room))
         devices[1]->react(room, 0);
+      let_pass(100ms);
+      devices[0]->recall_reaction(room, 0);
     }
   }
 
