@@ -262,6 +262,11 @@ private:
       add(206, "The range of the file.", file);
       add(304, "The client has this version.");
       add(416, "The range lies outside the file.");
+    } else if (x.gives.starts_with("image/")) {
+      auto picture = bytes_content("application/octet-stream"); // Generators know no other bytes.
+      picture.update(bytes_content(x.gives));
+      add(200, "The picture.", picture);
+      add(304, "The client has this version.");
     } else if (x.gives.find('/') != std::string_view::npos) {
       auto is_json = x.gives.ends_with("json");
       add(200, "The document.", content_of(x.gives, {{"type", is_json ? "object" : "string"}}));
