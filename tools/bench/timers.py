@@ -50,7 +50,8 @@ def fill(node: Node, messages: int, disappearing: bool) -> None:
         for line in lines:
             line.sendall(request)
         for line in lines:
-            if (b'"expires"' in (answer := line.recv(4096))) != disappearing or b'"seq"' not in answer:
+            answer = line.recv(4096)
+            if (b'"expires"' in answer) != disappearing or b'"seq"' not in answer:
                 sys.exit(f"a message was answered with {answer.decode()}")
 
 
