@@ -47,7 +47,8 @@ private:
   void meet_in_rooms() {
     for (auto& x : devices)
       x->connect();
-    let_pass(100ms);
+    for (int i = 0; i < 10 && !(devices[0]->online() && devices[1]->online()); ++i)
+      let_pass(100ms); // The shards look for their timers first.
     for (uint64_t i = 0; i < 2; ++i)
       devices[i]->create_room(i, {name_of_user(i + 1)});
     let_pass(100ms);
