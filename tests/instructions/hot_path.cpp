@@ -379,7 +379,7 @@ struct workload {
 };
 
 const workload workloads[] = {
-  {"alone", [] { return direct<one_node>(1, 1, 200); }},
+  {"alone", [] { return direct<one_node>(1, 1, 2000); }},
   {"direct-1", [] { return direct<one_node>(32, 1, 20); }},
   {"direct-16", [] { return direct<one_node>(32, 16, 20); }},
   {"steady", [] { return steady<one_node>(true); }},
