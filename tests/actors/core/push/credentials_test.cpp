@@ -11,8 +11,9 @@ using namespace parley::push_samples;
 
 BOOST_AUTO_TEST_SUITE(credentials_test)
 
-void is_refused(push_app x, std::string push_app::* setting, const std::string& value,
+void is_refused(const push_app& app, std::string push_app::* setting, const std::string& value,
                 std::string_view with) {
+  auto x = app;
   x.*setting = value;
   auto said = core::check_app(x);
   BOOST_TEST(said.find(with) != std::string::npos, value << " gives: " << said);
