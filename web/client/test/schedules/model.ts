@@ -6,7 +6,7 @@ import { ParleyError, type ErrorCode } from "../../src/wire/errors.js";
 import { conversationId, userId } from "../../src/wire/ids.js";
 import type { HistoryCopyInput, KeyLogEntry } from "../../src/wire/json.js";
 import type { Requests, Revision, Said, SealedBody } from "../../src/wire/types.js";
-import type { Login, Service } from "./service.js";
+import type { Login, Restored, Service } from "./service.js";
 
 /** Small, so that devices have to turn pages. */
 const pageSize = 3;
@@ -61,7 +61,7 @@ export class Model implements Service {
     return Promise.resolve();
   }
 
-  restore(conversation: string, choose: (count: number) => number): { epochs: number[]; bodies: string[] } {
+  restore(conversation: string, choose: (count: number) => number): Restored {
     const backups = this.#backups.get(conversation) ?? [];
     const room = this.#room(conversation);
     const [backup = room] = backups.splice(choose(backups.length));
@@ -69,6 +69,8 @@ export class Model implements Service {
     return {
       epochs: room.log.map(x => x.epoch).filter(epoch => epoch > epochOf(backup)),
       bodies: room.records.filter(x => x.record.seq > backup.head).map(x => x.record.sealed!.body),
+      revived: backup.records.filter(x => !room.records.some(y => y.record.seq === x.record.seq))
+        .map(x => x.record.sealed!.body),
     };
   }
 

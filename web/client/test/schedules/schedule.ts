@@ -216,12 +216,15 @@ export class Schedule {
 
   /** Devices that are ahead of the backup cannot follow those that are not. */
   #restore(conversation: Conversation): void {
-    const { epochs, bodies } = this.#setting.service.restore!(conversation.id, count => this.#dice.below(count));
+    const { epochs, bodies, revived } =
+      this.#setting.service.restore!(conversation.id, count => this.#dice.below(count));
     if (!epochs[0])
       return;
     this.#driver.undo.get(epochs[0])!();
     this.#driver.logs.set(conversation.id, this.#driver.logs.get(conversation.id)!.filter(x => x.epoch < epochs[0]!));
     bodies.forEach(body => conversation.written.delete(body));
+    for (const body of revived) // Devices delete the keys of messages that are gone.
+      this.#devices.forEach(x => conversation.written.get(body)!.excused.add(x));
     for (const [device, told] of conversation.told)
       if (epochs.some(epoch => told.has(epoch)))
         conversation.lose(device);

@@ -7,6 +7,13 @@ export interface Login {
   revoke(): Promise<void>;
 }
 
+/** The epochs and bodies that a backup lacks, and the bodies that retention had deleted since it was made. */
+export interface Restored {
+  epochs: number[];
+  bodies: string[];
+  revived: string[];
+}
+
 export interface Service {
   /** Each login is a new device. */
   login(user: string): Promise<Login>;
@@ -15,7 +22,7 @@ export interface Service {
   /** Kills the node that leads a room while `meanwhile` runs, and starts it again. */
   killLeader?<T>(room: string, meanwhile: () => Promise<T>): Promise<T>;
   /** Takes a conversation back to a time since its members last changed. Returns what is lost. */
-  restore?(conversation: string, choose: (count: number) => number): { epochs: number[]; bodies: string[] };
+  restore?(conversation: string, choose: (count: number) => number): Restored;
   /** Lets time pass. Returns the epochs of the entries that are deleted for their age. */
   age?(now: number): number[];
 }
