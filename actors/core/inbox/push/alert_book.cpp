@@ -106,7 +106,7 @@ void alert_book::put_timer(effect& to) {
 void alert_book::put_uncounted(effect& to) {
   auto now = state_.now.trusted();
   for (auto& [id, x] : state_.list)
-    if (x.box.left == 0 && (state_.devices.empty() || !x.head_known || x.unread() != 0)) {
+    if (x.box.left == 0) { // Also one that seems read: news of its head may have been lost.
       at(id) = {.changed = now, .review_at = now, .uncounted = true};
       put(id, to);
     }
