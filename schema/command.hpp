@@ -190,7 +190,7 @@ struct dead_letters {
 struct change_push {
   enum class verb : uint16_t { add, change, remove, delay };
 
-  // What a change sets. DO NOT CHANGE: other nodes see them.
+  // The bits of `sets`. DO NOT CHANGE: other nodes see them.
   static constexpr uint16_t off = 1, text = 2, key = 4, key_id = 8, issuer = 16, topic = 32,
                             url = 64, token_url = 128, hosts = 256;
 

@@ -514,7 +514,7 @@ struct follower {
 
 enum class task_kind : uint16_t { expiry, note, notify };
 
-/// What a room or an inbox has to do at a time. The key has the time and a number.
+/// Work that a room or an inbox does at a time. The key has the time and a number.
 struct task {
   task_kind kind = task_kind::expiry;
 };

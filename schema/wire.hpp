@@ -1094,7 +1094,7 @@ struct change_thread {
   bool following = false;
 };
 
-/// What a browser's push subscription has. The keys are in base64 for URLs.
+/// A browser's push subscription. The keys are in base64 for URLs.
 struct push_subscription {
   struct key_pair {
     std::string_view p256dh{};
@@ -1110,7 +1110,7 @@ struct push_subscription {
   }
 };
 
-/// What notifications say in place of a text. Empty ones are English.
+/// The words that notifications show in place of a text. Empty ones are English.
 struct push_words {
   std::string_view message{};
   std::string_view deleted{};

@@ -21,7 +21,7 @@ class push_channel {
 public:
   using clock = std::chrono::steady_clock;
 
-  /// What all channels of a client share. It must outlive them.
+  /// The state that all channels of a client share. It must outlive them.
   struct commons {
     push_client::options how;
     int poller = -1; ///< An epoll instance. Its events have `id << 32 | socket` as their data.

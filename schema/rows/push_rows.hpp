@@ -76,7 +76,7 @@ struct push_note {
 
 enum class alert_kind : uint16_t { withdrawal, message, mention, ring, deleted };
 
-/// What a device has to be sent. Each includes those before it.
+/// The kind of push that a device needs. Each includes those before it.
 enum class need : uint16_t { badge, silent, sound };
 
 /// A device that does not have the state of a conversation yet.
@@ -87,7 +87,8 @@ struct lack {
   time_us not_before = 0;
 };
 
-/// What a user's devices show of a conversation with unread messages. It has no text and no name.
+/// The notification and badge share of a conversation with unread messages. It has no text and no
+/// name.
 struct alerted {
   alert_kind kind = alert_kind::withdrawal;
   seq_t shown = 0;    ///< 0: none.

@@ -12,7 +12,7 @@ from typing import Any
 from api_document import resolved
 from http_node import Cluster, Node, ask
 
-# What only services may ask for, what would end the tour, and what needs more than it has made.
+# These routes are only for services, would end the tour, or need more than it has made.
 LEFT_OUT = {"GET /v1/users/{name}/online-times", "POST /v1/users/{name}/sessions",
             "POST /v1/broadcasts", "GET /v1/notices", "POST /v1/notices/confirm", "GET /v1/users",
             "GET /v1/rooms", "DELETE /v1/users/{name}", "DELETE /v1/rooms/{room}/members/me",

@@ -484,11 +484,11 @@ public:
   /// Whether this device has ever seen the conversation sealed.
   bool is_sealed(conversation_id id) const;
 
-  /// Of a message, during the event or handler that brought it. Asked later, every content in a
-  /// sealed conversation counts as `plain`.
+  /// Returns the protection of a message, during the event or handler that brought it. Asked later,
+  /// every content in a sealed conversation counts as `plain`.
   protection protection_of(const wire::message& x) const;
 
-  /// Of the unacknowledged messages, those that wait for a call of `trust`.
+  /// Counts the unacknowledged messages that wait for a call of `trust`.
   size_t awaiting_trust() const noexcept;
 
   /// Whether the device is renewing its keys. A program that runs only briefly waits for that.

@@ -22,7 +22,7 @@
 
 namespace parley::client {
 
-/// What the message said for which the edit with this counter waits to be sealed.
+/// The former content of a message whose edit with this counter waits to be sealed.
 struct edited_message {
   uint64_t counter = 0;
   frame content{};

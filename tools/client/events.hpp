@@ -129,7 +129,7 @@ public:
   /// Messages from <= seq <= to are not to be had any more.
   virtual void on_gap(conversation_id, seq_t /*from*/, seq_t /*to*/) {}
 
-  /// Who can read a sealed conversation has changed, or somebody's identity has. Show it.
+  /// The readers of a sealed conversation have changed, or somebody's identity has. Show it.
   virtual void on_keys_changed(const key_change&) {}
 
   /// Messages for a sealed conversation wait until `client::trust` accepts a changed identity. By

@@ -42,7 +42,7 @@ public:
     return client_ != nullptr;
   }
 
-  /// Of the last message in a row of the list, during the handler that brought it.
+  /// Returns the protection of a listed row's last message, during the handler that brought it.
   client::protection protection_of_last(const wire::conversation& x) const;
 
   client::client& operator*() const noexcept {

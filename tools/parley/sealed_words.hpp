@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-// What the console and scripts say about sealed conversations. A command in `backquotes` is one of
+// The texts of the console and scripts on sealed conversations. A command in `backquotes` is one of
 // both: /keys add, or parley keys add.
 
 namespace parley::chat {

@@ -29,7 +29,7 @@ struct token_news {
   record::token_claim what;
 };
 
-/// What a notification is. Payloads have its name as `kind`.
+/// The kind of a notification. Payloads have its name as `kind`.
 enum class push_kind : uint8_t {
   withdrawal, ///< The conversation's notification is to go. It has no title or text.
   message,

@@ -25,7 +25,7 @@ struct push_news {
   std::string reason{};
 };
 
-/// What a step of the notifier wants done. The results of jobs are in `inboxes`.
+/// The actions of one step of the notifier. The results of jobs are in `inboxes`.
 struct push_actions : actions {
   std::vector<push_request> requests;
   std::vector<push_news> news;

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-// What the two users of OpenSSL in this folder share.
+// Helpers for the two users of OpenSSL in this folder.
 
 namespace parley::core {
 

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <utility>
 
-// What the three protocols have in common.
+// The parts of a payload that the three protocols have in common.
 
 namespace parley::core::payload {
 

@@ -11,7 +11,7 @@
 
 namespace parley::core {
 
-/// What an answer means for its job and its lane.
+/// The meaning of an answer for its job and its lane.
 struct push_verdict {
   push_outcome outcome = push_outcome::sent;
   std::string reason{};

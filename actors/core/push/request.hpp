@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-// What the notifier and its HTTP client exchange.
+// The types that the notifier and its HTTP client exchange.
 
 namespace parley {
 

@@ -23,7 +23,7 @@ public:
   /// 0 for a key that is not RSA.
   int rsa_bits() const;
 
-  /// Of P-256: the 65 bytes of the uncompressed point.
+  /// Returns the 65 bytes of the uncompressed point of a P-256 key.
   std::string public_point() const;
 
   /// Takes JSON, and signs by ES256 or RS256 as the key is. Returns an empty text if OpenSSL fails.

@@ -7,7 +7,7 @@
 
 namespace parley::core {
 
-/// What the sender draws anew for each message.
+/// The secrets that the sender draws anew for each message.
 struct message_secrets {
   std::string private_key; ///< 32 bytes.
   std::string salt;        ///< 16 bytes.

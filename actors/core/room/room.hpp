@@ -115,7 +115,7 @@ private:
     size_t bytes = 0;
   };
 
-  /// Who may read and write. A chore keeps its turn while it waits for rows.
+  /// The part of the room that may read and write. A chore keeps its turn while it waits for rows.
   enum class turn : uint8_t { requests, tasks, wipe };
 
   /// What came before the room was loaded, and may have woken it.

@@ -123,7 +123,7 @@ consteval request_extras of_sealed(bool paged = false, std::string_view audited 
           .own_device = true};
 }
 
-/// What requests of the feature `rich` have in common.
+/// Returns the extras that requests of the feature `rich` share.
 consteval request_extras of_rich(parley::scopes needed, bool paged = false) {
   return {.format = record::format_with_rich_messages,
           .feature = wire::feature_rich,
@@ -131,7 +131,7 @@ consteval request_extras of_rich(parley::scopes needed, bool paged = false) {
           .scopes = needed};
 }
 
-/// What requests of the feature `push` have in common.
+/// Returns the extras that requests of the feature `push` share.
 consteval request_extras of_push(bool own_device = false) {
   return {
     .format = record::format_with_push, .feature = wire::feature_push, .own_device = own_device};

@@ -8,7 +8,7 @@
 
 namespace parley {
 
-/// Of the push notifications of one node.
+/// The figures of the push notifications of one node.
 struct push_figures {
   struct of_app {
     std::array<uint64_t, 4> results{}; ///< By push_outcome.

@@ -103,7 +103,7 @@ struct key_node {
   seq_t last_seq = 0;
 };
 
-/// What a device has saved, which outlasts its keyring.
+/// The rows that a device has saved, which outlast its keyring.
 struct saved_keys {
   sealing::bytes state;
   bool fails = false;

@@ -18,7 +18,7 @@ struct kept_package {
   bool published = false;
 };
 
-/// What this device accepts of one user.
+/// This device's trust in one user.
 struct person {
   std::string name{};
   bytes identity{};      ///< The one that it writes for; empty if it has seen none.

@@ -119,7 +119,7 @@ public:
 
   using secrets = std::map<seq_t, bytes>;
 
-  /// Of the records that a node copies for a report of these messages, or of the conversation.
+  /// Finds the secrets of the records that a report of these messages or the conversation copies.
   void secrets_for(conversation_id id, const std::vector<seq_t>& seqs,
                    const handler<secrets>& done);
 

@@ -3,7 +3,7 @@
 #include "tools/client/sealed/device_state.hpp"
 #include "tools/client/sealed/mls/commit.hpp"
 
-// Who should be in a group, and the commit that makes it so.
+// The devices that belong in a group, and the commit that puts them there.
 
 namespace parley::sealing {
 

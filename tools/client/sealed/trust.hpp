@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-// What the library tells a program about sealed conversations.
+// The types in which the library tells a program about sealed conversations.
 
 namespace parley::client {
 
@@ -65,7 +65,7 @@ struct group_reader {
   bool accepted = true; ///< All of the devices are signed by an identity that was accepted.
 };
 
-/// Who can read a conversation, as its MLS group has it and not as the node says.
+/// The readers of a conversation, as its MLS group has them and not as the node says.
 struct group_view {
   bool sealed = false;
   bool outside = false; ///< This device is not in the group, so `readers` is empty.

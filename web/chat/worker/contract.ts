@@ -1,4 +1,4 @@
-// What the service worker and the page know of each other.
+// The contract between the service worker and the page.
 
 /** The `data` of a notification. A test notification has an empty `conversation`. */
 export interface Subject {

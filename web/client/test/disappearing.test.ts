@@ -38,7 +38,7 @@ function passTime(t: TestContext, setClock: (seconds: number) => void): () => vo
   return () => mock.restore();
 }
 
-/** What the view's subscribers were last given. */
+/** Returns a function that tells what the view's subscribers were last given. */
 function subscribed(view: View): () => unknown[] {
   let lines: unknown[] = [];
   view.subscribe(all => lines = all.map(x => x.type === "tombstone" && x.expired ? "expired" : x.text));

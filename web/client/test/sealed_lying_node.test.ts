@@ -1,4 +1,4 @@
-// What a device makes of a node that lies. Ada's node does; the others have an honest one.
+// Tests a device against a node that lies. Ada's node does; the others have an honest one.
 
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";

@@ -42,7 +42,7 @@ export class PushService {
     return this;
   }
 
-  /** What a node needs to reach it. */
+  /** The options that a node needs to reach this service. */
   get nodeOptions(): string[] {
     return ["--push-allow", "127.0.0.1", "--push-ca", join(this.#folder, "cert.pem")];
   }

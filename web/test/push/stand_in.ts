@@ -1,4 +1,4 @@
-// What the stand-ins for push providers share. They use no code of the node.
+// The base of the stand-ins for push providers. They use no code of the node.
 
 import { verify, type KeyObject } from "node:crypto";
 import type { IncomingHttpHeaders } from "node:http";
@@ -19,9 +19,9 @@ export interface Answer {
   status: number;
   body?: object;
   headers?: Record<string, string>;
-  /** Of a refusal: the rule that the request broke. */
+  /** The rule that a refused request broke. */
   mistake?: string;
-  /** Of a correct notification: its device, and what that gets. */
+  /** The device of a correct notification, and the payload that it gets. */
   notification?: { token: string; payload: Json; signer?: string };
 }
 

@@ -10,7 +10,7 @@
 
 namespace parley::core {
 
-/// What the user's devices are to show of each conversation with unread messages, and which devices
+/// Keeps the notification of each conversation with unread messages, and notes which devices
 /// lack that. While a review or a device is pending, the inbox has a timer on disk that is due no
 /// later. So a crash, a new leader or a passivation loses nothing.
 class alert_book {
@@ -58,7 +58,7 @@ public:
   /// Writes an entry, or erases it if it has nothing left.
   void write(conversation_id id, std::function<void()> then = [] {});
 
-  /// Puts an entry for each conversation that may have unread messages, to be counted.
+  /// Puts an entry for each conversation that the user is in, to be counted.
   void put_uncounted(effect& to);
 
   /// Erases all entries.

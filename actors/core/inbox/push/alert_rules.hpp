@@ -10,7 +10,7 @@
 
 namespace parley::core {
 
-/// What the notes of one conversation say together.
+/// The notes of one conversation, combined.
 struct noted_messages {
   seq_t seq = 0;  ///< The highest one.
   seq_t ring = 0; ///< The highest one that is a call.
@@ -18,7 +18,7 @@ struct noted_messages {
   seq_t own = 0; ///< A message of the user that lies outside the others which are read.
 };
 
-/// What a review reads of a conversation. The messages point into the rows.
+/// The rows of a conversation that a review reads. The messages point into them.
 class conversation_excerpt {
 public:
   /// Returns the queries for a review with these notes.

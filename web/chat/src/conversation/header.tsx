@@ -18,7 +18,7 @@ import { Icon, IconButton } from "../ui/icon.js";
 import { pointOf, type MenuItem } from "../ui/menu.js";
 import { openOverlay } from "../ui/overlays.js";
 
-/** What can be open beside the messages. */
+/** The panels that can be open beside the messages. */
 export type Panel = "search" | "encryption";
 
 export function Header({ room, writable, panel, toggle }:

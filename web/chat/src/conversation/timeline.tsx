@@ -19,7 +19,7 @@ interface Props extends Contents {
   room: Room;
   /** Missing where the user cannot write. */
   begin?: (task: Task) => void;
-  /** Of a sealed conversation's readers, oldest first. */
+  /** The changes of a sealed conversation's readers, oldest first. */
   changes?: GroupStatus["changes"];
 }
 

@@ -16,7 +16,7 @@ export function webApp({ apps }: PushState): PushApp | undefined {
 export class Push {
   /** Why the last attempt to register has failed. */
   failure: unknown;
-  /** What this page last gave to the node. */
+  /** The registration that this page last gave to the node. */
   #registered = "";
   #ended = false;
 

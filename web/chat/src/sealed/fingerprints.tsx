@@ -1,4 +1,4 @@
-// Who can read a conversation, and the fingerprints to compare.
+// Shows the readers of a conversation, and the fingerprints to compare.
 
 import { Fragment, h } from "preact";
 import { useState } from "preact/hooks";

@@ -16,7 +16,7 @@ export function useSealing<Value>(ask: (sealing: Sealing) => Promise<Value>, inp
   return useLoad(async () => wanted ? ask(await keys.sealing()) : undefined, [wanted, keys.version, online, ...inputs]);
 }
 
-/** What this device knows of a conversation's encryption. Only a device that is ready has a group. */
+/** A conversation's encryption as this device knows it. Only a device that is ready has a group. */
 export interface Encryption {
   status?: KeysStatus;
   group?: GroupStatus;

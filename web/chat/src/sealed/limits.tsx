@@ -1,4 +1,4 @@
-// What the user is told of encryption. docs/use/sealed.md has the whole threat model.
+// Tells the user the limits of encryption. docs/use/sealed.md has the whole threat model.
 
 import { h } from "preact";
 

@@ -34,7 +34,7 @@ interface Owner extends ChatServices {
   emit(event: "change", conversation: Conversation): void;
 }
 
-/** What a message with files has beside them. */
+/** The options of a message with files. */
 export type FilesOptions = Progress & Omit<Content, "file" | "attachments" | "location" | "kind" | "body">;
 
 const toContent = (what: string | Content): Content => typeof what === "string" ? { text: what } : what;
@@ -215,7 +215,7 @@ export class Conversation extends Emitter<ConversationEvents> {
     return all;
   }
 
-  /** Who has reacted to a message, and how. */
+  /** Lists the users who have reacted to a message, with their reactions. */
   reactions(seq: number): Promise<Reactor[]> {
     return this.#chat.pages("reactions", "reactions", { conversation: this.id, seq });
   }

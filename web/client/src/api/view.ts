@@ -268,7 +268,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     return !!this.#thread && x.type !== "revision" && (x as Said).thread !== this.#thread;
   }
 
-  /** Of the records behind the window, only revisions of its messages and replies to them matter. */
+  /** A record behind the window matters only if it revises or answers a message in the window. */
   #concerns(x: Message): boolean {
     const { message, target, thread } = x as Revision;
     return (x.seq <= this.#to && !(this.#thread && target))

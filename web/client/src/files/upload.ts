@@ -17,7 +17,7 @@ export interface UploadOptions extends Picture, Recording {
 
 export type NamedBlob = Blob & { name?: string };
 
-/** What a sender tells about a file, and no node checks. */
+/** Returns the traits of a file that its sender states, and no node checks. */
 export const traitsOf = (x: Picture & Recording): Picture & Recording =>
   pick(x, ["width", "height", "preview", "duration_ms", "waveform"]);
 

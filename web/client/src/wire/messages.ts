@@ -38,10 +38,10 @@ export const storedOf = (x: Stored): Stored => pick(x, ["conversation", "seq", "
 
 export const bodyOf = (x: Content): Content => pick(x, ["text", "file", "location", "kind", "body"]);
 
-/** What a message has beside its body, and an edit replaces. */
+/** Returns the fields beside the body that an edit replaces. */
 export const referencesOf = (x: Content): Content => pick(x, ["reply_to", "mentions", "forwarded", "data"]);
 
-/** What a message has beside its body, and no edit changes. */
+/** Returns the fields beside the body that no edit changes. */
 export const lastingOf = (x: Content): Content => pick(x, ["thread", "mention_all", "alert"]);
 
 /** The `file` of a message or its attachments, and then their thumbnails. A sealed message lists them in this order. */

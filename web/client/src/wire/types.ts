@@ -30,7 +30,7 @@ export type Picture = Pick<json.File, "width" | "height" | "preview">;
 /** Lets a page draw a voice note or a film before it is loaded. */
 export type Recording = Pick<json.File, "duration_ms" | "waveform">;
 
-/** What somebody writes: a text with its attachments, a file, a place, or a kind and a body of your own. */
+/** A message's content: a text with its attachments, a file, a place, or a kind and a body of your own. */
 export type Content = Pick<json.ContentMessage,
   Exclude<keyof json.ContentMessage & keyof json.SendRequest, "interrupted" | "sealed" | "expires" | "fallback">>;
 

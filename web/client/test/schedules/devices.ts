@@ -23,7 +23,7 @@ export type Command =
 
 export type Rows = Record<string, string>;
 
-/** What a device meets during one command. */
+/** The surroundings of a device during one command. */
 export interface World {
   user: string;
   /** Milliseconds. */

@@ -1,4 +1,4 @@
-// What has happened in a schedule, and what follows from it: which device must read a message, which must not, and
+// The events of a schedule, and what follows from it: which device must read a message, which must not, and
 // when a new group has a reason. Repairs hide faults, so a new group without a reason is one.
 
 import assert from "node:assert/strict";

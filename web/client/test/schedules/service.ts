@@ -1,4 +1,4 @@
-// What a schedule needs of Parley. A model and a real cluster both give it.
+// The service that a schedule needs of Parley. A model and a real cluster both give it.
 
 export interface Login {
   /** A request of the wire. Rejects with a ParleyError. */
