@@ -249,7 +249,7 @@ struct Event $shape("EventValues") {
   until @3 :Int64 $optional;
   # The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link.
   role @4 :Role $json("");
-  # Of `appointed`, `invitersChanged` and `mentionAllChanged`.
+  # The role in `appointed`, `invitersChanged` and `mentionAllChanged`.
   access @5 :Access $json("");
   # Of `accessChanged`.
   keep @6 :Retention $sparse $json("");
@@ -258,7 +258,7 @@ struct Event $shape("EventValues") {
   # The new value of `slowChanged`, `newcomersChanged` and `disappearingChanged`. Of `banned`: how far back messages
   # were recalled.
   target @8 :UInt64 $optional;
-  # Of `pinned` and `unpinned`: the seq of the message.
+  # The seq of the message in `pinned` and `unpinned`.
 
   enum Kind {
     # What happened in a room.
@@ -812,7 +812,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     app @0 :Text $optional;
     # The name that the operator has given to the credentials.
     token @1 :Text $sparse $optional;
-    # Of APNs in hexadecimal digits, or of FCM. A request has exactly one of `token`, `fid` and `subscription`.
+    # The token of APNs in hexadecimal digits, or that of FCM. A request has exactly one of `token`, `fid` and `subscription`.
     fid @2 :Text $sparse $optional;
     # A Firebase installation id.
     subscription @3 :Subscription $sparse $optional;
@@ -825,7 +825,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     words @7 :Words $sparse $optional;
 
     struct Subscription $json("PushSubscription") {
-      # What `toJSON` of a browser's push subscription gives.
+      # A browser's push subscription, in the JSON that the browser makes of it.
       endpoint @0 :Text $required;
       keys @1 :Keys $required;
       expirationTime @2 :Float64 $json("expirationTime") $optional;
@@ -839,7 +839,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     }
 
     struct Words $json("PushWords") {
-      # What notifications say in place of a text, in the user's language. Each has up to 64 bytes.
+      # The words that notifications show in place of a text, in the user's language. Each has up to 64 bytes.
       message @0 :Text $sparse $optional;
       # By default "New message".
       deleted @1 :Text $sparse $optional;
@@ -1784,7 +1784,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       name @0 :Text;
       provider @1 :PushProvider;
       publicKey @2 :Text $sparse $optional;
-      # Of Web Push: the `applicationServerKey` of a subscription, in base64 for URLs.
+      # The `applicationServerKey` of a Web Push subscription, in base64 for URLs.
       registered @3 :Bool;
       # This device has a token for it.
     }

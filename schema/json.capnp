@@ -181,7 +181,7 @@ struct Shape {
     event @0 :Text;
     # The kind in English words, for people.
     role @1 :Client.Role $optional;
-    # Of `appointed`, `invitersChanged` and `mentionAllChanged`.
+    # The role in `appointed`, `invitersChanged` and `mentionAllChanged`.
     accessKind @2 :Client.Access $optional;
     # Of `accessChanged`.
     access @3 :Text $optional;

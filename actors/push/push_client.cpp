@@ -19,7 +19,7 @@
 
 namespace parley {
 
-/// What the threads hand to each other. A resolver's thread may be its last owner.
+/// The queues between the threads. A resolver's thread may be its last owner.
 struct push_client::exchange {
   struct lookup {
     uint32_t channel = 0;

@@ -1,6 +1,6 @@
 #include "tests/actors/town.hpp"
 
-// What threads, mentions of all and marks do to the lists of users, on a whole node.
+// The effects of threads, mentions of all and marks on the lists of users, on a whole node.
 
 BOOST_AUTO_TEST_SUITE(rich_test)
 

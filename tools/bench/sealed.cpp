@@ -1,5 +1,5 @@
-// What sealed conversations cost a C++ client, without a node or a disk. It prints the median time
-// of the processor for each step, so a busy machine changes little.
+// Measures sealed conversations in a C++ client, without a node or a disk. It prints the median
+// time of the processor for each step, so a busy machine changes little.
 //
 //   build/bin/bench-sealed
 

@@ -7,7 +7,7 @@
 #include <span>
 #include <utility>
 
-// What comes from a sealed conversation is decrypted before the application sees it. That may take
+// A message of a sealed conversation is decrypted before the application sees it. That may take
 // requests, so a pushed message waits for it unacknowledged, and those behind it wait too.
 
 namespace parley::client {

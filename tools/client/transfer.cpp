@@ -159,7 +159,7 @@ void download::go_on() {
                           });
 }
 
-/// What an edit named last is what the message names. Only a sealed edit repeats attachments.
+/// A message names the files of its last edit. Only a sealed edit repeats attachments.
 void download::found(const wire::message& x) {
   how_ = node_.protection_of(x);
   if (is_unreadable(how_))

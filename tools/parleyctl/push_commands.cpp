@@ -21,7 +21,7 @@ using wire::push_provider;
 constexpr std::string_view apns_production = "https://api.push.apple.com";
 constexpr std::string_view apns_sandbox = "https://api.sandbox.push.apple.com";
 
-/// What stands behind the command.
+/// The arguments of the command.
 struct push_words {
   std::string command;
   std::set<std::string, std::less<>> given; ///< The names of its options.

@@ -203,7 +203,7 @@ private:
     counted_["badges"] += badge != 0 && own->second.badge;
   }
 
-  /// What was written before the phone came or a setting changed may be shown, and need not be.
+  /// A message from before the phone came or a setting changed may be shown, and need not be.
   void judge(const std::string& who, const phone& on, const wire::conversation& in, bool is_off) {
     auto notifies = [&](seq_t seq, const written& x) {
       return !is_off && seq > in.read && !x.is_silent && !x.is_recalled

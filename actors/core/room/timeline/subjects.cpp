@@ -64,7 +64,7 @@ void subjects::learn(const reactor_key& who, std::span<const std::vector<row>> f
   for (auto& row : found[1])
     if (auto now = record::decode<record::revised>(row.value.bytes()))
       fresh.now = *std::move(now);
-  // What is remembered may be newer.
+  // The remembered state may be newer.
   auto now = room_.now.steady;
   records_.emplace(who.first, std::move(fresh)).first->second.last_used = now;
   if (!who.second)

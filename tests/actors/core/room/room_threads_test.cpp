@@ -15,7 +15,7 @@ namespace {
 using kind = wire::revision_kind;
 using seqs = std::vector<seq_t>;
 
-/// Of a root: how many replies it has, and the seq of the last one.
+/// Returns how many replies a root has, and the seq of the last one.
 using count = std::pair<size_t, seq_t>;
 
 struct fixture : with_clocks<room_on_disk> {

@@ -2,7 +2,7 @@
 
 #include <boost/test/unit_test.hpp>
 
-// What parleyctl refuses before it asks. tests/node/push has the other changes.
+// The changes that parleyctl refuses before it asks. tests/node/push has the other changes.
 
 BOOST_AUTO_TEST_SUITE(app_changes_test)
 
