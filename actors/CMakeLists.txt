@@ -158,12 +158,14 @@ add_library(parley_core STATIC
   core/inbox/push/quiet_hours.cpp
   core/inbox/push/token_check.cpp
   core/inbox/push/token_owners.cpp
-  core/cluster/file_watch.cpp)
+  core/cluster/file_watch.cpp
+  core/inbox/operations_changes.cpp
+  core/timeline/listed_rows.cpp)
 target_include_directories(parley_core PRIVATE ${CMAKE_BINARY_DIR})
 target_link_libraries(parley_core PUBLIC parley_schema tsl::robin_map PRIVATE parley_framing parley_json parley_sealing CapnProto::capnp PkgConfig::ICU)
 target_precompile_headers(parley_core PRIVATE core/mail/actions.hpp ../schema/codec.hpp)
 
-# What stands between a browser and a session.
+# The code between a browser and a session.
 add_library(parley_web STATIC
   core/web/api/api_page.cpp
   core/web/api/app_calls.cpp
@@ -197,7 +199,7 @@ target_link_libraries(parley_web
   PUBLIC parley_websocket parley_json
   PRIVATE parley_api_schemas parley_core Boost::headers OpenSSL::Crypto)
 
-# What leaves a node for other programs.
+# Webhooks and feeds.
 add_library(parley_webhooks STATIC
   core/webhooks/address_rules.cpp
   core/webhooks/backlog.cpp
@@ -223,7 +225,7 @@ target_link_libraries(parley_webhooks
   PUBLIC parley_core parley_web
   PRIVATE parley_signature CURL::libcurl Threads::Threads)
 
-# What leaves a node for the providers of push notifications.
+# The requests to the providers of push notifications.
 add_library(parley_push STATIC
   core/push/apns.cpp
   core/push/credentials.cpp
@@ -257,14 +259,17 @@ add_library(parley_files STATIC
   core/files/file_replicator_copies.cpp
   core/files/file_replicator_sweep.cpp
   core/files/file_census.cpp
-  core/files/file_replicator_mending.cpp)
-target_link_libraries(parley_files PUBLIC parley_core parley_persistence)
+  core/files/file_replicator_mending.cpp
+  core/files/file_replicator_bucket.cpp
+  core/files/bucket_work.cpp)
+target_link_libraries(parley_files PUBLIC parley_core parley_objects)
 
-# What stands around a Raft group. A library of its own, for tools do not need
+# The code around a Raft group. A library of its own, for tools do not need
 # what is below it.
 add_library(parley_replica STATIC
   core/cluster/replica.cpp
   core/cluster/replica_copy.cpp
+  core/cluster/replica_hold.cpp
   core/cluster/replica_members.cpp)
 target_link_libraries(parley_replica PUBLIC parley_core parley_persistence)
 
@@ -273,8 +278,11 @@ add_library(parley_actors STATIC
   admin/admin_listener.cpp
   admin/admin_query.cpp
   admin/admin_query_actors.cpp
+  admin/admin_query_backups.cpp
   admin/admin_query_cases.cpp
   admin/admin_query_erasure.cpp
+  admin/admin_query_lists.cpp
+  admin/admin_query_nodes.cpp
   admin/admin_query_push.cpp
   admin/admin_query_webhooks.cpp
   admin/admin_session.cpp

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "actors/backup_board.hpp"
+#include "actors/core/net/tls.hpp"
+#include "actors/dashboard_sessions.hpp"
 #include "actors/directory.hpp"
 #include "schema/admin/admin_rights.hpp"
 #include "schema/identity.hpp"
@@ -32,6 +34,12 @@ struct admin_endpoint {
   /// What the node counts and times of itself. From any thread.
   std::function<facts()> figures;
 
+  /// Returns the reason that /readyz gives, or an empty text. From any thread.
+  std::function<std::string()> not_ready = [] { return ""; };
+
+  /// Returns the last lines of the log, or of the audit log. From any thread.
+  std::function<std::vector<std::string>(bool audit)> last_lines;
+
   /// Reads the certificate of clients again; makes other keys for this endpoint, which are
   /// `keys` from then on.
   std::function<status()> renew_certificate;
@@ -45,6 +53,8 @@ struct admin_endpoint {
 
     /// Nothing if it is none of them.
     std::optional<admin::key_kind> kind_of(std::string_view key) const {
+      if (key.empty())
+        return std::nullopt;
       if (same_secret(key, full))
         return admin::key_kind::full;
       if (same_secret(key, viewer))
@@ -65,9 +75,32 @@ struct admin_endpoint {
     keys_ = std::move(x);
   }
 
+  /// Returns the holder of a key of this node or of a named operator; nothing for any other key.
+  std::optional<admin::caller> identify(std::string_view key, std::string address) const {
+    if (auto kind = keys().kind_of(key))
+      return admin::caller{std::move(address), *kind};
+    auto hash = hash_token(key);
+    for (auto& x : dir->operations().operators)
+      if (same_secret(x.hash, hash))
+        return admin::caller{std::move(address), admin::kind_of(x.role), "operator/" + x.name};
+    return std::nullopt;
+  }
+
+  /// The certificate of both ports for operators. Null: they speak plain text.
+  std::atomic<std::shared_ptr<core::tls_context>> tls;
+
+  dashboard_sessions dashboard;
+  std::atomic<uint16_t> http_port{0}; ///< 0: the node has no port for the dashboard.
+
   /// Who makes backups, and how the last one stands.
   archiver_actor archiver;
   std::shared_ptr<backup_board> backups = std::make_shared<backup_board>();
+
+  /// The same for backups of the whole cluster (node/backup/). None of these blocks.
+  std::function<status(const std::string& target)> check_backup_target;
+  std::function<status(const admin::cluster_backup&)> begin_cluster_backup;
+  std::function<status(const admin::backup_step&, admin::backup_part&)> take_backup_step;
+  std::shared_ptr<backup_board> cluster_backups = std::make_shared<backup_board>();
 
   /// Open connections at the endpoint.
   std::atomic<size_t> connections{0};
@@ -86,11 +119,11 @@ struct actors_count {
 
 /// What somebody at the endpoint asks.
 struct admin_question {
-  frame bytes;      ///< An AdminRequest.
-  std::string peer; ///< Where it comes from, for the audit log.
-  admin::key_kind key = admin::key_kind::viewer;
-  std::shared_ptr<actors_count> counted; ///< Lent until it is answered.
-  std::string api_key{};                 ///< SERVICE/KEY, if `key` is one.
+  frame bytes; ///< An AdminRequest.
+  admin::caller by;
+  std::string key{}; ///< The bytes that the caller showed. They never leave this node.
+  std::shared_ptr<actors_count> counted = std::make_shared<actors_count>(); ///< Lent to the query.
+  uint64_t ticket = 0; ///< Not 0: a node waits for the answer under this ticket.
 };
 
 using admin_endpoint_ptr = std::shared_ptr<admin_endpoint>;

@@ -51,6 +51,8 @@ using admin_query_actor = caf::typed_actor<
   // a room or an inbox said.
   caf::reacts_to<shard_report>, caf::reacts_to<store_report>, caf::reacts_to<cluster_report>,
   caf::reacts_to<actors_report>, caf::reacts_to<outcome>,
+  // Rows for a list, whether replicas hold for a backup, and the answers of other nodes.
+  caf::reacts_to<rows>, caf::reacts_to<hold_report>, caf::reacts_to<peer_message>,
   // Waited long enough, for answers or before it asks again (to itself).
   caf::reacts_to<overdue>>;
 
@@ -75,6 +77,8 @@ using file_replicator_actor = caf::typed_actor<
   // A piece comes or is wanted, or a file is to be on more disks; the session, or
   // the user's inbox, is told.
   caf::reacts_to<file_job>,
+  // Its threads have ended a job at the bucket.
+  caf::reacts_to<bucket_job>,
   // From file replicators of other nodes.
   caf::reacts_to<peer_message>,
   // Deletes a file that was erased; the purger gets `outcome`.
@@ -214,6 +218,8 @@ using replica_actor = journal_actor::extend<
   caf::reacts_to<peer_message>, caf::reacts_to<reachable>,
   // Who shall be in the group, and who shall not lead it.
   caf::reacts_to<map_changed>, caf::reacts_to<drains>,
+  // Holds for a backup, or goes on; the sender, an admin query, gets `hold_report`.
+  caf::reacts_to<hold_order>,
   // Rows that another node asked for.
   caf::reacts_to<rows>,
   // A heartbeat's time passed.

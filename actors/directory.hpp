@@ -34,6 +34,7 @@
 namespace parley {
 
 class http_client;
+struct admin_endpoint;
 
 /// Where everybody is: the actors that live as long as the node. Filled by the
 /// composition root before the first connection and constant from then on. And what all clients of
@@ -41,6 +42,10 @@ class http_client;
 struct directory : core::session_commons {
   /// This node among those of its cluster.
   node_id self{1};
+  uint64_t founded_with = 0; ///< As in record::node_identity.
+
+  /// Answers the questions that other nodes pass on, once the node has started.
+  std::atomic<std::weak_ptr<admin_endpoint>> operators;
 
   /// Whom it serves over HTTP and WebSocket, at the port for all clients and at the one for
   /// proxies.
@@ -111,6 +116,10 @@ struct directory : core::session_commons {
                 : "";
   }
 
+  bool is_leader_of(shard_id x) const {
+    return replicas.empty() || groups[x.value].leader == self.value;
+  }
+
   /// How many groups this node leads that another could lead.
   size_t leads_for_others() const {
     if (!peers.any_stays())
@@ -143,6 +152,12 @@ struct directory : core::session_commons {
   screener_actor screener;
   std::shared_ptr<http_client> http;
   parley::webhook_meters webhook_meters;
+
+  /// Returns this node's copy of the operators' settings, which stand in `webhooks`.
+  parley::operations operations() const {
+    auto known = webhooks.get();
+    return known ? known->operations : parley::operations{};
+  }
 
   /// Sends push notifications. Their apps stand in `webhooks`.
   notifier_actor notifier;

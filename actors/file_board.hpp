@@ -16,8 +16,10 @@ public:
   /// What the file replicator has found (core/files/file_census.hpp).
   struct findings {
     file_report report;
-    uint64_t recount_ended = 0; ///< Each missing file was asked for, up to this recount.
-    uint64_t recount_clean = 0; ///< And it came, or is lost.
+    uint64_t recount_ended = 0;   ///< Each missing file was asked for, up to this recount.
+    uint64_t recount_clean = 0;   ///< And it came, or is lost.
+    uint64_t to_move = 0;         ///< Files on this disk that the bucket is not known to have.
+    uint64_t bucket_failures = 0; ///< Jobs at the bucket that have failed.
   };
 
   /// What the controller knows of the other nodes.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/cluster/membership.hpp"
+#include "actors/core/files/bucket_job.hpp"
 #include "actors/core/mail/batches.hpp"
 #include "actors/core/webhooks/post.hpp"
 #include "schema/peer/cluster_map.hpp"
@@ -181,6 +182,17 @@ struct make_backup {
 
 struct merge_files {};
 
+/// Has a replica hold its proposals for a cluster backup, or go on.
+struct hold_order {
+  uint64_t id = 0; ///< Names the attempt.
+  bool release = false;
+};
+
+struct hold_report {
+  shard_id shard;
+  bool holds = false; ///< After a release: it has held all the time.
+};
+
 /// The notifications of one step.
 struct push_jobs {
   std::vector<push_job> items;
@@ -248,6 +260,9 @@ CAF_ADD_TYPE_ID(parley, (parley::wake_room))
 CAF_ADD_TYPE_ID(parley, (parley::writer_failed))
 CAF_ADD_TYPE_ID(parley, (parley::actors_report))
 CAF_ADD_TYPE_ID(parley, (parley::push_jobs))
+CAF_ADD_TYPE_ID(parley, (parley::bucket_job))
+CAF_ADD_TYPE_ID(parley, (parley::hold_order))
+CAF_ADD_TYPE_ID(parley, (parley::hold_report))
 
 CAF_END_TYPE_ID_BLOCK(parley)
 
@@ -304,3 +319,6 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::wake_room)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::writer_failed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::actors_report)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::push_jobs)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::bucket_job)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::hold_order)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::hold_report)

@@ -65,6 +65,13 @@ public:
     ++infos_changed_;
   }
 
+  /// Returns nothing if the node cannot be reached, or has not said yet what it is.
+  std::optional<node_info> info_of(node_id x) const {
+    std::shared_lock guard{mutex_};
+    auto at = infos_.find(x);
+    return at == infos_.end() ? std::nullopt : std::optional{at->second};
+  }
+
   /// How often what nodes say of themselves has changed.
   uint64_t client_addresses_changed() const noexcept {
     return infos_changed_.load(std::memory_order_relaxed);

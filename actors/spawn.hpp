@@ -30,6 +30,10 @@ void fork_session(listener_actor::broker_pointer parent, caf::io::connection_han
 admin_query_actor spawn_admin_query(caf::actor_system& system, admin_question x, asking_actor from,
                                     admin_endpoint_ptr endpoint);
 
+/// A peer makes one for a question that its node passes on, and hands answers to the queries here.
+void take_question_of_node(directory& dir, const peer_message& x);
+void take_answer_of_node(directory& dir, peer_message x);
+
 /// The admin listener makes an admin session likewise.
 void fork_admin_session(admin_listener_actor::broker_pointer parent,
                         caf::io::connection_handle connection, admin_endpoint_ptr endpoint);

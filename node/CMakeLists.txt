@@ -28,7 +28,15 @@ add_library(parley_node STATIC
   service_manager.cpp
   http/webhook_routes.cpp
   readiness.cpp
-  http/http_server.cpp)
+  http/http_server.cpp
+  backup/backup_rounds.cpp
+  backup/backup_schedule.cpp
+  backup/backup_share.cpp
+  backup/cluster_backups.cpp
+  http/cluster_routes.cpp
+  http/people_routes.cpp
+  node_objects.cpp
+  options/options_objects.cpp)
 target_link_libraries(parley_node
   PUBLIC parley_actors prometheus-cpp::core
   PRIVATE parley_jwt parley_pages parley_persistence parley_cli)

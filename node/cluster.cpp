@@ -42,6 +42,16 @@ caf::behavior ticker(caf::event_based_actor* self, directory_ptr dir) {
   };
 }
 
+/// Founds the groups over the rows that are here. A founder's backup may have more shards than its
+/// own, and they are deleted.
+void found_groups(const cluster_map& map, node_id self, effect& out) {
+  for (uint8_t i = 0; i < group_count; ++i)
+    if (group_id group{i}; map.wants(group, self))
+      raft::found_over_rows(group, map.groups[i], out);
+    else
+      out.cleared.push_back(keys::everything(group));
+}
+
 } // namespace
 
 status read_cluster_key(const std::filesystem::path& file, cluster_secrets& out) {
@@ -92,11 +102,20 @@ status check_identity(const store& disk, const node_options& options,
     if (decoded->was_removed(options.self))
       return refused("belongs to " + name
                      + ", which was removed from the cluster; it can be deleted");
-    found = {*std::move(decoded), known->disk};
+    found = {*std::move(decoded), known->disk, known->founded_with};
     return {};
   }
   if (options.nodes.empty())
     return {ec::malformed, "the first start of a node of a cluster needs --nodes"};
+  std::optional<std::string> restored;
+  if (auto read = read_row(disk, keys::restored(), restored); !read.ok())
+    return read;
+  if (restored && options.join)
+    return refused("holds a restored backup, which can found a cluster and cannot join one");
+  if (!options.join)
+    found.founded_with =
+      restored ? record::decode<record::counter>(*restored).value_or(record::counter{}).value
+               : record::node_identity::founded_empty;
   if (options.join)
     found.map.nodes = options.nodes;
   else
@@ -105,13 +124,12 @@ status check_identity(const store& disk, const node_options& options,
   if (auto read = read_row(disk, keys::deployment(), deployment); !read.ok())
     return read;
   found.map.deployment = deployment.value_or("");
-  if (founds_alone)
-    for (size_t i = 0; i < group_count; ++i)
-      raft::found_alone(group_id{static_cast<uint8_t>(i)}, options.self, out);
+  if (founds_alone || restored)
+    found_groups(found.map, options.self, out);
   found.disk = random_number();
   out.put(keys::known_map(), encode(found.map));
-  out.put(keys::identity(),
-          record::encode(record::node_identity{secrets.cluster, options.self, found.disk}));
+  out.put(keys::identity(), record::encode(record::node_identity{secrets.cluster, options.self,
+                                                                 found.disk, found.founded_with}));
   return {};
 }
 
@@ -142,7 +160,8 @@ cluster::cluster(node_network& network, const node_options& options, const clust
   if (map->epoch != 0) // Or it is to be let in, and hears it then.
     dir_->deployment =
       std::make_shared<const std::string>(deployment_identity::of_cluster(*map, secrets.cluster));
-  core::node_self as{secrets.cluster, options.self, life, start.disk};
+  core::node_self as{secrets.cluster, options.self, life, start.disk, start.founded_with};
+  dir_->founded_with = start.founded_with;
   dir_->controller = network_.system().spawn(controller, as, map, dir_);
 }
 

@@ -25,8 +25,9 @@ status read_cluster_key(const std::filesystem::path& file, cluster_secrets& out)
 
 /// What a node of a cluster begins with.
 struct cluster_start {
-  cluster_map map;   ///< The last that it knew.
-  uint64_t disk = 0; ///< As in record::node_identity.
+  cluster_map map;           ///< The last that it knew.
+  uint64_t disk = 0;         ///< As in record::node_identity.
+  uint64_t founded_with = 0; ///< Likewise.
 };
 
 /// Whether the data directory behind `disk` is that of this node of this

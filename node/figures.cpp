@@ -130,10 +130,10 @@ void gather_state(const directory& dir, gathering& out) {
             "Groups for which this node has no leader on record. Only in a cluster.", led(0));
 }
 
-void gather_files(const file_report& x, gathering& out) {
+void gather_files(const file_board::findings& x, gathering& out) {
   uint64_t missing = 0;
   uint64_t lost = 0;
-  for (auto& gap : x.gaps) {
+  for (auto& gap : x.report.gaps) {
     missing += gap.missing;
     lost += gap.lost;
   }
@@ -141,6 +141,12 @@ void gather_files(const file_report& x, gathering& out) {
             static_cast<double>(missing));
   out.gauge("parley_files_lost", "Files of users that this node should have and no node has.",
             static_cast<double>(lost));
+  out.gauge("parley_files_to_move",
+            "With --files: files on this disk that the bucket is not yet known to have.",
+            static_cast<double>(x.to_move));
+  out.counter("parley_files_bucket_failures_total",
+              "With --files: uploads, downloads and sweeps that the bucket has failed.",
+              static_cast<double>(x.bucket_failures));
 }
 
 void gather_webhooks(const webhook_figures& x, gathering& out) {
@@ -255,12 +261,20 @@ void gather_dates(const dates& when, gathering& out) {
     out.gauge("parley_backup_last_timestamp_seconds",
               "When the last backup was made. Absent if there was none.",
               seconds(when.last_backup));
-  auto ends = family("parley_certificate_expires_timestamp_seconds",
-                     "When a certificate expires: the one for clients or the one for other nodes. "
-                     "Absent without a certificate.",
-                     MetricType::Gauge);
-  for (auto [of, end] :
-       {std::pair{"clients", when.client_certificate_ends}, {"nodes", when.node_certificate_ends}})
+  if (when.last_verified != 0)
+    out.gauge("parley_backup_verified_timestamp_seconds",
+              "When a cluster backup was last restored for a trial. Absent if none was.",
+              seconds(when.last_verified));
+  out.gauge("parley_backup_verify_failed", "Whether the last such trial has failed.",
+            when.verify_failed ? 1 : 0);
+  auto ends =
+    family("parley_certificate_expires_timestamp_seconds",
+           "When a certificate expires: the one for clients, for other nodes or for operators. "
+           "Absent without a certificate.",
+           MetricType::Gauge);
+  for (auto [of, end] : {std::pair{"clients", when.client_certificate_ends},
+                         {"nodes", when.node_certificate_ends},
+                         {"operators", when.operator_certificate_ends}})
     if (end != 0)
       add(ends, seconds(end), {{"of", of}});
   if (!ends.metric.empty())
@@ -309,7 +323,7 @@ std::vector<MetricFamily> gather_figures(const directory& dir, const store& disk
                ready ? 1 : 0);
   gather_meters(dir.meters, result);
   gather_state(dir, result);
-  gather_files(dir.file_board.found().report, result);
+  gather_files(dir.file_board.found(), result);
   gather_webhooks(dir.webhook_meters.read(), result);
   gather_push(dir.push_meters.read(), dir.webhooks.get(), result);
   gather_store(disk, result);

@@ -20,6 +20,9 @@ struct dates {
   time_us last_backup = 0;
   time_us client_certificate_ends = 0;
   time_us node_certificate_ends = 0;
+  time_us operator_certificate_ends = 0;
+  time_us last_verified = 0;
+  bool verify_failed = false;
 };
 
 /// Everything, as Prometheus wants it. From any thread; takes less than a millisecond.

@@ -66,9 +66,9 @@ void reopen_files(parley::node& node, const parley::node_options& options) {
   else if (!options.log_file.empty())
     parley::log::info("event=log-reopened");
   node.reload_issuer_keys();
-  if (!options.tls.enabled())
+  if (!options.tls.enabled() && !options.admin_tls.enabled())
     return;
-  if (auto done = node.renew_certificate(); done.ok())
+  if (auto done = node.renew_certificates(); done.ok())
     parley::log::info("event=certificate-renewed");
   else
     parley::log::error("event=certificate-not-renewed text={}", done.text);
@@ -124,7 +124,8 @@ int main(int argc, char** argv) {
     std::printf("parleyd listens for parleyctl on %s:%u, key in %s\n", options.admin_host.c_str(),
                 node->admin_port(), (options.data_dir / "admin.key").c_str());
   if (node->http_port() != 0)
-    std::printf("parleyd answers monitoring on http://%s:%u/metrics\n", options.http_host.c_str(),
+    std::printf("parleyd answers monitoring on %s://%s:%u/metrics\n",
+                options.admin_tls.enabled() ? "https" : "http", options.http_host.c_str(),
                 node->http_port());
   std::fflush(stdout);
   parley::log::info("event=started port={} data-dir={}", node->port(), options.data_dir.string());

@@ -14,6 +14,7 @@
 #include "actors/webhooks/dispatcher.hpp"
 #include "actors/webhooks/http_client.hpp"
 #include "actors/webhooks/screener.hpp"
+#include "node/backup/cluster_backups.hpp"
 #include "node/first_start.hpp"
 #include "node/log/audit_log.hpp"
 #include "persistence/secrets.hpp"
@@ -29,6 +30,7 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <utility>
 
 namespace parley {
 
@@ -105,6 +107,8 @@ status node::open(node_options options) {
       return read;
   if (auto opened = open_disk(options); !opened.ok())
     return opened;
+  if (auto opened = open_object_stores(options); !opened.ok())
+    return opened;
   if (options.clustered())
     if (auto opened = open_network(options); !opened.ok())
       return opened;
@@ -144,16 +148,18 @@ status node::open(node_options options) {
   if (tls_.self_signed)
     if (auto made = make_trial_certificate(options); !made.ok())
       return made;
+  admin_tls_ = options.admin_tls;
+  read_settings();
   spawn_all(options);
-  if (tls_.enabled())
-    if (auto read = renew_certificate(); !read.ok())
-      return read;
+  if (auto read = renew_certificates(); !read.ok())
+    return read;
   if (cluster_)
     if (auto begun = cluster_->begin(); !begun.ok())
       return begun;
   started_at_ = std::chrono::steady_clock::now();
   caf::anon_send(dir_->dispatcher, dispatcher_event{webhooks_ptr{}}); // Now it may read.
   clients_.accept();
+  make_admin_endpoint(options);
   if (auto opened = open_admin_endpoint(options); !opened.ok())
     return opened;
   if (options.connections > dir_->connections_max)
@@ -232,12 +238,20 @@ status node::make_trial_certificate(const node_options& options) {
   }
 }
 
-status node::renew_certificate() {
+status node::renew_certificates() {
   std::shared_ptr<core::tls_context> made;
-  if (auto read = core::tls_context::serve(tls_.certificate, tls_.key, made); !read.ok())
-    return read;
-  certificate_ends_ = made->certificate_ends();
-  clients_.serve_tls(made);
+  if (tls_.enabled()) {
+    if (auto read = core::tls_context::serve(tls_.certificate, tls_.key, made); !read.ok())
+      return read;
+    certificate_ends_ = made->certificate_ends();
+    clients_.serve_tls(made);
+  }
+  if (admin_tls_.enabled()) {
+    if (auto read = core::tls_context::serve(admin_tls_.certificate, admin_tls_.key, made);
+        !read.ok())
+      return read;
+    endpoint_->tls = made;
+  }
   return {};
 }
 
@@ -250,7 +264,7 @@ void node::spawn_all(const node_options& options) {
     cluster_ =
       std::make_unique<cluster>(*network_, options, secrets_, cluster_start_, epoch_, dir_, disk_);
   dir_->file_replicator =
-    engine_->system().spawn<caf::detached>(file_replicator, files_, disk_, dir_);
+    engine_->system().spawn<caf::detached>(file_replicator, files_, disk_, bucket_, dir_);
   dir_->purger =
     engine_->system().spawn<caf::detached>(purger, dir_, disk_, options.data_dir.string());
   if (alone)
@@ -264,6 +278,8 @@ void node::spawn_engine(const node_options& options) {
   dir_->self = alone ? node_id{1} : options.self;
   dir_->files = {options.file_mib << 20, options.user_files_mib << 20,
                  std::chrono::seconds{options.file_grace_seconds}};
+  if (bucket_)
+    dir_->files.cache_bytes = options.objects.file_cache_mib << 20;
   dir_->number_sessions_of(epoch_);
   dir_->journal = system.spawn<caf::detached>(journal, dir_, disk_, epoch_,
                                               alone ? store::space::free : store::space::reserve);
@@ -300,6 +316,11 @@ void node::look_after() {
   if (issuer_)
     issuer_->look_after();
   (void)why_not_ready(); // Its start may end while nobody asks.
+  auto is_led_here = [this](const auto& x) { return x.leader == dir_->self.value; };
+  if (cluster_
+      && std::none_of(dir_->groups.begin(), dir_->groups.begin() + shard_count, is_led_here))
+    read_settings();
+  backups_->look_after();
   using namespace std::chrono;
   auto steady = duration_cast<microseconds>(steady_clock::now().time_since_epoch());
   if (steady < expire_audit_at_)
@@ -318,6 +339,9 @@ void node::stop() {
   if (!engine_ || !disk_)
     return;
   http_.reset();
+  stopping_.request_stop();
+  if (backups_)
+    std::exchange(backups_, nullptr)->stop();
   caf::scoped_actor self{engine_->system()};
   auto end = [&self](const auto& who) { self->send_exit(who, caf::exit_reason::user_shutdown); };
   clients_.stop();

@@ -18,12 +18,15 @@
 #include <filesystem>
 #include <memory>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <vector>
 
 namespace parley {
 
+class cluster_backups;
 class disk_cipher;
+class file_bucket;
 
 /// One node: opens the store, spawns every actor that lives as long as the
 /// node, and listens. The only place that knows them all.
@@ -67,15 +70,16 @@ public:
     return dir_->connections.load();
   }
 
-  /// Reads the certificate for clients again, for those who connect from now on. On
+  /// Reads the certificates for clients and operators again, for those who connect from now on. On
   /// an error the one that is in use stays.
-  status renew_certificate();
+  status renew_certificates();
 
   /// Has the next look_after() load the keys for JSON Web Tokens again.
   void reload_issuer_keys();
 
   /// Once a second: ends the process if nothing is written any more and nobody knows why. Now
-  /// and then it removes old lines of the audit log, and loads the keys for JSON Web Tokens.
+  /// and then it removes old lines of the audit log, loads the keys for JSON Web Tokens, and begins
+  /// scheduled backups.
   void look_after();
 
   /// Stops accepting and sends every client away: to other nodes of the cluster,
@@ -97,6 +101,12 @@ private:
   status open(node_options options);
   status rule_web(const node_options& options);
   status open_disk(const node_options& options);
+  status open_object_stores(const node_options& options);
+
+  /// `ending` must be written with the first start.
+  status restore(const node_options& options, effect& ending);
+  status load_backup(const node_options& options);
+  void read_settings();
   status open_network(node_options& options);
   status count_start(const node_options& options);
   status read_agreed_format();
@@ -108,6 +118,8 @@ private:
   void spawn_engine(const node_options& options);
   void spawn_webhooks(const node_options& options);
   void spawn_notifier(const node_options& options);
+  void make_admin_endpoint(const node_options& options);
+  void make_backup_jobs(const node_options& options);
   status open_admin_endpoint(const node_options& options);
   status open_http_endpoint(const node_options& options);
   std::vector<prometheus::MetricFamily> figures() const;
@@ -123,6 +135,9 @@ private:
   std::shared_ptr<store> disk_;
   std::shared_ptr<file_store> files_;
   std::shared_ptr<const disk_cipher> cipher_; ///< Of both; none: they are plain.
+  std::shared_ptr<file_bucket> bucket_;       ///< Null without --files.
+  std::string backup_key_;
+  std::stop_source stopping_; ///< Ends the requests to the bucket.
   std::optional<runtime> engine_;
   directory_ptr dir_ = std::make_shared<directory>();
   cluster_secrets secrets_;
@@ -131,9 +146,12 @@ private:
   std::unique_ptr<cluster> cluster_;
   client_io clients_;
   client_tls tls_;
+  client_tls admin_tls_;
   std::optional<issuer> issuer_;
   std::atomic<time_us> certificate_ends_{0}; ///< That for clients.
   std::filesystem::path data_dir_;
+  admin_endpoint_ptr endpoint_ = std::make_shared<admin_endpoint>();
+  std::shared_ptr<cluster_backups> backups_;
   admin_listener_actor admin_listener_;
   std::optional<operator_calls> operators_; ///< None: the node takes no orders.
   std::unique_ptr<http_endpoint> http_;

@@ -2,8 +2,11 @@
 #include "actors/carry.hpp"
 #include "actors/log.hpp"
 #include "actors/storage/archiver.hpp"
+#include "node/backup/cluster_backups.hpp"
 #include "node/http/operator_calls.hpp"
 #include "node/listening_socket.hpp"
+#include "node/log/audit_log.hpp"
+#include "node/log/log.hpp"
 #include "node/node.hpp"
 #include "persistence/backup/backup_record.hpp"
 #include "persistence/secrets.hpp"
@@ -39,18 +42,9 @@ void connect_to_cluster(backup_source& source, const directory_ptr& dir) {
 
 } // namespace
 
-status node::open_admin_endpoint(const node_options& options) {
-  if (!options.admin)
-    return {};
-  auto endpoint = std::make_shared<admin_endpoint>();
-  admin_endpoint::key_set keys;
-  for (auto [file, key] : {std::pair{"admin.key", &keys.full},
-                           {"viewer.key", &keys.viewer},
-                           {"moderator.key", &keys.moderator}})
-    if (auto read = read_or_make_secret(options.data_dir / file, *key); !read.ok())
-      return read;
-  endpoint->set_keys(std::move(keys));
-  endpoint->renew_keys = [endpoint = endpoint.get(), dir = options.data_dir] {
+/// Also a node without a port for operators answers what other nodes pass on.
+void node::make_admin_endpoint(const node_options& options) {
+  endpoint_->renew_keys = [endpoint = endpoint_.get(), dir = options.data_dir] {
     admin_endpoint::key_set fresh{make_token(), make_token(), make_token()};
     auto written = write_secret(dir / "viewer.key", fresh.viewer);
     if (written.ok())
@@ -61,38 +55,75 @@ status node::open_admin_endpoint(const node_options& options) {
       endpoint->set_keys(std::move(fresh));
     return written;
   };
-  endpoint->renew_certificate = [this] {
-    return tls_.enabled() ? renew_certificate()
-                          : status{ec::unsupported, "clients speak plain text"};
+  endpoint_->renew_certificate = [this] {
+    return tls_.enabled() || admin_tls_.enabled()
+             ? renew_certificates()
+             : status{ec::unsupported, "clients speak plain text"};
   };
-  endpoint->figures = [this] { return as_facts(figures()); };
+  endpoint_->figures = [this] { return as_facts(figures()); };
+  endpoint_->not_ready = [this] { return why_not_ready(); };
+  endpoint_->last_lines = [](bool audit) { return audit ? last_audit_lines() : last_log_lines(); };
+  endpoint_->dir = dir_;
+  endpoint_->listeners = clients_.listeners();
+  endpoint_->version = version;
+  endpoint_->starts = epoch_;
+  endpoint_->started_at = std::chrono::duration_cast<std::chrono::microseconds>(
+    std::chrono::steady_clock::now().time_since_epoch());
+  make_backup_jobs(options);
+  dir_->operators = endpoint_;
+}
+
+void node::make_backup_jobs(const node_options& options) {
   backup_source source{options.data_dir, disk_, files_, cipher_, options.disk_reserve_bytes};
   if (cluster_)
     connect_to_cluster(source, dir_);
-  archiver_ = engine_->system().spawn<caf::detached>(archiver, source, endpoint->backups);
-  endpoint->archiver = archiver_;
-  endpoint->dir = dir_;
-  endpoint->listeners = clients_.listeners();
-  endpoint->version = version;
-  endpoint->starts = epoch_;
-  endpoint->started_at = std::chrono::duration_cast<std::chrono::microseconds>(
-    std::chrono::steady_clock::now().time_since_epoch());
+  archiver_ = engine_->system().spawn<caf::detached>(archiver, source, endpoint_->backups);
+  endpoint_->archiver = archiver_;
+  backups_ = std::make_shared<cluster_backups>(
+    backup_means{source, files_, bucket_, options.objects.s3, backup_key_}, endpoint_);
+  // The endpoint outlives the store, and so must not keep what has it.
+  auto until_stop = [jobs = std::weak_ptr{backups_}](auto method) {
+    return [jobs, method](auto&&... arguments) {
+      auto alive = jobs.lock();
+      return alive ? ((*alive).*method)(arguments...) : status{ec::retry, "it stops"};
+    };
+  };
+  endpoint_->check_backup_target = until_stop(&cluster_backups::check);
+  endpoint_->begin_cluster_backup = until_stop(&cluster_backups::begin);
+  endpoint_->take_backup_step = until_stop(&cluster_backups::take);
+}
+
+status node::open_admin_endpoint(const node_options& options) {
+  if (!options.admin)
+    return {};
+  admin_endpoint::key_set keys;
+  for (auto [file, key] : {std::pair{"admin.key", &keys.full},
+                           {"viewer.key", &keys.viewer},
+                           {"moderator.key", &keys.moderator}})
+    if (auto read = read_or_make_secret(options.data_dir / file, *key); !read.ok())
+      return read;
+  endpoint_->set_keys(std::move(keys));
   std::vector<int> sockets;
   if (auto bound = listen_on({options.admin_host, options.admin_port}, 1, sockets); !bound.ok())
     return {bound.code, bound.text + " (--admin-listen)"};
   auto bound = caf::io::network::local_port_of_fd(sockets.front());
   admin_port_ = bound ? *bound : options.admin_port;
-  admin_listener_ = engine_->system().middleman().spawn_broker(
-    admin_listener, admin_endpoint_ptr{endpoint}, sockets.front());
-  operators_.emplace(engine_->system(), std::move(endpoint));
+  admin_listener_ =
+    engine_->system().middleman().spawn_broker(admin_listener, endpoint_, sockets.front());
+  operators_.emplace(endpoint_);
   return {};
 }
 
 std::vector<prometheus::MetricFamily> node::figures() const {
-  return gather_figures(*dir_, *disk_,
-                        {last_backup_of(data_dir_), certificate_ends_.load(),
-                         cluster_ ? cluster_->certificate_ends() : 0},
-                        why_not_ready().empty());
+  auto shared = dir_->operations();
+  auto operators = endpoint_->tls.load();
+  return gather_figures(
+    *dir_, *disk_,
+    {std::max(last_backup_of(data_dir_), shared.backups.empty() ? 0 : shared.backups.back().time),
+     certificate_ends_.load(), cluster_ ? cluster_->certificate_ends() : 0,
+     operators ? operators->certificate_ends() : 0, shared.verified,
+     shared.verify_failure.time != 0},
+    why_not_ready().empty());
 }
 
 leaders_seen node::look_at_leaders() const {
@@ -115,11 +146,13 @@ status node::open_http_endpoint(const node_options& options) {
   if (!options.http)
     return {};
   auto endpoint = std::make_unique<http_endpoint>();
-  auto order = [this, local = is_loopback(options.http_host)](const operator_calls::call& x) {
-    if (!local)
-      return core::http_answer::problem(403, name_of(ec::forbidden),
-                                        "orders are taken at a loopback address only: use --http-"
-                                        "listen 127.0.0.1:7712, and ssh -L from other machines");
+  auto order = [this, is_safe = is_loopback(options.http_host)
+                                || admin_tls_.enabled()](const operator_calls::call& x) {
+    if (!is_safe)
+      return core::http_answer::problem(
+        403, name_of(ec::forbidden),
+        "plain orders are taken at a loopback address only: give --admin-cert, or use --http-"
+        "listen 127.0.0.1:7712, and ssh -L from other machines");
     if (!operators_)
       return core::http_answer::problem(403, name_of(ec::forbidden),
                                         "this node takes no orders (--admin-listen none)");
@@ -133,9 +166,11 @@ status node::open_http_endpoint(const node_options& options) {
                                 },
                                 [this] { return why_not_healthy(*dir_, *disk_); },
                                 [this](bool all) { return why_not_ready(all); },
-                                [this] { return disk_->condition().text; }, order});
+                                [this] { return disk_->condition().text; }, order,
+                                [this] { return endpoint_->tls.load(); }});
   if (opened.ok()) {
     http_ = std::move(endpoint);
+    endpoint_->http_port = http_->port();
   } else if (!options.http_chosen) {
     log::warn("event=no-http-door text={}", opened.text);
     return {};

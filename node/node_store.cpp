@@ -8,9 +8,9 @@
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "schema/record.hpp"
+#include "schema/text/utc.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 #include <vector>
 
@@ -23,11 +23,6 @@ namespace {
 /// Rows in memory, those of Raft's log and recently read blocks have one of them each, where
 /// there is so little; the rest is for clients.
 constexpr uint64_t parts_of_memory = 8;
-
-time_us wall_clock() {
-  using namespace std::chrono;
-  return duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
-}
 
 } // namespace
 
@@ -73,6 +68,9 @@ status node::open_disk(const node_options& options) {
 }
 
 status node::count_start(const node_options& options) {
+  effect change;
+  if (auto restored = restore(options, change); !restored.ok())
+    return restored;
   effect identity;
   if (auto ours = check_identity(*disk_, options, secrets_, cluster_start_, identity); !ours.ok())
     return ours;
@@ -83,7 +81,6 @@ status node::count_start(const node_options& options) {
   if (!starts)
     return {ec::storage_failed, "the start count is damaged"};
   epoch_ = starts->value + 1;
-  effect change;
   change.put(keys::starts(), record::encode(record::counter{epoch_}));
   if (auto read = read_format(options, change); !read.ok())
     return read;
@@ -103,6 +100,15 @@ status node::count_start(const node_options& options) {
   }
   batch.push_back(std::move(change));
   return disk_->write(batch, store::space::reserve); // Or a full disk could not even be read.
+}
+
+/// Shards give this node the settings while it leads one. Any replica has them too.
+void node::read_settings() {
+  for (uint8_t i = 0; i < shard_count; ++i) {
+    std::optional<std::string> row;
+    if (read_row(*disk_, keys::webhooks({i}), row).ok() && row)
+      return dir_->webhooks.offer(decode_webhooks(*row));
+  }
 }
 
 /// Of a node on its own, which keeps it from its first start on.

@@ -18,6 +18,16 @@ add_library(parley_persistence STATIC
 target_link_libraries(parley_persistence
   PUBLIC parley_schema PRIVATE RocksDB::rocksdb Raft::raft PkgConfig::ISAL OpenSSL::Crypto)
 
+# Objects in a directory or in S3, and the cluster backups that consist of them.
+add_library(parley_objects STATIC
+  objects/checked_objects.cpp objects/directory_store.cpp objects/file_bucket.cpp
+  objects/file_parts.cpp objects/object_store.cpp objects/s3_request.cpp objects/s3_store.cpp
+  cluster_backup/backup_target.cpp cluster_backup/cluster_restore.cpp
+  cluster_backup/shard_upload.cpp)
+target_link_libraries(parley_objects
+  PUBLIC parley_persistence PRIVATE Boost::headers CURL::libcurl Threads::Threads)
+target_compile_definitions(parley_objects PRIVATE BOOST_BIND_GLOBAL_PLACEHOLDERS)
+
 # See rocks_checksum.cpp.
 set(CRC32C _ZN7rocksdb6crc32c6ExtendEjPKcm)
 set_source_files_properties(rocks/rocks_checksum.cpp PROPERTIES

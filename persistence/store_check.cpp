@@ -84,12 +84,14 @@ constexpr std::pair<char, decoder> raft_decoders[] = {
 };
 constexpr std::pair<char, decoder> node_decoders[] = {
   {'a', is_a<record::counter>},
+  {'b', is_a<record::counter>},
   {'c', is_a<record::node_identity>},
   {'d', [](std::string_view x) { return x.size() == deployment_identity::bytes; }},
   {'f', is_a<record::counter>},
   {'m', is_a<record::counter>},
   {'n', is_a<record::counter>},
   {'p', [](std::string_view x) { return decode_cluster_map(x).has_value(); }},
+  {'r', is_a<record::counter>},
   {'w', is_a<record::counter>},
 };
 

@@ -2,7 +2,7 @@
 # codecs (Cap'n Proto, LZ4) and identity.cpp (libsodium).
 
 set(GENERATED ${PROJECT_BINARY_DIR}/schema)
-set(SCHEMAS admin.capnp client.capnp cluster.capnp mail.capnp peer.capnp record.capnp webhook.capnp)
+set(SCHEMAS admin.capnp backup.capnp client.capnp cluster.capnp mail.capnp peer.capnp record.capnp webhook.capnp)
 file(MAKE_DIRECTORY ${GENERATED})
 
 set(CAPNPC_OUTPUT_DIR ${GENERATED})
@@ -30,10 +30,11 @@ add_custom_target(parley_generated DEPENDS ${MAPPINGS} ${SCHEMA_SOURCES})
 
 set(SOURCES
   address.cpp app_ids.cpp error.cpp identity.cpp keys.cpp push_app.cpp webhook.cpp wire.cpp
-  admin/admin_rights.cpp admin/admin_words.cpp admin/codec.cpp
+  admin/admin_rights.cpp admin/admin_scope.cpp admin/admin_words.cpp admin/cluster_shares.cpp
+  admin/codec.cpp admin/merged_facts.cpp
   client/body_digest.cpp client/request_name.cpp client/codec.cpp client/content.cpp
   peer/cluster_map.cpp peer/codec.cpp peer/raft_message.cpp
-  rows/effect_codec.cpp rows/message_row.cpp rows/record.cpp
+  rows/backup_codec.cpp rows/effect_codec.cpp rows/message_row.cpp rows/record.cpp
   text/base64.cpp text/logfmt.cpp text/text_file.cpp
   ${SCHEMA_SOURCES})
 
@@ -52,7 +53,8 @@ target_link_options(parley_schema_sanitized PUBLIC ${SANITIZERS})
 # For people's programs, over HTTP and from the command line.
 add_library(parley_json STATIC
   json/answer.cpp json/app_data.cpp json/content.cpp json/facts.cpp json/fields.cpp json/forms.cpp
-  json/message.cpp json/parse.cpp json/request.cpp json/text.cpp json/times.cpp json/words.cpp)
+  json/message.cpp json/parse.cpp json/request.cpp json/text.cpp json/times.cpp json/words.cpp
+  json/admin.cpp)
 target_include_directories(parley_json PRIVATE ${PROJECT_BINARY_DIR})
 target_link_libraries(parley_json PUBLIC parley_schema nlohmann_json::nlohmann_json)
 

@@ -63,6 +63,102 @@ struct AdminRequest $variant("body") $otherwise("unknown") {
     erasure @17 :Erasure;
     # Whether all that was ordered to be erased is hidden. If it is, every node that is up purges its disk, once for each
     # `purge`; ask again until they have. Answered with `facts`.
+    atNodes @18 :AtNodes;
+    # Puts a request to other nodes. Answered with `answers`.
+    steps @19 :Steps;
+    # Lists the points of this node that a followed message has passed. Answered with `facts`, like the next five.
+    entries @20 :Entries;
+    logLines @21 :LogLines;
+    operators @22 :Void;
+    backups @23 :Void;
+    # Shows the schedule, and the cluster backups that were made.
+    dashboard @24 :Void;
+    # Makes a one-time code for the dashboard.
+    preview @25 :Change;
+    # Answered with `cluster` as it would be after the change.
+    clusterBackup @26 :ClusterBackup;
+    # Answered at once with `backup`.
+    backupStep @27 :BackupStep;
+    # Only nodes ask this. Answered with `backupPart`.
+  }
+
+  struct AtNodes {
+    nodes @0 :List(UInt64) $sparse;
+    # Empty: all.
+    request @1 :Data;
+    # An AdminRequest.
+    merged @2 :Bool;
+    # The answer to `figures` or `workers` is `facts` of all nodes together.
+    by @3 :Caller;
+    # A node fills it in for another node, and ignores it from anybody else.
+  }
+
+  struct Caller {
+    address @0 :Text $sparse;
+    key @1 :Key;
+    name @2 :Text $sparse;
+    hops @3 :UInt8;
+
+    enum Key {
+      full @0;
+      viewer @1;
+      moderator @2;
+      api @3;
+      node @4;
+    }
+  }
+
+  struct Steps {
+    conversation @0 :Client.Id;
+    seq @1 :UInt64;
+  }
+
+  struct Entries {
+    what @0 :Kind;
+    containing @1 :Text;
+    after @2 :Client.Id;
+    # The fact `next` of the page before.
+    limit @3 :UInt32;
+
+    enum Kind {
+      users @0;
+      rooms @1;
+      keys @2;
+    }
+  }
+
+  struct LogLines {
+    audit @0 :Bool;
+    containing @1 :Text;
+  }
+
+  struct ClusterBackup {
+    what @0 :Verb;
+    plan @1 :import "webhook.capnp".BackupPlan;
+    # Without a target the schedule's plan is taken.
+
+    enum Verb {
+      ask @0;
+      create @1;
+      verify @2;
+    }
+  }
+
+  struct BackupStep {
+    what @0 :Verb;
+    id @1 :UInt64;
+    # Names the attempt.
+    plan @2 :import "webhook.capnp".BackupPlan;
+    key @3 :Data;
+    # Tells backup keys apart.
+
+    enum Verb {
+      prepare @0;
+      hold @1;
+      release @2;
+      copy @3;
+      drop @4;
+    }
   }
 
   struct Erasure {
@@ -151,6 +247,8 @@ struct Command {
     # Both to every shard.
     testPush @39 :Client.Id $as("test_push") $member("conversation");
     # To a user. The conversation may be 0.
+    changeOperations @40 :ChangeOperations $as("change_operations");
+    # To every shard.
   }
   about @36 :Subject $byHand;
   # Of countErasures.
@@ -180,6 +278,22 @@ struct Command {
       change @1;
       remove @2;
       delay @3;
+    }
+  }
+
+  struct ChangeOperations {
+    what @0 :Verb;
+    key @1 :import "webhook.capnp".OperatorKey;
+    plan @2 :import "webhook.capnp".BackupPlan;
+    backup @3 :import "webhook.capnp".MadeBackup;
+    failure @4 :Text $sparse;
+
+    enum Verb {
+      addOperator @0;
+      removeOperator @1;
+      schedule @2;
+      noteBackup @3;
+      noteVerified @4;
     }
   }
 
@@ -372,6 +486,29 @@ struct AdminReply $variant("body") $otherwise("unknown") {
     cluster @6 :Cluster;
     facts @7 :List(Fact);
     backup @8 :BackupStatus;
+    answers @9 :Answers;
+    backupPart @10 :BackupPart;
+  }
+
+  struct Answers {
+    items @0 :List(Answer);
+    asked @1 :UInt64;
+    # The node that has collected them.
+
+    struct Answer {
+      node @0 :UInt64;
+      reply @1 :Data;
+      # An AdminReply. A silent node has the error `unresponsive`.
+    }
+  }
+
+  struct BackupPart {
+    shards @0 :UInt64;
+    # A bit for each shard that the node leads, has held, or uploads.
+    ended @1 :Bool;
+    read @2 :UInt64;
+    uploaded @3 :UInt64;
+    results @4 :List(import "backup.capnp".Manifest.Shard) $sparse;
   }
 
   struct Welcome {
@@ -405,6 +542,12 @@ struct AdminReply $variant("body") $otherwise("unknown") {
     # Why it failed.
     missingFiles @9 :UInt64;
     # Files of users that it lacks.
+    time @10 :Int64;
+    # This field and the next three are for cluster backups.
+    files @11 :UInt64;
+    heldUs @12 :UInt64;
+    # The time until all leaders held their proposals.
+    verifies @13 :Bool;
 
     enum State {
       none @0;
@@ -476,6 +619,8 @@ struct AdminReply $variant("body") $otherwise("unknown") {
     store @8 :Store;
     shards @9 :List(Shard);
     # All of them, by number.
+    notReady @10 :Text $sparse;
+    # The reason that /readyz gives; empty: the node is ready.
   }
 
   struct Store {

@@ -1,10 +1,12 @@
 #pragma once
 
+#include "schema/backup.hpp"
 #include "schema/command.hpp"
 #include "schema/error.hpp"
 #include "schema/frame.hpp"
 #include "schema/ids.hpp"
 #include "schema/peer/cluster_map.hpp"
+#include "schema/peer/file_report.hpp"
 
 #include <array>
 #include <cstdint>
@@ -118,10 +120,78 @@ struct make_backup {
   bool allow_missing_files = false;
 };
 
+/// DO NOT RENUMBER: other nodes see it.
+enum class key_kind : uint8_t { full, viewer, moderator, api, node };
+
+/// The asker of a question, for its rights and for the audit log.
+struct caller {
+  std::string address{};
+  key_kind key = key_kind::viewer;
+  std::string name{}; ///< operator/NAME, or SERVICE/KEY; empty for a key of the node.
+  uint8_t hops = 0;   ///< Times that the question was passed on.
+};
+
+/// Puts a request to other nodes.
+struct at_nodes {
+  std::vector<node_id> nodes{}; ///< Empty: all.
+  frame request{};
+  bool merged = false; ///< Figures and actors come as one answer.
+  caller by{};         ///< Only nodes fill it in.
+};
+
+struct ask_steps {
+  conversation_id conversation;
+  seq_t seq = 0;
+};
+
+struct list_entries {
+  enum class kind : uint16_t { users, rooms, keys };
+
+  kind what = kind::users;
+  std::string containing{};
+  user_id after{}; ///< Also stands for the id of a room.
+  uint32_t limit = 0;
+};
+
+struct ask_log {
+  bool audit = false;
+  std::string containing{};
+};
+
+struct ask_operators {};
+
+struct ask_backups {};
+
+struct open_dashboard {};
+
+struct preview_change {
+  cluster_change what;
+};
+
+/// Begins a job on this node, or asks how the last one stands.
+struct cluster_backup {
+  enum class verb : uint16_t { ask, create, verify };
+
+  verb what = verb::ask;
+  backup_plan plan{}; ///< Without a target the schedule's plan is taken.
+};
+
+/// The node that leads a cluster backup asks this of all nodes.
+struct backup_step {
+  enum class verb : uint16_t { prepare, hold, release, copy, drop };
+
+  verb what = verb::prepare;
+  uint64_t id = 0; ///< Names the attempt.
+  backup_plan plan{};
+  std::string key{}; ///< Tells backup keys apart.
+};
+
 using request_body =
   std::variant<unknown, hello, ask_status, start_drain, ask_cluster, change_cluster, give_command,
                list_workers, ask_figures, follow, stop_following, ask_way, renew, make_backup,
-               compact, change_log, ask_erasure>;
+               compact, change_log, ask_erasure, at_nodes, ask_steps, list_entries, ask_log,
+               ask_operators, ask_backups, open_dashboard, preview_change, cluster_backup,
+               backup_step>;
 
 struct request {
   uint64_t number = 0;
@@ -163,6 +233,7 @@ struct node_status {
   uint64_t credit_bytes = 0;
   store_status store;
   std::vector<shard_status> shards; ///< By number.
+  std::string not_ready{};          ///< Empty: the node is ready.
 };
 
 struct draining {
@@ -219,6 +290,31 @@ struct backup_status {
   uint64_t milliseconds = 0;
   std::string text{}; ///< Why it failed.
   uint64_t missing_files = 0;
+
+  // Only a cluster backup has these.
+  time_us time = 0;
+  uint64_t files = 0;
+  uint64_t held_us = 0;  ///< The time until all leaders held their proposals.
+  bool verifies = false; ///< The job verifies a backup, and makes none.
+};
+
+struct node_answer {
+  node_id node;
+  frame reply; ///< An AdminReply. A silent node has the error `unresponsive`.
+};
+
+struct node_answers {
+  std::vector<node_answer> items{};
+  node_id asked{};
+};
+
+/// A node's answer to a backup_step.
+struct backup_part {
+  shard_set shards{}; ///< Those that it leads, has held, or uploads.
+  bool ended = false;
+  uint64_t read = 0;
+  uint64_t uploaded = 0;
+  std::vector<shard_backup> results{}; ///< By shard.
 };
 
 struct error {
@@ -227,7 +323,7 @@ struct error {
 };
 
 using reply_body = std::variant<unknown, welcome, node_status, draining, error, cluster_status,
-                                facts, backup_status>;
+                                facts, backup_status, node_answers, backup_part>;
 
 struct reply {
   uint64_t number = 0;

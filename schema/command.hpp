@@ -209,6 +209,25 @@ struct test_push {
   conversation_id conversation{};
 };
 
+// -- operators' keys and cluster backups ------------------------------------------------------
+
+/// To every shard, as a change of webhooks. Only nodes give the last two orders.
+struct change_operations {
+  enum class verb : uint16_t {
+    add_operator,
+    remove_operator,
+    schedule,
+    note_backup,
+    note_verified
+  };
+
+  verb what = verb::add_operator;
+  operator_key key{};
+  backup_plan plan{};
+  made_backup backup{};
+  std::string failure{}; ///< Empty: the job that is noted has succeeded.
+};
+
 /// To a service: the name and the scopes of the API key with this token.
 struct check_key {
   std::string token;
@@ -221,7 +240,7 @@ struct command {
                erase_user, erase_file, count_erasures, list_cases, show_case, decide_case,
                keep_case, suspend_account, read_case_file, change_webhook, copy_webhooks,
                show_webhooks, ask_dispatcher, dead_letters, check_key, erase_unlisted, change_push,
-               show_push, test_push>
+               show_push, test_push, change_operations>
     what;
 };
 
@@ -234,8 +253,9 @@ inline bool is_of_webhooks(const decltype(command::what)& x) noexcept {
   return is_any<change_webhook, copy_webhooks, show_webhooks, ask_dispatcher, dead_letters>(x);
 }
 
-inline bool is_of_push_apps(const decltype(command::what)& x) noexcept {
-  return is_any<change_push, show_push>(x);
+/// Returns true for a command about the other settings in the row of webhooks.
+inline bool is_of_settings(const decltype(command::what)& x) noexcept {
+  return is_any<change_push, show_push, change_operations>(x);
 }
 
 /// The one that a command names, if any.
@@ -250,12 +270,13 @@ inline webhook_id webhook_in(const decltype(command::what)& x) noexcept {
   return shown != nullptr ? shown->id : webhook_id{};
 }
 
-/// Whether it is sent on to the node that leads. For all others operators ask that node themselves.
+/// Returns true if shards send the command on to their leader. For any other command the operator's
+/// whole question goes there (actors/admin/admin_query_nodes.cpp).
 inline bool travels(const decltype(command::what)& x) noexcept {
   return is_any<erase_messages, erase_user, erase_file, count_erasures, list_cases, show_case,
                 decide_case, keep_case, suspend_account, read_case_file, check_key, erase_unlisted,
                 test_push>(x)
-         || is_of_webhooks(x) || is_of_push_apps(x);
+         || is_of_webhooks(x) || is_of_settings(x);
 }
 
 /// The node whose operator waits for the outcome: the first 16 bits of the ticket.

@@ -323,6 +323,14 @@ key format() {
   return node_key('f');
 }
 
+key restoring() {
+  return node_key('r');
+}
+
+key restored() {
+  return node_key('b');
+}
+
 key agreed_format() {
   return node_key('a');
 }

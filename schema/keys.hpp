@@ -65,6 +65,7 @@
 //                | 'F' source webhook number             Event (a dead letter)
 //                | 'f' | 'a' | 'n'                       Counter (format, agreed one, starts)
 //                | 'c'                                   NodeIdentity
+//                | 'r' | 'b'                             Counter (a restore has begun: 1; its backup's time)
 //                | 'w' | 'm'                             Counter (the log's position and mark)
 //                | 'p'                                   ClusterMap
 //                | 'd'                                   the node's deployment: 16 bytes
@@ -234,6 +235,10 @@ key agreed_format();
 key starts();
 key identity();
 key deployment();
+
+/// The mark that a restore has not ended, and the time of the cluster backup that it loaded.
+key restoring();
+key restored();
 
 /// The last record of the store's log whose rows are in RocksDB, and the mark that all records
 /// of that log begin with.

@@ -1176,7 +1176,7 @@ inline constexpr size_t push_words_bytes = 64;
 inline constexpr size_t push_text_bytes = 256;
 inline constexpr size_t push_payload_bytes = 3993;
 
-/// What one device may have: notifications in a minute, and new tokens in an hour.
+/// Notifications that one device may get in a minute, and its new tokens in an hour.
 inline constexpr size_t pushes_per_minute = 20;
 inline constexpr size_t push_registrations_per_hour = 10;
 
@@ -1223,7 +1223,7 @@ inline constexpr unsigned commits_per_hour = 10;
 /// Users whose packages one request reads, so that the answer stays below page_bytes.
 inline constexpr size_t names_with_packages = 16;
 
-/// What is read of a key log for one page of history copies.
+/// The part of a key log that is read for one page of history copies.
 inline constexpr size_t copies_read_bytes = 1 << 20;
 
 /// An entry of a key log is kept at least so long, for devices that were away.
@@ -1452,5 +1452,101 @@ inline constexpr unsigned backup_fetches = 3;
 
 /// How often a backup looks whether such an attempt has ended.
 inline constexpr auto backup_looks_every = 100ms;
+
+// -- operating a cluster ----------------------------------------------------------
+
+/// Named keys of operators: they stand in a row that every shard copies.
+inline constexpr size_t operators = 64;
+
+/// A node that was asked for another one and has not answered after this is reported as silent. One
+/// node may need two rounds of report_within; of all nodes the quick ones should not wait long.
+inline constexpr auto node_within = 4s;
+inline constexpr auto all_nodes_within = 2500ms;
+
+/// Times that an operator's question is passed on: to the node that it names, and to a leader.
+inline constexpr uint8_t admin_hops = 2;
+
+/// Users, rooms or API keys on one page for an operator, and the rows that a search reads for it.
+inline constexpr uint32_t listed_entries = 200;
+inline constexpr size_t listed_rows = 20'000;
+
+/// The last lines of each log that a node shows to operators, and the bytes of each.
+inline constexpr size_t shown_lines = 200;
+inline constexpr size_t shown_line_bytes = 2000;
+
+/// The dashboard's code stands in a URL, so it works once and briefly. A session lasts a shift.
+inline constexpr auto dashboard_code_for = 30s;
+inline constexpr auto dashboard_session_for = 12h;
+
+/// Codes, and sessions, of one node; another one ends the oldest.
+inline constexpr size_t dashboard_sessions = 256;
+
+// -- cluster backups and S3 -------------------------------------------------------
+
+/// Bytes of a directory's name, or of s3://BUCKET/PREFIX.
+inline constexpr size_t target_bytes = 512;
+
+/// A leader that waits for the others to hold goes on after this, and the attempt fails.
+inline constexpr auto backup_hold_for = 1s;
+
+/// Attempts at one backup while leaders change, and the pause between two: some elections.
+inline constexpr unsigned backup_attempts = 15;
+inline constexpr auto backup_attempts_apart = 2s;
+
+/// A node gives up its snapshot if the node that leads the backup has not asked for so long.
+inline constexpr auto backup_share_for = 30s;
+
+/// Shards that a node uploads at a time, for most of an upload's time is waiting.
+inline constexpr size_t backup_threads = 4;
+
+/// Bytes of rows in a piece, on average and at most. A changed row costs the upload of its piece.
+inline constexpr uint64_t backup_piece_bytes = 1 << 20;
+inline constexpr uint64_t backup_piece_bytes_max = 4 << 20;
+
+/// The objects of a backup that --keep has dropped stay for so long, so that a restore can end.
+inline constexpr auto backup_dropped_for = 24h;
+
+/// Backups that the cluster remembers for operators, and bytes of a failure's text.
+inline constexpr size_t backups_noted = 32;
+inline constexpr size_t backup_failure_bytes = 500;
+
+/// The schedule's pause after any job, and after a backup that failed.
+inline constexpr auto backup_jobs_apart = 2s;
+inline constexpr auto backup_again_after = 5min;
+
+/// The schedule verifies the newest backup this often, and sooner after a failure.
+inline constexpr auto verify_every = 168h;
+inline constexpr auto verify_again_after = 24h;
+
+/// Bytes of rows, and of blocks, in the memory of the store into which a shard is verified.
+inline constexpr size_t verify_memory_bytes = 16 << 20;
+
+/// Bytes of a user's file in one object: a request that fails costs no more.
+inline constexpr uint64_t file_part_bytes = 4 << 20;
+
+/// Bytes of an object or a listing that are accepted; the index of a shard is the largest.
+inline constexpr size_t object_bytes = 512 << 20;
+
+/// A request to S3 fails if it cannot connect in time, or moves fewer bytes a second for so long.
+inline constexpr auto s3_connects_within = 5s;
+inline constexpr size_t s3_slowest_rate = 1024;
+inline constexpr auto s3_slow_for = 10s;
+
+/// Times that such a request is sent, and the first pause; each further one is four times as long.
+inline constexpr unsigned s3_tries = 3;
+inline constexpr auto s3_first_pause = 200ms;
+
+/// With --files: jobs that clients wait for, and as many others; threads for each kind.
+inline constexpr size_t bucket_jobs = 1024;
+inline constexpr size_t bucket_threads = 8;
+inline constexpr size_t bucket_background_threads = 2;
+
+/// A client gets `retry` if its piece of a file has not come from the bucket after this.
+inline constexpr auto bucket_piece_within = 10s;
+
+/// Bytes of the bucket's files that stay on a node's disk, unless the operator says otherwise. A
+/// file stays at least for so long after its last use.
+inline constexpr uint64_t file_cache_bytes = 1ull << 30;
+inline constexpr auto file_cached_for = 10s;
 
 } // namespace parley::limits

@@ -39,6 +39,8 @@ struct PeerFrame {
   # The newest format of rows that the sender can read; 0: 1.
   to @11 :UInt16;
   # A node may listen where the one that it replaces did. 0: whoever listens.
+  foundedWith @12 :UInt64;
+  # As in the sender's NodeIdentity. Founders that began with different data refuse each other.
 
   struct Letter $rule("names_a_group") {
     # From a replica of a shard to another.
@@ -72,6 +74,10 @@ struct PeerFrame {
       # bytes: an AdminReply: what came of it, an Error. Code 0: it is in the map.
       purge @11;
       # bytes: an AdminRequest `erasure` whose request id is a ticket; an outcome comes back.
+      ask @12;
+      # bytes: an AdminRequest `atNodes` whose request id is a ticket. Only for nodes that can read format 11.
+      answer @13;
+      # bytes: the AdminReply of the node that was asked, with the ticket.
     }
   }
 }

@@ -192,7 +192,7 @@ struct Conversation $rule("open_implies_access") {
   # Seqs of pinned messages, in order.
   membersMentionAll @40 :Bool;
   disappearing @41 :UInt32;
-  # Of a room: seconds after which new messages disappear; 0: they stay.
+  # Seconds after which a room's new messages disappear; 0: they stay.
   disappearingBy @42 :List(Disappearing) $sparse;
   # The same for the messages of each user of a direct chat.
   timer @43 :Int64;
@@ -207,7 +207,7 @@ struct Conversation $rule("open_implies_access") {
 
   struct Sealing {
     epoch @0 :UInt64;
-    # Of the last entry of the key log.
+    # The value in the last entry of the key log.
     head @1 :UInt64;
     # The seq of the last message when that entry was written.
     oldest @2 :UInt64;
@@ -522,7 +522,7 @@ struct Revised {
   reactions @2 :List(Reaction);
   replies @3 :UInt32;
   lastReply @4 :UInt64;
-  # Of its thread, which outlives a recall.
+  # This belongs to its thread, which outlives a recall.
 
   struct Reaction {
     what @0 :Text;
@@ -549,7 +549,7 @@ struct Follower {
 }
 
 struct Task {
-  # What a room or an inbox has to do at a time, in its shard. The key has the time and a number.
+  # A task that a room or an inbox has at a time, in its shard. The key has the time and a number.
   kind @0 :Kind;
 
   enum Kind {
@@ -624,7 +624,7 @@ struct PushUser {
     # The token, the installation id, or the URL of a subscription.
     publicKey @3 :Data $sparse;
     secret @4 :Data $sparse;
-    # Of a subscription: p256dh and auth.
+    # A subscription's p256dh and auth.
     voip @5 :Bool;
     hideText @6 :Bool;
     dataOnly @7 :Bool;
@@ -672,7 +672,7 @@ struct PushNote {
 }
 
 struct Alerted {
-  # What a user's devices show of a conversation with unread messages, in the user's shard. It has no text and no name.
+  # The notification that a user's devices show for a conversation with unread messages, in the user's shard. It has no text and no name.
   kind @0 :Kind;
   shown @1 :UInt64;
   # The seq of the message; 0: none.
@@ -781,7 +781,7 @@ struct Outbox {
   tags @16 :List(Text) $sparse;
   # Of the room, for the lists of `members`.
   sealed @17 :Bool;
-  # Of the conversation, for the same lists.
+  # The conversation's value, for the same lists.
   note @18 :PushNote $with("note.users");
   claim @19 :TokenClaim $with("claim.user");
 
@@ -863,4 +863,6 @@ struct NodeIdentity {
   node @1 :UInt64;
   disk @2 :UInt64;
   # Drawn with the directory, so that a node that lost its own is known for it.
+  foundedWith @3 :UInt64;
+  # The time of the backup that a founder began with; 1: it began empty; 0: it joined, or that is not known.
 }

@@ -62,6 +62,9 @@ inline constexpr uint16_t format_with_push = 11;
 /// Programs that cannot read this one would ignore the store's own log, and lose its rows.
 inline constexpr uint16_t format_with_log = 11;
 
+/// Operators' keys and cluster backups, and questions that nodes pass on to each other.
+inline constexpr uint16_t format_with_operations = 11;
+
 enum class role : uint16_t { person, service };
 
 /// How long a device is remembered.
@@ -703,6 +706,12 @@ struct node_identity {
   uint64_t cluster = 0;
   node_id node;
   uint64_t disk = 0; ///< Drawn with the data directory.
+
+  /// The data that a founder began with: the time of a backup, or `founded_empty`. It is 0 for a
+  /// node that joined, or whose founding build did not note it.
+  uint64_t founded_with = 0;
+
+  static constexpr uint64_t founded_empty = 1;
 };
 
 frame encode(const account& x);

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace parley {
@@ -25,6 +26,15 @@ inline constexpr scopes all = UINT16_MAX; ///< Who came without a key.
 /// By bit, as operators call them.
 inline constexpr std::array<std::string_view, 7> names{"send",     "rooms", "users", "act",
                                                        "webhooks", "read",  "import"};
+
+/// Returns the names of the scopes, with a blank between two.
+inline std::string in_words(scopes x) {
+  std::string result;
+  for (size_t bit = 0; bit < names.size(); ++bit)
+    if ((x >> bit & 1) != 0)
+      result.append(result.empty() ? "" : " ").append(names[bit]);
+  return result;
+}
 
 } // namespace scope
 

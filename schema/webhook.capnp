@@ -21,6 +21,55 @@ struct Webhooks {
   # When the oldest backup was made that this data came back from; 0: none. Later events have their time in their id.
   pushApps @4 :List(PushApp) $member("push.apps") $sparse;
   pushDelayMs @5 :UInt32 = 3000 $member("push.delay_ms");
+  operations @6 :Operations $sparse;
+}
+
+struct Operations {
+  # The settings that operators share. schema/operations.hpp explains the fields.
+  operators @0 :List(OperatorKey) $sparse;
+  schedule @1 :BackupPlan;
+  backups @2 :List(MadeBackup) $sparse;
+  verified @3 :Int64;
+  backupFailure @4 :Failure;
+  verifyFailure @5 :Failure;
+  restoredFrom @6 :Int64;
+
+  struct Failure {
+    time @0 :Int64;
+    text @1 :Text $sparse;
+  }
+}
+
+struct OperatorKey {
+  name @0 :Text;
+  role @1 :Role;
+  hash @2 :Data $sparse;
+  created @3 :Int64;
+
+  enum Role {
+    viewer @0;
+    moderator @1;
+    admin @2;
+  }
+}
+
+struct BackupPlan {
+  target @0 :Text $sparse;
+  every @1 :UInt64;
+  keep @2 :UInt32;
+  rate @3 :UInt64;
+  allowMissingFiles @4 :Bool;
+}
+
+struct MadeBackup {
+  target @0 :Text $sparse;
+  time @1 :Int64;
+  bytes @2 :UInt64;
+  uploaded @3 :UInt64;
+  files @4 :UInt64;
+  missingFiles @5 :UInt64;
+  milliseconds @6 :UInt64;
+  verified @7 :Int64;
 }
 
 struct PushApp {

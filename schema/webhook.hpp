@@ -4,6 +4,7 @@
 #include "schema/fact.hpp"
 #include "schema/frame.hpp"
 #include "schema/ids.hpp"
+#include "schema/operations.hpp"
 #include "schema/push_app.hpp"
 #include "schema/wire.hpp"
 
@@ -83,6 +84,7 @@ struct webhooks {
   std::vector<webhook> all{};
   time_us restored = 0; ///< When the oldest backup was made that this data came back from; 0: none.
   push_settings push{};
+  parley::operations operations{};
 
   const webhook* find(webhook_id id) const noexcept;
 

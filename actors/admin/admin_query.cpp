@@ -72,15 +72,19 @@ facts seen_of(const actor_info& x) {
           {"last-message", std::chrono::microseconds{x.idle}}};
 }
 
-facts facts_of(const std::vector<trace_step>& steps) {
+/// `node` is 0 on a node of its own.
+facts facts_of(const std::vector<trace_step>& steps, node_id node) {
   facts result;
-  for (auto& x : steps)
+  for (auto& x : steps) {
     result.push_back({"passed",
                       name_of(x.what),
                       {{"at", fact::moment{x.at}},
                        {"seq", x.seq},
                        {"user", x.user},
                        {"device", in_hex(x.device)}}});
+    if (node)
+      result.back().facts.emplace_back("node", node.value);
+  }
   return result;
 }
 
@@ -91,7 +95,9 @@ void admin_query_state::begin(const admin_question& x, asking_actor from,
   endpoint_ = std::move(endpoint);
   dir_ = endpoint_->dir;
   from_ = std::move(from);
-  peer_ = x.peer;
+  by_ = x.by;
+  key_ = x.key;
+  ticket_ = x.ticket;
   counted_ = x.counted;
   bytes_ = x.bytes;
   auto asked = *admin::decode_request(bytes_);
@@ -99,9 +105,7 @@ void admin_query_state::begin(const admin_question& x, asking_actor from,
   question_ = std::move(asked.body);
   order_ = admin::word_of(question_);
   audited_ = order_.empty() ? admin::look_of(question_) : order_;
-  key_ = x.key;
-  api_key_ = x.api_key;
-  if (auto why = admin::why_not(key_, question_); !why.empty())
+  if (auto why = admin::why_not(by_.key, question_); !why.empty())
     return refuse(ec::forbidden, why);
   std::visit([this](const auto& x) { ask(x); }, question_);
 }
@@ -146,6 +150,7 @@ void admin_query_state::show_status() {
   status_.uptime_ms =
     duration_cast<milliseconds>(now_of(self).steady - endpoint_->started_at).count();
   status_.draining = dir_->draining.load();
+  status_.not_ready = endpoint_->not_ready();
   status_.connections = dir_->connections.load();
   status_.credit_requests = dir_->requests_unanswered.load();
   status_.credit_bytes = std::max<int64_t>(dir_->credit_used.load(), 0);
@@ -162,6 +167,20 @@ void admin_query_state::ask(const admin::change_cluster& x) {
   ask_controller(x.what);
 }
 
+void admin_query_state::ask(const admin::preview_change&) {
+  if (!dir_->controller)
+    return refuse(ec::forbidden, "this node is on its own");
+  ask_controller({});
+}
+
+void admin_query_state::show_preview(cluster_report x, const cluster_change& change) {
+  auto next = std::make_shared<cluster_map>(*x.map);
+  if (auto done = core::apply(*next, change); !done.ok())
+    return refuse(done.code, done.text);
+  x.map = std::move(next);
+  answer(status_of(x, dir_->self));
+}
+
 void admin_query_state::ask_controller(std::optional<cluster_change> change) {
   if (!dir_->controller)
     return change ? refuse(ec::forbidden, "this node is on its own")
@@ -174,6 +193,8 @@ void admin_query_state::ask_controller(std::optional<cluster_change> change) {
 void admin_query_state::add(const cluster_report& x) {
   if (!x.done.ok())
     return refuse(x.done.code, x.done.text);
+  if (auto preview = std::get_if<admin::preview_change>(&question_))
+    return show_preview(x, preview->what);
   auto cluster = status_of(x, dir_->self);
   if (!std::holds_alternative<admin::ask_erasure>(question_))
     return answer(std::move(cluster));
@@ -192,7 +213,7 @@ void admin_query_state::ask(const admin::start_drain&) {
   if (already) {
     audited_ = {};
   } else {
-    log::info("event=draining peer={} connections={}", peer_, there);
+    log::info("event=draining peer={} connections={}", by_.address, there);
     send_everybody_away(*dir_, endpoint_->listeners);
   }
   answer(admin::draining{there, already});
@@ -211,7 +232,7 @@ void admin_query_state::ask(const admin::give_command& x) {
   std::visit([this](const auto& to) { command(to); }, x.to);
 }
 
-/// If not, the operator is told where to ask.
+/// If not, the question goes to the leader.
 bool admin_query_state::is_led_here(shard_id x) {
   auto given = std::get_if<admin::give_command>(&question_);
   if (dir_->replicas.empty() || (given != nullptr && travels(given->what)))
@@ -219,9 +240,10 @@ bool admin_query_state::is_led_here(shard_id x) {
   auto leader = dir_->groups[x.value].leader.load();
   if (leader == dir_->self.value)
     return true;
-  refuse(ec::forbidden, leader == 0
-                          ? "no node leads its shard now"
-                          : "node " + std::to_string(leader) + " leads its shard: ask that one");
+  if (leader == 0)
+    refuse(ec::retry, "no node leads its shard now: ask again");
+  else
+    pass_on({leader});
   return false;
 }
 
@@ -269,8 +291,7 @@ void admin_query_state::command(conversation_id x) {
 void admin_query_state::command(session_id x) {
   auto node = node_of(x);
   if (node != dir_->self)
-    return refuse(ec::forbidden, !node ? "no such session"
-                                       : "it is connected to node " + std::to_string(node.value));
+    return dir_->peers.find(node) ? pass_on(node) : refuse(ec::forbidden, "no such session");
   detail::send_home(self, dir_->io_threads[dir_->thread_of(x)].outgoing_router, ask_session{x});
 }
 
@@ -294,8 +315,8 @@ void admin_query_state::command(admin::every_shard) {
   auto& given = std::get<admin::give_command>(question_);
   if (is_of_webhooks(given.what))
     return command_webhooks(given);
-  if (is_of_push_apps(given.what))
-    return command_push_apps(given);
+  if (is_of_settings(given.what))
+    return command_settings(given);
   send_to_every_shard(given.what);
 }
 
@@ -322,8 +343,8 @@ void admin_query_state::show_outcomes() {
   auto given = std::get_if<admin::give_command>(&question_);
   if (given != nullptr && is_of_webhooks(given->what))
     return show_webhook_outcomes(*given);
-  if (given != nullptr && is_of_push_apps(given->what))
-    return show_push_outcomes(*given);
+  if (given != nullptr && is_of_settings(given->what))
+    return show_settings_outcomes(*given);
   if (given != nullptr && travels(given->what))
     return show_travelled(*given);
   auto session = given == nullptr ? nullptr : std::get_if<session_id>(&given->to);
@@ -335,10 +356,7 @@ void admin_query_state::show_outcomes() {
     return refuse(refusal_);
   if (auto way = std::get_if<admin::ask_way>(&question_)) {
     auto seq = found_.empty() ? nullptr : std::get_if<int64_t>(&found_.front().value);
-    auto steps = facts_of(
-      dir_->tracer.steps_of(way->conversation, seq == nullptr ? 0 : static_cast<seq_t>(*seq)));
-    fact::list all{steps.size()};
-    found_.push_back({"way", all, std::move(steps)});
+    return ask_for_steps(way->conversation, seq == nullptr ? 0 : static_cast<seq_t>(*seq));
   }
   answer(std::move(found_));
 }
@@ -376,6 +394,11 @@ void admin_query_state::ask(const admin::ask_way& x) {
   command(x.conversation);
 }
 
+void admin_query_state::ask(const admin::ask_steps& x) {
+  answer(facts_of(dir_->tracer.steps_of(x.conversation, x.seq),
+                  dir_->replicas.empty() ? node_id{} : dir_->self));
+}
+
 // -- keys -----------------------------------------------------------------------------
 
 void admin_query_state::ask(const admin::renew& x) {
@@ -386,6 +409,15 @@ void admin_query_state::ask(const admin::renew& x) {
   answer(facts{{key ? "keys-renewed" : "certificate-renewed", true}});
 }
 
+void admin_query_state::ask(const admin::open_dashboard&) {
+  auto port = endpoint_->http_port.load();
+  if (port == 0 || key_.empty())
+    return refuse(ec::forbidden, "this node has no port for the dashboard (--http-listen)");
+  answer(facts{{"code", endpoint_->dashboard.make_code(key_, now_of(self).steady)},
+               {"port", port},
+               {"tls", endpoint_->tls.load() != nullptr}});
+}
+
 // -- the store --------------------------------------------------------------------------
 
 void admin_query_state::ask(const admin::make_backup& x) {
@@ -394,6 +426,8 @@ void admin_query_state::ask(const admin::make_backup& x) {
   if (!directory.empty()) {
     if (!is_path_from_root(directory))
       return refuse(ec::malformed, "a directory is named from the root");
+    if (dir_->files.cache_bytes && !x.allow_missing_files)
+      return refuse(ec::forbidden, "users' files are not on this node (--files): give --cluster");
     if (!board.begin(directory))
       return refuse(ec::forbidden, "this node makes another backup now");
     self->send(endpoint_->archiver,
@@ -425,6 +459,8 @@ void admin_query_state::wait(std::chrono::milliseconds time) {
 void admin_query_state::time_is_up(const overdue& x) {
   if (x.number != waits_)
     return;
+  if (asks_nodes_)
+    return show_answers();
   if (resting_)
     return count_actors();
   if (std::holds_alternative<admin::list_workers>(question_))
@@ -464,13 +500,15 @@ void admin_query_state::audit_order(std::string_view outcome) const {
     whom = std::visit([](const auto& x) { return admin::in_words(x); }, followed->rule.whom);
   else if (auto backup = std::get_if<admin::make_backup>(&question_))
     whom = "to " + std::string{backup->directory};
+  else if (auto job = std::get_if<admin::cluster_backup>(&question_))
+    whom = job->plan.target.empty() ? "schedule" : "to " + job->plan.target;
   else if (auto level = std::get_if<admin::change_log>(&question_))
     whom = "level " + level->level;
   auto reason = given == nullptr || given->reason.empty()
                   ? std::string{"-"}
                   : given->reason.substr(0, limits::order_reason_bytes);
   audit("event=admin-{} from={} about={} outcome={} key={} ids={} case={} reason={}", audited_,
-        peer_, whom, outcome, api_key_.empty() ? admin::word_of(key_) : api_key_,
+        by_.address, whom, outcome, by_.name.empty() ? admin::word_of(by_.key) : by_.name,
         admin::ids_of(question_), admin::case_of(question_), reason);
 }
 
@@ -479,7 +517,10 @@ void admin_query_state::answer(admin::reply_body body) {
   audit_order(error == nullptr ? "done" : error->text);
   for (auto ticket : tickets_)
     (void)dir_->queries.take(ticket);
-  self->send(from_, admin::encode(admin::reply{number_, std::move(body)}));
+  if (ticket_ != 0)
+    answer_node(std::move(body));
+  else
+    self->send(from_, admin::encode(admin::reply{number_, std::move(body)}));
   self->quit();
 }
 
@@ -497,6 +538,9 @@ admin_query_actor::behavior_type admin_query(self_of<admin_query_actor, admin_qu
     [self](const cluster_report& x) { self->state.add(x); },
     [self](actors_report& x) { self->state.add(x); },
     [self](outcome& x) { self->state.add(x); },
+    [self](const rows& x) { self->state.add(x); },
+    [self](const hold_report& x) { self->state.add(x); },
+    [self](const peer_message& x) { self->state.add(x); },
     [self](const overdue& x) { self->state.time_is_up(x); },
   };
 }

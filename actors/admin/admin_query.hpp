@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/admin_endpoint.hpp"
+#include "actors/core/timeline/listed_rows.hpp"
 #include "schema/admin.hpp"
 #include "schema/limits.hpp"
 
@@ -37,6 +38,9 @@ struct admin_query_state {
   void add(const cluster_report& x);
   void add(actors_report& x);
   void add(outcome& x);
+  void add(const rows& x);
+  void add(const hold_report& x);
+  void add(const peer_message& x);
   void time_is_up(const overdue& x);
 
   admin_query_actor::pointer self;
@@ -59,9 +63,20 @@ private:
   void ask(const admin::compact&);
   void ask(const admin::change_log& x);
   void ask(const admin::ask_erasure& x);
+  void ask(const admin::at_nodes& x);
+  void ask(const admin::ask_steps& x);
+  void ask(const admin::list_entries& x);
+  void ask(const admin::ask_log& x);
+  void ask(const admin::ask_operators&);
+  void ask(const admin::ask_backups&);
+  void ask(const admin::open_dashboard&);
+  void ask(const admin::preview_change&);
+  void ask(const admin::cluster_backup& x);
+  void ask(const admin::backup_step& x);
 
   void ask_controller(std::optional<cluster_change> change);
   void show_status();
+  void show_preview(cluster_report x, const cluster_change& change);
 
   void command(const std::string& user);
   void command(user_id id);
@@ -75,6 +90,26 @@ private:
   uint64_t next_ticket();
   void send_to_inbox(user_id id, decltype(parley::command::what) what);
   void show_outcomes();
+
+  // Other nodes (admin_query_nodes.cpp).
+  std::vector<node_id> all_nodes() const;
+  void pass_on(node_id to);
+  frame why_not_asked(node_id node) const;
+  void ask_nodes(const std::vector<node_id>& nodes, const frame& request,
+                 std::chrono::milliseconds patience);
+  void answer_as(const admin::node_answer& x);
+  void show_answers();
+  void ask_for_steps(conversation_id conversation, seq_t seq);
+  void show_way();
+  void answer_node(admin::reply_body body);
+
+  // Operators' keys, and cluster backups (admin_query_backups.cpp).
+  bool has_operations();
+  bool admit(const change_operations& x);
+  void take_step(shard_set shards);
+
+  // Lists (admin_query_lists.cpp).
+  void list_on();
 
   // Cases, and orders to erase (admin_query_cases.cpp).
   bool has_safety();
@@ -94,8 +129,8 @@ private:
 
   // Push apps (admin_query_push.cpp).
   bool has_push();
-  void command_push_apps(admin::give_command& x);
-  void show_push_outcomes(const admin::give_command& x);
+  void command_settings(admin::give_command& x);
+  void show_settings_outcomes(const admin::give_command& x);
 
   // How far an erasure is (admin_query_erasure.cpp).
   void count_orders();
@@ -117,9 +152,9 @@ private:
   directory_ptr dir_;
   admin_endpoint_ptr endpoint_;
   asking_actor from_;
-  std::string peer_; ///< Where it comes from, for the audit log.
-  admin::key_kind key_ = admin::key_kind::viewer;
-  std::string api_key_; ///< SERVICE/KEY, if it is one.
+  admin::caller by_;
+  std::string key_;     ///< The bytes that the caller showed.
+  uint64_t ticket_ = 0; ///< Not 0: a node waits for the answer, and not `from_`.
   uint64_t number_ = 0;
   frame bytes_; ///< What the question points into.
   admin::request_body question_;
@@ -140,6 +175,13 @@ private:
   unsigned empty_counts_ = 0;    ///< In a row, of orders to erase.
   std::vector<node_id> purging_; ///< Nodes that were asked to.
   std::vector<node_id> away_;
+
+  admin::node_answers answers_;
+  bool asks_nodes_ = false;
+  bool passed_on_ = false; ///< Another node answers in this one's place.
+
+  shard_set held_;
+  std::optional<core::listed_rows> listed_;
 
   std::vector<actor_info> actors_;
   std::shared_ptr<actors_count> counted_;

@@ -15,7 +15,7 @@ bool is_for(const admin::addressee& to, const decltype(command::what)& what) {
   if (is_any<erase_unlisted>(what))
     return false; // A step of erase_user.
   if (is_any<erase_file, count_erasures, list_cases>(what) || is_of_webhooks(what)
-      || is_of_push_apps(what))
+      || is_of_settings(what))
     return std::holds_alternative<admin::every_shard>(to);
   if (is_any<erase_user, suspend_account, check_key, test_push>(what))
     return std::holds_alternative<std::string>(to) || std::holds_alternative<user_id>(to);
@@ -90,6 +90,8 @@ bool admin_query_state::admit(admin::give_command& x) {
       list->limit == 0 ? limits::cases_listed : std::min(list->limit, limits::cases_listed);
   if (is_any<change_push, show_push, test_push>(x.what))
     return has_push();
+  if (auto change = std::get_if<change_operations>(&x.what))
+    return admit(*change);
   return !travels(x.what) || has_safety();
 }
 

@@ -5,7 +5,8 @@
 #include <utility>
 
 // Push apps. They stand in the row of webhooks, and so shard 0 decides a change and all shards copy
-// it. The credentials are checked here, because inboxes have no code for keys.
+// it; so do the operators' settings. The credentials are checked here, because inboxes have no code
+// for keys.
 
 namespace parley {
 
@@ -37,18 +38,17 @@ bool admin_query_state::has_push() {
   return code == ec::none;
 }
 
-void admin_query_state::command_push_apps(admin::give_command& x) {
+void admin_query_state::command_settings(admin::give_command& x) {
   auto change = std::get_if<change_push>(&x.what);
   std::string wrong;
   if (change != nullptr && change->what == change_push::verb::add) {
     core::complete_app(change->values);
     wrong = core::check_app(change->values);
   } else if (change != nullptr && changes_credentials(*change)) {
-    auto known = dir_->webhooks.get(); // A node has a copy while it leads a shard.
+    auto known = dir_->webhooks.get();
     auto app = known ? known->push.find(change->values.name) : nullptr;
     if (app == nullptr)
-      return refuse(ec::no_request, "this node has no push app of that name: see `push list`, "
-                                    "and ask a node that leads a shard");
+      return refuse(ec::no_request, "this node has no push app of that name: see `push list`");
     wrong = check_changed_app(*change, *app);
   }
   if (!wrong.empty())
@@ -56,7 +56,7 @@ void admin_query_state::command_push_apps(admin::give_command& x) {
   send_to_inbox(nobody_in({0}), x.what);
 }
 
-void admin_query_state::show_push_outcomes(const admin::give_command& x) {
+void admin_query_state::show_settings_outcomes(const admin::give_command& x) {
   if (second_round_)
     return show_webhooks_so_far(x);
   if (refusal_ != ec::none) {

@@ -66,7 +66,7 @@ void add_progress(fact& hook, const facts& reports) {
 void admin_query_state::command_webhooks(admin::give_command& x) {
   if (auto change = std::get_if<change_webhook>(&x.what)) {
     auto& values = change->values;
-    values.by_key = key_ == admin::key_kind::api;
+    values.by_key = by_.key == admin::key_kind::api;
     auto wrong = core::check_change(*change);
     auto is_new = values.pull || !values.tags.empty() || !values.with.empty();
     if (auto code = is_new ? dir_->refusal_for(record::format_with_apps) : ec::none;

@@ -6,6 +6,7 @@
 
 #include <utility>
 #include <variant>
+#include <vector>
 
 namespace parley {
 
@@ -22,6 +23,8 @@ void admin_session_state::start(caf::io::connection_handle connection,
   endpoint_ = std::move(endpoint);
   ++endpoint_->connections;
   peer_ = self->remote_addr(connection_);
+  if (auto certificate = endpoint_->tls.load())
+    tls_ = std::make_unique<core::tls>(std::move(certificate));
   heard_at_ = now_of(self).steady;
   self->configure_read(connection_, caf::io::receive_policy::at_most(limits::session_read_bytes));
   self->delayed_send(self, limits::login_within, tick{});
@@ -33,7 +36,16 @@ void admin_session_state::receive(const caf::io::new_data_msg& x) {
   if (phase_ == phase::closing)
     return;
   heard_at_ = now_of(self).steady;
-  input_.feed({x.buf.data(), x.buf.size()});
+  std::string_view arrived{x.buf.data(), x.buf.size()};
+  std::vector<char> plain;
+  if (tls_) {
+    auto is_whole = tls_->open(arrived, plain);
+    send({}); // The handshake's part.
+    if (!is_whole)
+      return end(0, ec::malformed);
+    arrived = {plain.data(), plain.size()};
+  }
+  input_.feed(arrived);
   work_through();
 }
 
@@ -62,8 +74,10 @@ void admin_session_state::take(const admin::request& x, const frame& bytes) {
     return end(x.number, ec::hello_first);
   if (x.number == 0)
     return end(0, ec::malformed);
+  if (!by_.name.empty() && !endpoint_->identify(key_, peer_))
+    return end(x.number, ec::wrong_credentials, "this operator's key was removed");
   phase_ = phase::asking;
-  spawn_admin_query(self->system(), {bytes, peer_, key_, counted_}, admin_session_actor{self},
+  spawn_admin_query(self->system(), {bytes, by_, key_, counted_}, admin_session_actor{self},
                     endpoint_);
 }
 
@@ -72,7 +86,7 @@ void admin_session_state::greet(uint64_t number, const admin::hello& x) {
     return end(number, ec::version, wrong_version);
   if (x.agent.size() > limits::agent_bytes)
     return end(number, ec::too_large);
-  auto known = endpoint_->keys().kind_of(x.key);
+  auto known = endpoint_->identify(x.key, peer_);
   if (!known) {
     audit("event=admin-refused from={} reason=wrong-key", peer_);
     phase_ = phase::refusing;
@@ -80,9 +94,11 @@ void admin_session_state::greet(uint64_t number, const admin::hello& x) {
     self->delayed_send(self, limits::admin_refusal_after, overdue{});
     return;
   }
-  key_ = *known;
+  key_ = x.key;
+  by_ = *std::move(known);
   if (std::exchange(phase_, phase::greeted) == phase::fresh)
-    audit("event=admin-connected from={} key={}", peer_, admin::word_of(key_));
+    audit("event=admin-connected from={} key={}", peer_,
+          by_.name.empty() ? admin::word_of(by_.key) : by_.name);
   reply(number, admin::welcome{admin::protocol_version, "parleyd"});
 }
 
@@ -100,9 +116,16 @@ void admin_session_state::reply(uint64_t number, admin::reply_body body) {
   write(admin::encode(admin::reply{number, std::move(body)}));
 }
 
-void admin_session_state::write(const frame& bytes) {
-  self->write(connection_, bytes.size_bytes(), bytes.bytes().data());
+void admin_session_state::send(std::string_view plain) {
+  if (tls_)
+    tls_->seal(plain, self->wr_buf(connection_));
+  else
+    self->write(connection_, plain.size(), plain.data());
   self->flush(connection_);
+}
+
+void admin_session_state::write(const frame& bytes) {
+  send(bytes.bytes());
   if (phase_ != phase::closing && self->wr_buf(connection_).size() > limits::session_queue_bytes)
     end(0, ec::unresponsive);
 }

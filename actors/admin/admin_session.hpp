@@ -18,7 +18,7 @@ namespace parley {
 /// One connection at the admin endpoint: lets in who knows the key, and has an admin query answer
 /// one request after the other.
 ///
-///   bytes -> frame decoder -> decode -> hello? key? -> admin query --frame--> bytes
+///   bytes -> TLS -> frame decoder -> decode -> hello? key? -> admin query --frame--> bytes
 ///
 /// Lifecycle: forked by the admin listener, runs in the I/O thread, dies with
 /// its connection; nobody misses it. What it holds is bounded: input while it
@@ -47,6 +47,7 @@ private:
   void greet(uint64_t number, const admin::hello& x);
   void reply(uint64_t number, admin::reply_body body);
   void write(const frame& bytes);
+  void send(std::string_view plain);
   void end(uint64_t number, ec why, std::string_view text = {});
   void leave();
 
@@ -54,7 +55,9 @@ private:
   admin_endpoint_ptr endpoint_;
   std::string peer_; ///< Where it comes from, for the log.
   phase phase_ = phase::fresh;
-  admin::key_kind key_ = admin::key_kind::viewer;
+  std::string key_; ///< A named operator's key is checked for each request.
+  admin::caller by_;
+  std::unique_ptr<core::tls> tls_; ///< Null: plain text.
   frame_decoder input_{limits::admin_frame_bytes};
   std::shared_ptr<actors_count> counted_ = std::make_shared<actors_count>();
   std::chrono::microseconds heard_at_{};

@@ -75,7 +75,9 @@ void controller_state::handle(const reachable& x) {
     linked_.insert(x.peer);
   else
     linked_.erase(x.peer);
-  if (!x.yes)
+  if (x.yes)
+    tell_own_info();
+  else
     dir_->peers.set_info(x.peer, std::nullopt);
   watch_files();
 }

@@ -130,6 +130,10 @@ void peer_state::hand_on(peer_message&& x) {
       return caf::anon_send(dir_->file_replicator, std::move(x));
     case node_message_kind::purge:
       return caf::anon_send(dir_->purger, std::move(x));
+    case node_message_kind::ask:
+      return take_question_of_node(*dir_, x);
+    case node_message_kind::answer:
+      return take_answer_of_node(*dir_, std::move(x));
     case node_message_kind::read_reply:
       return self->send(dir_->fetcher, std::move(x));
     case node_message_kind::leading:
@@ -191,6 +195,8 @@ void exchange_state::hand_over(const std::string& bytes) {
   auto from = x ? sender_of(*x) : core::known_sender{};
   auto refusal = x ? core::refusal_of(*x, cluster, dir->self, dir->format, from)
                    : peer_refusal{"this node does not understand the frame", false};
+  if (!refusal)
+    refusal = core::refusal_of_founder(*x, dir->founded_with);
   if (!refusal) {
     auto peer = dir->peers.find(x->from);
     return self->send(peer, *std::move(x));

@@ -107,6 +107,21 @@ void replica_state::handle(const drains& x) {
   core_->drains(x.node, x.yes);
 }
 
+void replica_state::handle(const hold_order& x) {
+  holders_.emplace(++tickets_, caf::actor_cast<admin_query_actor>(self->current_sender()));
+  core::replica_actions out;
+  if (x.release)
+    core_->release(x.id, tickets_, now(), out);
+  else
+    core_->hold(x.id, tickets_, now(), out);
+  carry_out(std::move(out));
+}
+
+void replica_state::report_hold(core::load_ticket ticket, bool holds) {
+  if (auto asker = holders_.extract(ticket))
+    caf::anon_send(asker.mapped(), hold_report{{id_.value}, holds});
+}
+
 /// Another node reads here as if it were this one.
 void replica_state::serve(const peer_message& x) {
   auto asked = decode_read_request(x.what.bytes.bytes());
@@ -154,9 +169,13 @@ void replica_state::carry_out(core::replica_actions&& out) {
   for (auto ticket : out.readable)
     if (auto x = loads_.extract(ticket); !x.empty())
       read(ticket, std::move(x.mapped()));
+    else
+      report_hold(ticket, true);
   for (auto ticket : out.refused)
     if (auto x = loads_.extract(ticket); !x.empty())
       refuse(ticket, x.mapped());
+    else
+      report_hold(ticket, false);
   for (auto& x : out.copies)
     log(x);
   if (out.cut != 0)
@@ -245,6 +264,7 @@ replica_actor::behavior_type replica(self_of<replica_actor, replica_state> self,
     [](auto self, const reachable& x) { self->state.handle(x); },
     [](auto self, const map_changed& x) { self->state.handle(x); },
     [](auto self, const drains& x) { self->state.handle(x); },
+    [](auto self, const hold_order& x) { self->state.handle(x); },
     [](auto self, rows& x) { self->state.reply(x); },
     [](auto self, tick) { self->state.tick_now(); },
     [](auto self, const command& x) {

@@ -38,6 +38,7 @@ struct replica_state {
   void handle(const reachable& x);
   void handle(const map_changed& x);
   void handle(const drains& x);
+  void handle(const hold_order& x);
   void serve(const peer_message& x);
   void reply(rows& x);
   void tick_now();
@@ -64,6 +65,7 @@ private:
   void tell_role(const raft::role& x);
   void read(core::load_ticket ticket, waiting_load&& x);
   void refuse(core::load_ticket ticket, const waiting_load& x);
+  void report_hold(core::load_ticket ticket, bool holds);
   void log(const core::copy_news& x) const;
   raft::moment now() const;
 
@@ -75,6 +77,7 @@ private:
   std::unordered_map<writer_id, waiting_writer> writers_;
   std::unordered_map<writer_id, shard_actor> fences_;
   std::unordered_map<core::load_ticket, waiting_load> loads_;
+  std::unordered_map<core::load_ticket, admin_query_actor> holders_;
 
   /// Loads of other nodes that are at history, and the tokens of their fetchers.
   std::unordered_map<core::load_ticket, std::pair<node_id, uint64_t>> reads_;

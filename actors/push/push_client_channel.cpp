@@ -2,6 +2,7 @@
 
 #include "actors/core/push/push_limits.hpp"
 #include "actors/webhooks/http_client_transfer.hpp"
+#include "schema/authorities.hpp"
 
 #include <curl/curl.h>
 

@@ -10,8 +10,10 @@
 namespace parley {
 
 void file_replicator_state::start(std::shared_ptr<file_store> files,
-                                  std::shared_ptr<const store> rows, directory_ptr dir) {
+                                  std::shared_ptr<const store> rows,
+                                  std::shared_ptr<file_bucket> bucket, directory_ptr dir) {
   files_ = std::move(files);
+  bucket_ = std::move(bucket);
   rows_ = std::move(rows);
   dir_ = std::move(dir);
   auto alone = dir_->replicas.empty();
@@ -38,7 +40,30 @@ void file_replicator_state::start(std::shared_ptr<file_store> files,
   places.moving = [this] { return dir_->file_board.around().moving; };
   places.recount = [this] { return dir_->file_board.recount(); };
   core_.emplace(*files_, *rows_, std::move(places), dir_->files);
+  if (bucket_)
+    start_threads();
   self->send(self, tick{});
+}
+
+void file_replicator_state::start_threads() {
+  core::bucket_work work{*bucket_, *files_, *rows_,
+                         [dir = dir_] { return dir->deployment.load(); }};
+  auto run = [work, to = file_replicator_actor{self}](bucket_job x) {
+    work.run(x);
+    caf::anon_send(to, std::move(x));
+  };
+  for_clients_.emplace(limits::bucket_threads, run);
+  in_background_.emplace(limits::bucket_background_threads, run);
+}
+
+void file_replicator_state::work(bucket_job& ended) {
+  if (!ended.result.ok()) {
+    ++bucket_failures_;
+    log::error("event=bucket-failed text={}", ended.result.text);
+  }
+  core::file_replicator_actions out;
+  core_->step(std::move(ended), now_of(self, *dir_), out);
+  carry_out(std::move(out));
 }
 
 void file_replicator_state::work(file_job& x) {
@@ -95,7 +120,10 @@ void file_replicator_state::carry_out(core::file_replicator_actions&& out) {
   for (auto& x : out.lost)
     log::error("event=file-lost file={} shard={}", to_hex(x.file.hash_bytes()), x.shard.value);
   auto& census = core_->census();
-  dir_->file_board.set({census.report(), census.recount_ended(), census.recount_clean()});
+  dir_->file_board.set({census.report(), census.recount_ended(), census.recount_clean(),
+                        core_->files_to_move(), bucket_failures_});
+  for (auto& x : out.bucket_jobs)
+    (x.is_background() ? in_background_ : for_clients_)->add(std::move(x));
   for (auto& [to, message] : out.messages)
     if (auto peer = dir_->peers.find(to))
       caf::anon_send(peer, std::move(message));
@@ -111,10 +139,11 @@ void file_replicator_state::carry_out(core::file_replicator_actions&& out) {
 file_replicator_actor::behavior_type
 file_replicator(self_of<file_replicator_actor, file_replicator_state> self,
                 std::shared_ptr<file_store> files, std::shared_ptr<const store> rows,
-                directory_ptr dir) {
-  self->state.start(std::move(files), std::move(rows), std::move(dir));
+                std::shared_ptr<file_bucket> bucket, directory_ptr dir) {
+  self->state.start(std::move(files), std::move(rows), std::move(bucket), std::move(dir));
   return {
     [self](file_job& x) { self->state.work(x); },
+    [self](bucket_job& x) { self->state.work(x); },
     [self](const peer_message& x) { self->state.hear(x); },
     [self](const command& x) { self->state.erase(x); },
     [self](tick) { self->state.tick_now(); },

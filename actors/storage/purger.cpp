@@ -107,6 +107,8 @@ void purger_state::add(const outcome& of_file) {
   file_stays_ = of_file.code == ec::unchanged;
   if (of_file.code != ec::none && !file_stays_)
     return end({of_file.code, std::get<std::string>(of_file.facts.front().value)});
+  if (of_file.code == ec::none && !of_file.facts.empty())
+    waiting_.front().text = std::get<std::string>(of_file.facts.front().value);
   stage_ = stage::rewriting;
   rewriting_ = begin_purge(*disk);
   rewrite();
@@ -131,7 +133,8 @@ void purger_state::end(const status& result) {
   auto& done = ended_.emplace_back(std::move(waiting_.front()));
   waiting_.pop_front();
   done.result = !result.ok() ? "failed" : file_stays_ ? "evidence" : "erased";
-  done.text = result.text;
+  if (!result.ok())
+    done.text = result.text;
   answer(done);
   if (ended_.size() > limits::purges)
     ended_.pop_front();
@@ -160,6 +163,9 @@ fact purger_state::list_backups() const {
         {"backup", path.string(), {{"made", fact::moment{x.record ? x.record->time : 0}}}});
     }
   }
+  if (dir->is_leader_of({0})) // One node names those of the whole cluster.
+    for (auto& x : dir->operations().backups)
+      all.push_back({"backup", x.target, {{"made", fact::moment{x.time}}}});
   fact::list count{all.size()};
   all.resize(std::min(all.size(), limits::named_to_operators));
   return {"backups", count, std::move(all)};

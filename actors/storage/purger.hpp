@@ -49,7 +49,7 @@ private:
     admin::ask_erasure what;
     uint64_t ticket = 0; ///< Of the last question.
     std::string result{};
-    std::string text{}; ///< Why it failed.
+    std::string text{}; ///< Why it failed, or a warning.
   };
 
   void take_next();

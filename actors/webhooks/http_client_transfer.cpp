@@ -1,5 +1,6 @@
 #include "actors/webhooks/http_client_transfer.hpp"
 
+#include "schema/authorities.hpp"
 #include "schema/limits.hpp"
 
 #include <curl/curl.h>
@@ -57,8 +58,6 @@ long in_ms(steady_clock::duration x) {
   return std::max<long>(ceil<milliseconds>(x).count(), 1); // 0 would be for ever.
 }
 
-constexpr auto debian_authorities = "/etc/ssl/certs/ca-certificates.crt";
-
 /// The libcurl of the tarball looks where Debian has them. Returns null if they are there.
 const char* authorities_of_other_systems() {
   auto file = system_authorities();
@@ -87,15 +86,6 @@ std::vector<std::string> ask_the_system(const std::string& host) {
       result.emplace_back(text.data());
   ::freeaddrinfo(found);
   return result;
-}
-
-const char* system_authorities() {
-  std::error_code ignored;
-  for (auto file : {debian_authorities, "/etc/pki/tls/certs/ca-bundle.crt",
-                    "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"})
-    if (std::filesystem::exists(file, ignored))
-      return file;
-  return nullptr;
 }
 
 http_transfer::http_transfer(const http_client::options& how)

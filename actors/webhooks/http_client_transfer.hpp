@@ -16,9 +16,6 @@ void begin_curl();
 /// The IP addresses of a host. Blocks.
 std::vector<std::string> ask_the_system(const std::string& host);
 
-/// The file of the certificates that the system trusts; null if it is in no usual place.
-const char* system_authorities();
-
 /// One request after the other, over connections that it keeps. Blocks.
 class http_transfer {
 public:

@@ -50,11 +50,16 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has nearly as many open files or connections as it may"
       - alert: ParleyBackupOld
-        expr: time() - parley_backup_last_timestamp_seconds > 2 * 86400
+        expr: time() - parley_backup_last_timestamp_seconds > 2 * 86400 or (parley_build_info unless on (instance) parley_backup_last_timestamp_seconds)
         for: 1h
         labels: {severity: ticket}
         annotations:
-          summary: "the last backup of {{ $labels.instance }} is older than two days"
+          summary: "{{ $labels.instance }} has no backup of the last two days"
+      - alert: ParleyBackupNotVerified
+        expr: parley_backup_verify_failed > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "the newest backup that {{ $labels.instance }} knows does not restore"
       - alert: ParleyCertificateEnds
         expr: parley_certificate_expires_timestamp_seconds - time() < 14 * 86400
         for: 1h
@@ -79,6 +84,12 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} lacks {{ $value }} files of users that no node has"
+      - alert: ParleyBucketFails
+        expr: increase(parley_files_bucket_failures_total[5m]) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the bucket of users' files"
       - alert: ParleyWebhookBehind
         expr: parley_webhook_oldest_seconds > 300
         for: 5m

@@ -1,8 +1,10 @@
 #include "node/http/http_endpoint.hpp"
 
 #include "actors/core/web/url.hpp"
+#include "actors/core/web/web_rules.hpp"
 #include "node/http/http_server.hpp"
 #include "node/listening_socket.hpp"
+#include "schema/address.hpp"
 #include "schema/json/request.hpp"
 
 #include <caf/io/network/native_socket.hpp>
@@ -53,14 +55,21 @@ std::string bearer_key(const core::http_request& x) {
     field.substr(std::min(field.find_first_not_of(' ', scheme.size()), field.size()))};
 }
 
+/// A page of another site can point its own name at 127.0.0.1, but cannot have a certificate for
+/// it.
+bool is_own_host(const http_endpoint::sources& from, const core::http_request& x) {
+  auto host = parse_address(x.field("host").value_or(""), 80);
+  return from.certificate() != nullptr || (host && core::is_loopback_host(host->host));
+}
+
 /// Throws wire::bad_json.
 core::http_answer route(const http_endpoint::sources& from, const core::http_request& x,
                         const std::string& peer) {
   auto method = x.method == "HEAD" ? "GET" : x.method;
   auto path = core::decode_percent(x.path()).value_or("");
   if (path.starts_with(orders_path))
-    return from.order(
-      {method, path.substr(orders_path.size()), query_of(x), bearer_key(x), x.body, peer});
+    return from.order({method, path.substr(orders_path.size()), query_of(x), bearer_key(x), x.body,
+                       peer, is_own_host(from, x)});
   if (method == "GET" && path == "/metrics")
     return {200, {{"Content-Type", "text/plain; version=0.0.4; charset=utf-8"}}, from.metrics()};
   if (method == "GET" && path == "/healthz")
@@ -93,7 +102,7 @@ status http_endpoint::open(const address& at, const sources& from) {
       return core::http_answer::problem(500, name_of(ec::internal), failed.what());
     }
   };
-  server_ = std::make_unique<http_server>(sockets.front(), answer);
+  server_ = std::make_unique<http_server>(sockets.front(), answer, from.certificate);
   return {};
 }
 

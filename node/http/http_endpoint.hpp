@@ -13,7 +13,7 @@ namespace parley {
 
 class http_server;
 
-/// Where monitoring looks: `/metrics`, `/healthz`, `/readyz` over plain HTTP. It has
+/// Where monitoring looks: `/metrics`, `/healthz`, `/readyz`. It has
 /// threads of its own, and says nothing that names a user. Operators can give orders here, too.
 class http_endpoint {
 public:
@@ -24,6 +24,7 @@ public:
     std::function<std::string(bool all)> not_ready; ///< `all`: every shard needs a leader.
     std::function<std::string()> not_writing;       ///< Why; also when that passes by itself.
     std::function<core::http_answer(const operator_calls::call&)> order;
+    std::function<std::shared_ptr<core::tls_context>()> certificate; ///< Null: plain text.
   };
 
   http_endpoint();

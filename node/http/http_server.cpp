@@ -31,7 +31,8 @@ constexpr auto socket_wait = std::chrono::milliseconds{100};
 class http_server::connection {
 public:
   connection(const http_server& server, int socket) : server_(server), socket_(socket) {
-    // nop
+    if (auto shown = server.tls_())
+      tls_.emplace(std::move(shown));
   }
 
   ~connection() {
@@ -52,6 +53,11 @@ public:
     std::vector<char> bytes;
     answer->append_to(bytes, false);
     send({bytes.data(), bytes.size()});
+    if (tls_) {
+      bytes.clear();
+      tls_->end(bytes);
+      send_as_it_is({bytes.data(), bytes.size()});
+    }
     if (!whole_)
       discard_rest();
   }
@@ -109,6 +115,24 @@ private:
 
   /// Returns what arrives within `socket_wait`; nothing at the end of the connection.
   std::optional<std::string_view> receive() {
+    auto arrived = receive_as_it_is();
+    if (!tls_ || !arrived || arrived->empty())
+      return arrived;
+    plain_.clear();
+    auto is_whole = tls_->open(*arrived, plain_);
+    send({}); // The handshake's part.
+    return is_whole ? std::optional{std::string_view{plain_.data(), plain_.size()}} : std::nullopt;
+  }
+
+  void send(std::string_view plain) {
+    if (!tls_)
+      return send_as_it_is(plain);
+    std::vector<char> sealed;
+    tls_->seal(plain, sealed);
+    send_as_it_is({sealed.data(), sealed.size()});
+  }
+
+  std::optional<std::string_view> receive_as_it_is() {
     if (!becomes_ready(POLLIN))
       return "";
     auto count = ::recv(socket_, buffer_.data(), buffer_.size(), MSG_DONTWAIT);
@@ -117,7 +141,7 @@ private:
     return count < 0 && errno == EAGAIN ? std::optional{std::string_view{}} : std::nullopt;
   }
 
-  void send(std::string_view bytes) const {
+  void send_as_it_is(std::string_view bytes) const {
     for (auto until = clock::now() + limits::http_patience;
          !bytes.empty() && clock::now() < until;) {
       auto count = ::send(socket_, bytes.data(), bytes.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
@@ -134,19 +158,22 @@ private:
   void discard_rest() {
     ::shutdown(socket_, SHUT_WR);
     auto until = clock::now() + limits::farewell_heard_for;
-    while (receive() && clock::now() < until && !server_.crowded_ && !server_.stopping_)
+    while (receive_as_it_is() && clock::now() < until && !server_.crowded_ && !server_.stopping_)
       continue;
   }
 
   const http_server& server_;
   int socket_;
+  std::optional<core::tls> tls_;
+  std::vector<char> plain_; ///< The last bytes that TLS has opened.
   bool is_head_ = false;
   bool whole_ = false; ///< All that the client sent was read.
   std::array<char, limits::http_request_bytes> buffer_{};
 };
 
-http_server::http_server(int listening, handler answer)
-    : listening_(listening), answer_(std::move(answer)), acceptor_([this] { accept_all(); }) {
+http_server::http_server(int listening, handler answer, certificate tls)
+    : listening_(listening), answer_(std::move(answer)), tls_(std::move(tls)),
+      acceptor_([this] { accept_all(); }) {
   // nop
 }
 

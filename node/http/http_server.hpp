@@ -1,11 +1,13 @@
 #pragma once
 
+#include "actors/core/net/tls.hpp"
 #include "actors/core/web/http_answer.hpp"
 #include "actors/core/web/http_request.hpp"
 
 #include <atomic>
 #include <condition_variable>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <string>
 #include <thread>
@@ -22,8 +24,11 @@ public:
   /// Gets a request and the client's address. Runs in the connection's thread, and may block.
   using handler = std::function<core::http_answer(const core::http_request&, const std::string&)>;
 
+  /// Returns the certificate for the next connection; null for plain text.
+  using certificate = std::function<std::shared_ptr<core::tls_context>()>;
+
   /// Takes over a socket that listens.
-  http_server(int listening, handler answer);
+  http_server(int listening, handler answer, certificate tls);
 
   /// Waits for the handlers that are running.
   ~http_server();
@@ -40,6 +45,7 @@ private:
 
   int listening_;
   handler answer_;
+  certificate tls_;
   std::atomic<bool> stopping_{false};
   std::atomic<bool> crowded_{false}; ///< A connection waits for a place.
   std::mutex mutex_;

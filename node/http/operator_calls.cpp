@@ -2,12 +2,12 @@
 
 #include "actors/audit.hpp"
 #include "actors/core/web/http_status.hpp"
-#include "actors/spawn.hpp"
+#include "node/ask_node.hpp"
 #include "schema/identity.hpp"
+#include "schema/json/admin.hpp"
 #include "schema/json/facts.hpp"
 #include "schema/json/fields.hpp"
-
-#include <caf/scoped_actor.hpp>
+#include "schema/text/utc.hpp"
 
 #include <chrono>
 #include <optional>
@@ -23,29 +23,53 @@ core::http_answer problem(ec code, std::string_view text) {
   return core::http_answer::problem(status, name_of(code), text);
 }
 
-core::http_answer in_json(unsigned status, const facts& x) {
+core::http_answer in_json(unsigned status, const nlohmann::json& x) {
   return {status,
           {{"Content-Type", "application/json"}, {"Cache-Control", "no-store"}},
-          facts_json(x).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)};
+          x.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)};
 }
 
-core::http_answer answer_to(const admin::request_body& asked, const facts& found) {
-  auto given = std::get_if<admin::give_command>(&asked);
-  if (given != nullptr && !travels(given->what))
+std::chrono::microseconds steady_now() {
+  using namespace std::chrono;
+  return duration_cast<microseconds>(steady_clock::now().time_since_epoch());
+}
+
+core::http_answer answer_to_command(const admin::give_command& x, const facts& found) {
+  if (is_any<lock_account, disconnect_devices, reset_password>(x.what))
     return {204};
-  auto change = given != nullptr ? std::get_if<change_webhook>(&given->what) : nullptr;
-  if (change != nullptr && change->what == change_webhook::verb::add)
-    return in_json(201, found);
-  if (given == nullptr || !is_any<erase_messages, erase_file, erase_user>(given->what))
-    return in_json(200, found);
-  return in_json(202, {{"erasure", name_of_erasure(*given)}});
+  if (is_any<erase_messages, erase_file, erase_user>(x.what))
+    return in_json(202, facts_json({{"erasure", name_of_erasure(x)}}));
+  auto change = std::get_if<change_webhook>(&x.what);
+  auto adds = change != nullptr && change->what == change_webhook::verb::add;
+  return in_json(adds ? 201 : 200, facts_json(found));
+}
+
+core::http_answer answer_to(const admin::request_body& asked, const frame& bytes) {
+  auto body = admin::decode_reply(bytes).value_or(admin::reply{}).body;
+  if (auto error = std::get_if<admin::error>(&body))
+    return problem(error->code, error->text);
+  auto relayed = std::get_if<admin::at_nodes>(&asked);
+  auto answers = std::get_if<admin::node_answers>(&body);
+  if (relayed != nullptr && answers != nullptr && relayed->nodes.size() == 1)
+    return answer_to(admin::decode_request(relayed->request)->body, answers->items.front().reply);
+  auto given = std::get_if<admin::give_command>(&asked);
+  if (auto found = std::get_if<facts>(&body); found != nullptr && given != nullptr)
+    return answer_to_command(*given, *found);
+  auto json = reply_json(body);
+  return json.is_null() ? problem(ec::internal, text_of(ec::internal)) : in_json(200, json);
+}
+
+core::http_answer refuse_host() {
+  return core::http_answer::problem(421, name_of(ec::forbidden),
+                                    "without TLS the dashboard is only for 127.0.0.1 or localhost");
 }
 
 core::http_answer refuse_key(const operator_call& x) {
   audit("event=admin-refused from={} reason=wrong-key", x.peer);
-  return core::http_answer::problem(401, name_of(ec::wrong_credentials),
-                                    "this needs the key in DATA-DIR/admin.key, or for cases that "
-                                    "in moderator.key, or for webhooks an API key");
+  return core::http_answer::problem(
+    401, name_of(ec::wrong_credentials),
+    "this needs the key in DATA-DIR/admin.key, an operator's key, or for cases that "
+    "in moderator.key, or for webhooks an API key");
 }
 
 /// The webhook that an API key adds does not get what the key writes, unless it says otherwise.
@@ -61,8 +85,7 @@ void leave_out_own(admin::request_body& asked, const std::string& api_key) {
 
 } // namespace
 
-operator_calls::operator_calls(caf::actor_system& system, admin_endpoint_ptr endpoint)
-    : system_(system), endpoint_(std::move(endpoint)) {
+operator_calls::operator_calls(admin_endpoint_ptr endpoint) : endpoint_(std::move(endpoint)) {
   // nop
 }
 
@@ -70,10 +93,15 @@ std::variant<operator_calls::caller, core::http_answer>
 operator_calls::identify(const call& x) const {
   if (x.key.starts_with(api_key_mark))
     return identify_service(x);
-  auto key = endpoint_->keys().kind_of(from_hex(x.key).value_or(""));
-  if (!key || key == admin::key_kind::viewer)
+  auto is_session = x.key.starts_with(dashboard_sessions::token_mark);
+  if (is_session && !x.is_own_host)
+    return refuse_host();
+  auto key =
+    is_session ? endpoint_->dashboard.key_of(x.key, steady_now()) : from_hex(x.key).value_or("");
+  auto who = endpoint_->identify(key, x.peer);
+  if (!who)
     return refuse_key(x);
-  return caller{*key};
+  return caller{*std::move(who), std::move(key)};
 }
 
 std::variant<operator_calls::caller, core::http_answer>
@@ -84,50 +112,57 @@ operator_calls::identify_service(const call& x) const {
   auto token = tilde == rest.size() ? std::nullopt : from_hex(rest.substr(tilde + 1));
   if (!service || !token)
     return refuse_key(x);
-  auto bytes = ask(admin::give_command{*service, check_key{*std::move(token)}}, x, {});
+  auto bytes = ask_node(endpoint_, admin::give_command{*service, check_key{*std::move(token)}},
+                        {x.peer, admin::key_kind::full});
   auto reply = admin::decode_reply(bytes);
   if (auto error = std::get_if<admin::error>(&reply->body))
     return retry_after(error->code) ? problem(error->code, error->text) : refuse_key(x);
   auto& found = std::get<facts>(reply->body);
   if ((std::get<int64_t>(found.at(1).value) & scope::webhooks) == 0)
     return problem(ec::forbidden, "this API key lacks the scope webhooks");
-  return caller{admin::key_kind::api, *service + "/" + std::get<std::string>(found.at(0).value)};
+  return caller{
+    {x.peer, admin::key_kind::api, *service + "/" + std::get<std::string>(found.at(0).value)}};
+}
+
+/// Throws wire::bad_json.
+core::http_answer operator_calls::trade_code(const call& x) const {
+  if (!x.is_own_host)
+    return refuse_host();
+  auto body = wire::parse_json(x.body);
+  auto code = body.is_object() && body["code"].is_string() ? body["code"].get<std::string>() : "";
+  auto token = endpoint_->dashboard.trade(code, steady_now());
+  if (token)
+    return in_json(201, {{"token", *token}});
+  audit("event=admin-refused from={} reason=wrong-code", x.peer);
+  return core::http_answer::problem(401, name_of(ec::wrong_credentials),
+                                    "this link was used or is too old: run parleyctl dashboard");
+}
+
+core::http_answer operator_calls::answer_about_session(const call& x, const caller& by) const {
+  if (x.method == "GET")
+    return in_json(200, {{"key", admin::word_of(by.who.key)},
+                         {"name", by.who.name},
+                         {"node", endpoint_->dir->self.value}});
+  endpoint_->dashboard.end(x.key);
+  return {204};
 }
 
 core::http_answer operator_calls::answer(const call& x) const {
-  using namespace std::chrono;
-  auto who = identify(x);
-  if (auto refusal = std::get_if<core::http_answer>(&who))
+  auto is_of_session = x.path == "dashboard/session";
+  if (is_of_session && x.method == "POST")
+    return trade_code(x);
+  auto known = identify(x);
+  if (auto refusal = std::get_if<core::http_answer>(&known))
     return std::move(*refusal);
-  std::optional<admin::request_body> asked;
-  try {
-    asked = read_operator_call(
-      x, duration_cast<microseconds>(system_clock::now().time_since_epoch()).count());
-  } catch (const wire::bad_json& wrong) {
-    return problem(ec::malformed, wrong.what());
-  }
+  auto& by = std::get<caller>(known);
+  if (is_of_session && (x.method == "GET" || x.method == "DELETE"))
+    return answer_about_session(x, by);
+  auto asked = read_operator_call(x, wall_clock());
   if (!asked)
     return core::http_answer::problem(404, name_of(ec::unsupported),
                                       "the operator's port has no " + x.method + " /v1/" + x.path);
-  leave_out_own(*asked, std::get<caller>(who).api_key);
-  auto bytes = ask(*asked, x, std::get<caller>(who));
-  auto reply = admin::decode_reply(bytes);
-  if (auto found = reply ? std::get_if<facts>(&reply->body) : nullptr)
-    return answer_to(*asked, *found);
-  auto error = reply ? std::get_if<admin::error>(&reply->body) : nullptr;
-  return error != nullptr ? problem(error->code, error->text)
-                          : problem(ec::internal, text_of(ec::internal));
-}
-
-frame operator_calls::ask(const admin::request_body& what, const call& x, const caller& by) const {
-  caf::scoped_actor self{system_};
-  spawn_admin_query(system_,
-                    {admin::encode(admin::request{1, what}), x.peer, by.key,
-                     std::make_shared<actors_count>(), by.api_key},
-                    caf::actor_cast<asking_actor>(self), endpoint_);
-  frame result;
-  self->receive([&result](const frame& bytes) { result = bytes; });
-  return result;
+  leave_out_own(*asked, by.who.key == admin::key_kind::api ? by.who.name : "");
+  return answer_to(*asked, ask_node(endpoint_, *asked, by.who, by.key));
 }
 
 } // namespace parley

@@ -4,8 +4,6 @@
 #include "actors/core/web/http_answer.hpp"
 #include "node/http/operator_routes.hpp"
 
-#include <caf/actor_system.hpp>
-
 #include <string>
 #include <variant>
 
@@ -17,22 +15,22 @@ class operator_calls {
 public:
   using call = operator_call;
 
-  operator_calls(caf::actor_system& system, admin_endpoint_ptr endpoint);
+  explicit operator_calls(admin_endpoint_ptr endpoint);
 
-  /// From any thread; waits for the answer.
+  /// From any thread; waits for the answer. Throws wire::bad_json.
   core::http_answer answer(const call& x) const;
 
 private:
   struct caller {
-    admin::key_kind key = admin::key_kind::full;
-    std::string api_key{}; ///< SERVICE/KEY, if it is one.
+    admin::caller who;
+    std::string key{}; ///< The bytes of an operator's key.
   };
 
   std::variant<caller, core::http_answer> identify(const call& x) const;
   std::variant<caller, core::http_answer> identify_service(const call& x) const;
-  frame ask(const admin::request_body& what, const call& x, const caller& by) const;
+  core::http_answer trade_code(const call& x) const;
+  core::http_answer answer_about_session(const call& x, const caller& by) const;
 
-  caf::actor_system& system_;
   admin_endpoint_ptr endpoint_;
 };
 

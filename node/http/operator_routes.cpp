@@ -1,5 +1,7 @@
 #include "node/http/operator_routes.hpp"
 
+#include "node/http/cluster_routes.hpp"
+#include "node/http/people_routes.hpp"
 #include "node/http/webhook_routes.hpp"
 #include "schema/case_id.hpp"
 #include "schema/identity.hpp"
@@ -111,6 +113,16 @@ operator_request read_post(const std::vector<std::string>& path, wire::fields& i
   return of ? read_decision(*of, path[2], in, now) : std::nullopt;
 }
 
+/// Wraps a request for the node that `at` names, or for all.
+admin::request_body at_nodes_in(wire::fields& in, admin::request_body what) {
+  if (!in.has("at"))
+    return what;
+  admin::at_nodes result{{}, admin::encode(admin::request{1, what}), in.get<bool>("merged")};
+  if (in.value("at") != "all")
+    result.nodes.push_back({in.get<uint64_t>("at")});
+  return result;
+}
+
 /// Returns the fields of the body and of the query together.
 nlohmann::json arguments_of(const operator_call& x) {
   auto result = x.body.empty() ? nlohmann::json::object() : wire::parse_json(x.body);
@@ -141,10 +153,14 @@ std::optional<admin::request_body> read_operator_call(const operator_call& x, ti
                 : x.method == "POST"       ? read_post(path, in, now)
                 : x.method == "GET"        ? read_get(path, in)
                                            : std::nullopt;
+  for (auto read : {read_cluster_call, read_people_call})
+    if (!result)
+      result = read(x.method, path, in, now);
   if (!result)
     return std::nullopt;
   if (auto given = std::get_if<admin::give_command>(&*result))
     given->reason = text_in(in, "reason");
+  result = at_nodes_in(in, *std::move(result));
   in.end();
   return result;
 }

@@ -13,11 +13,12 @@ namespace parley {
 
 struct operator_call {
   std::string method;
-  std::string path;     ///< Behind /v1/.
-  nlohmann::json query; ///< An object.
-  std::string key;      ///< What a key file of the data directory has, or an API key.
-  std::string body;     ///< In JSON; may be missing.
-  std::string peer;     ///< Where it comes from, for the audit log.
+  std::string path;        ///< Behind /v1/.
+  nlohmann::json query;    ///< An object.
+  std::string key;         ///< The text of a key file, an API key, or a dashboard's token.
+  std::string body;        ///< In JSON; may be missing.
+  std::string peer;        ///< Where it comes from, for the audit log.
+  bool is_own_host = true; ///< The field Host names this node, as the dashboard requires.
 };
 
 /// Nothing if there is no such path. Throws wire::bad_json.

@@ -1,6 +1,7 @@
 #include "node/log/audit_log.hpp"
 
 #include "actors/audit.hpp"
+#include "node/log/last_lines.hpp"
 #include "node/log/log_file.hpp"
 #include "node/log/log_queue.hpp"
 #include "schema/id_text.hpp"
@@ -18,13 +19,14 @@ namespace {
 struct opened_log {
   std::unique_ptr<log_queue> queue;
   std::shared_ptr<log_file> file;
+  last_lines newest;
 
   void open(const std::string& name, const std::filesystem::path& dir) {
     file = std::make_shared<log_file>((dir / (name + ".log")).string(), limits::audit_file_bytes,
                                       limits::audit_files);
     spdlog::drop(name);
-    queue =
-      std::make_unique<log_queue>(name, std::vector<spdlog::sink_ptr>{file}, limits::audit_lines);
+    queue = std::make_unique<log_queue>(name, std::vector<spdlog::sink_ptr>{file, newest.sink()},
+                                        limits::audit_lines);
     queue->logger()->set_pattern("time=%Y-%m-%dT%H:%M:%S.%e%z %v");
     queue->logger()->flush_on(spdlog::level::info);
     spdlog::register_logger(queue->logger());
@@ -72,6 +74,10 @@ bool log_read(const core::read_line& x) {
   else
     write_read("event=read-feed feed={} by={} key={}", x.feed, x.service, key);
   return true;
+}
+
+std::vector<std::string> last_audit_lines() {
+  return audit_lines.newest.read();
 }
 
 void expire_audit_logs(std::chrono::system_clock::time_point oldest) {

@@ -5,6 +5,8 @@
 
 #include <chrono>
 #include <filesystem>
+#include <string>
+#include <vector>
 
 namespace parley {
 
@@ -17,6 +19,9 @@ status open_audit_logs(const std::filesystem::path& dir);
 /// Returns false if too many lines wait for the disk. Without open_audit_logs(), the line goes to
 /// the program's own log.
 bool log_read(const core::read_line& x);
+
+/// Returns the last lines of audit.log, oldest first. From any thread.
+std::vector<std::string> last_audit_lines();
 
 /// Removes the lines of days before that of `oldest`, from all files of both logs.
 void expire_audit_logs(std::chrono::system_clock::time_point oldest);

@@ -1,6 +1,7 @@
 #include "node/log/log.hpp"
 
 #include "actors/log.hpp"
+#include "node/log/last_lines.hpp"
 #include "node/log/log_file.hpp"
 #include "node/log/log_queue.hpp"
 #include "schema/text/logfmt.hpp"
@@ -49,6 +50,8 @@ log_queue* lines = nullptr;
 /// Of this process, if the operator wants one.
 std::shared_ptr<log_file> file;
 
+const last_lines newest_lines;
+
 /// Lines that a full disk, say, has refused since it was told.
 std::atomic<size_t> not_written{0};
 
@@ -66,7 +69,8 @@ void begin_second() {
 
 status open_log(const node_options& how) {
   try {
-    std::vector<spdlog::sink_ptr> sinks{std::make_shared<spdlog::sinks::stderr_sink_st>()};
+    std::vector<spdlog::sink_ptr> sinks{std::make_shared<spdlog::sinks::stderr_sink_st>(),
+                                        newest_lines.sink()};
     if (!how.log_file.empty())
       sinks.push_back(file = std::make_shared<log_file>(how.log_file.string(),
                                                         limits::log_file_bytes, limits::log_files));
@@ -93,6 +97,10 @@ status reopen_log() {
   } catch (const spdlog::spdlog_ex& failed) {
     return {ec::storage_failed, failed.what()};
   }
+}
+
+std::vector<std::string> last_log_lines() {
+  return newest_lines.read();
 }
 
 void finish_log() {

@@ -118,7 +118,9 @@ bool read_address(const std::string& option, const std::string& text, bool anywh
   if (is_loopback(host) || anywhere)
     return true;
   std::cerr << "parleyd: " << host << " is not loopback and connections are plain text; "
-            << (option == "--listen" ? "give --tls-cert and --tls-key, or " : "")
+            << (option == "--listen"       ? "give --tls-cert and --tls-key, or "
+                : option == "--web-listen" ? ""
+                                           : "give --admin-cert and --admin-cert-key, or ")
             << "add --allow-plaintext to listen there all the same (PARLEY_ALLOW_PLAINTEXT=yes)\n";
   return false;
 }
@@ -189,11 +191,23 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
                 "Address for parleyctl, which needs the key in DIR/admin.key; 'none': nowhere")
     ->type_name("HOST:PORT")
     ->capture_default_str();
-  auto http = app
-                .add_option("--http-listen", http_listen,
-                            "Address for monitoring (/metrics, /healthz, /readyz); 'none': nowhere")
-                ->type_name("HOST:PORT")
-                ->capture_default_str();
+  auto http =
+    app
+      .add_option(
+        "--http-listen", http_listen,
+        "Address for monitoring (/metrics, /healthz, /readyz) and the dashboard; 'none': nowhere")
+      ->type_name("HOST:PORT")
+      ->capture_default_str();
+  app
+    .add_option(
+      "--admin-cert", out.admin_tls.certificate,
+      "Certificate for both of these addresses (PEM), which then speak only TLS 1.3. SIGHUP "
+      "reads it again")
+    ->type_name("FILE")
+    ->check(CLI::ExistingFile);
+  app.add_option("--admin-cert-key", out.admin_tls.key, "Key of that certificate (PEM)")
+    ->type_name("FILE")
+    ->check(CLI::ExistingFile);
   app
     .add_option("--advertise", out.advertise,
                 "Where clients of other nodes of the cluster find this one; by default the address "
@@ -355,6 +369,7 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
                 "Seconds after which a file that no message names is deleted")
     ->check(CLI::Range(uint64_t{1}, uint64_t{1} << 30))
     ->capture_default_str();
+  add_object_options(app, out.objects);
   auto cache = app
                  .add_option("--cache", out.cache_mib,
                              "MiB for recently read blocks; by default at most an eighth of the "
@@ -434,6 +449,15 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     std::cerr << "parleyd: " << wrong << "\n";
     return 2;
   }
+  if (auto wrong = check_object_options(out.objects, !data_key.empty()); !wrong.empty()) {
+    std::cerr << "parleyd: " << wrong << "\n";
+    return 2;
+  }
+  if (out.admin_tls.certificate.empty() != out.admin_tls.key.empty()) {
+    std::cerr << "parleyd: --admin-cert and --admin-cert-key go together\n";
+    return 2;
+  }
+  auto operators_anywhere = out.allow_plaintext || out.admin_tls.enabled();
   out.logins.token_life = std::chrono::hours{24} * token_days;
   for (auto& x : second)
     if (!add_second_login(x, out.logins)) {
@@ -455,14 +479,14 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   if (!read_address("--listen", listen, out.allow_plaintext || tls.enabled(), out.host, out.port))
     return 2;
   if (out.admin
-      && !read_address("--admin-listen", admin_listen, out.allow_plaintext, out.admin_host,
+      && !read_address("--admin-listen", admin_listen, operators_anywhere, out.admin_host,
                        out.admin_port))
     return 2;
   out.http = http_listen != "none";
   out.http_chosen = http->count() != 0;
   out.cache_chosen = cache->count() != 0;
   if (out.http
-      && !read_address("--http-listen", http_listen, out.allow_plaintext, out.http_host,
+      && !read_address("--http-listen", http_listen, operators_anywhere, out.http_host,
                        out.http_port))
     return 2;
   auto& web = out.advertise_web;

@@ -5,6 +5,7 @@
 #include "actors/core/inbox/people/stranger_rules.hpp"
 #include "actors/core/room/members/writing.hpp"
 #include "node/options/options_issuer.hpp"
+#include "node/options/options_objects.hpp"
 #include "schema/ids.hpp"
 #include "schema/limits.hpp"
 #include "tools/cli/version.hpp"
@@ -89,6 +90,8 @@ struct node_options {
   std::filesystem::path push_authorities;
 
   client_tls tls;
+  client_tls admin_tls; ///< For both ports of operators.
+  object_options objects;
 
   /// Plain text is by default spoken on loopback only.
   bool allow_plaintext = false;

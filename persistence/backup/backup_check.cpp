@@ -59,8 +59,8 @@ status check_shard_count(size_t held) {
     return {};
   return {ec::forbidden,
           "a backup of " + std::to_string(held) + " of the " + std::to_string(shard_count)
-            + " shards cannot be restored; back up a node that holds all, or give it"
-              " the others with `parleyctl cluster move` (docs/operate/cluster.md, Backup)"};
+            + " shards cannot be restored; back up a node that holds all, or the whole"
+              " cluster with --cluster (docs/operate/backups.md)"};
 }
 
 status absent_files::count_in(shard_id shard, const row_view& rows, const file_store& files) {

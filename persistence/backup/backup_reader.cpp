@@ -173,7 +173,7 @@ status backup_reader::restore(const fs::path& to, bool as_alone, const bytes_see
     return {ec::forbidden, "backup " + path_.string() + " is of node "
                              + std::to_string(record_.node.value)
                              + " of a cluster, which must not have it back; --alone makes a node on"
-                               " its own of it (docs/operate/cluster.md, Backup)"};
+                               " its own of it (docs/operate/backups.md)"};
   std::error_code error;
   if (fs::exists(to, error) && !fs::is_directory(to, error))
     return {ec::forbidden, to.string() + " is a file"};

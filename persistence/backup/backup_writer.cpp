@@ -323,7 +323,7 @@ status backup_writer::check_some() {
             + (record_.clustered ? "Try again when `parleyctl cluster status` shows none missing, "
                                    "or "
                                  : "Copy from an earlier backup, or ")
-            + "give --allow-missing-files (docs/operate/trouble.md, Backups)"};
+            + "give --allow-missing-files (docs/operate/backups.md)"};
 }
 
 status backup_writer::list_contents() {

@@ -296,7 +296,7 @@ std::shared_ptr<const void> file_store::keep_all() const {
 }
 
 status file_store::erase(std::string_view hash) {
-  if (kept_.use_count() > 1)
+  if (keeps_all())
     return {ec::retry, "a backup is being made"};
   std::vector<fs::path> names{damaged_path(hash)};
   auto prefix = name_of(hash) + "-";
@@ -319,7 +319,7 @@ status file_store::erase(std::string_view hash) {
 }
 
 void file_store::remove(std::string_view hash) {
-  if (kept_.use_count() > 1)
+  if (keeps_all())
     return; // Whoever wants it gone will say so again.
   std::error_code error;
   fs::remove(content_path(hash), error);

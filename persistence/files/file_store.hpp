@@ -92,7 +92,7 @@ public:
   bool has(const file_ref& x) const;
 
   /// From `offset` to the end of its 64 KiB. `unknown_file`: it is not here.
-  /// `file_damaged`: it is not what it was; it is put aside.
+  /// `file_damaged`: it is not what it was; it is put aside. From any thread.
   status read(const file_ref& x, uint64_t offset, std::string& out);
 
   /// Whether a content of this store, or a copy of one, is what it was. From any thread.
@@ -118,6 +118,10 @@ public:
   /// While the result lives nothing is removed: somebody copies all contents. From any
   /// thread.
   std::shared_ptr<const void> keep_all() const;
+
+  bool keeps_all() const noexcept {
+    return kept_.use_count() > 1;
+  }
 
   /// Drops uploads for which nothing came since `before`.
   void drop_uploads(wall_time before);

@@ -101,9 +101,12 @@ std::optional<effect> rows_of(group_id group, const committed_entry& x) {
   return result;
 }
 
-void found_alone(group_id group, node_id who, effect& out) {
+void found_over_rows(group_id group, const std::vector<node_id>& voters, effect& out) {
+  snapshot_mark mark{1, 1, {}, 1};
+  for (auto node : voters)
+    mark.configuration.push_back({node});
   out.put(keys::hard_state(group), encode(hard_state{1, {}}));
-  out.put(keys::snapshot(group), encode(snapshot_mark{1, 1, {{who}}, 1}));
+  out.put(keys::snapshot(group), encode(mark));
 }
 
 status load_group(const row_view& from, group_id group, persisted& out) {

@@ -5,6 +5,7 @@
 #include "schema/rows/effect.hpp"
 
 #include <optional>
+#include <vector>
 
 // Between a group and the rows of its shard. Raft's own rows lie outside the
 // shard's range; see schema/keys.hpp.
@@ -44,10 +45,10 @@ effect rows_of(group_id group, const write& x);
 /// Nothing if it is damaged; then the node must stop, for others apply it.
 std::optional<effect> rows_of(group_id group, const committed_entry& x);
 
-/// Founds a group with one voter, over whatever rows of the shard are there: it
+/// Founds a group with these voters, over whatever rows of the shard are there: it
 /// begins with a mark, not with an entry, so that whoever joins is sent to
 /// fetch them.
-void found_alone(group_id group, node_id who, effect& out);
+void found_over_rows(group_id group, const std::vector<node_id>& voters, effect& out);
 
 /// What the disk has of a group, before the journal writes anything of it. An error's text is
 /// one line for the operator.

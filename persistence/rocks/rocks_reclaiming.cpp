@@ -71,8 +71,15 @@ private:
     rocksdb::PinnableSlice found;
     if (!db_.Get({}, &family_, {at.bytes().data(), at.bytes().size()}, &found).ok())
       return;
-    if (auto counter = record::decode<record::counter>(aligned(found)))
+    if (auto counter = record::decode<record::counter>(aligned(found)); counter && !has_snapshot())
       reclaimed_ = counter->value;
+  }
+
+  /// A filter also drops what snapshots see, and one may be from before the room let its rows go.
+  bool has_snapshot() const {
+    uint64_t count = 0;
+    db_.GetIntProperty(rocksdb::DB::Properties::kNumSnapshots, &count);
+    return count != 0;
   }
 
   std::string_view aligned(const rocksdb::Slice& x) const {

@@ -16,14 +16,37 @@ bool is_for_moderators(const request_body& x) {
          && is_any<list_cases, show_case, read_case_file, decide_case>(given->what);
 }
 
+bool is_for_nodes(const request_body& x) {
+  auto given = std::get_if<give_command>(&x);
+  auto change = given != nullptr ? std::get_if<change_operations>(&given->what) : nullptr;
+  return std::holds_alternative<backup_step>(x)
+         || (change != nullptr && change->what > change_operations::verb::schedule);
+}
+
 } // namespace
 
+key_kind kind_of(operator_role x) {
+  return x == operator_role::admin       ? key_kind::full
+         : x == operator_role::moderator ? key_kind::moderator
+                                         : key_kind::viewer;
+}
+
 std::string_view word_of(key_kind x) {
-  constexpr std::array<std::string_view, 4> words{"full", "viewer", "moderator", "api"};
-  return words[static_cast<size_t>(x)];
+  constexpr std::array<std::string_view, 5> words{"full", "viewer", "moderator", "api", "node"};
+  auto at = static_cast<size_t>(x);
+  return at < words.size() ? words[at] : "unknown";
 }
 
 std::string_view why_not(key_kind key, const request_body& x) {
+  if (key > key_kind::node)
+    return "this node does not know the kind of this key";
+  if (key != key_kind::node && is_for_nodes(x))
+    return "only nodes ask that of each other";
+  if (key != key_kind::api
+      && (std::holds_alternative<at_nodes>(x) || std::holds_alternative<open_dashboard>(x)))
+    return {}; // Each request that follows is checked.
+  if (key == key_kind::viewer && std::holds_alternative<ask_log>(x))
+    return "the lines of logs need admin.key";
   if (key == key_kind::moderator && !is_for_moderators(x))
     return "this key is only good for reading and deciding cases";
   auto given = std::get_if<give_command>(&x);

@@ -8,7 +8,7 @@
 
 namespace parley::admin {
 
-enum class key_kind : uint8_t { full, viewer, moderator, api };
+key_kind kind_of(operator_role x);
 
 /// As the audit log has it.
 std::string_view word_of(key_kind x);

@@ -31,11 +31,20 @@ std::string_view word_of(const change_push& x) {
   return words[at < words.size() ? at : 1];
 }
 
+std::string_view word_of(const change_operations& x) {
+  constexpr std::array<std::string_view, 3> words{"add-operator", "remove-operator",
+                                                  "schedule-backups"};
+  auto at = static_cast<size_t>(x.what);
+  return at < words.size() ? words[at] : "";
+}
+
 /// Nothing for one that only looks.
 std::string_view word_of(const decltype(command::what)& x) {
   if (auto change = std::get_if<change_webhook>(&x))
     return word_of(*change);
   if (auto change = std::get_if<change_push>(&x))
+    return word_of(*change);
+  if (auto change = std::get_if<change_operations>(&x))
     return word_of(*change);
   if (std::holds_alternative<test_push>(x))
     return "test-push";
@@ -97,6 +106,12 @@ struct order_of {
 
   std::string_view operator()(const make_backup& x) const {
     return x.directory.empty() ? "" : "backup";
+  }
+
+  std::string_view operator()(const cluster_backup& x) const {
+    return x.what == cluster_backup::verb::ask      ? ""
+           : x.what == cluster_backup::verb::verify ? "verify-backup"
+                                                    : "cluster-backup";
   }
 
   std::string_view operator()(const compact&) const {
@@ -164,6 +179,10 @@ std::string_view word_of(const request_body& x) {
 std::string_view look_of(const request_body& x) {
   if (std::holds_alternative<ask_way>(x))
     return "trace";
+  if (std::holds_alternative<list_entries>(x))
+    return "list";
+  if (std::holds_alternative<open_dashboard>(x))
+    return "dashboard";
   auto given = std::get_if<give_command>(&x);
   if (given == nullptr || !std::holds_alternative<inspect_state>(given->what))
     return {};
@@ -198,6 +217,10 @@ std::string ids_of(const request_body& x) {
     return change->what == change_push::verb::delay
              ? std::to_string(change->delay_ms) + " ms"
              : change->values.name.substr(0, limits::push_app_name_bytes);
+  if (auto change = std::get_if<change_operations>(&given->what)) {
+    auto named = change->key.name + change->plan.target;
+    return named.empty() ? "-" : named.substr(0, limits::target_bytes);
+  }
   if (auto test = std::get_if<test_push>(&given->what); test != nullptr && test->conversation)
     return in_hex(test->conversation);
   std::string result;

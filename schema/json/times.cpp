@@ -108,6 +108,14 @@ std::optional<written_time> read_date(std::string_view text) {
   return in.fits && in.rest.empty() ? std::optional{result} : std::nullopt;
 }
 
+std::string read_moment(std::string_view text, time_us& out) {
+  auto found = read_date(text);
+  if (!found || !found->exists || !found->has_zone || found->time <= 0)
+    return std::string{text} + " is no time such as 2026-12-29 or 2026-12-29T06:00Z";
+  out = found->time;
+  return {};
+}
+
 std::string doubt_about_time(double number) {
   auto unit = std::ranges::find_if(other_units, [number](auto& x) { return number < x.below; });
   if (number == 0 || number == 1 || unit == std::end(other_units) || unit->name.empty())

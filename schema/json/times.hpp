@@ -25,6 +25,10 @@ struct written_time {
 /// any other form.
 std::optional<written_time> read_date(std::string_view text);
 
+/// Reads a time that an operator has written as read_date() takes it. Returns what is wrong with
+/// it, or an empty text.
+std::string read_moment(std::string_view text, time_us& out);
+
 /// If `number` is far more likely in another unit than microseconds since 1970, returns both
 /// readings and what to write instead. Returns an empty text otherwise, and for 0 and 1, which
 /// stand for "none" and "from the start".

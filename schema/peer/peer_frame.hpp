@@ -32,6 +32,8 @@ enum class node_message_kind : uint16_t {
   change,       ///< For the controller that leads the map (admin.hpp), from another one.
   changed,      ///< And back.
   purge,        ///< For the purger (admin.hpp); an outcome comes back.
+  ask,          ///< An operator's question (admin::at_nodes).
+  answer,       ///< The reply to it.
 };
 
 /// From a replica of a group to another.
@@ -59,6 +61,7 @@ struct peer_frame {
   uint32_t version = peer_version;
   uint16_t reads = record::format_version; ///< The newest format of rows that the sender knows.
   node_id to{};                            ///< 0: whoever listens.
+  uint64_t founded_with = 0;               ///< As in the sender's record::node_identity.
 };
 
 frame encode(const peer_frame& x);

@@ -2,7 +2,7 @@
 
 # But for these: parts of the program by themselves.
 parley_test(NAME node_parts_test SOURCES machine_test.cpp options_file_test.cpp readiness_test.cpp
-  LIBS parley_node)
+  backup/backup_jobs_test.cpp dashboard_sessions_test.cpp LIBS parley_node)
 
 # Those that measure no time take turns with the tests of pages.
 set(BESIDE RESOURCE_LOCK pages COST 90)
@@ -120,3 +120,4 @@ foreach(NAME app_ids_test app_cluster_test backend_rooms_test backend_reading_te
 endforeach()
 include(apps/import_tests.cmake OPTIONAL)
 include(push/push_tests.cmake)
+include(operate/operate_tests.cmake)

@@ -19,6 +19,9 @@ tests:
       - {series: 'parley_groups_without_leader{instance="a"}', values: '0 2x200'}
       - {series: 'parley_files_missing{instance="a"}', values: '0 900x200'}
       - {series: 'parley_files_lost{instance="a"}', values: '0 1x200'}
+      - {series: 'parley_build_info{instance="a", version="1"}', values: '1x200'}
+      - {series: 'parley_backup_verify_failed{instance="a"}', values: '0 1x200'}
+      - {series: 'parley_files_bucket_failures_total{instance="a"}', values: '0+1x200'}
       - {series: 'parley_webhook_oldest_seconds{instance="a"}', values: '0+60x200'}
       - {series: 'parley_webhook_events_total{instance="a", outcome="refused"}', values: '0+1x200'}
       - {series: 'parley_webhook_events_total{instance="a", outcome="lost"}', values: '0+1x200'}
@@ -46,6 +49,9 @@ tests:
           - {labels: '{alertname="ParleyWithoutLeader"}', value: 1}
           - {labels: '{alertname="ParleyFilesMissing"}', value: 1}
           - {labels: '{alertname="ParleyFilesLost"}', value: 1}
+          - {labels: '{alertname="ParleyBackupOld"}', value: 1}
+          - {labels: '{alertname="ParleyBackupNotVerified"}', value: 1}
+          - {labels: '{alertname="ParleyBucketFails"}', value: 1}
           - {labels: '{alertname="ParleyWebhookBehind"}', value: 1}
           - {labels: '{alertname="ParleyWebhookRefuses"}', value: 1}
           - {labels: '{alertname="ParleyWebhookEventsLost"}', value: 1}
@@ -55,6 +61,7 @@ tests:
           - {labels: '{alertname="ParleyPushRefused"}', value: 1}
   - interval: 4m
     input_series:
+      - {series: 'parley_build_info{instance="a", version="1"}', values: '1x800'}
       - {series: 'parley_backup_last_timestamp_seconds{instance="a"}', values: '3600x800'}
     promql_expr_test:
       - {eval_time: 2d, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}

@@ -62,7 +62,7 @@ class Moderation(unittest.TestCase):
     def test_what_a_key_may_not_do_is_refused(self) -> None:
         case = self.reported()
         for status, key, method, path, body in (
-                (401, "viewer.key", "GET", "reports", None),
+                (403, "viewer.key", "GET", "reports", None),
                 (403, "moderator.key", "POST", "users/@eve/lock", None),
                 (403, "moderator.key", "POST", "erasures", {"user": "eve"}),
                 (403, "moderator.key", "POST", f"reports/{case}/keep", {"until": 0}),

@@ -41,3 +41,5 @@ parley_test(NAME persistence_reclaiming_test
 parley_test(NAME persistence_flush_pace_test SOURCES flush_pace_test.cpp)
 parley_test(NAME persistence_rocks_wal_cache_test
   SOURCES rocks/rocks_wal_cache_test.cpp LIBS parley_persistence RocksDB::rocksdb)
+parley_test(NAME persistence_objects_test
+  SOURCES cluster_backup/backup_target_test.cpp objects/file_bucket_test.cpp LIBS parley_objects)

@@ -238,7 +238,7 @@ struct cluster_fixture : backup_fixture {
     effect change;
     change.put(keys::identity(), record::encode(record::node_identity{1, {2}, 3}));
     for (uint8_t i = 0; i < shards; ++i) {
-      raft::found_alone({i}, {2}, change);
+      raft::found_over_rows({i}, {node_id{2}}, change);
       effect logged = testing::put(keys::message(conversation_in(i), 1), 7);
       auto data = encode_effects({&logged, 1});
       change.put(keys::log_entry({i}, 2),

@@ -427,7 +427,7 @@ BOOST_AUTO_TEST_CASE(a_flipped_byte_in_the_pointer_to_the_manifest_is_named) {
 BOOST_AUTO_TEST_CASE(a_damaged_entry_of_the_log_of_a_raft_group_is_named) {
   BOOST_REQUIRE(open().ok());
   effect x;
-  raft::found_alone({9}, node_id{1}, x);
+  raft::found_over_rows({9}, {node_id{1}}, x);
   for (raft::index_t i = 2; i < 300; ++i)
     x.put(keys::log_entry({9}, i), encode(raft::log_entry{1, {}, value_of(i).bytes()}));
   BOOST_REQUIRE(write(*rows, x).ok());

@@ -94,6 +94,18 @@ BOOST_DATA_TEST_CASE(rows_go_when_all_of_their_messages_may, data::make({false, 
   BOOST_TEST((at.left(other) == seqs{1}));
 }
 
+BOOST_AUTO_TEST_CASE(no_row_goes_while_a_backup_reads_a_snapshot) {
+  place at{true};
+  at.add_messages(room, 1, 3);
+  at.add_messages(room, 4, 5);
+  auto moment = at.rows->snapshot();
+  at.reclaim(room, 4);
+  BOOST_TEST((at.left(room) == seqs{1, 4}));
+  moment.reset();
+  at.reclaim(room, 4);
+  BOOST_TEST((at.left(room) == seqs{4}));
+}
+
 BOOST_DATA_TEST_CASE(the_last_of_a_conversation_stays, data::make({false, true}), on_disk) {
   place at{on_disk};
   at.add_messages(room, 1, 3);

@@ -2,7 +2,7 @@ parley_test(NAME schema_test
   SOURCES samples.cpp address_test.cpp admin_test.cpp client/body_digest_test.cpp peer/cluster_map_test.cpp codec_test.cpp rows/effect_codec_test.cpp error_test.cpp
           peer/file_message_test.cpp
           app_ids_test.cpp frame_test.cpp hostile_test.cpp identity_test.cpp keys_test.cpp text/logfmt_test.cpp peer/peer_frame_test.cpp peer/raft_message_test.cpp
-          record_test.cpp
+          record_test.cpp admin/several_nodes_test.cpp
           rows/safety_record_test.cpp text/text_file_test.cpp webhook_test.cpp
   LIBS parley_schema_sanitized)
 

@@ -66,7 +66,7 @@ LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
 
 # What single files may include on top.
 EXCEPTIONS: list[tuple[str, set[str]]] = [
-    (r"schema/\w+/(codec|cluster_map|effect_codec|message_row|raft_message|record|request_name)"
+    (r"schema/\w+/(codec|cluster_map|\w+_codec|message_row|raft_message|record|request_name)"
      r"\.cpp|schema/(capnp_frame|mapping)\.hpp|actors/core/mail/mail_codec\.cpp",
      {"capnp"}),  # The codecs.
     (r"schema/generator/\w+\.[ch]pp", {"capnp", "nlohmann"}),
@@ -77,6 +77,8 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"tools/parleyctl/(check_web|health)\.cpp", {"httplib"}),
     (r"actors/webhooks/http_client_transfer\.cpp", {"curl"}),
     (r"actors/push/push_client_channel\.cpp", {"curl"}),
+    (r"persistence/objects/s3_request\.cpp", {"curl"}),
+    (r"persistence/objects/s3_store\.cpp", {"boost"}),  # XML.
     (r"actors/core/push/(openssl_parts\.hpp|(signing_key|web_encryption)\.cpp)", {"openssl"}),
     (r"schema/webhook_signature\.cpp", {"openssl"}),
     (r"actors/core/web/network\.cpp", {"posix"}),  # What an address is.

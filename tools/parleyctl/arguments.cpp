@@ -7,6 +7,7 @@
 #include <charconv>
 #include <chrono>
 #include <map>
+#include <utility>
 
 namespace parley::ctl {
 
@@ -67,6 +68,12 @@ void add_text(CLI::App& to, const char* name, std::string& out, size_t most, con
   to.add_option(name, out, help)->check([most](const std::string& text) {
     return text.size() <= most ? "" : "it has more than " + std::to_string(most) + " bytes";
   });
+}
+
+CLI::App* ask_first(CLI::App* command, options& out, decltype(options::warning) warning) {
+  command->add_flag("--yes", out.yes, "Does not ask first at a terminal");
+  return command->preparse_callback(
+    [&out, warning = std::move(warning)](size_t) { out.warning = warning; });
 }
 
 void add_reason(CLI::App& to, std::string& out) {

@@ -1,6 +1,6 @@
 #include "tools/parleyctl/ask.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/admin/admin_scope.hpp"
 #include "tools/client/connection.hpp"
 #include "tools/client/secret_file.hpp"
 
@@ -29,16 +29,8 @@ std::string explain(const admin::error& x) {
   return text;
 }
 
-/// What the node lets pass before it answers.
-std::chrono::milliseconds rest_of(const admin::request_body& what) {
-  auto given = std::get_if<admin::give_command>(&what);
-  auto asked = given != nullptr ? std::get_if<ask_dispatcher>(&given->what) : nullptr;
-  if (asked != nullptr && asked->what == ask_dispatcher::verb::test)
-    return limits::webhook_answer_within;
-  if (given != nullptr && std::holds_alternative<test_push>(given->what))
-    return limits::push_leaves_within + limits::push_answer_within;
-  auto list = std::get_if<admin::list_workers>(&what);
-  return std::chrono::milliseconds{list == nullptr ? 0 : list->over_ms};
+admin::request_body for_nodes(const std::vector<node_id>& nodes, const admin::request_body& what) {
+  return admin::at_nodes{nodes, admin::encode(admin::request{1, what}), nodes.empty()};
 }
 
 } // namespace
@@ -47,7 +39,7 @@ class admin_connection::conversation final : private client::connection::owner {
 public:
   conversation(const options& how, std::string_view key) : how_(how), key_(key) {
     owner& self = *this;
-    connection_ = std::make_shared<client::connection>(context_, self);
+    connection_ = std::make_shared<client::connection>(context_, self, how_.trust);
     connection_->open(how_.node);
   }
 
@@ -55,12 +47,42 @@ public:
     connection_->close();
   }
 
+  answer ask_where_told(const admin::request_body& what) {
+    if (!how_.at)
+      return ask(what);
+    auto said = ask(for_nodes(*how_.at, what));
+    auto answers = std::get_if<admin::node_answers>(&said.body);
+    if (how_.at->empty() || answers == nullptr || answers->items.size() != 1)
+      return said;
+    auto bytes = answers->items.front().reply;
+    auto body = admin::decode_reply(bytes).value_or(admin::reply{}).body;
+    if (auto error = std::get_if<admin::error>(&body))
+      return {failed, how_.node_text + ": " + explain(*error), {}, {}, error->code};
+    return {done, {}, bytes, std::move(body)};
+  }
+
+  answer ask_all(const admin::request_body& what) {
+    if (how_.at || is_older_)
+      return ask_where_told(what);
+    auto said = ask(for_nodes({}, what));
+    is_older_ = said.code == ec::unsupported;
+    if (!is_older_)
+      return said;
+    result_.reset(); // That refusal leaves the connection open.
+    return ask(what);
+  }
+
+  void hang_up() {
+    context_.stop();
+  }
+
+private:
   answer ask(const admin::request_body& what) {
     question_ = &what;
     ++number_;
     if (greeted_)
       say(number_, what);
-    auto limit = std::chrono::duration<double>{how_.timeout} + rest_of(what);
+    auto limit = std::chrono::duration<double>{how_.timeout} + admin::delay_of(what);
     auto until = std::chrono::steady_clock::now()
                  + std::chrono::ceil<std::chrono::steady_clock::duration>(limit);
     while (!result_ && context_.run_one_until(until) != 0)
@@ -74,11 +96,6 @@ public:
     return *std::exchange(result_, std::nullopt);
   }
 
-  void hang_up() {
-    context_.stop();
-  }
-
-private:
   void on_connected() override {
     connected_ = true;
     say(greeting, admin::hello{admin::protocol_version, "parleyctl", key_});
@@ -102,7 +119,9 @@ private:
   }
 
   void on_disconnected(const std::string& why) override {
-    give(connected_ ? failed : no_answer, why);
+    auto may_want_tls = connected_ && !greeted_ && !how_.trust;
+    give(connected_ ? failed : no_answer,
+         why + (may_want_tls ? "; a node with --admin-cert needs --admin-tls or --admin-ca" : ""));
   }
 
   void say(uint64_t number, const admin::request_body& what) {
@@ -121,6 +140,7 @@ private:
   std::shared_ptr<client::connection> connection_;
   bool connected_ = false;
   bool greeted_ = false;
+  bool is_older_ = false; ///< The node cannot ask other nodes.
   const admin::request_body* question_ = nullptr;
   uint64_t number_ = greeting; ///< Of the last question.
   std::optional<answer> result_;
@@ -145,7 +165,11 @@ admin_connection::admin_connection(const options& how, std::string_view key)
 admin_connection::~admin_connection() = default;
 
 answer admin_connection::ask(const admin::request_body& what) {
-  return talk_->ask(what);
+  return talk_->ask_where_told(what);
+}
+
+answer admin_connection::ask_all(const admin::request_body& what) {
+  return talk_->ask_all(what);
 }
 
 void admin_connection::hang_up() {

@@ -29,8 +29,12 @@ public:
   admin_connection(const options& how, std::string_view key);
   ~admin_connection();
 
-  /// Takes at most the time that the options allow, and what the node is told to wait.
+  /// Asks the node, or those of --at. Takes at most the time that the options allow, and what the
+  /// node is told to wait.
   answer ask(const admin::request_body& what);
+
+  /// Without --at asks all nodes; a node of an older build answers only for itself.
+  answer ask_all(const admin::request_body& what);
 
   /// From any thread: who asks, now or later, gets no answer.
   void hang_up();

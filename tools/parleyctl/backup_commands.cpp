@@ -1,19 +1,21 @@
 #include "tools/parleyctl/backup_commands.hpp"
 
 #include "persistence/backup/backup_reader.hpp"
+#include "schema/json/times.hpp"
 #include "schema/limits.hpp"
-#include "tools/parleyctl/ask.hpp"
+#include "schema/text/utc.hpp"
+#include "tools/cli/s3_options.hpp"
+#include "tools/parleyctl/arguments.hpp"
+#include "tools/parleyctl/cluster_backup_commands.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/data_key_option.hpp"
+#include "tools/parleyctl/patient_connection.hpp"
 #include "tools/parleyctl/render.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <cstdio>
-#include <ctime>
 #include <filesystem>
 #include <memory>
-#include <thread>
 #include <utility>
 
 #include <sys/stat.h>
@@ -23,31 +25,6 @@ namespace parley::ctl {
 namespace {
 
 namespace fs = std::filesystem;
-
-/// What stands behind the command.
-struct backup_words {
-  std::string directory;
-  std::string to;
-  std::string data_key;
-  uint64_t number = 0; ///< The last one.
-  uint64_t rate = limits::backup_rate >> 20;
-  uint32_t keep = 0;
-  bool alone = false;
-  bool allow_missing_files = false;
-};
-
-/// What is done soon is told soon; of the rest nobody wants to know more often.
-constexpr auto first_pause = std::chrono::milliseconds{20};
-constexpr auto longest_pause = std::chrono::milliseconds{500};
-
-std::string in_utc(time_us time) {
-  auto seconds = static_cast<std::time_t>(time / 1'000'000);
-  std::tm parts{};
-  ::gmtime_r(&seconds, &parts);
-  char text[32];
-  std::strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%SZ", &parts);
-  return text;
-}
 
 std::string in_seconds(uint64_t milliseconds) {
   char text[32];
@@ -75,11 +52,7 @@ bool is_in_private_tmp(const admin::backup_status& x) {
               == fs::file_type::not_found;
 }
 
-/// Of the one that was begun as the `count`th.
-int show_made(const options& how, const admin::backup_status& x, uint64_t count) {
-  if (x.is != admin::backup_status::state::made || x.count != count)
-    return fail(failed,
-                x.text.empty() ? "another backup was begun since; see the node's log" : x.text);
+int show_made(const options& how, const admin::backup_status& x) {
   if (is_in_private_tmp(x))
     return fail(failed,
                 "the backup is not in " + x.directory
@@ -98,28 +71,9 @@ int show_made(const options& how, const admin::backup_status& x, uint64_t count)
 }
 
 int create(const options& how, const backup_words& words) {
-  std::string key;
-  if (auto read = read_admin_key(how, key); !read.ok())
-    return fail(failed, read.text);
   auto directory = fs::absolute(words.directory).lexically_normal().string();
-  progress_line line{"backup"};
-  admin_connection node{how, key};
-  uint64_t count = 0; // Of ours.
-  admin::make_backup question{directory, words.rate << 20, words.keep, words.allow_missing_files};
-  for (auto pause = first_pause;; pause = std::min(2 * pause, longest_pause)) {
-    auto answer = node.ask(question);
-    if (answer.status != done)
-      return fail(answer.status, answer.text);
-    auto now = std::get_if<admin::backup_status>(&answer.body);
-    if (now == nullptr)
-      return fail(failed, how.node_text + ": that is no answer to the question");
-    count = count == 0 ? now->count : count;
-    if (now->count != count || now->is != admin::backup_status::state::running)
-      return show_made(how, *now, count);
-    line.show(now->done, now->bytes);
-    std::this_thread::sleep_for(pause);
-    question = {}; // How does it stand?
-  }
+  admin::make_backup order{directory, words.rate << 20, words.keep, words.allow_missing_files};
+  return show_made(how, follow_backup(how, order, admin::make_backup{}));
 }
 
 std::string check_keep(const std::string& text) {
@@ -239,6 +193,45 @@ int restore(const options& how, const backup_words& words) {
                           + "--data-dir " + words.to + lacking(absent.count()) + "\n");
 }
 
+// -- the command line --------------------------------------------------------------------
+
+void add_plan_options(CLI::App& to, backup_words& words) {
+  to.add_option("--rate", words.rate, "MiB a second that each node reads at most; 0: any")
+    ->check(CLI::Range(uint64_t{0}, uint64_t{1} << 20))
+    ->capture_default_str();
+  to.add_option("--keep", words.keep, "Then deletes all but so many of the newest; 0 keeps all")
+    ->check(check_keep)
+    ->capture_default_str();
+  to.add_flag("--allow-missing-files", words.allow_missing_files,
+              "Makes it even if files of users are lost");
+}
+
+/// Adds what parleyctl needs to read a target itself. The variables are those of parleyd.
+void add_target_options(CLI::App& to, backup_words& words) {
+  auto [url, region, key, authorities] = cli::add_s3_options(to, words.s3);
+  url->envname("PARLEY_S3_URL");
+  region->envname("PARLEY_S3_REGION");
+  key->envname("PARLEY_S3_KEY_FILE");
+  authorities->envname("PARLEY_S3_CA_FILE");
+  to.add_option("--backup-key", words.backup_key, "The key of encrypted cluster backups")
+    ->type_name("FILE")
+    ->envname("PARLEY_BACKUP_KEY_FILE");
+}
+
+void add_choice_options(CLI::App& to, backup_words& words) {
+  to.add_option("--number", words.number, "Which one; the last unless it is given");
+  to.add_option_function<std::string>(
+      "--before",
+      [&words](const std::string& text) {
+        if (auto wrong = wire::read_moment(text, words.before); !wrong.empty())
+          throw CLI::ValidationError{"--before", wrong};
+      },
+      "The newest cluster backup before this time, as in 2026-12-29T06:00Z")
+    ->type_name("TIME");
+  add_data_key(to, words.data_key);
+  add_target_options(to, words);
+}
+
 } // namespace
 
 void add_backup_commands(CLI::App& to, options& out) {
@@ -246,36 +239,46 @@ void add_backup_commands(CLI::App& to, options& out) {
   auto backup = to.add_subcommand("backup", "Makes, checks and restores backups");
   backup->fallthrough();
   backup->require_subcommand(1);
-  auto add = [&](const char* name, const char* help, auto run) {
-    auto command = backup->add_subcommand(name, help)->fallthrough()->callback([&out, words, run] {
-      out.job = [words, run](const options& how) { return run(how, *words); };
-    });
-    command->add_option("DIRECTORY", words->directory, "Where backups are kept")->required();
+  using job = int (*)(const options&, const backup_words&);
+  auto add = [&](const char* name, const char* help, job of_node, job of_cluster) {
+    auto run = [words, of_node, of_cluster](const options& how) {
+      if (names_cluster_backups(*words))
+        return of_cluster(how, *words);
+      return words->before != 0 ? fail(bad_usage, "backups of one node have numbers: give --number")
+                                : of_node(how, *words);
+    };
+    auto command = backup->add_subcommand(name, help)->fallthrough();
+    command->callback([&out, run] { out.job = run; });
+    command->add_option("TARGET", words->directory, "A directory, or s3://BUCKET/PREFIX");
     return command;
   };
-  auto choose = [&](CLI::App* command) {
-    command->add_option("--number", words->number, "Which one; the last unless it is given");
-    add_data_key(*command, words->data_key);
-  };
-  auto made = add("create", "Makes one while the node works; DIRECTORY is on its machine", create);
-  made->add_option("--rate", words->rate, "MiB a second that are copied at most; 0: any")
-    ->capture_default_str();
-  made->add_option("--keep", words->keep, "Then deletes all but so many of the newest; 0 keeps all")
-    ->check(check_keep)
-    ->capture_default_str();
-  made->add_flag("--allow-missing-files", words->allow_missing_files,
-                 "Makes it even if files of users are lost");
-  add("list", "Shows what there is", list);
-  auto verified =
-    add("verify", "Checks that it is as written, and has all shards and files of users", verify);
+  auto made = add("create", "Makes one while clients write; a directory is on the nodes' machines",
+                  create, create_cluster_backup);
+  made->add_flag("--cluster", words->cluster,
+                 "Backs up the whole cluster; without TARGET as the schedule says");
+  add_plan_options(*made, *words);
+  auto scheduled = add("schedule", "Has the cluster back itself up from now on",
+                       schedule_cluster_backups, schedule_cluster_backups);
+  add_time(*scheduled, "--every", words->every, "The time between two backups, as in 6h");
+  scheduled->add_flag("--off", words->off, "Ends the schedule; the backups stay");
+  add_plan_options(*scheduled, *words);
+  add_target_options(*add("list", "Shows what there is; without TARGET as the cluster knows it",
+                          list, list_cluster_backups),
+                     *words);
+  auto verified = add("verify", "Checks that it is whole; without TARGET the node does it", verify,
+                      verify_cluster_backup);
   verified->add_flag("--allow-missing-files", words->allow_missing_files,
                      "Accepts it even if it lacks files of users");
-  choose(verified);
-  auto restored = add("restore", "Puts one into an empty directory, and checks it there", restore);
+  verified->add_option("--scratch", words->scratch, "Has room for one shard; by default /var/tmp")
+    ->type_name("DIR");
+  add_choice_options(*verified, *words);
+  auto restored = add("restore", "Puts one into an empty directory, and checks it there", restore,
+                      restore_cluster_backup);
+  restored->get_option("TARGET")->required();
   restored->add_option("DATA-DIR", words->to, "For a node to start in")->required();
   restored->add_flag("--alone", words->alone,
                      "Of a node of a cluster: makes a node on its own of it");
-  choose(restored);
+  add_choice_options(*restored, *words);
 }
 
 } // namespace parley::ctl

@@ -1,11 +1,14 @@
 #include "tools/parleyctl/commands.hpp"
 
+#include "schema/admin/admin_words.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 #include "tools/client/secret_file.hpp"
 #include "tools/parleyctl/arguments.hpp"
+#include "tools/parleyctl/ask.hpp"
 #include "tools/parleyctl/names.hpp"
+#include "tools/parleyctl/render_facts.hpp"
 #include "tools/parleyctl/top.hpp"
 
 #include <charconv>
@@ -55,10 +58,49 @@ CLI::Option* add_number(CLI::App& to, const char* name, uint64_t& out, uint64_t 
   return to.add_option(name, out, help)->required()->check(CLI::Range(least, most));
 }
 
+std::string addressee_in(const options& how) {
+  return admin::in_words(std::get<admin::give_command>(how.question).to);
+}
+
+std::string warn_of_closing_account(const options& how) {
+  return "This closes the account of " + addressee_in(how)
+         + " for good. Nobody can log in as it, and the name stays taken.";
+}
+
+std::string warn_of_closing_room(const options& how) {
+  return "This dissolves " + addressee_in(how) + " for good. Nobody can write there again.";
+}
+
+/// Returns an empty text if the service has no key of that name.
+std::string warn_of_replacing_key(const options& how) {
+  auto& order = std::get<admin::give_command>(how.question);
+  auto name = normalize_name(std::get<add_key>(order.what).name).value_or("");
+  std::string key;
+  if (!read_admin_key(how, key).ok())
+    return {};
+  auto service = admin_connection{how, key}.ask(admin::give_command{order.to, inspect_state{}});
+  auto found = std::get_if<facts>(&service.body);
+  auto keys = found != nullptr ? find_fact(*found, "keys") : nullptr;
+  auto has_name = [&name](const fact& x) { return in_words(x.value) == name; };
+  if (keys == nullptr || std::ranges::none_of(keys->facts, has_name))
+    return {};
+  return "This replaces the key " + name + " of " + addressee_in(how)
+         + ". Programs with the old one are refused from then on.";
+}
+
+std::string warn_of_removing_node(const options& how) {
+  auto& change = std::get<admin::change_cluster>(how.question).what;
+  auto replaced = std::get_if<replace_node>(&change);
+  auto node = replaced != nullptr ? replaced->node : std::get<leave_node>(change).node;
+  return "This moves the replicas of node " + std::to_string(node.value)
+         + " away, and then removes it for good. Its number is never let in again.";
+}
+
 } // namespace
 
 commands::commands(CLI::App& app, options& out) : out_(out) {
-  add(app, "status", "How the node is", [this] { out_.question = admin::ask_status{}; });
+  add(app, "status", "How the node is, and the others of its cluster",
+      [this] { ask_all_nodes(admin::ask_status{}); });
   add_actors(app);
   add_inspect(app);
   add_trace(app);
@@ -93,6 +135,11 @@ CLI::App* commands::group(CLI::App& to, const char* name, const char* help) {
   return added;
 }
 
+void commands::ask_all_nodes(admin::request_body what) {
+  out_.question = std::move(what);
+  out_.for_all_nodes = true;
+}
+
 void commands::add_conversation(CLI::App& to) {
   to.add_option("CONVERSATION", said_.id, "Its id, or NAME,NAME for a direct chat")
     ->required()
@@ -119,6 +166,7 @@ void commands::add_actors(CLI::App& app) {
     add(app, "top", "The same, with rates and latencies, again and again", [this, question] {
       question(said_.top_over);
       out_.job = run_top;
+      out_.for_all_nodes = !out_.json; // Scripts add the rates of the nodes up themselves.
     });
   for (auto to : {list, top}) {
     to->add_option("--kind", said_.kind, "Only these, as session, room, inbox, shard, journal");
@@ -167,7 +215,7 @@ void commands::add_inspect(CLI::App& app) {
 }
 
 void commands::add_trace(CLI::App& app) {
-  auto trace = group(app, "trace", "The way of messages through this node");
+  auto trace = group(app, "trace", "The way of messages through the nodes");
   auto message = add(*trace, "message", "Who has it, and where it was if it was followed", [this] {
     out_.question = admin::ask_way{conversation(), *read_message(said_.other)};
   });
@@ -179,7 +227,7 @@ void commands::add_trace(CLI::App& app) {
   auto follow = [this](trace_rule rule) {
     rule.every = said_.every;
     rule.until = now() + static_cast<time_us>(said_.followed) * 1'000'000;
-    out_.question = admin::follow{std::move(rule)};
+    ask_all_nodes(admin::follow{std::move(rule)});
   };
   auto room = add(*trace, "room", "Follows messages in a room or a direct chat from now on",
                   [this, follow] { follow({conversation()}); });
@@ -194,7 +242,7 @@ void commands::add_trace(CLI::App& app) {
     add_time(*to, "--for", said_.followed, "Ends by itself after this time, by default 10m");
   }
   add(*trace, "off", "Follows nothing any more",
-      [this] { out_.question = admin::stop_following{}; });
+      [this] { ask_all_nodes(admin::stop_following{}); });
 }
 
 // -- changing -------------------------------------------------------------------------
@@ -216,8 +264,9 @@ void commands::add_orders(CLI::App& app) {
   });
   add_time(*lock, "--for", said_.locked, "Only for this time, as in 2h or 30d");
   add_to_user(app, "unlock", "Takes that back", [] { return lock_account{}; });
-  add_to_user(app, "close-account", "Ends an account for good: the name stays taken",
-              [] { return close_for_good{}; });
+  ask_first(add_to_user(app, "close-account", "Ends an account for good: the name stays taken",
+                        [] { return close_for_good{}; }),
+            out_, warn_of_closing_account);
   auto reset =
     add_to_user(app, "reset-password", "Gives a user another one and logs all devices out",
                 [this] { return new_password(); });
@@ -227,8 +276,9 @@ void commands::add_orders(CLI::App& app) {
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
   add_conversation(
-    *add(app, "close-room", "Dissolves a room: it can be read, and nothing more",
-         [this] { out_.question = admin::give_command{conversation(), dissolve{}}; }));
+    *ask_first(add(app, "close-room", "Dissolves a room: it can be read, and nothing more",
+                   [this] { out_.question = admin::give_command{conversation(), dissolve{}}; }),
+               out_, warn_of_closing_room));
 
   add(app, "log", "How much the node logs, from now on", [this] {
     out_.question = admin::change_log{said_.other};
@@ -267,7 +317,7 @@ void commands::add_keys(CLI::App& app) {
         1 << (std::find(scope::names.begin(), scope::names.end(), x) - scope::names.begin()));
     return add_key{{}, said_.other, all};
   });
-  add_key_option(*made);
+  add_key_option(*ask_first(made, out_, warn_of_replacing_key));
   made
     ->add_option("--scope", said_.scopes,
                  "What it allows: " + CLI::detail::join(scope::names, ", "))
@@ -279,7 +329,8 @@ void commands::add_keys(CLI::App& app) {
 
 void commands::add_renew(CLI::App& app) {
   auto renew = group(app, "renew", "Keys");
-  add(*renew, "certificate", "Reads the certificate for clients again, as SIGHUP does",
+  add(*renew, "certificate",
+      "Reads the certificates for clients and operators again, as SIGHUP does",
       [this] { out_.question = admin::renew{admin::renewed::certificate}; });
   add(*renew, "key", "Makes other keys for the admin door; the old ones open nothing any more",
       [this] { out_.question = admin::renew{admin::renewed::admin_key}; });
@@ -299,9 +350,11 @@ void commands::add_cluster(CLI::App& app) {
   add_node(*join);
   auto leave = add(*cluster, "leave", "Empties a node, then removes it for good",
                    [this, change] { change(leave_node{{said_.number}}); });
+  ask_first(leave, out_, warn_of_removing_node);
   add_number(*leave, "NODE", said_.number, 1, 65535, "Number of a node");
   auto replace = add(*cluster, "replace", "Puts one node in the place of another",
                      [this, change] { change(replace_node{{said_.number}, node_}); });
+  ask_first(replace, out_, warn_of_removing_node);
   add_number(*replace, "OLD", said_.number, 1, 65535, "Number of a node");
   add_node(*replace);
   auto move =

@@ -50,6 +50,7 @@ private:
   template <class Then>
   CLI::App* add_to_user(CLI::App& to, const char* name, const char* help, Then what);
   CLI::App* group(CLI::App& to, const char* name, const char* help);
+  void ask_all_nodes(admin::request_body what);
   void add_node(CLI::App& to);
   void add_conversation(CLI::App& to);
   conversation_id conversation() const;

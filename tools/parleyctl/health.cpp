@@ -18,7 +18,11 @@ struct probe {
     auto node = parse_address(at);
     if (!node)
       return fail(bad_usage, "--http: " + at + " is no HOST:PORT");
-    httplib::Client client{node->host, node->port};
+    auto host = node->host.find(':') == std::string::npos ? node->host : "[" + node->host + "]";
+    httplib::Client client{(how.trust ? "https://" : "http://") + host + ":"
+                           + std::to_string(node->port)};
+    if (!how.authority.empty())
+      client.set_ca_cert_path(how.authority.c_str());
     std::chrono::duration<double> patience{how.timeout};
     client.set_connection_timeout(patience);
     client.set_read_timeout(patience);

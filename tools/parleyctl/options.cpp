@@ -10,6 +10,7 @@
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/erase_commands.hpp"
 #include "tools/parleyctl/health.hpp"
+#include "tools/parleyctl/operator_commands.hpp"
 #include "tools/parleyctl/push_commands.hpp"
 #include "tools/parleyctl/report_commands.hpp"
 #include "tools/parleyctl/store_commands.hpp"
@@ -78,6 +79,30 @@ std::string explain(const CLI::App& app, const std::string& wrong) {
          + (near.empty() ? "" : "; did you mean " + std::string{near} + "?");
 }
 
+void add_node_options(CLI::App& app, options& out, bool& tls) {
+  app
+    .add_option_function<std::string>(
+      "--at",
+      [&out](const std::string& text) {
+        out.at.emplace();
+        if (text != "all")
+          out.at->push_back({std::stoull(text)});
+      },
+      "Has the node pass the command on to this node of its cluster, or to all")
+    ->type_name("NUMBER|all")
+    ->check([](const std::string& text) {
+      return text == "all"
+                 || (text.find_first_not_of("0123456789") == text.npos
+                     && CLI::Range(1, 65535)(text).empty())
+               ? ""
+               : text + " is neither a node's number nor all";
+    });
+  app.add_flag("--admin-tls", tls, "Speaks TLS, to a node with --admin-cert");
+  app.add_option("--admin-ca", out.authority, "Speaks TLS, and trusts only these certificates")
+    ->type_name("FILE")
+    ->check(CLI::ExistingFile);
+}
+
 } // namespace
 
 std::filesystem::path key_of_node() {
@@ -100,9 +125,11 @@ options parse_options(int argc, char** argv) {
   app.add_option("--node", result.node_text, "Where the node's admin door is (--admin-listen)")
     ->type_name("HOST:PORT")
     ->capture_default_str();
-  app.add_option("--key-file", key_file, "The node's key")
+  app.add_option("--key-file", key_file, "A key of the node, or a named operator's key")
     ->type_name("FILE")
     ->capture_default_str();
+  auto tls = false;
+  add_node_options(app, result, tls);
   app.add_flag("--json", result.json, "Prints one JSON object, for scripts");
   app.add_option("--timeout", result.timeout, "Seconds to wait for an answer")
     ->check(CLI::PositiveNumber)
@@ -112,6 +139,7 @@ options parse_options(int argc, char** argv) {
   add_erase_commands(app, result);
   add_webhook_commands(app, result);
   add_push_commands(app, result);
+  add_operator_commands(app, result);
   add_transfer_commands(app, result);
   add_backup_commands(app, result);
   add_store_commands(app, result);
@@ -140,6 +168,9 @@ options parse_options(int argc, char** argv) {
     std::fprintf(stderr, "parleyctl: --node: %s is no HOST:PORT\n", result.node_text.c_str());
     std::exit(bad_usage);
   }
+  if (tls || !result.authority.empty())
+    if (auto read = core::tls_context::trust(result.authority, result.trust); !read.ok())
+      std::exit(fail(bad_usage, read.text));
   result.node = *std::move(node);
   result.key_file = key_file;
   return result;

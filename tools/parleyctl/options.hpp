@@ -1,11 +1,15 @@
 #pragma once
 
+#include "actors/core/net/tls.hpp"
 #include "schema/address.hpp"
 #include "schema/admin.hpp"
 
 #include <filesystem>
 #include <functional>
+#include <memory>
+#include <optional>
 #include <string>
+#include <vector>
 
 namespace parley::ctl {
 
@@ -23,13 +27,23 @@ struct options {
   admin::request_body question = admin::ask_status{};
   std::function<int(const options&)> job;
 
+  /// Returns what a command does that cannot be undone, for a person at a terminal; empty: nothing.
+  std::function<std::string(const options&)> warning;
+  bool yes = false;
+
+  /// The nodes of --at; an empty list stands for all.
+  std::optional<std::vector<node_id>> at;
+  bool for_all_nodes = false; ///< Without --at the question goes to all nodes.
+
   std::string only;     ///< Of a user's devices, this one is shown.
   std::string password; ///< That was made for a user, to be shown once it is theirs.
   size_t rounds = 0;    ///< Then `top` ends; 0: when it is told to.
 
   std::string node_text = "127.0.0.1:7711";
   address node;
-  std::filesystem::path key_file; ///< By default that of key_of_node().
+  std::shared_ptr<core::tls_context> trust; ///< Null: plain text.
+  std::filesystem::path authority;          ///< Empty: those of the system.
+  std::filesystem::path key_file;           ///< By default that of key_of_node().
   bool json = false;
   double timeout = 5; ///< Seconds.
 };

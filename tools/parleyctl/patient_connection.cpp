@@ -4,6 +4,7 @@
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/render_facts.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <thread>
 
@@ -13,6 +14,10 @@ namespace {
 
 /// Far longer than an election.
 constexpr auto retry_for = std::chrono::seconds{20};
+
+/// A short job is reported soon, and a long one is not asked about more often than people look.
+constexpr auto first_pause = std::chrono::milliseconds{20};
+constexpr auto longest_pause = std::chrono::milliseconds{500};
 
 } // namespace
 
@@ -44,6 +49,34 @@ facts patient_connection::wait_for(const admin::ask_erasure& what) {
     if (state != "hiding" && (what.purge == 0 || state != "hidden"))
       return found;
     std::this_thread::sleep_for(limits::erasure_poll);
+  }
+}
+
+admin::backup_status follow_backup(const options& how, const admin::request_body& begin,
+                                   const admin::request_body& again) {
+  using state = admin::backup_status::state;
+  std::string key;
+  if (auto read = read_admin_key(how, key); !read.ok())
+    throw command_failed{failed, read.text};
+  progress_line line{"backup"};
+  admin_connection node{how, key};
+  uint64_t count = 0; // Names our job among those of the node.
+  for (auto pause = first_pause;; pause = std::min(2 * pause, longest_pause)) {
+    auto answer = node.ask(count == 0 ? begin : again);
+    if (answer.status != done)
+      throw command_failed{answer.status, answer.text};
+    auto now = std::get_if<admin::backup_status>(&answer.body);
+    if (now == nullptr)
+      throw command_failed{failed, how.node_text + ": that is no answer to the question"};
+    count = count == 0 ? now->count : count;
+    if (now->count == count && now->is == state::made)
+      return *now;
+    if (now->count != count || now->is != state::running)
+      throw command_failed{failed, now->text.empty()
+                                     ? "another backup was begun since; see the node's log"
+                                     : now->text};
+    line.show(now->done, now->bytes);
+    std::this_thread::sleep_for(pause);
   }
 }
 

@@ -25,6 +25,11 @@ private:
   std::optional<admin_connection> node_;
 };
 
+/// Has the node begin a backup or a verification, shows its progress, and returns the status at its
+/// end. `again` asks how it stands. Throws command_failed unless it has succeeded.
+admin::backup_status follow_backup(const options& how, const admin::request_body& begin,
+                                   const admin::request_body& again);
+
 /// The text of the fact of that name; empty if there is none.
 std::string text_in(const facts& in, std::string_view name);
 

@@ -1,6 +1,9 @@
 #include "tools/parleyctl/render.hpp"
 
+#include "schema/admin/cluster_shares.hpp"
 #include "tools/cli/version.hpp"
+#include "tools/parleyctl/render_facts.hpp"
+
 #include <algorithm>
 #include <cstdio>
 #include <iterator>
@@ -36,16 +39,6 @@ leadership leadership_of(const admin::node_status& x) {
       entry.first_epoch = std::min(entry.first_epoch, shard.epoch);
       entry.last_epoch = std::max(entry.last_epoch, shard.epoch);
     }
-  }
-  return result;
-}
-
-/// Rooms and inboxes awake.
-std::pair<uint64_t, uint64_t> awake(const admin::node_status& x) {
-  std::pair<uint64_t, uint64_t> result;
-  for (auto& shard : x.shards) {
-    result.first += shard.rooms;
-    result.second += shard.inboxes;
   }
   return result;
 }
@@ -88,7 +81,7 @@ std::string in_time(uint64_t milliseconds) {
 
 std::string status_lines(const admin::node_status& x) {
   auto leaders = leadership_of(x);
-  auto [rooms, inboxes] = awake(x);
+  auto [rooms, inboxes] = admin::awake_in(x);
   auto here = leaders.by_node[x.node.value].shards;
   auto elsewhere = x.shards.size() - here - leaders.nobody - leaders.silent;
   auto shards = count(here, "led here, ") + count(elsewhere, "elsewhere, ")
@@ -107,83 +100,7 @@ std::string status_lines(const admin::node_status& x) {
          + (x.store.refusal.empty() ? "" : line("writes", "refused: " + x.store.refusal));
 }
 
-nlohmann::json status_json(const admin::node_status& x) {
-  auto [rooms, inboxes] = awake(x);
-  auto shards = nlohmann::json::array();
-  for (size_t i = 0; i < x.shards.size(); ++i) {
-    auto& shard = x.shards[i];
-    if (shard.silent)
-      shards.push_back({{"shard", i}, {"silent", true}});
-    else
-      shards.push_back({{"shard", i},
-                        {"silent", false},
-                        {"leader", shard.leader.value},
-                        {"epoch", shard.epoch},
-                        {"rooms", shard.rooms},
-                        {"inboxes", shard.inboxes}});
-  }
-  nlohmann::json store{{"silent", x.store.silent}};
-  if (!x.store.silent)
-    store.update({{"free_bytes", x.store.free_bytes},
-                  {"file_bytes", x.store.file_bytes},
-                  {"memtable_bytes", x.store.memtable_bytes},
-                  {"refusal", x.store.refusal}});
-  return {{"node", x.node.value},
-          {"version", x.version},
-          {"starts", x.starts},
-          {"uptime_ms", x.uptime_ms},
-          {"draining", x.draining},
-          {"connections", x.connections},
-          {"unanswered", {{"requests", x.credit_requests}, {"bytes", x.credit_bytes}}},
-          {"rooms_awake", rooms},
-          {"inboxes_awake", inboxes},
-          {"store", store},
-          {"shards", shards}};
-}
-
 namespace {
-
-/// What one node has to do with the groups.
-struct share {
-  size_t leads = 0;
-  size_t holds = 0;
-  size_t shall_hold = 0;
-};
-
-/// A replica is complete with a vote and with its files.
-bool is_complete(const admin::cluster_status::group& group, node_id node) {
-  auto files = std::ranges::find(group.files, node, &admin::cluster_status::replica_files::node);
-  return std::ranges::count(group.voters, node) != 0
-         && (files == group.files.end() || files->complete);
-}
-
-std::map<node_id, share> shares_of(const admin::cluster_status& x) {
-  std::map<node_id, share> result;
-  for (auto& group : x.groups) {
-    if (group.leader)
-      ++result[group.leader].leads;
-    for (auto node : group.voters)
-      result[node].holds += is_complete(group, node);
-    for (auto node : group.wanted)
-      ++result[node].shall_hold;
-  }
-  return result;
-}
-
-/// Replicas that are not yet where they shall be.
-size_t to_come(const admin::cluster_status& x) {
-  size_t result = 0;
-  for (auto& group : x.groups)
-    if (group.leader)
-      for (auto node : group.wanted)
-        result += !is_complete(group, node);
-  return result;
-}
-
-size_t led_by_nobody(const admin::cluster_status& x) {
-  return static_cast<size_t>(
-    std::count_if(x.groups.begin(), x.groups.end(), [](auto& y) { return !y.leader; }));
-}
 
 std::string leaderless_groups(const admin::cluster_status& x) {
   std::string result;
@@ -219,7 +136,7 @@ std::string state_of(const admin::cluster_status::node& x) {
 } // namespace
 
 std::string cluster_lines(const admin::cluster_status& x) {
-  auto shares = shares_of(x);
+  auto shares = admin::shares_of(x);
   std::string result;
   char text[256];
   auto row = [&](const char* node, const char* address, const char* zone, const char* state,
@@ -239,9 +156,9 @@ std::string cluster_lines(const admin::cluster_status& x) {
                                      : "epoch " + std::to_string(x.epoch) + ", "
                                          + count(x.replicas, "replicas of each group; as node ")
                                          + std::to_string(x.asked.value) + " sees it");
-  if (auto nobody = led_by_nobody(x); nobody != 0)
+  if (auto nobody = admin::led_by_nobody(x); nobody != 0)
     result += line("nobody", "leads " + count(nobody, "groups:") + leaderless_groups(x));
-  if (auto missing = to_come(x); missing != 0)
+  if (auto missing = admin::to_come(x); missing != 0)
     result += line("moving", count(missing, "replicas are on their way"));
   using files = admin::cluster_status::replica_files;
   result += file_lines(x, "missing", &files::missing, "files");
@@ -253,56 +170,30 @@ std::string cluster_lines(const admin::cluster_status& x) {
   return result;
 }
 
-nlohmann::json cluster_json(const admin::cluster_status& x) {
-  auto ids = [](const std::vector<node_id>& from) {
-    auto result = nlohmann::json::array();
-    for (auto id : from)
-      result.push_back(id.value);
-    return result;
-  };
-  auto shares = shares_of(x);
-  auto nodes = nlohmann::json::array();
-  for (auto& node : x.nodes) {
-    auto& [leads, holds, shall] = shares[node.id];
-    nodes.push_back({{"node", node.id.value},
-                     {"address", node.address},
-                     {"zone", node.zone},
-                     {"linked", node.linked},
-                     {"leaving", node.leaving},
-                     {"draining", node.draining},
-                     {"leads", leads},
-                     {"holds", holds},
-                     {"shall_hold", shall}});
-  }
-  auto groups = nlohmann::json::array();
-  for (auto& group : x.groups) {
-    auto files = nlohmann::json::array();
-    for (auto& y : group.files)
-      files.push_back({{"node", y.node.value},
-                       {"complete", y.complete},
-                       {"missing", y.missing},
-                       {"lost", y.lost}});
-    groups.push_back({{"leader", group.leader.value},
-                      {"term", group.term},
-                      {"wanted", ids(group.wanted)},
-                      {"voters", ids(group.voters)},
-                      {"others", ids(group.others)},
-                      {"files", files}});
-  }
-  return {{"asked", x.asked.value}, {"epoch", x.epoch},
-          {"replicas", x.replicas}, {"nobody", led_by_nobody(x)},
-          {"moving", to_come(x)},   {"nodes", nodes},
-          {"groups", groups}};
-}
-
 std::string draining_lines(const admin::draining& x) {
   if (x.already)
     return "draining already; " + count(x.connections, "clients left\n");
   return "draining; " + count(x.connections, "clients are told to come back\n");
 }
 
-nlohmann::json draining_json(const admin::draining& x) {
-  return {{"connections", x.connections}, {"already", x.already}};
+std::string nodes_lines(const admin::node_answers& x) {
+  facts rows;
+  std::string silent;
+  for (auto& [node, bytes] : x.items) {
+    auto reply = admin::decode_reply(bytes).value_or(admin::reply{});
+    if (auto error = std::get_if<admin::error>(&reply.body))
+      silent += line("silent", std::string{error->text});
+    else if (auto status = std::get_if<admin::node_status>(&reply.body))
+      rows.push_back({"node",
+                      node.value,
+                      {{"version", status->version},
+                       {"up", in_time(status->uptime_ms)},
+                       {"clients", status->connections},
+                       {"leads", leadership_of(*status).by_node[node.value].shards},
+                       {"free", fact::bytes{status->store.free_bytes}},
+                       {"ready", status->not_ready.empty() ? "yes" : "no: " + status->not_ready}}});
+  }
+  return facts_table(rows) + silent;
 }
 
 } // namespace parley::ctl

@@ -6,19 +6,19 @@
 
 #include <string>
 
-// What a node answered: lines for people, JSON for scripts.
+// A node's answers in lines for people. schema/json/admin.hpp has them for scripts.
 
 namespace parley::ctl {
 
 std::string status_lines(const admin::node_status& x);
-nlohmann::json status_json(const admin::node_status& x);
+
+/// A table of the status of each node, and a line for each that was silent.
+std::string nodes_lines(const admin::node_answers& x);
 
 /// A table: who is there, who holds, shall hold and leads how much.
 std::string cluster_lines(const admin::cluster_status& x);
-nlohmann::json cluster_json(const admin::cluster_status& x);
 
 std::string draining_lines(const admin::draining& x);
-nlohmann::json draining_json(const admin::draining& x);
 
 /// As "512 B", "1.5 KiB", "70.3 GiB".
 std::string in_bytes(uint64_t x);

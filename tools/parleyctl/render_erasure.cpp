@@ -3,6 +3,8 @@
 #include "tools/parleyctl/patient_connection.hpp"
 #include "tools/parleyctl/render_facts.hpp"
 
+#include <algorithm>
+
 namespace parley::ctl {
 
 namespace {
@@ -61,6 +63,9 @@ std::string purge_lines(const facts& erasure) {
   for (auto& x : items_in(erasure, "away"))
     result += erasure_line("away", "node " + in_words(x.value)
                                      + " may have it: run this again when it is back");
+  auto has_warning = [](const fact& x) { return !text_in(x.facts, "text").empty(); };
+  if (auto warned = std::ranges::find_if(nodes, has_warning); warned != nodes.end())
+    result += erasure_line("warning", text_in(warned->facts, "text"));
   for (auto& x : nodes)
     result += backup_lines(x);
   return result;

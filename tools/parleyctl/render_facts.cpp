@@ -198,6 +198,8 @@ std::string actors_lines(const facts& x, size_t width, std::string_view sorted_b
   if (auto silent = static_cast<size_t>(number_in(x, "silent")); silent != 0)
     result += std::to_string(silent) + " of the shards and I/O threads did not answer: "
               + "their rooms, inboxes and sessions are missing\n";
+  if (auto nodes = find_fact(x, "silent-nodes"))
+    result += "silent nodes: " + joined(nodes->facts, 0) + "\n";
   return result;
 }
 

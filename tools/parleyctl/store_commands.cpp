@@ -29,12 +29,13 @@ struct store_words {
   std::string directory;
   std::string data_key;
   std::string conversation;
+  bool without_files = false;
 };
 
 /// The store of a node that is stopped, or of a backup.
 struct open_store {
   std::unique_ptr<const row_view> rows;
-  std::unique_ptr<const file_store> files;
+  std::unique_ptr<const file_store> files;       ///< Null: they are not looked for.
   std::optional<record::node_identity> identity; ///< Of a node of a cluster.
 };
 
@@ -48,7 +49,8 @@ status open(const store_words& words, open_store& out) {
     return unlocked;
   if (auto opened = open_to_read(words.directory, options, out.rows); !opened.ok())
     return opened;
-  out.files = file_store::look_into(words.directory, options.cipher);
+  if (!words.without_files)
+    out.files = file_store::look_into(words.directory, options.cipher);
   std::optional<std::string> row;
   auto read = read_row(*out.rows, keys::identity(), row);
   out.identity = row ? record::decode<record::node_identity>(*row) : std::nullopt;
@@ -59,7 +61,7 @@ status open(const store_words& words, open_store& out) {
 
 /// Calls `complain` for what should not be.
 store_counts read_all(const open_store& from, store_check::complaint complain) {
-  auto has_file = [&from](const file_ref& x) { return from.files->has(x); };
+  auto has_file = [&from](const file_ref& x) { return !from.files || from.files->has(x); };
   store_check check{*from.rows, !from.identity, has_file, std::move(complain)};
   progress_line line{"shards", [](uint64_t x) { return std::to_string(x); }};
   check.read_node();
@@ -202,8 +204,11 @@ void add_store_commands(CLI::App& to, options& out) {
     add_data_key(*command, words->data_key);
     return command;
   };
-  add("stats", "Counts what there is, by kinds of rows (docs/internals/disk.md)", stats);
-  add("check", "Looks whether everything is there and fits together", check);
+  for (auto command :
+       {add("stats", "Counts what there is, by kinds of rows (docs/internals/disk.md)", stats),
+        add("check", "Looks whether everything is there and fits together", check)})
+    command->add_flag("--without-files", words->without_files,
+                      "Does not look for users' files, which a node with --files has elsewhere");
   add("dump", "Prints a conversation, one JSON object per line", dump)
     ->add_option("CONVERSATION", words->conversation, "Its id, or NAME,NAME of a direct chat")
     ->required();

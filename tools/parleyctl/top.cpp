@@ -81,7 +81,7 @@ void top_view::add(facts figures, facts workers, double seconds) {
 
 double top_view::rate(std::string_view counter) const {
   auto since = number_in(now_, counter) - number_in(before_, counter);
-  return before_.empty() ? 0 : since / seconds_;
+  return before_.empty() ? 0 : std::max(since, 0.0) / seconds_; // A node may have gone.
 }
 
 double top_view::refused() const {
@@ -90,7 +90,7 @@ double top_view::refused() const {
     result += std::get<double>(x.value);
   for (auto& x : list_in(before_, "parley_requests_refused_total"))
     result -= std::get<double>(x.value);
-  return before_.empty() ? 0 : result / seconds_;
+  return before_.empty() ? 0 : std::max(result, 0.0) / seconds_;
 }
 
 std::vector<top_view::stage_times> top_view::stages() const {
@@ -100,7 +100,8 @@ std::vector<top_view::stage_times> top_view::stages() const {
     auto& last = list_in(earlier, x.name);
     result.push_back(
       {x.name,
-       (number_in(list_in(now_, stage_figure), x.name) - number_in(earlier, x.name)) / seconds_,
+       std::max(number_in(list_in(now_, stage_figure), x.name) - number_in(earlier, x.name), 0.0)
+         / seconds_,
        percentile(x.facts, last, 0.5), percentile(x.facts, last, 0.99)});
   }
   return result;
@@ -113,12 +114,15 @@ std::vector<std::string> top_view::head() const {
   };
   auto batches = rate("parley_journal_batches_total");
   auto appends = rate("parley_journal_appends_total");
+  std::string silent;
+  for (auto& node : list_in(now_, "silent-nodes"))
+    silent += "  node " + in_words(node.value) + " is silent";
   std::vector<std::string> result{
-    format("%s  %s clients  awake %s rooms, %s inboxes",
+    format("%s  %s clients  awake %s rooms, %s inboxes%s",
            number("parley_ready") == 1 ? "ready" : "NOT READY",
            with_commas(number("parley_connections")).c_str(),
            with_commas(number("parley_rooms_awake")).c_str(),
-           with_commas(number("parley_inboxes_awake")).c_str()),
+           with_commas(number("parley_inboxes_awake")).c_str(), silent.c_str()),
     format("stored %s/s  pushed %s/s  again %s/s",
            with_commas(rate("parley_messages_stored_total")).c_str(),
            with_commas(rate("parley_messages_pushed_total")).c_str(),

@@ -19,21 +19,26 @@
 namespace parley::ctl {
 
 top_source::top_source(const options& how, std::string_view key)
-    : connection_(how, key), wanted_(std::get<admin::list_workers>(how.question)) {
+    : connection_(how, key), of_all_nodes_(how.for_all_nodes),
+      wanted_(std::get<admin::list_workers>(how.question)) {
   // nop
+}
+
+answer top_source::ask(const admin::request_body& what) {
+  return of_all_nodes_ ? connection_.ask_all(what) : connection_.ask(what);
 }
 
 answer top_source::next(top_view& into) {
   if (last_ == std::chrono::steady_clock::time_point{})
     if (auto first = count(into, {}); first.status != done)
       return first;
-  auto workers = connection_.ask(chosen());
+  auto workers = ask(chosen());
   auto list = std::get_if<facts>(&workers.body);
   return list == nullptr ? workers : count(into, std::move(*list));
 }
 
 answer top_source::count(top_view& into, facts workers) {
-  auto figures = connection_.ask(admin::ask_figures{});
+  auto figures = ask(admin::ask_figures{});
   auto now = std::chrono::steady_clock::now();
   std::chrono::duration<double> since = now - std::exchange(last_, now);
   if (auto numbers = std::get_if<facts>(&figures.body))

@@ -9,7 +9,7 @@
 
 namespace parley::ctl {
 
-/// Asks a node what `top` shows; each time takes as long as messages are counted.
+/// Asks a node, or all of them, what `top` shows; each time takes as long as messages are counted.
 class top_source {
 public:
   /// Both must outlive it.
@@ -27,9 +27,11 @@ public:
   admin::list_workers chosen() const;
 
 private:
+  answer ask(const admin::request_body& what);
   answer count(top_view& into, facts workers);
 
   admin_connection connection_;
+  bool of_all_nodes_;
   std::chrono::steady_clock::time_point last_{};
   mutable std::mutex mutex_;
   admin::list_workers wanted_; ///< Of both threads.

@@ -131,7 +131,11 @@ public:
     add_plain("off", "Lets its events wait", {verb::change, {.off = true}, change_webhook::off});
     add_plain("on", "Sends what has waited, and goes on", {verb::change, {}, change_webhook::off});
     add_plain("secret", "Makes another one; the old one signs too for a day", {verb::renew_secret});
-    add_plain("remove", "Forgets it, and all that waits for it", {verb::remove});
+    ask_first(add_plain("remove", "Forgets it, and all that waits for it", {verb::remove}), out_,
+              [words = words_](const options&) {
+                return "This removes webhook " + std::to_string(words->values.id.value)
+                       + " for good, with its secret and all events that wait for it.";
+              });
     auto replay = add_for_one("replay", "Sends messages again", [](auto&, auto& words) {
       auto since = now() - static_cast<time_us>(words.since) * 1'000'000;
       return change_webhook{verb::replay, {.id = words.values.id, .replay_since = since}};
@@ -188,8 +192,8 @@ private:
     return &add_id(*add(name, help, what));
   }
 
-  void add_plain(const char* name, const char* help, const change_webhook& what) {
-    add_for_one(name, help, [what](auto&, auto& words) {
+  CLI::App* add_plain(const char* name, const char* help, const change_webhook& what) {
+    return add_for_one(name, help, [what](auto&, auto& words) {
       auto result = what;
       result.values.id = words.values.id;
       return result;

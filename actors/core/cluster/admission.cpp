@@ -1,6 +1,7 @@
 #include "actors/core/cluster/admission.hpp"
 
 #include "schema/peer/cluster_map.hpp"
+#include "schema/text/utc.hpp"
 
 namespace parley::core {
 
@@ -40,6 +41,20 @@ std::optional<peer_refusal> refusal_of(const peer_frame& x, uint64_t cluster, no
                           + name + " knows " + std::to_string(x.reads),
                         false};
   return std::nullopt;
+}
+
+std::optional<peer_refusal> refusal_of_founder(const peer_frame& x, uint64_t own) {
+  if (own == 0 || x.founded_with == 0 || x.founded_with == own)
+    return std::nullopt;
+  auto in_words = [](uint64_t data) {
+    return data == record::node_identity::founded_empty
+             ? "no data"
+             : "the backup of " + in_utc(static_cast<time_us>(data));
+  };
+  return peer_refusal{"node " + std::to_string(x.from.value) + " began with "
+                        + in_words(x.founded_with) + ", and this one with " + in_words(own)
+                        + ": all founders need the same --restore",
+                      false};
 }
 
 std::vector<node_message> maps_of_stranger(const peer_frame& x, uint64_t cluster, node_id self,

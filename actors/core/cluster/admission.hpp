@@ -23,6 +23,10 @@ std::string why_another_disk(node_id x);
 std::optional<peer_refusal> refusal_of(const peer_frame& x, uint64_t cluster, node_id self,
                                        uint16_t format, const known_sender& from);
 
+/// Refuses a founder that began with other data than this one: their groups would agree on a log,
+/// over different rows. `own` is as in record::node_identity.
+std::optional<peer_refusal> refusal_of_founder(const peer_frame& x, uint64_t own);
+
 /// The messages of a frame that is refused which count nevertheless: maps that name `self`, from
 /// somebody whom its own map does not name. Whoever was away while all others were replaced
 /// knows nobody else who could show one.

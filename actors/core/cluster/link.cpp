@@ -203,6 +203,7 @@ void link::pack(std::vector<frame>& out) {
     peer_frame next{self_.cluster, self_.node, link_, ++number_, heard_link_,
                     taken_,        {},         {},    self_.disk};
     next.to = other_;
+    next.founded_with = self_.founded_with;
     size_t bytes = 0;
     while (message != messages_.end() && bytes < limits::peer_frame_bytes) {
       bytes += message->bytes.size_bytes();

@@ -13,8 +13,9 @@ namespace parley::core {
 struct node_self {
   uint64_t cluster = 0;
   node_id node;
-  uint64_t life = 0; ///< Start count.
-  uint64_t disk = 0; ///< As in record::node_identity.
+  uint64_t life = 0;         ///< Start count.
+  uint64_t disk = 0;         ///< As in record::node_identity.
+  uint64_t founded_with = 0; ///< Likewise.
 };
 
 /// One node's end of what it exchanges with another: numbers what goes out,

@@ -116,6 +116,8 @@ void replica::flush(raft::moment now, replica_actions& out) {
 }
 
 void replica::propose() {
+  if (keeps_holding())
+    return;
   if (heir_)
     return; // Another one shall lead at once.
   while (group_ && !pending_.empty()) {
@@ -377,6 +379,7 @@ void replica::take_role(const raft::role& x) {
   hearsay_ = false;
   changing_ = false;
   heir_ = {};
+  end_hold();
   announce_at_ = {};
   prefer_at_ = now_ + limits::raft_prefer_after
                + raft::moment{random_() % raft::moment{limits::raft_prefer_spread}.count()};

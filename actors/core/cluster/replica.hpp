@@ -90,6 +90,14 @@ public:
   void refuse_from_now_on(writer_id x);
   void flush(raft::moment now, replica_actions& out);
 
+  /// Stops proposing, for limits::backup_hold_for at most. The ticket becomes readable when the
+  /// rows have all that was proposed. It is refused if this replica does not lead.
+  void hold(uint64_t id, load_ticket ticket, raft::moment now, replica_actions& out);
+
+  /// Goes on proposing. The ticket becomes readable only if nothing was committed to the group,
+  /// here or under another leader, since the ticket of hold() was.
+  void release(uint64_t id, load_ticket ticket, raft::moment now, replica_actions& out);
+
   // What happens.
   void tick(raft::moment now, replica_actions& out);
   void hear(node_id from, const node_message& x, raft::moment now, replica_actions& out);
@@ -181,6 +189,10 @@ private:
   uint64_t flushed_up_to() const;
   void look_what_is_flushed();
 
+  // Holding for a backup (replica_hold.cpp).
+  bool keeps_holding();
+  void end_hold();
+
   // Copies of the shard (replica_copy.cpp).
   bool take_turn();
   void fetch(node_id from, uint64_t at_least, bool for_group);
@@ -220,6 +232,13 @@ private:
   std::map<uint64_t, batch> proposed_; ///< By token.
   std::map<uint64_t, batch> asking_;   ///< By token; these write nothing.
   std::unordered_set<writer_id> refused_;
+
+  struct backup_hold {
+    uint64_t id = 0;
+    raft::moment until{};
+    std::optional<load_ticket> unasked; ///< It waits for the proposals to end.
+  };
+  std::optional<backup_hold> hold_;
 
   // Loads on their way to history.
   std::vector<load_ticket> loads_;                                     ///< Not asked about yet.

@@ -7,8 +7,8 @@
 
 namespace parley::core {
 
-file_census::file_census(const file_store& files, const row_view& rows)
-    : files_(files), rows_(rows) {
+file_census::file_census(const file_store& files, const row_view& rows, bool has_bucket)
+    : files_(files), rows_(rows), has_bucket_(has_bucket) {
   // nop
 }
 
@@ -69,7 +69,7 @@ bool file_census::read_page(shard_id shard, time now) {
   std::vector<file_ref> page;
   auto read = round.rows->read_page(rows_, page);
   auto had_files = !page.empty();
-  std::erase_if(page, [this](const file_ref& file) { return files_.has(file); });
+  std::erase_if(page, [this](const file_ref& file) { return has_bucket_ || files_.has(file); });
   if (!read.ok()) {
     ++round.failed;
     round.is = phase::fetching;

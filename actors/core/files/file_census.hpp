@@ -37,7 +37,8 @@ public:
     lost,   ///< No node has it.
   };
 
-  file_census(const file_store& files, const row_view& rows);
+  /// With `has_bucket` no file counts as missing: this node need not have any.
+  file_census(const file_store& files, const row_view& rows, bool has_bucket = false);
 
   /// Sets whether the rows of the shard are here. Rows that are new begin a round.
   void hold(shard_id shard, bool yes);
@@ -104,6 +105,7 @@ private:
 
   const file_store& files_;
   const row_view& rows_;
+  bool has_bucket_;
   std::array<shard_state, shard_count> shards_;
   std::deque<missing_file> queue_; ///< At most one page.
   std::vector<missing_file> lost_;

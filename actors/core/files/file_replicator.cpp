@@ -30,7 +30,7 @@ void file_replicator_actions::refuse_piece(const asker& to, ec code) {
 file_replicator::file_replicator(file_store& files, const row_view& rows, file_places places,
                                  file_rules rules)
     : files_(files), rows_(rows), places_(std::move(places)), rules_(rules), hurry_(buckets),
-      census_(files, rows) {
+      census_(files, rows, has_bucket()) {
   // nop
 }
 
@@ -49,8 +49,10 @@ void file_replicator::tick(moment now, file_replicator_actions& out) {
     resume_mends();
     look_after_uploads();
     look_after_fetches();
+    evict();
   }
   sweep();
+  sweep_bucket();
   update_census();
   go_on_mending();
 }
@@ -60,7 +62,7 @@ void file_replicator::tick(moment now, file_replicator_actions& out) {
 void file_replicator::on(put_piece&& x) {
   upload_key key{x.user, x.file};
   auto only_asks = x.data.empty() && x.file.size != 0;
-  if (x.kept && files_.has(x.file))
+  if (x.kept && (has_bucket() ? only_asks : files_.has(x.file)))
     return out_->inboxes.push_back({x.user, file_held{x.from, x.file}});
   if (x.kept && only_asks)
     forget_damaged(key);
@@ -108,6 +110,8 @@ void file_replicator::on(copy_file&& x) {
     want(x.file);
     copy.whole = true;
   }
+  if (has_bucket() && !files_.has(x.file))
+    return download(x.file, x.home);
   if (copy.whole)
     return go_on(key, copy);
   if (copy.from || copy.check)
@@ -158,6 +162,8 @@ status file_replicator::add(const upload_key& key, upload& x, uint64_t offset,
 void file_replicator::go_on(const upload_key& key, upload& x) {
   if (!x.whole)
     return check(key, x);
+  if (has_bucket())
+    return put_for_askers(key, x);
   auto is_done = [&](const end_asker& to) {
     if (!has_enough(x, shard_of(to.user)))
       return false;
@@ -210,6 +216,8 @@ void file_replicator::checked(const upload_key& key, upload& x, const status& re
   if (!result.ok()) {
     if (result.code == ec::storage_failed)
       out_->damaged.push_back(result.text);
+    if (x.downloads)
+      fail_download(key, x, result.code == ec::bad_file ? ec::file_damaged : result.code);
     refuse_askers(x, result.code);
     uploads_.erase(key);
     return;
@@ -217,6 +225,8 @@ void file_replicator::checked(const upload_key& key, upload& x, const status& re
   x.whole = true;
   want(key.file);
   serve_readers(key, x);
+  if (x.downloads)
+    end_download(key, x);
   if (std::exchange(x.mends, false))
     out_->mended.emplace_back(key.file.hash_bytes());
   if (x.from)
@@ -243,7 +253,8 @@ void file_replicator::look_after_uploads() {
     } else if (!x.unnamed && (std::exchange(x.grown, false) || (waits && x.whole))) {
       want_copies(key, x);
     }
-    auto idle = !x.check && x.askers.empty() && now_.steady >= x.used_at + limits::upload_idle;
+    auto idle = !x.check && !x.downloads && x.askers.empty()
+                && now_.steady >= x.used_at + limits::upload_idle;
     at = idle ? uploads_.erase(at) : std::next(at);
   }
 }

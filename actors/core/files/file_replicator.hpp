@@ -1,6 +1,8 @@
 #pragma once
 
 #include "actors/core/base/fifo.hpp"
+#include "actors/core/files/bucket_job.hpp"
+#include "actors/core/files/file_cache.hpp"
 #include "actors/core/files/file_census.hpp"
 #include "actors/core/mail/actions.hpp"
 #include "persistence/files/file_store.hpp"
@@ -52,6 +54,7 @@ struct file_replicator_actions {
   std::vector<parcel> parcels;
   std::vector<inbox_mail> inboxes;
   std::vector<outcome> outcomes;
+  std::vector<bucket_job> bucket_jobs;
   std::vector<std::string> damaged; ///< Which files are not what they were, or cannot be.
   std::vector<std::string> mended;  ///< Files that came because they should be here.
   std::vector<missing_file> lost;   ///< Some files that no node has.
@@ -78,6 +81,8 @@ struct file_replicator_actions {
 /// A file that should be here and is not is fetched likewise, from whoever has it
 /// (file_census.hpp, file_replicator_mending.cpp).
 ///
+/// With a bucket the nodes copy nothing to each other (file_replicator_bucket.cpp).
+///
 /// What is in memory is an index of what is on disk, and who waits. It blocks, as the
 /// disk does.
 class file_replicator {
@@ -85,12 +90,13 @@ public:
   file_replicator(file_store& files, const row_view& rows, file_places places, file_rules rules);
 
   void step(file_job&& x, moment now, file_replicator_actions& out);
+  void step(bucket_job&& ended, moment now, file_replicator_actions& out);
   void hear(node_id from, const file_message& x, shard_id shard, moment now,
             file_replicator_actions& out);
   void tick(moment now, file_replicator_actions& out);
 
   /// Deletes a banned file without the grace. `unchanged`: a case names it, and it stays. `retry`:
-  /// it is in use, or a shard is missing, for a moment.
+  /// it is in use, or a shard is missing, for a moment. A success may have a warning as its text.
   status erase(std::string_view hash);
 
   /// Checks a part of a complete upload, and compares a page of rows with the disk.
@@ -103,6 +109,9 @@ public:
   const file_census& census() const noexcept {
     return census_;
   }
+
+  /// Counts the files on this disk that the bucket is not known to have.
+  uint64_t files_to_move() const;
 
   /// Until the next tick.
   std::chrono::microseconds pace() const;
@@ -136,8 +145,11 @@ private:
     std::map<node_id, uint64_t> readers;            ///< Who waits for the piece at which offset.
     time used_at{};
 
+    shard_set putting{};    ///< It is being put into the bucket for these.
+    bool downloads = false; ///< It comes from the bucket.
+
     bool is_coming() const noexcept {
-      return check || (from && !whole);
+      return check || downloads || (from && !whole);
     }
   };
 
@@ -148,7 +160,7 @@ private:
     shard_id home;
     uint64_t offset = 0;
     std::vector<node_id> others; ///< Whom to ask next.
-    node_id asked;
+    node_id asked;               ///< Nobody: it waits for the bucket.
     time asked_at{};
     ec otherwise = ec::unknown_file; ///< If nobody has it.
     bool ended = false;
@@ -197,6 +209,27 @@ private:
   bool end_mend(const missing_file& wanted);
   void resume_mends();
 
+  // The bucket (file_replicator_bucket.cpp).
+  bool has_bucket() const noexcept {
+    return rules_.cache_bytes.has_value();
+  }
+
+  shard_set shards_here() const;
+  bool begin(bucket_job x);
+  void put_for_askers(const upload_key& key, upload& x);
+  void on_put(const bucket_job& ended);
+  void download(const file_ref& file, shard_id home);
+  void ask_for_part(const upload_key& key, upload& x, shard_id home, std::string copy);
+  void on_got(const bucket_job& ended);
+  void fetch_from_nodes(const upload_key& key, upload& x, shard_id home);
+  void serve_fetches(const upload_key& key, const upload& x);
+  void end_download(const upload_key& key, upload& x);
+  void fail_download(const upload_key& key, upload& x, ec code);
+  bool move_to_bucket(const file_ref& file);
+  void evict();
+  void sweep_bucket();
+  status erase_in_bucket(const file_ref& file);
+
   // What should be here (file_replicator_sweep.cpp).
   void sweep();
   std::optional<time_us> banned_since(std::string_view hash, shard_id in) const;
@@ -221,6 +254,16 @@ private:
   std::array<node_id, shard_count> leaders_{}; ///< At the last look.
   std::vector<missing_file> mends_;            ///< Those that are being fetched.
   uint64_t mended_bytes_ = 0;                  ///< In this second.
+
+  file_cache cache_;
+  size_t client_jobs_ = 0;
+  size_t background_jobs_ = 0;
+  std::set<file_ref> moving_;
+  std::array<uint64_t, buckets> to_move_{}; ///< The count of each directory's last sweep.
+  std::map<file_ref, std::optional<bucket_job>> erasing_; ///< The job is set when it has ended.
+  bool sweeping_ = false;
+  size_t swept_ = 0; ///< Counts the shards whose turn has come.
+  time sweep_bucket_at_{};
 
   moment now_;
   file_replicator_actions* out_ = nullptr;

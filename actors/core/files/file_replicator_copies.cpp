@@ -50,6 +50,8 @@ void file_replicator::hear(node_id from, const file_message& x, shard_id shard, 
 
 /// To all: who should not have it does not care.
 void file_replicator::want_copies(const upload_key& key, const upload& x) {
+  if (has_bucket())
+    return;
   std::set<shard_id> shards{x.shard};
   for (auto& to : x.askers)
     shards.insert(shard_of(to.user));
@@ -104,6 +106,7 @@ void file_replicator::on_want(node_id from, const file_message& x, shard_id shar
   if (!places_.holds(shard))
     return;
   upload_key key{x.user, x.file};
+  cache_.forget(x.file); // That node has no bucket, and counts on this disk.
   if (files_.has(x.file)) {
     want(x.file);
     return say(from, shard, file_word::held, key);
@@ -197,9 +200,16 @@ void file_replicator::ask_another(const upload_key& key, upload& x) {
 void file_replicator::on(get_piece&& x) {
   std::string data;
   ec why{};
-  if (read_content(x.file, x.offset, data, why))
+  if (read_content(x.file, x.offset, data, why)) {
+    if (cache_.contains(x.file))
+      cache_.use(x.file, now_.steady);
     return out_->give_piece(x.from, {x.file.size, x.offset, data});
-  fetch asked{x.from, x.file, x.home, x.offset, who_may_have(x.home), {}, {}, why};
+  }
+  fetch asked{x.from, x.file, x.home, x.offset, who_may_have(x.home), {}, now_.steady, why};
+  if (has_bucket()) {
+    fetches_.push_back(std::move(asked));
+    return download(x.file, x.home);
+  }
   ask_another(asked);
   if (!asked.ended)
     fetches_.push_back(std::move(asked));
@@ -234,7 +244,10 @@ void file_replicator::end(fetch& x, ec code) {
 
 void file_replicator::look_after_fetches() {
   for (auto& x : fetches_)
-    if (now_.steady >= x.asked_at + limits::file_ask_again_after) {
+    if (!x.asked) {
+      if (now_.steady >= x.asked_at + limits::bucket_piece_within)
+        end(x, ec::retry);
+    } else if (now_.steady >= x.asked_at + limits::file_ask_again_after) {
       if (x.otherwise == ec::unknown_file)
         x.otherwise = ec::retry; // Somebody who was asked may have it.
       ask_another(x);

@@ -71,10 +71,13 @@ void file_replicator::sweep() {
     now_.steady >= began_at_ + rules_.grace / 2 && (places_.moving() & ~shard_set{held}).none();
   std::vector<std::string> unwanted;
   std::vector<std::string> banned;
+  to_move_[first] = 0;
   files_.list(first, [&](std::string_view hash, file_store::wall_time since) {
     auto at = wanted.find(std::string{hash});
     if (at != wanted.end() && since < half_ago)
       want(at->second.first);
+    if (at != wanted.end() && has_bucket() && move_to_bucket(at->second.first))
+      ++to_move_[first];
     if (at != wanted.end())
       wanted.erase(at);
     else if (held != 0 && is_long_banned(hash, {static_cast<uint8_t>(std::countr_zero(held))}))
@@ -86,6 +89,8 @@ void file_replicator::sweep() {
     files_.remove(hash);
   for (auto& hash : banned)
     (void)erase(hash); // Or at the next round.
+  if (has_bucket())
+    wanted.clear(); // The disk need not have them.
   for (auto& [hash, x] : wanted)
     census_.suspect(x.second);
   if (first == 0)
@@ -136,12 +141,16 @@ status file_replicator::erase(std::string_view hash) {
     return {ec::unchanged, "a case names it"};
   auto is_it = [hash](const auto& x) { return x.first.file.hash_bytes() == hash; };
   auto is_in_use = [&is_it](const auto& x) {
-    return is_it(x) && (x.second.check || !x.second.askers.empty());
+    return is_it(x) && (x.second.check || x.second.downloads || !x.second.askers.empty());
   };
   if (std::ranges::any_of(uploads_, is_in_use))
     return {ec::retry, "it is being uploaded"};
+  auto in_bucket = has_bucket() ? erase_in_bucket(*file) : status{};
+  if (!in_bucket.ok())
+    return in_bucket;
   std::erase_if(uploads_, is_it);
-  return files_.erase(hash);
+  auto on_disk = files_.erase(hash);
+  return on_disk.ok() ? in_bucket : on_disk;
 }
 
 } // namespace parley::core

@@ -28,7 +28,7 @@ size_t inbox::open() const noexcept {
 void inbox::on(const command& x) {
   auto needs_account =
     !is_any<add_key, erase_file, erase_unlisted, count_erasures, list_cases>(x.what)
-    && !is_of_webhooks(x.what) && !is_of_push_apps(x.what);
+    && !is_of_webhooks(x.what) && !is_of_settings(x.what);
   if ((needs_account && !state_.account) || (state_.failed() && travels(x.what)))
     return state_.out->outcomes.push_back(
       {x.ticket, state_.failed() ? state_.failure : ec::unknown_user});
@@ -140,13 +140,9 @@ facts inbox::describe() const {
 }
 
 fact inbox::describe(const record::api_key& x) {
-  std::string allowed;
-  for (size_t bit = 0; bit < scope::names.size(); ++bit)
-    if ((x.scopes >> bit & 1) != 0)
-      allowed.append(allowed.empty() ? "" : " ").append(scope::names[bit]);
   return {"key",
           x.name,
-          {{"scopes", allowed},
+          {{"scopes", scope::in_words(x.scopes)},
            {"created", fact::moment{x.created}},
            {"last-used", fact::moment{x.last_used}}}};
 }

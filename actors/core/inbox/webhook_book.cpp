@@ -1,5 +1,6 @@
 #include "actors/core/inbox/webhook_book.hpp"
 
+#include "actors/core/inbox/operations_changes.hpp"
 #include "actors/core/inbox/push/app_changes.hpp"
 #include "actors/core/inbox/webhook_changes.hpp"
 #include "schema/limits.hpp"
@@ -49,6 +50,14 @@ void webhook_book::execute(uint64_t ticket, const change_push& x) {
   auto next = own_ ? *own_ : webhooks{};
   outcome result{ticket};
   result.code = apply(x, next.push, result.facts);
+  keep_changed(std::move(next), std::move(result));
+}
+
+void webhook_book::execute(uint64_t ticket, const change_operations& x) {
+  state_.use();
+  auto next = own_ ? *own_ : webhooks{};
+  outcome result{ticket};
+  result.code = apply(x, next.operations, state_.now.wall, result.facts);
   keep_changed(std::move(next), std::move(result));
 }
 

@@ -9,7 +9,8 @@ namespace parley::core {
 
 /// The webhooks of the cluster, in the inbox of nobody. That of shard 0 has the original and
 /// decides changes; all others keep a copy. So whichever node leads a shard reads from the shard's
-/// own rows who is to be told of its messages. The push settings stand in the same row.
+/// own rows who is to be told of its messages. The settings of push, operators and backups stand in
+/// the same row.
 ///
 /// It also writes for the dispatcher, which is no writer itself, and passes questions on to it.
 class webhook_book {
@@ -27,6 +28,7 @@ public:
   void execute(uint64_t ticket, const show_webhooks& x);
   void execute(uint64_t ticket, const change_push& x);
   void execute(uint64_t ticket, const show_push& x);
+  void execute(uint64_t ticket, const change_operations& x);
 
   void execute(uint64_t ticket, const copy_webhooks& x);
   void execute(uint64_t ticket, const ask_dispatcher& x);

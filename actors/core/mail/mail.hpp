@@ -500,6 +500,8 @@ struct file_rules {
   uint64_t file_bytes = limits::file_bytes;      ///< Of one file.
   uint64_t user_bytes = limits::user_file_bytes; ///< Of all files of a user.
   std::chrono::microseconds grace = limits::file_grace;
+  std::optional<uint64_t>
+    cache_bytes{}; ///< If set, a bucket has the files, and the disk caches them.
 };
 
 // -- to an outbox relay ---------------------------------------------------------------------

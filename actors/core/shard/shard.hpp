@@ -393,8 +393,8 @@ private:
       host_.send_on(route_.leader(), std::move(mail));
   }
 
-  /// For most commands operators ask the leader themselves; a hash was asked for by a life that is
-  /// over; and the relay and the dispatcher that lead find their rows on disk.
+  /// Most commands reach the leader with their whole question; a hash was asked for by a life that
+  /// is over; and the relay and the dispatcher that lead find their rows on disk.
   template <class What>
   static bool is_for_this_node(const What& x) {
     auto stays = [](const command* y) { return y != nullptr && !travels(y->what); };

@@ -277,7 +277,7 @@ class ClusterApp(Requests):
 
     @classmethod
     def at_leader(cls, command: Callable[[Node], T]) -> T:
-        """Runs a command of parleyctl that only the leader of a shard accepts."""
+        """Runs a command of parleyctl at the first node that is up, once the shard has a leader."""
         def attempt() -> list[T]:
             for node in cls.nodes:
                 with contextlib.suppress(subprocess.CalledProcessError):
@@ -294,4 +294,8 @@ class ClusterApp(Requests):
         self.addCleanup(node.start)
 
     def leader_of(self, room: str) -> Node:
-        return self.at_leader(lambda x: x.ctl("inspect", "room", room) and x)
+        def leader(node: Node) -> list[Node]:
+            node.ctl("inspect", "room", room)  # The leader serves.
+            number = node.ctl("cluster", "status")["groups"][int(room[:2], 16) >> 2]["leader"]
+            return self.nodes[number - 1:number]
+        return wait_for(lambda: self.at_leader(leader))[0]

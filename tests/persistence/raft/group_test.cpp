@@ -28,7 +28,7 @@ BOOST_AUTO_TEST_CASE(a_sole_voter_leads_in_a_term_that_it_never_led_before) {
 BOOST_AUTO_TEST_CASE(who_joins_a_group_that_was_founded_alone_is_sent_to_fetch_its_rows) {
   memory_store disk;
   effect founded;
-  found_alone(shard, me, founded);
+  found_over_rows(shard, {me}, founded);
   BOOST_REQUIRE(disk.write({&founded, 1}, store::space::free).ok());
   persisted found;
   BOOST_REQUIRE(load_group(disk, shard, found).ok());

@@ -43,6 +43,15 @@ BOOST_AUTO_TEST_CASE(a_member_with_the_disk_that_is_known_or_none_yet_is_heard) 
   BOOST_TEST(!refusal_of(x, cluster, {1}, format, sender).has_value());
 }
 
+BOOST_AUTO_TEST_CASE(only_a_founder_that_began_with_other_data_is_refused) {
+  BOOST_TEST(!refusal_of_founder(x, 5'000'000).has_value()); // It has joined, or is older.
+  x.founded_with = 5'000'000;
+  BOOST_TEST(!refusal_of_founder(x, 0).has_value());
+  BOOST_TEST(!refusal_of_founder(x, 5'000'000).has_value());
+  BOOST_TEST(refusal_of_founder(x, 6'000'000).has_value());
+  BOOST_TEST(refusal_of_founder(x, record::node_identity::founded_empty).has_value());
+}
+
 BOOST_AUTO_TEST_CASE(a_node_of_another_version_is_refused_until_it_speaks_this_one) {
   x.version = peer_version + 6;
   refuses("this node speaks version 1 of the protocol between nodes, and node 2 version 7", false);

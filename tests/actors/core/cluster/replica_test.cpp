@@ -36,7 +36,8 @@ struct nodes {
     std::unique_ptr<replica> core;
     raft::role role;
     bool dead = false;
-    size_t answers = 0; ///< To writers, and of fences.
+    size_t answers = 0;                ///< To writers, and of fences.
+    std::map<load_ticket, bool> loads; ///< Whether each was readable.
   };
 
   struct on_its_way {
@@ -58,7 +59,7 @@ struct nodes {
   /// One that was alone, with so many rows.
   explicit nodes(uint64_t rows) : rows(rows) {
     effect before;
-    raft::found_alone(shard, {1}, before);
+    raft::found_over_rows(shard, {node_id{1}}, before);
     for (uint64_t i = 1; i <= rows; ++i)
       before.put(row(i), frame{std::string(64, 'x')});
     map = found({{{1}, {"host", 1}, {}, 1, false}}, 3);
@@ -99,6 +100,10 @@ struct nodes {
     auto& host = hosts[id];
     BOOST_REQUIRE_MESSAGE(out.fatal.empty(), out.fatal);
     host.answers += out.answers.size() + out.fenced.size();
+    for (auto ticket : out.readable)
+      host.loads[ticket] = true;
+    for (auto ticket : out.refused)
+      host.loads[ticket] = false;
     if (out.role)
       host.role = *out.role;
     for (auto& x : out.copies)
@@ -240,7 +245,57 @@ struct lazy_append : three {
   }
 };
 
+/// The leader holds for the backup with the id 1.
+struct holding : three {
+  node_id holder = leader();
+  load_ticket tickets = 100;
+
+  holding() {
+    BOOST_REQUIRE(ask(&replica::hold, holder, 1));
+  }
+
+  template <class Order>
+  bool ask(Order order, node_id node, uint64_t id) {
+    replica_actions out;
+    (*hosts[node].core.*order)(id, ++tickets, now, out);
+    carry_out(node, std::move(out));
+    deliver();
+    return hosts[node].loads.at(tickets);
+  }
+};
+
 } // namespace
+
+BOOST_FIXTURE_TEST_CASE(a_leader_that_holds_writes_nothing_until_it_is_released, holding) {
+  write();
+  run(limits::backup_hold_for / 2);
+  BOOST_TEST(rows_at(holder) == rows - 1);
+  BOOST_TEST(!ask(&replica::release, holder, 2));
+  BOOST_TEST(rows_at(holder) == rows - 1);
+  BOOST_TEST(ask(&replica::release, holder, 1));
+  BOOST_TEST(rows_at(holder) == rows);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_hold_ends_by_itself_and_is_then_not_confirmed, holding) {
+  write();
+  run(limits::backup_hold_for + step);
+  BOOST_TEST(rows_at(holder) == rows);
+  BOOST_TEST(!ask(&replica::release, holder, 1));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_follower_does_not_hold, holding) {
+  BOOST_TEST(!ask(&replica::hold, node_id{holder.value % 3 + 1}, 1));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_hold_is_not_confirmed_if_another_node_has_led_meanwhile, holding) {
+  auto frozen_at = now;
+  hosts[holder].dead = true;
+  run(std::chrono::seconds{10});
+  write();
+  hosts[holder].dead = false;
+  now = frozen_at; // The old leader's clock has stood still.
+  BOOST_TEST(!ask(&replica::release, holder, 1));
+}
 
 BOOST_FIXTURE_TEST_CASE(a_cursor_gets_an_entry_of_its_own_after_a_second, lazy_append) {
   run(limits::lazy_append_waits - step);

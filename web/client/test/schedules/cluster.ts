@@ -1,5 +1,6 @@
 // Three real nodes for the schedules. Each device has a bare connection, so the schedule sees every request.
 
+import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -76,9 +77,12 @@ export class Cluster implements Service {
   }
 
   async killLeader<T>(room: string, meanwhile: () => Promise<T>): Promise<T> {
-    // Only the leader of a room's shard inspects it.
-    const leader = await eventually(() =>
-      Promise.any(this.#nodes.map(node => node.parleyctl("inspect", "room", room).then(() => node))));
+    const leader = await eventually(async () => {
+      await this.#nodes[0]!.parleyctl("inspect", "room", room); // The leader serves.
+      const status = await this.#nodes[0]!.parleyctl("--json", "cluster", "status");
+      const { groups } = JSON.parse(status) as { groups: { leader: number }[] };
+      return this.#nodes[groups[parseInt(room.slice(0, 2), 16) >> 2]!.leader - 1] ?? assert.fail("no leader");
+    });
     const outcome = meanwhile();
     outcome.catch(ignore);
     await delay(3 * Math.random()); // The request may be anywhere on its way.

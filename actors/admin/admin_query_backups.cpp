@@ -1,0 +1,80 @@
+#include "actors/admin/admin_query.hpp"
+#include "actors/carry.hpp"
+#include "actors/core/inbox/operations_changes.hpp"
+
+#include <utility>
+
+// Operators' keys, and backups of the whole cluster. The jobs run on threads of the node
+// (node/backup/); the query only holds the replicas for them.
+
+namespace parley {
+
+/// If not, the operator is told why.
+bool admin_query_state::has_operations() {
+  auto code = dir_->refusal_for(record::format_with_operations);
+  if (code != ec::none)
+    refuse(code, "operators' keys and cluster backups need disk format "
+                   + std::to_string(record::format_with_operations) + " on all nodes");
+  return code == ec::none;
+}
+
+/// If not, the operator is told why.
+bool admin_query_state::admit(const change_operations& x) {
+  if (!has_operations())
+    return false;
+  auto schedules = x.what == change_operations::verb::schedule && !x.plan.target.empty();
+  auto usable = schedules ? endpoint_->check_backup_target(x.plan.target) : status{};
+  if (!usable.ok())
+    refuse(usable.code, usable.text);
+  return usable.ok();
+}
+
+void admin_query_state::ask(const admin::ask_operators&) {
+  answer(core::describe_operators(dir_->operations()));
+}
+
+void admin_query_state::ask(const admin::ask_backups&) {
+  answer(core::describe_backups(dir_->operations()));
+}
+
+void admin_query_state::ask(const admin::cluster_backup& x) {
+  if (x.what != admin::cluster_backup::verb::ask) {
+    if (!has_operations())
+      return;
+    if (auto begun = endpoint_->begin_cluster_backup(x); !begun.ok())
+      return refuse(begun.code, begun.text);
+  }
+  answer(endpoint_->cluster_backups->now());
+}
+
+void admin_query_state::ask(const admin::backup_step& x) {
+  using verb = admin::backup_step::verb;
+  if (dir_->replicas.empty())
+    return take_step(shard_set{}.set());
+  if (x.what != verb::hold && x.what != verb::release) {
+    shard_set led;
+    for (size_t i = 0; i < shard_count; ++i)
+      led[i] = dir_->groups[i].leader == dir_->self.value;
+    return take_step(led);
+  }
+  missing_ = shard_count;
+  for (size_t i = 0; i < shard_count; ++i)
+    detail::send_home(self, dir_->replicas[i], hold_order{x.id, x.what == verb::release});
+  wait(limits::report_within);
+}
+
+void admin_query_state::add(const hold_report& x) {
+  held_[x.shard.value] = x.holds;
+  if (--missing_ == 0)
+    take_step(held_);
+}
+
+void admin_query_state::take_step(shard_set shards) {
+  admin::backup_part part{shards};
+  auto done = endpoint_->take_backup_step(std::get<admin::backup_step>(question_), part);
+  if (done.ok())
+    return answer(std::move(part));
+  refuse(done.code, "node " + std::to_string(dir_->self.value) + ": " + done.text);
+}
+
+} // namespace parley

@@ -1,0 +1,43 @@
+#include "actors/admin/admin_query.hpp"
+#include "actors/carry.hpp"
+
+#include <utility>
+
+// Lists of all users, rooms and API keys, and the last lines of the logs.
+
+namespace parley {
+
+void admin_query_state::ask(const admin::list_entries& x) {
+  if (x.what > admin::list_entries::kind::keys)
+    return refuse(ec::unsupported);
+  listed_.emplace(x);
+  wait(limits::node_within);
+  list_on();
+}
+
+void admin_query_state::list_on() {
+  auto next = listed_->next_query();
+  if (!next)
+    return answer(listed_->page());
+  load rows{map_group, 0, {*next}};
+  auto reader = dir_->reader_of(rows, {});
+  detail::send_home(self, reader, std::move(rows));
+}
+
+void admin_query_state::add(const rows& x) {
+  if (x.code != ec::none || x.results.empty())
+    return refuse(x.code == ec::none ? ec::internal : x.code);
+  listed_->add(x.results.front());
+  list_on();
+}
+
+void admin_query_state::ask(const admin::ask_log& x) {
+  facts lines;
+  for (auto& line : endpoint_->last_lines(x.audit))
+    if (line.find(x.containing) != std::string::npos)
+      lines.emplace_back("line", std::move(line));
+  fact::list all{lines.size()};
+  answer(facts{{"lines", all, std::move(lines)}});
+}
+
+} // namespace parley

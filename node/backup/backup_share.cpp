@@ -1,0 +1,188 @@
+#include "node/backup/backup_share.hpp"
+
+#include "node/backup/backup_pace.hpp"
+#include "persistence/cluster_backup/shard_upload.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits.hpp"
+
+#include <atomic>
+#include <optional>
+#include <thread>
+#include <utility>
+
+namespace parley {
+
+std::string backup_means::name_of_key() const {
+  return key.empty() ? "" : derive_secret(key, "name of a backup key");
+}
+
+status backup_means::check(const std::string& target) const {
+  if (local.cipher && key.empty())
+    return {ec::forbidden, "an encrypted node writes no plain backup: start all nodes with the same"
+                           " --backup-key"};
+  std::unique_ptr<object_store> unused;
+  return open_object_store(target, s3, {}, unused);
+}
+
+/// Uploads the shards of one snapshot on a few threads.
+class backup_share::upload {
+public:
+  upload(const backup_means& means, const admin::backup_step& order)
+      : means_(means), id_(order.id), plan_(order.plan), kept_(means.files->keep_all()),
+        pace_(plan_.rate, stop_.get_token()) {
+    part_.results.resize(shard_count);
+  }
+
+  ~upload() {
+    cancel();
+  }
+
+  uint64_t id() const noexcept {
+    return id_;
+  }
+
+  void cancel() {
+    stop_.request_stop();
+  }
+
+  void take_moment(shard_set shards) {
+    if (moment_)
+      return;
+    part_.shards = shards;
+    moment_ = means_.local.rows->snapshot();
+  }
+
+  /// Begins at the first call.
+  status go_on(admin::backup_part& out) {
+    if (!moment_)
+      return {ec::retry, "it has no snapshot of this backup"};
+    if (!target_) {
+      auto opened = backup_target::open(means_.place_of(plan_.target), stop_.get_token(), target_);
+      if (!opened.ok())
+        return opened;
+      for (running_ = limits::backup_threads; threads_.size() < limits::backup_threads;)
+        threads_.emplace_back([this] { upload_shards(); });
+    }
+    std::lock_guard lock{mutex_};
+    out = part_;
+    out.ended = running_ == 0;
+    return failure_;
+  }
+
+private:
+  void upload_shards() {
+    upload_source from{
+      *moment_, [this](shard_id shard, const file_ref& file) { return open_file(shard, file); },
+      [this](uint64_t read, uint64_t uploaded) { return count(read, uploaded); },
+      plan_.allow_missing_files};
+    status done;
+    for (size_t i = 0; done.ok() && (i = next_shard_++) < shard_count;) {
+      shard_backup result;
+      if (part_.shards[i])
+        done = upload_shard(from, {static_cast<uint8_t>(i)}, *target_, result);
+      std::lock_guard lock{mutex_};
+      part_.results[i] = std::move(result);
+    }
+    std::lock_guard lock{mutex_};
+    --running_;
+    if (done.ok() || !failure_.ok())
+      return;
+    // `retry` would have the attempt repeated, but the target's requests were repeated already.
+    failure_ = {done.code == ec::retry ? ec::storage_failed : done.code, done.text};
+    cancel();
+  }
+
+  status count(uint64_t read, uint64_t uploaded) {
+    {
+      std::lock_guard lock{mutex_};
+      part_.read += read;
+      part_.uploaded += uploaded;
+    }
+    return pace_.pay(read);
+  }
+
+  part_reader open_file(shard_id shard, const file_ref& file) {
+    if (!means_.files->has(file) && means_.bucket)
+      return [&bucket = *means_.bucket, shard, file,
+              copy = std::string{}](uint64_t part, std::string& bytes) mutable {
+        auto found = copy.empty() ? bucket.find(shard, file, copy) : status{};
+        return found.ok() ? bucket.get(copy, file, part, bytes) : found;
+      };
+    if (!means_.files->has(file) && means_.local.fetch_files)
+      std::call_once(fetched_, [this] { fetch_missing_files(); });
+    return parts_on_disk(*means_.files, file);
+  }
+
+  /// A leader that was just elected may lack the newest files.
+  void fetch_missing_files() {
+    for (auto has_ended = means_.local.fetch_files();
+         !has_ended() && pause_for(limits::backup_looks_every, stop_.get_token());)
+      continue;
+  }
+
+  const backup_means& means_;
+  uint64_t id_;
+  backup_plan plan_;
+  std::shared_ptr<const void> kept_;
+  std::stop_source stop_;
+  backup_pace pace_;
+  std::unique_ptr<const row_view> moment_;
+  std::unique_ptr<backup_target> target_;
+  std::once_flag fetched_;
+  std::atomic<size_t> next_shard_{0};
+
+  std::mutex mutex_;
+  admin::backup_part part_;
+  status failure_;
+  size_t running_ = 0;
+  std::vector<std::jthread> threads_; ///< They end before the other members.
+};
+
+backup_share::backup_share(backup_means means) : means_(std::move(means)) {
+  // nop
+}
+
+backup_share::~backup_share() = default;
+
+status backup_share::take(const admin::backup_step& x, admin::backup_part& part) {
+  using verb = admin::backup_step::verb;
+  std::lock_guard lock{mutex_};
+  if (x.what == verb::prepare)
+    return prepare(x);
+  if (!current_ || current_->id() != x.id)
+    return {ec::retry, "it has restarted, or has given this backup up"};
+  asked_at_ = std::chrono::steady_clock::now();
+  if (x.what == verb::hold)
+    current_->take_moment(part.shards);
+  if (x.what == verb::drop)
+    drop();
+  return x.what == verb::copy ? current_->go_on(part) : status{};
+}
+
+status backup_share::prepare(const admin::backup_step& x) {
+  if (x.key != means_.name_of_key())
+    return {ec::forbidden, "its --backup-key differs from that of the node that was asked"};
+  if (auto usable = means_.check(x.plan.target); !usable.ok())
+    return usable;
+  drop();
+  current_ = std::make_unique<upload>(means_, x);
+  asked_at_ = std::chrono::steady_clock::now();
+  return {};
+}
+
+void backup_share::drop() {
+  if (!current_)
+    return;
+  current_->cancel();
+  dropped_.push_back(std::move(current_));
+}
+
+void backup_share::look_after() {
+  std::unique_lock lock{mutex_};
+  if (std::chrono::steady_clock::now() >= asked_at_ + limits::backup_share_for)
+    drop();
+  auto ending = std::exchange(dropped_, {});
+  lock.unlock();
+}
+
+} // namespace parley

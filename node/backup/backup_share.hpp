@@ -1,0 +1,63 @@
+#pragma once
+
+#include "persistence/backup/backup_writer.hpp"
+#include "persistence/objects/file_bucket.hpp"
+#include "schema/admin.hpp"
+
+#include <chrono>
+#include <memory>
+#include <mutex>
+#include <vector>
+
+namespace parley {
+
+/// The things of one node that cluster backups use.
+struct backup_means {
+  backup_source local;
+  std::shared_ptr<file_store> files;
+  std::shared_ptr<file_bucket> bucket; ///< Null without --files.
+  s3_options s3;
+  std::string key; ///< Empty without --backup-key.
+
+  object_place place_of(const std::string& target) const {
+    return {target, s3, key};
+  }
+
+  /// Tells keys apart, and reveals nothing of them.
+  std::string name_of_key() const;
+
+  /// Returns why this node cannot write backups there. Sends no request.
+  status check(const std::string& target) const;
+};
+
+/// This node's share of a cluster backup: the shards that it led at the backup's moment.
+///
+///   prepare: no file is deleted -> hold: a snapshot -> release -> copy, until it has ended -> drop
+///
+/// A share that is not asked for limits::backup_share_for is dropped. No call but look_after() and
+/// the destructor blocks. Any thread.
+class backup_share {
+public:
+  explicit backup_share(backup_means means);
+  ~backup_share();
+
+  /// `part.shards` comes with the shards that this node leads, or has held.
+  status take(const admin::backup_step& x, admin::backup_part& part);
+
+  /// Once a second: drops a forgotten share, and waits for the threads of dropped ones.
+  void look_after();
+
+private:
+  class upload;
+
+  status prepare(const admin::backup_step& x);
+  void drop();
+
+  backup_means means_;
+  std::mutex mutex_;
+  std::unique_ptr<upload> current_;
+  std::vector<std::unique_ptr<upload>> dropped_;
+  std::chrono::steady_clock::time_point asked_at_;
+};
+
+} // namespace parley

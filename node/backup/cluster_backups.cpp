@@ -1,0 +1,231 @@
+#include "node/backup/cluster_backups.hpp"
+
+#include "actors/log.hpp"
+#include "node/ask_node.hpp"
+#include "node/backup/backup_pace.hpp"
+#include "node/backup/backup_schedule.hpp"
+#include "persistence/cluster_backup/cluster_restore.hpp"
+#include "persistence/secrets.hpp"
+#include "schema/text/utc.hpp"
+
+#include <utility>
+
+namespace parley {
+
+namespace {
+
+using job_verb = admin::cluster_backup::verb;
+using job_state = admin::backup_status::state;
+
+uint64_t milliseconds_since(time_us x) {
+  return static_cast<uint64_t>(std::max<time_us>(wall_clock() - x, 0) / 1000);
+}
+
+void show_backup(const made_backup& x, admin::backup_status& on) {
+  on.time = x.time;
+  on.bytes = x.bytes;
+  on.copied = x.uploaded;
+  on.files = x.files;
+  on.missing_files = x.missing_files;
+}
+
+} // namespace
+
+cluster_backups::cluster_backups(backup_means means, admin_endpoint_ptr endpoint)
+    : means_(std::move(means)), endpoint_(std::move(endpoint)), dir_(*endpoint_->dir),
+      share_(means_) {
+  // nop
+}
+
+status cluster_backups::begin(admin::cluster_backup job) {
+  if (job.what > job_verb::verify)
+    return {ec::unsupported, std::string{text_of(ec::unsupported)}};
+  auto known = dir_.operations();
+  if (job.plan.target.empty() && !known.schedule.target.empty())
+    job.plan = known.schedule;
+  if (job.plan.target.empty() && job.what == job_verb::verify && !known.backups.empty())
+    job.plan.target = known.backups.back().target;
+  if (job.plan.target.empty())
+    return {ec::malformed, "there is no schedule: name a target"};
+  if (auto usable = means_.check(job.plan.target); !usable.ok())
+    return usable;
+  std::lock_guard lock{mutex_};
+  if (stopped_)
+    return {ec::stopping, std::string{text_of(ec::stopping)}};
+  if (!endpoint_->cluster_backups->begin(job.plan.target))
+    return {ec::forbidden, "this node makes or verifies a cluster backup now"};
+  endpoint_->cluster_backups->write([&job](auto& x) { x.verifies = job.what == job_verb::verify; });
+  job_ = std::jthread{[this, job](const std::stop_token& stop) { run(job, stop); }};
+  return {};
+}
+
+status cluster_backups::take(const admin::backup_step& x, admin::backup_part& part) {
+  if (x.what == admin::backup_step::verb::prepare && x.id != attempt_
+      && endpoint_->cluster_backups->now().is == job_state::running)
+    return {ec::conflict, "it makes or verifies a cluster backup now"};
+  return share_.take(x, part);
+}
+
+void cluster_backups::look_after() {
+  share_.look_after();
+  auto now = std::chrono::steady_clock::now();
+  if (endpoint_->cluster_backups->now().is == job_state::running)
+    scheduled_at_ = now; // The result needs a moment to reach this node's copy of the settings.
+  if (!dir_.is_leader_of({0}) || dir_.draining || now < scheduled_at_ + limits::backup_jobs_apart)
+    return;
+  auto job = due_backup_job(dir_.operations(), wall_clock());
+  if (!job)
+    return;
+  scheduled_at_ = now;
+  if (auto begun = begin(*job); !begun.ok())
+    log::error("event=backup-failed text={}", begun.text);
+}
+
+void cluster_backups::stop() {
+  std::unique_lock lock{mutex_};
+  stopped_ = true;
+  auto ending = std::move(job_);
+  lock.unlock();
+}
+
+// -- the job's thread -------------------------------------------------------------------------
+
+frame cluster_backups::ask(const admin::request_body& what) const {
+  return ask_node(endpoint_, what, {"this node", admin::key_kind::node});
+}
+
+void cluster_backups::run(const admin::cluster_backup& job, const std::stop_token& stop) {
+  auto began = wall_clock();
+  auto verifies = job.what == job_verb::verify;
+  std::unique_ptr<backup_target> target;
+  auto done = backup_target::open(means_.place_of(job.plan.target), stop, target);
+  if (done.ok())
+    done = verifies ? verify(job.plan, *target, stop) : create(job.plan, *target, stop);
+  if (!done.ok() && verifies)
+    log::error("event=backup-not-verified text={}", done.text);
+  else if (!done.ok())
+    log::error("event=backup-failed text={}", done.text);
+  if (!done.ok() && done.code != ec::conflict) // The other job notes its own result.
+    note({.what = verifies ? change_operations::verb::note_verified
+                           : change_operations::verb::note_backup,
+          .failure = done.text},
+         stop);
+  endpoint_->cluster_backups->write([&](admin::backup_status& x) {
+    x.is = done.ok() ? job_state::made : job_state::failed;
+    x.text = done.text;
+    x.milliseconds = milliseconds_since(began);
+  });
+}
+
+void cluster_backups::note(const change_operations& x, const std::stop_token& stop) const {
+  for (unsigned tries = 0; tries < limits::backup_attempts && !stop.stop_requested(); ++tries) {
+    auto bytes = ask(admin::give_command{admin::every_shard{}, x});
+    if (std::holds_alternative<facts>(admin::decode_reply(bytes)->body))
+      return;
+    pause_for(limits::backup_attempts_apart, stop);
+  }
+  log::warn("event=backup-not-noted text={}", "shard 0 does not answer");
+}
+
+/// Pruning counts backups, so two clusters must not share a target.
+status cluster_backups::check_owner(backup_target& target) const {
+  backup_manifest newest;
+  auto read = target.read_newest(0, newest);
+  if (read.code == ec::unknown_file)
+    return {};
+  if (read.ok() && newest.deployment != *dir_.deployment.load())
+    return {ec::forbidden, target.objects().target()
+                             + " has backups of another cluster: give each its own target"};
+  return read;
+}
+
+status cluster_backups::take_with_retries(const backup_plan& plan, const std::stop_token& stop,
+                                          taken_backup& out) {
+  auto ask_nodes = [this](const std::vector<node_id>& nodes, const admin::backup_step& step) {
+    auto bytes = ask(admin::at_nodes{nodes, admin::encode(admin::request{1, step})});
+    auto reply = admin::decode_reply(bytes);
+    auto answers = std::get_if<admin::node_answers>(&reply->body);
+    return answers != nullptr ? *answers : admin::node_answers{{{dir_.self, bytes}}};
+  };
+  auto show = [this](uint64_t read, uint64_t uploaded) {
+    endpoint_->cluster_backups->write([read, uploaded](admin::backup_status& x) {
+      x.done = read;
+      x.copied = uploaded;
+    });
+  };
+  for (unsigned tries = 1;; ++tries) {
+    attempt_ = random_number();
+    auto done = take_backup({ask_nodes, show, stop},
+                            {.id = attempt_, .plan = plan, .key = means_.name_of_key()}, out);
+    if (done.code != ec::retry || tries == limits::backup_attempts)
+      return done;
+    log::warn("event=backup-begins-again text={}", done.text);
+    if (!pause_for(limits::backup_attempts_apart, stop))
+      return done;
+  }
+}
+
+status cluster_backups::create(const backup_plan& plan, backup_target& target,
+                               const std::stop_token& stop) {
+  if (!dir_.deployment.load())
+    return {ec::retry, "this node has not joined its cluster yet"};
+  taken_backup taken;
+  auto done = check_owner(target);
+  if (done.ok())
+    done = take_with_retries(plan, stop, taken);
+  auto& manifest = taken.manifest;
+  for (uint8_t i = 0; done.ok() && i < shard_count; ++i) {
+    shard_index unused;
+    if (done = target.read({i}, manifest.shards[i].index, unused); done.code == ec::unknown_file)
+      done.text += ": is " + plan.target + " the same place on all nodes?";
+  }
+  if (!done.ok())
+    return done;
+  manifest.format = dir_.format;
+  manifest.deployment = *dir_.deployment.load();
+  manifest.service_token = read_hex(means_.local.data_dir / "service.token").value_or("");
+  if (auto written = target.write(manifest); !written.ok())
+    return written;
+  auto made = summary_of(manifest, plan.target);
+  made.milliseconds = milliseconds_since(made.time);
+  log::info("event=cluster-backup-made time={} bytes={} uploaded={} missing={} held-us={} ms={}",
+            in_utc(made.time), made.bytes, made.uploaded, made.missing_files, taken.held.count(),
+            made.milliseconds);
+  endpoint_->cluster_backups->write([&](admin::backup_status& x) {
+    show_backup(made, x);
+    x.held_us = static_cast<uint64_t>(taken.held.count());
+  });
+  note({.what = change_operations::verb::note_backup, .plan = plan, .backup = made}, stop);
+  prune(plan, target);
+  return {};
+}
+
+/// A node that is cut off cannot refuse another node's backup, so it stops pruning.
+void cluster_backups::prune(const backup_plan& plan, backup_target& target) const {
+  auto is_in_touch = [this] { return dir_.replicas.empty() || dir_.groups[0].leader != 0; };
+  if (plan.keep != 0)
+    if (auto pruned = target.prune(plan.keep, wall_clock(), is_in_touch); !pruned.ok())
+      log::warn("event=backups-not-pruned text={}", pruned.text);
+}
+
+status cluster_backups::verify(const backup_plan& plan, backup_target& target,
+                               const std::stop_token& stop) {
+  stored_backup newest{target, {}};
+  if (auto read = target.read_newest(0, newest.manifest); !read.ok())
+    return read;
+  auto made = summary_of(newest.manifest, plan.target);
+  auto& board = *endpoint_->cluster_backups;
+  board.write([&made](admin::backup_status& x) { show_backup(made, x); });
+  backup_pace pace{plan.rate, stop};
+  auto done = verify_backup(newest, means_.local.data_dir / "verifying", [&](uint64_t bytes) {
+    board.write([bytes](admin::backup_status& x) { x.done += bytes; });
+    return pace.pay(bytes);
+  });
+  if (!done.ok())
+    return done;
+  log::info("event=backup-verified time={}", in_utc(made.time));
+  note({.what = change_operations::verb::note_verified, .backup = made}, stop);
+  return {};
+}
+
+} // namespace parley

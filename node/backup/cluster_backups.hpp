@@ -1,0 +1,62 @@
+#pragma once
+
+#include "actors/admin_endpoint.hpp"
+#include "node/backup/backup_rounds.hpp"
+#include "node/backup/backup_share.hpp"
+#include "persistence/cluster_backup/backup_target.hpp"
+
+#include <atomic>
+#include <memory>
+#include <mutex>
+#include <thread>
+
+namespace parley {
+
+/// Makes and verifies backups of the whole cluster, one job at a time, on a thread of its own. The
+/// node that an operator asks leads that job, and the leader of shard 0 follows the schedule.
+///
+/// A backup begins by preparing all nodes, and a node with a job of its own refuses. So one job
+/// runs in a cluster, and pruning never removes what another backup counts on.
+class cluster_backups {
+public:
+  cluster_backups(backup_means means, admin_endpoint_ptr endpoint);
+
+  /// Returns why this node cannot write backups there. Sends no request.
+  status check(const std::string& target) const {
+    return means_.check(target);
+  }
+
+  /// Returns at once; the endpoint's board shows how the job goes. Any thread.
+  status begin(admin::cluster_backup job);
+
+  /// Takes a step that this node or another one asks for. Any thread.
+  status take(const admin::backup_step& x, admin::backup_part& part);
+
+  /// Once a second.
+  void look_after();
+
+  /// Cancels the job, and waits for its thread. No job begins afterwards.
+  void stop();
+
+private:
+  void run(const admin::cluster_backup& job, const std::stop_token& stop);
+  status create(const backup_plan& plan, backup_target& target, const std::stop_token& stop);
+  status check_owner(backup_target& target) const;
+  status take_with_retries(const backup_plan& plan, const std::stop_token& stop, taken_backup& out);
+  status verify(const backup_plan& plan, backup_target& target, const std::stop_token& stop);
+  void prune(const backup_plan& plan, backup_target& target) const;
+  void note(const change_operations& x, const std::stop_token& stop) const;
+  frame ask(const admin::request_body& what) const;
+
+  backup_means means_;
+  admin_endpoint_ptr endpoint_;
+  directory& dir_;
+  backup_share share_;
+  std::atomic<uint64_t> attempt_{0}; ///< The id of this node's own attempt.
+  std::chrono::steady_clock::time_point scheduled_at_;
+  std::mutex mutex_;
+  bool stopped_ = false;
+  std::jthread job_; ///< It ends before the other members.
+};
+
+} // namespace parley

@@ -1,0 +1,89 @@
+#include "actors/core/cluster/membership.hpp"
+#include "actors/log.hpp"
+#include "node/node.hpp"
+#include "persistence/cluster_backup/cluster_restore.hpp"
+#include "persistence/data_key.hpp"
+#include "persistence/objects/file_bucket.hpp"
+#include "schema/text/utc.hpp"
+
+#include <utility>
+
+// The node's use of object stores at its start: the bucket of users' files, and --restore.
+
+namespace parley {
+
+namespace {
+
+status read_optional_key(const std::filesystem::path& file, std::string& out) {
+  return file.empty() ? status{} : read_data_key(file, out);
+}
+
+shard_set shards_of_founder(const node_options& options) {
+  shard_set result;
+  if (options.nodes.size() < 2)
+    return result.set();
+  auto map = core::found(options.nodes, options.replicas);
+  for (uint8_t i = 0; i < shard_count; ++i)
+    result[i] = map.wants({i}, options.self);
+  return result;
+}
+
+} // namespace
+
+status node::open_object_stores(const node_options& options) {
+  auto& how = options.objects;
+  std::string files_key;
+  auto done = read_optional_key(how.backup_key, backup_key_);
+  if (done.ok())
+    done = read_optional_key(how.files_key, files_key);
+  if (!done.ok() || how.files.empty())
+    return done;
+  std::unique_ptr<checked_objects> objects;
+  done = checked_objects::open({how.files, how.s3, files_key}, stopping_.get_token(), objects);
+  if (done.ok())
+    bucket_ = std::make_shared<file_bucket>(std::move(objects));
+  return done;
+}
+
+/// Only a node that has never started restores, and not one that joins a cluster which has its
+/// data.
+status node::restore(const node_options& options, effect& ending) {
+  std::optional<std::string> starts;
+  std::optional<std::string> restoring;
+  auto done = read_row(*disk_, keys::starts(), starts);
+  if (done.ok())
+    done = read_row(*disk_, keys::restoring(), restoring);
+  if (!done.ok() || starts)
+    return done;
+  if (!options.objects.restore.empty() && !options.join) {
+    ending = end_of_restore();
+    return load_backup(options);
+  }
+  if (restoring)
+    return {ec::forbidden, "data directory " + options.data_dir.string()
+                             + " was not restored to the end; give --restore again, or empty it"};
+  return {};
+}
+
+status node::load_backup(const node_options& options) {
+  auto& how = options.objects;
+  std::unique_ptr<backup_target> target;
+  if (auto opened = backup_target::open({how.restore, how.s3, backup_key_}, {}, target);
+      !opened.ok())
+    return opened;
+  stored_backup from{*target, {}};
+  if (auto read = target->read_newest(how.restore_before, from.manifest); !read.ok())
+    return read;
+  auto shards = shards_of_founder(options);
+  log::info("event=restoring time={} shards={}", in_utc(from.manifest.time), shards.count());
+  auto take_file = [this](shard_id shard, const file_ref& file, const part_reader& read) {
+    if (bucket_)
+      return bucket_->put_if_absent(shard, file, wall_clock(), read);
+    return files_->has(file) ? status{} : write_to_disk(*files_, file, read);
+  };
+  return restore_shards(from, shards, *disk_, options.data_dir, take_file, [](uint64_t) {
+    return is_told_to_stop() ? status{ec::stopping, "stopped while restoring"} : status{};
+  });
+}
+
+} // namespace parley

@@ -1,0 +1,60 @@
+#include "node/options/options_objects.hpp"
+
+#include "schema/json/times.hpp"
+#include "tools/cli/s3_options.hpp"
+
+#include <CLI/CLI.hpp>
+
+namespace parley {
+
+void add_object_options(CLI::App& app, object_options& out) {
+  auto is_target = [](const std::string& text) { return why_not_target(text); };
+  cli::add_s3_options(app, out.s3);
+  app
+    .add_option("--backup-key", out.backup_key,
+                "Encrypts cluster backups: a file with 64 hex digits, the same on all nodes")
+    ->type_name("FILE")
+    ->check(CLI::ExistingFile);
+  app
+    .add_option("--files", out.files,
+                "Keeps users' files in s3://BUCKET/PREFIX, or in a directory that all nodes share; "
+                "the same on all nodes of a cluster")
+    ->type_name("TARGET")
+    ->check(is_target);
+  app
+    .add_option("--files-key", out.files_key,
+                "Encrypts the files there: a file with 64 hex digits, the same on all nodes")
+    ->type_name("FILE")
+    ->check(CLI::ExistingFile);
+  app.add_option("--file-cache", out.file_cache_mib, "MiB of those files that stay on this disk")
+    ->check(CLI::Range(uint64_t{0}, uint64_t{1} << 30))
+    ->capture_default_str();
+  app
+    .add_option(
+      "--restore", out.restore,
+      "At the first start: loads this node's shards from the newest cluster backup there; "
+      "the same on all founders")
+    ->type_name("TARGET")
+    ->check(is_target);
+  app
+    .add_option_function<std::string>(
+      "--restore-before",
+      [&out](const std::string& text) {
+        if (auto wrong = wire::read_moment(text, out.restore_before); !wrong.empty())
+          throw CLI::ValidationError{"--restore-before", wrong};
+      },
+      "Takes the newest backup before this time instead, as in 2026-12-29T06:00Z")
+    ->type_name("TIME");
+}
+
+std::string check_object_options(const object_options& x, bool is_encrypted) {
+  if (!x.files.empty() && is_encrypted && x.files_key.empty())
+    return "--files needs --files-key on a node with --data-key, or the files would be plain";
+  if (x.files.empty() && !x.files_key.empty())
+    return "--files-key needs --files";
+  if (x.restore.empty() && x.restore_before != 0)
+    return "--restore-before needs --restore";
+  return {};
+}
+
+} // namespace parley

@@ -1,0 +1,64 @@
+#pragma once
+
+#include "persistence/objects/object_store.hpp"
+
+#include <memory>
+#include <string>
+#include <utility>
+
+namespace parley {
+
+/// Says where objects are kept, and how.
+struct object_place {
+  std::string target;
+  s3_options s3;
+  std::string key; ///< Empty: the objects are plain.
+};
+
+/// Objects that cannot change unnoticed. DO NOT CHANGE their form:
+///
+///   plain      "parley1p", the SHA-256 of the content, the content
+///   encrypted  "parley1s", the content sealed with AES-256-GCM (disk_cipher.hpp)
+///
+/// Any thread may use it.
+class checked_objects {
+public:
+  checked_objects(std::unique_ptr<object_store> store, std::string target, const std::string& key);
+
+  static status open(const object_place& at, std::stop_token stop,
+                     std::unique_ptr<checked_objects>& out);
+
+  status put(const std::string& name, std::string_view content);
+
+  /// Returns `file_damaged` for an object that has changed, and `forbidden` for one that needs
+  /// another key.
+  status get(const std::string& name, std::string& out);
+
+  /// Returns the name for a content with this SHA-256. With a key it does not reveal the hash.
+  std::string name_for(std::string_view hash) const;
+
+  /// Lists and removes objects.
+  object_store& store() const noexcept {
+    return *store_;
+  }
+
+  const std::string& target() const noexcept {
+    return target_;
+  }
+
+  /// Returns an error that says that an object is not what it should be.
+  status damaged(const std::string& name) const;
+
+private:
+  std::unique_ptr<object_store> store_;
+  std::string target_;
+  std::string content_key_;
+  std::string name_key_;
+};
+
+std::string sha256_of(std::string_view bytes);
+
+/// Returns a shard's number in two digits.
+std::string shard_folder(uint8_t shard);
+
+} // namespace parley

@@ -1,0 +1,55 @@
+#include "persistence/objects/object_store.hpp"
+
+#include "persistence/objects/directory_store.hpp"
+#include "persistence/objects/s3_store.hpp"
+#include "schema/limits.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace parley {
+
+namespace {
+
+constexpr std::string_view s3_scheme = "s3://";
+
+bool is_safe_in_url(unsigned char c) {
+  return std::isalnum(c) != 0 || c == '-' || c == '.' || c == '_' || c == '/';
+}
+
+} // namespace
+
+bool is_s3(std::string_view target) noexcept {
+  return target.starts_with(s3_scheme);
+}
+
+std::string why_not_target(std::string_view target) {
+  if (target.size() > limits::target_bytes)
+    return "a target has at most " + std::to_string(limits::target_bytes) + " bytes";
+  if (!is_s3(target))
+    return target.starts_with('/')
+               && std::ranges::none_of(target, [](unsigned char c) { return c < ' '; })
+             ? ""
+             : "a target is s3://BUCKET/PREFIX, or a directory named from the root";
+  auto path = "/" + std::string{target.substr(s3_scheme.size())};
+  if (path.size() == 1 || !std::ranges::all_of(path, is_safe_in_url) || path.find("//") != path.npos
+      || path.find("/.") != path.npos)
+    return "a target in S3 is s3://BUCKET/PREFIX, with letters, digits and . _ - between slashes";
+  return {};
+}
+
+status open_object_store(const std::string& target, const s3_options& s3, std::stop_token stop,
+                         std::unique_ptr<object_store>& out) {
+  if (auto wrong = why_not_target(target); !wrong.empty())
+    return {ec::malformed, wrong};
+  if (!is_s3(target)) {
+    out = std::make_unique<directory_store>(target);
+    return {};
+  }
+  if (auto usable = check_s3_options(s3); !usable.ok())
+    return usable;
+  out = std::make_unique<s3_store>(s3, target.substr(s3_scheme.size()), std::move(stop));
+  return {};
+}
+
+} // namespace parley

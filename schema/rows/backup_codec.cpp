@@ -1,0 +1,11 @@
+#include "schema/backup.hpp"
+
+#include "schema/backup.mapping.hpp"
+
+namespace parley {
+
+PARLEY_CODEC(backup_manifest, backup_schema::Manifest, decode_manifest)
+PARLEY_CODEC(backup_piece, backup_schema::Piece, decode_piece)
+PARLEY_CODEC(shard_index, backup_schema::ShardIndex, decode_shard_index)
+
+} // namespace parley

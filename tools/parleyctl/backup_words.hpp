@@ -1,0 +1,32 @@
+#pragma once
+
+#include "persistence/objects/object_store.hpp"
+#include "schema/ids.hpp"
+#include "schema/limits.hpp"
+
+#include <string>
+
+namespace parley::ctl {
+
+/// The arguments of the `backup` commands.
+struct backup_words {
+  std::string directory; ///< Or a target in S3.
+  std::string to;
+  std::string data_key;
+  uint64_t number = 0; ///< 0: the last one.
+  uint64_t rate = limits::backup_rate >> 20;
+  uint32_t keep = 0;
+  bool alone = false;
+  bool allow_missing_files = false;
+
+  // Only cluster backups have these.
+  bool cluster = false;
+  bool off = false;
+  uint64_t every = 0; ///< Seconds.
+  time_us before = 0;
+  std::string backup_key;
+  std::string scratch;
+  s3_options s3;
+};
+
+} // namespace parley::ctl

@@ -1,0 +1,12 @@
+#pragma once
+
+#include "tools/parleyctl/options.hpp"
+
+#include <CLI/CLI.hpp>
+
+namespace parley::ctl {
+
+/// Adds `operator` with its commands, and `dashboard`.
+void add_operator_commands(CLI::App& to, options& out);
+
+} // namespace parley::ctl
