@@ -4,7 +4,7 @@
 # can be repeated:
 #
 #   FIRST=20261220 tools/checks/campaigns.sh     the seeds of that day
-#   tools/checks/campaigns.sh fuzzers            one group; also nodes, clusters, processes
+#   tools/checks/campaigns.sh fuzzers            one group; also nodes, clusters, processes, operating
 set -eu
 cd "$(dirname "$0")/../.."
 export PARLEY_FIRST_SEED="${FIRST:-$(date +%Y%m%d)}"
@@ -85,6 +85,7 @@ fuzzers() {
 
 case ${1-} in
   nodes | clusters | processes | fuzzers) "$1" ;;
-  '') echo clusters processes nodes fuzzers | xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
+  operating) tools/checks/operating.sh ;;
+  '') echo clusters processes nodes fuzzers operating | xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
   *) echo "there are no campaigns called $1" >&2 && exit 2 ;;
 esac
