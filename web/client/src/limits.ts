@@ -51,6 +51,16 @@ export const maxLiveMessages = 1000;
 /** Larger rooms have neither receipts nor typing. */
 export const maxMembersWithReceipts = 32;
 
+// -- live lists and hooks -------------------------------------------------------------------------
+
+export const listPageRows = 40;
+export const maxListPageRows = 256;
+/** A live list asks the node for its totals at most so often. */
+export const totalsPause = 500;
+export const listRetryAfter = 1000;
+/** A node passes `typing` on every 2 s at most. */
+export const typingLasts = 6000;
+
 // -- messages that grow ---------------------------------------------------------------------------
 
 export const maxTextBytes = 16_384;

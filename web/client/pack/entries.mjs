@@ -1,0 +1,26 @@
+// The entries of the package. After a change, `npm run generate` in web/ writes both package.json files anew.
+
+/**
+ * @typedef {object} Entry
+ * @property {string} source The module, from web/. An import of another entry's module stays an import.
+ * @property {string} [node] The module for Node, if that has another one.
+ * @property {string} [types] The module that has the types, if `source` lacks some.
+ * @property {boolean} [esmOnly] It has no CommonJS form.
+ * @property {import("esbuild").BuildOptions} [options] Further options for esbuild.
+ */
+
+/** @type {Record<string, Entry>} */
+export const entries = {
+  ".": { source: "client/src/index.ts", node: "client/src/node.ts" },
+  "./capnp": { source: "client/src/capnp.ts", node: "client/src/capnp_node.ts" },
+  "./growing": { source: "client/src/growing.ts" },
+  "./list": { source: "client/src/list.ts" },
+  "./react": { source: "client/src/react.ts", options: { banner: { js: '"use client";' } } },
+  "./sealed": { source: "client/src/sealed.ts" },
+};
+
+/** Returns the name of a module's files in dist/, without an extension. */
+export const stemOf = (/** @type {string} */ source) => source.replace(/.*\/|\.tsx?$/g, "");
+
+/** Returns the path of a module's declarations in dist/types/ and dist/types-cjs/. */
+export const declarationsOf = (/** @type {string} */ source) => source.replace(/\.tsx?$/, ".d.ts");

@@ -1,0 +1,164 @@
+// The user's conversations, in order and current, loaded a page at a time.
+
+import type { Chat, Conversation, ConversationInfo, ListOptions, ListTotals, ParleyError } from "../index.js";
+import { listPageRows, listRetryAfter, maxListPageRows, totalsPause } from "../limits.js";
+import { ignore, type Timer } from "../util/basics.js";
+import { Emitter } from "../util/emitter.js";
+
+/** `limit` is the number of rows on a page; by default 40. */
+export type LiveListOptions = Omit<ListOptions, "page" | "which"> & { which?: "shown" | "hidden" };
+
+export interface ListState {
+  /** Pinned ones first, then the most recently active. */
+  conversations: readonly Conversation[];
+  /** In a list of shown conversations they include the pages that are not loaded. `unread` leaves out muted ones. */
+  totals: ListTotals;
+  /** The first page is in, or without a connection what was stored. */
+  loaded: boolean;
+  hasMore: boolean;
+  /** The reason why the first page could not be loaded. */
+  error?: ParleyError;
+}
+
+export function isMuted(subject: Pick<ConversationInfo, "muted_until"> | undefined): boolean {
+  const until = subject?.muted_until ?? 0;
+  return until === "forever" || until > Date.now() * 1000;
+}
+
+const byPlace = (a: ConversationInfo, b: ConversationInfo) => +b.pinned - +a.pinned || b.active - a.active;
+
+function totalsOf(rows: ConversationInfo[]): ListTotals {
+  const sum = (count: (row: ConversationInfo) => number) => rows.reduce((total, row) => total + count(row), 0);
+  return {
+    total: rows.length,
+    unread: sum(row => isMuted(row) ? 0 : row.unread),
+    muted_unread: sum(row => isMuted(row) ? row.unread : 0),
+    mentions: sum(row => row.mentions),
+  };
+}
+
+/** It loads and follows the chat only while it has subscribers, so it needs no `close`. */
+export class LiveList {
+  readonly #chat: Chat;
+  readonly #options: LiveListOptions;
+  readonly #events = new Emitter<{ change: ListState }>();
+  readonly #known = new Set<Conversation>();
+  /** The next page and the row before it. Later rows are not shown, because rows between them may be missing. */
+  #next: { page: string; after: ConversationInfo } | undefined;
+  #nodeTotals: ListTotals | undefined;
+  #loaded = false;
+  #error: ParleyError | undefined;
+  #state: ListState | undefined;
+  #subscribers = 0;
+  #stops: (() => void)[] = [];
+  #loading: Promise<unknown> = Promise.resolve();
+  #retry: Timer | undefined;
+  #recount: Timer | undefined;
+  #notifying = false;
+
+  constructor(chat: Chat, options: LiveListOptions = {}) {
+    this.#chat = chat;
+    this.#options = options;
+  }
+
+  /** It is the same object until something changes. */
+  readonly get = (): ListState => this.#state ??= this.#render();
+
+  /** Calls `listener` at once and after each change. Returns a function that ends this. */
+  readonly subscribe = (listener: (state: ListState) => void): (() => void) => {
+    let stop: (() => void) | undefined = this.#events.on("change", state => listener(state));
+    if (!this.#subscribers++)
+      this.#start();
+    listener(this.get());
+    return () => {
+      if (stop && !--this.#subscribers)
+        this.#stop();
+      stop = void stop?.();
+    };
+  };
+
+  /** Loads the next page, of up to 256 rows. Returns whether another one follows. */
+  readonly more = (limit = this.#options.limit ?? listPageRows): Promise<boolean> => this.#inTurn(async () => {
+    if (this.#next)
+      await this.#load(limit, this.#next.page);
+    return !!this.#next;
+  });
+
+  #start(): void {
+    this.#stops = [
+      this.#chat.on("change", conversation => {
+        this.#known.add(conversation);
+        this.#changed();
+      }),
+      this.#chat.on("state", ({ name }) => name === "online" && (this.#loaded || this.#error) && this.#reload()),
+    ];
+    this.#state = undefined;
+    this.#reload();
+  }
+
+  #stop(): void {
+    this.#stops.forEach(stop => stop());
+    clearTimeout(this.#retry);
+    clearTimeout(this.#recount);
+    this.#recount = undefined;
+  }
+
+  #reload(): void {
+    clearTimeout(this.#retry);
+    const limit = Math.max(this.#options.limit ?? listPageRows, this.#loaded ? this.get().conversations.length : 0);
+    this.#inTurn(() => this.#load(Math.min(limit, maxListPageRows))).catch((error: ParleyError) => {
+      this.#error = error;
+      this.#changed();
+      if (error.retryable && this.#subscribers)
+        this.#retry = setTimeout(() => this.#reload(), listRetryAfter);
+    });
+  }
+
+  #inTurn<T>(job: () => Promise<T>): Promise<T> {
+    return this.#loading = this.#loading.then(job, job);
+  }
+
+  async #load(limit: number, page?: string): Promise<void> {
+    const rows = await this.#chat.list({ ...this.#options, limit, page });
+    rows.forEach(row => this.#known.add(row));
+    // A message may have moved the last row up meanwhile.
+    const after = rows.flatMap(row => row.info ?? []).sort(byPlace).at(-1) ?? this.#next?.after;
+    this.#next = rows.next && after ? { page: rows.next, after } : undefined;
+    this.#loaded = true;
+    this.#error = undefined;
+    this.#changed();
+  }
+
+  #changed(recount = true): void {
+    this.#state = undefined;
+    if (recount && this.#next && this.#subscribers && this.#options.which !== "hidden")
+      this.#recount ??= setTimeout(() => void this.#count().catch(ignore), this.#nodeTotals ? totalsPause : 0);
+    if (this.#notifying)
+      return;
+    this.#notifying = true; // A page changes many rows at once.
+    queueMicrotask(() => {
+      this.#notifying = false;
+      this.#events.emit("change", this.get());
+    });
+  }
+
+  async #count(): Promise<void> {
+    const { tag, unread } = this.#options;
+    this.#recount = undefined;
+    this.#nodeTotals = await this.#chat.totals({ tag, unread });
+    this.#changed(false);
+  }
+
+  #shows(row: ConversationInfo): boolean {
+    const { which, tag, unread } = this.#options;
+    return row.hidden === (which === "hidden") && (!tag || !!row.tags?.includes(tag))
+      && (!unread || !!(row.unread || row.unread_from)) && (!this.#next || byPlace(row, this.#next.after) <= 0);
+  }
+
+  #render(): ListState {
+    const conversations = [...this.#known].filter(({ info }) => info && this.#shows(info))
+      .sort((a, b) => byPlace(a.info!, b.info!));
+    const totals = (this.#next && this.#nodeTotals) ?? totalsOf(conversations.map(x => x.info!));
+    return { conversations, totals, loaded: this.#loaded, hasMore: !!this.#next, error: this.#error };
+  }
+}

@@ -1,0 +1,24 @@
+// A page that uses every hook of parley-chat/react, under StrictMode.
+
+import { createElement as h, StrictMode, useState, type ReactElement } from "react";
+import { createRoot } from "react-dom/client";
+
+import { connect, type Conversation } from "../../src/index.js";
+import { ChatProvider, useConnection, useConversations, useMessages, useTyping } from "../../src/react.js";
+
+function Inbox(): ReactElement {
+  const { conversations, totals } = useConversations({ limit: 10 });
+  const [open, setOpen] = useState<Conversation>();
+  const { messages, loaded, older } = useMessages(open, { last: 2 });
+  return h("main", null,
+    h("p", { id: "state" }, useConnection().name),
+    h("p", { id: "unread" }, totals.unread),
+    h("p", { id: "typing" }, useTyping(open).join()),
+    h("p", { id: "messages" }, loaded ? messages.map(x => x.text).join() : "not loaded"),
+    h("button", { onClick: () => void older() }, "older"),
+    conversations.map(x => h("button", { key: x.id, onClick: () => setOpen(x) }, x.title)));
+}
+
+const { url, user, jwt } = Object.fromEntries(new URLSearchParams(location.search));
+const chat = connect(url!, { user: user!, login: () => ({ jwt: jwt! }) });
+createRoot(document.body).render(h(StrictMode, null, h(ChatProvider, { chat }, h(Inbox))));
