@@ -15,8 +15,10 @@ export const entries = {
   "./capnp": { source: "client/src/capnp.ts", node: "client/src/capnp_node.ts" },
   "./growing": { source: "client/src/growing.ts" },
   "./list": { source: "client/src/list.ts" },
+  "./native": { source: "client/src/native.ts" },
   "./react": { source: "client/src/react.ts", options: { banner: { js: '"use client";' } } },
   "./sealed": { source: "client/src/sealed.ts" },
+  "./store": { source: "client/src/store.ts", node: "client/src/store_node.ts", types: "client/src/store_node.ts" },
 };
 
 /** Returns the name of a module's files in dist/, without an extension. */

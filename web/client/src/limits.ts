@@ -117,3 +117,9 @@ export const maxCachedMessages = 200;
 export const maxCachedBytes = 50e6;
 /** Pruning the cache reads all rows, so it makes room for a while. */
 export const bytesAfterPruning = 40e6;
+/** A journal is replaced by its rows when it has grown by their characters, and by at least so many. */
+export const minJournalLength = 100_000;
+/** Characters of one value in AsyncStorage. Each takes up to 3 bytes, and Android reads 2 MB. */
+export const maxStoredPart = 400_000;
+/** Bytes of a Unix socket's path on macOS. Node cuts a longer one without an error. */
+export const maxSocketPath = 103;

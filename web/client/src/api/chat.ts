@@ -1,6 +1,7 @@
 // The object that programs use: one user's conversations, contacts and account.
 
 import type { Options } from "../device/contract.js";
+import { revoke } from "../device/revoke.js";
 import type { SealingModule } from "../device/sealing_contract.js";
 import { httpUrl } from "../device/session.js";
 import type { State } from "../device/state.js";
@@ -10,7 +11,7 @@ import { listPatience, logoutTimeout } from "../limits.js";
 import { FallbackStore } from "../store/fallback.js";
 import { indexedDb } from "../store/indexed_db.js";
 import { memory } from "../store/memory.js";
-import type { Entry, Identity } from "../store/store.js";
+import { newIdentity, type Entry, type Identity } from "../store/store.js";
 import { tabStorage } from "../store/tab_storage.js";
 import { Writer } from "../store/writer.js";
 import { Feed } from "../tabs/feed.js";
@@ -18,7 +19,7 @@ import { Tabs } from "../tabs/tabs.js";
 import { getOrAdd, ignore, within } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { inPage } from "../util/page.js";
-import { noModule, ParleyError, toError, type Problem } from "../wire/errors.js";
+import { noModule, ParleyError, toError, toProblem, type Problem } from "../wire/errors.js";
 import { conversationId, directId, normalize, userId } from "../wire/ids.js";
 import type { ContactChange, ContactList } from "../wire/json.js";
 import { atTime } from "../wire/messages.js";
@@ -112,6 +113,8 @@ export class Chat extends Emitter<Events> {
   #presences = new Map<string, Presence>();
   /** The last attempt to connect has failed. */
   #wasOffline = false;
+  /** A page keeps no token after a logout, because other people may use the browser. */
+  #revokesLater: boolean;
 
   constructor(url: string, options: Options) {
     super();
@@ -127,6 +130,8 @@ export class Chat extends Emitter<Events> {
       options.store ?? (shared ? indexedDb(name, options.erasable) : inBrowser ? tabStorage(name) : memory()));
     this.store.on("failed", () => this.emit("store_failed", undefined));
     this.store.on("deleted", () => signal.aborted || void this.#endAsLoggedOut());
+    this.store.on("ended", error => signal.aborted || void this.end(toProblem(error)));
+    this.#revokesLater = !!options.store && !options.store.delete;
     this.clock = new Clock(this.store, signal, () => this.#conversations.forEach(x => x.expire()));
     const tabs = this.#tabs = new Tabs(name, this.url, { ...options, user, temporary }, this.store, shared, signal);
     this.sealing = options.sealing;
@@ -402,13 +407,15 @@ export class Chat extends Emitter<Events> {
     this.#tabs.post("logout");
     await this.#endAsLoggedOut();
     await new Writer(this.store, ignore).claim(); // A leader that is suspended now can write no more.
-    const identity = await this.store.read("identity");
+    const [identity] = await this.store.read("identity");
+    const ended = [identity?.token || [], identity?.ended ?? []].flat();
     await this.store.clear();
-    await Promise.all([
+    const [, left] = await Promise.all([
       within(logoutTimeout, this.store.delete()), // A suspended tab holds the deletion up until it wakes or ends.
-      identity[0]?.token && this.#fetch("sessions/current",
-        { method: "DELETE", keepalive: true, signal: AbortSignal.timeout(logoutTimeout) }, identity).catch(ignore),
+      revoke(this.state.url ?? this.url, this.user, ended),
     ]);
+    if (left[0] && this.#revokesLater)
+      await this.store.save([["identity", "me", { ...newIdentity(), ended: left }]]);
   }
 
   /** @internal */

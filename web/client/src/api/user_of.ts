@@ -1,6 +1,7 @@
 import type { SignInOptions } from "../device/contract.js";
 import { httpUrl } from "../device/session.js";
 import { maxNameAttempts, requestTimeout } from "../limits.js";
+import { withTimeout } from "../util/abort.js";
 import { backoff, delay, ignore } from "../util/basics.js";
 import { ParleyError, type Problem } from "../wire/errors.js";
 
@@ -16,10 +17,10 @@ export async function userOf(url: string, { login }: SignInOptions): Promise<str
     return credentials.name;
   for (let failures = 0; ;) {
     const { name, code = "offline", title = "no connection", retryable = code === "offline" } =
-      await fetch(`${httpUrl(url)}/v1/sessions`, {
-        method: "POST", headers: { "Content-Type": "application/json" }, signal: AbortSignal.timeout(requestTimeout),
+      await withTimeout(requestTimeout, signal => fetch(`${httpUrl(url)}/v1/sessions`, {
+        method: "POST", headers: { "Content-Type": "application/json" }, signal,
         body: JSON.stringify({ ...credentials, temporary: true, label: "sign-in" }),
-      }).then(response => response.json() as Promise<Answer>).catch(ignore) ?? {};
+      }).then(response => response.json() as Promise<Answer>)).catch(ignore) ?? {};
     if (name)
       return name;
     if (!retryable || ++failures === maxNameAttempts)

@@ -10,9 +10,9 @@ import { ticksPerOutboxScan, ticksPerUpkeep } from "../limits.js";
 import { CacheExpiry } from "../store/cache_expiry.js";
 import type { FallbackStore } from "../store/fallback.js";
 import { MessageCache } from "../store/message_cache.js";
-import { clearing, type Rows } from "../store/store.js";
+import { clearing, newIdentity, type Rows } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
-import { ignore, randomId } from "../util/basics.js";
+import { ignore } from "../util/basics.js";
 import { conversationId } from "../wire/ids.js";
 import type { Answers } from "../wire/json.js";
 import { beginsStay } from "../wire/messages.js";
@@ -22,6 +22,7 @@ import type { Fields, Frame, Gone, HistoryPage, ListRow, Message, Said } from ".
 import type { Emit, Options } from "./contract.js";
 import { ConversationList } from "./conversation_list.js";
 import { Receiver } from "./receiver.js";
+import { revoke } from "./revoke.js";
 import { SealedConversations } from "./sealed_conversations.js";
 import { Sender } from "./sender.js";
 import { Session } from "./session.js";
@@ -52,7 +53,7 @@ export class Device {
     const user = this.#user = options.user;
     this.#writer = writer;
     this.#emit = emit;
-    identity ??= { word: randomId() + randomId(), devices: [], counter: 0 };
+    identity ??= newIdentity();
     const session = this.session = new Session(url, options, identity, writer, {
       state: state => this.#onState(state, options),
       frame: (frame, isPush) => this.#onFrame(frame, isPush),
@@ -156,6 +157,9 @@ export class Device {
     if (state.name !== "online")
       return this.#receiver.disconnected();
     this.#onFrame({ member: "presence_forgotten", value: {} }, true);
+    const { ended } = this.session.identity;
+    if (ended?.[0])
+      void revoke(state.url!, this.#user, ended).then(left => this.session.update({ ended: left }));
     void this.#sealed.connected();
     this.#tick();
     this.#list.connected();

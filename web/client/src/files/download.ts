@@ -1,3 +1,4 @@
+import { throwIfAborted } from "../util/abort.js";
 import { interrupted, ParleyError, type Problem } from "../wire/errors.js";
 
 /** Fetches a file by its link. Rejects with a ParleyError, or with the reason of `signal`. */
@@ -9,7 +10,7 @@ export async function download(url: string, signal?: AbortSignal): Promise<Blob>
     const { code, title, retryable } = await response.json() as Problem & { title: string };
     throw new ParleyError(code, title, retryable);
   } catch (error) {
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     throw error instanceof ParleyError ? error : interrupted(error as Error);
   }
 }

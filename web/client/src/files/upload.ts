@@ -1,6 +1,7 @@
 // Uploads a file over HTTP, in parts. After a broken connection it resumes from what the node holds.
 
 import { maxUnauthorized, partBytes } from "../limits.js";
+import { throwIfAborted } from "../util/abort.js";
 import { backoff, delay } from "../util/basics.js";
 import { ParleyError, type Problem } from "../wire/errors.js";
 import { pick } from "../wire/messages.js";
@@ -38,7 +39,7 @@ async function uploadBytes(file: NamedBlob, fetch: Fetch, options: UploadOptions
   const hash = new Sha256();
   let at = 0;
   for (; at + partBytes < size; at += partBytes) {
-    options.signal?.throwIfAborted();
+    throwIfAborted(options.signal);
     hash.add(await file.slice(at, at + partBytes).arrayBuffer());
   }
   const sha256 = hash.end(new Uint8Array(await file.slice(at, at + partBytes).arrayBuffer()));
@@ -62,7 +63,7 @@ async function uploadBytes(file: NamedBlob, fetch: Fetch, options: UploadOptions
       from = answer.held;
       length = partBytes;
     } catch (error) {
-      options.signal?.throwIfAborted();
+      throwIfAborted(options.signal);
       if (error instanceof ParleyError && !error.retryable)
         throw error;
       length = 0;

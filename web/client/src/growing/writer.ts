@@ -17,6 +17,17 @@ type Step = "piece" | "end" | "interrupt";
 
 const encode = (text: string) => new TextEncoder().encode(text);
 
+/** Returns the text behind so many bytes of its UTF-8. React Native has no TextDecoder. */
+function behindBytes(text: string, bytes: number): string {
+  let at = 0;
+  while (bytes > 0 && at < text.length) {
+    const point = text.codePointAt(at)!;
+    bytes -= point < 0x80 ? 1 : point < 0x800 ? 2 : point < 0x10000 ? 3 : 4;
+    at += point < 0x10000 ? 1 : 2;
+  }
+  return text.slice(at);
+}
+
 /**
  * Sends each text of `pieces` as it comes, and resolves when the whole message is stored. If `pieces` throws, or gives
  * more than a message holds, the text so far is stored as interrupted, and this rejects with that error. If a
@@ -90,8 +101,7 @@ class Writer {
 
   /** A piece may end between the two halves of an emoji. */
   #unsent(): string {
-    const bytes = encode(this.#text.replace(/\p{Cs}$/u, "")).subarray(this.#held);
-    return new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
+    return behindBytes(this.#text.replace(/\p{Cs}$/u, ""), this.#held);
   }
 
   async #run(): Promise<Stored> {

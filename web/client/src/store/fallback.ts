@@ -1,14 +1,16 @@
 // A store that never fails: if the real one is missing, full or broken, a copy in memory takes over.
+// Only a store that asks for it with `store_failed` ends the chat instead.
 
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
+import type { ParleyError } from "../wire/errors.js";
 import { memory } from "./memory.js";
 import {
   clearing, sealingTables, StoreDeleted, userTables, type Change, type Entry, type Rows, type Store, type Table,
 } from "./store.js";
 
-export class FallbackStore extends Emitter<{ saved: Change[]; failed: undefined; deleted: undefined }>
-  implements Store {
+export class FallbackStore
+  extends Emitter<{ saved: Change[]; failed: undefined; deleted: undefined; ended: ParleyError }> implements Store {
   failed = false;
   /** Has the changes of all tabs, so that any of them can lead without the real store. */
   readonly copy = memory();
@@ -66,7 +68,7 @@ export class FallbackStore extends Emitter<{ saved: Change[]; failed: undefined;
 
   async #attempt<T>(action: (store: Store) => Promise<T>): Promise<T | void> {
     if (!this.failed)
-      return this.#real.then(action)
-        .catch((error: unknown) => error instanceof StoreDeleted ? this.emit("deleted", undefined) : this.fail());
+      return this.#real.then(action).catch((error?: ParleyError) => error instanceof StoreDeleted
+        ? this.emit("deleted", undefined) : error?.code === "store_failed" ? this.emit("ended", error) : this.fail());
   }
 }

@@ -1,6 +1,7 @@
 // What outlives a reload, and the interface of the stores that keep it.
 
 import type { State } from "../device/state.js";
+import { randomId } from "../util/basics.js";
 import type { ErrorCode, Problem } from "../wire/errors.js";
 import type { Content, ConversationInfo, Message, Revision, SealedBody, Stored } from "../wire/types.js";
 
@@ -10,6 +11,8 @@ export interface Identity {
   token?: string;
   /** The token came from the app's backend. It may outlive the device, which a login then makes anew. */
   lent?: boolean;
+  /** The tokens of logouts without a connection. They are kept only to be revoked. */
+  ended?: string[];
   deployment?: string;
   /** The ids that the device had, the current one first. */
   devices: string[];
@@ -30,6 +33,8 @@ export interface Identity {
   /** By conversation: when the first of its cached messages disappears. */
   expiring?: Record<string, number>;
 }
+
+export const newIdentity = (): Identity => ({ word: randomId() + randomId(), devices: [], counter: 0 });
 
 /** A message or a revision in the outbox. It keeps its counter and its body until the node has stored it. */
 export interface Entry {
@@ -95,7 +100,10 @@ export type Change = { [T in Table]: [table: T, key?: string, value?: Rows[T]] }
 
 export const clearing = (tables: Table[]): Change[] => tables.map(table => [table]);
 
-/** Calls take effect in the order in which they are made. Values are plain JSON. */
+/**
+ * Calls take effect in the order in which they are made. Values are plain JSON. An error with the code `store_failed`
+ * ends the chat. After any other error it goes on in memory.
+ */
 export interface Store {
   /** The values whose keys begin with `prefix`, in any order. */
   read<T extends Table>(table: T, prefix?: string): Promise<Rows[T][]>;

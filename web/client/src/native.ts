@@ -1,0 +1,59 @@
+// The entry point `parley-chat/native`: the parts that an app in React Native needs beside the core.
+
+import type { Chat } from "./index.js";
+import { ignore } from "./util/basics.js";
+
+/** The part of React Native's `AppState` that the library uses. */
+export interface AppState {
+  currentState: string | null;
+  addEventListener(event: "change", listener: (state: string) => void): { remove(): void };
+}
+
+/**
+ * Shows the user as away while the app is in the background, and tests the connection when it returns. Returns a
+ * function that ends this.
+ */
+export function followAppState(chat: Chat, appState: AppState): () => void {
+  let away = appState.currentState === "background";
+  const report = () => {
+    if (chat.state.name === "online")
+      chat.request("set_presence", { state: away ? "away" : "active" }).catch(ignore);
+  };
+  const subscription = appState.addEventListener("change", state => {
+    if (state !== (away ? "active" : "background")) // iOS is `inactive` for a moment, as under a system dialog.
+      return;
+    away = !away;
+    if (!away && chat.state.name !== "refused")
+      chat.reconnect();
+    report();
+  });
+  const stop = chat.on("state", report);
+  report();
+  return () => {
+    subscription.remove();
+    stop();
+  };
+}
+
+export interface FileSource {
+  name?: string;
+  type: string;
+  size: number;
+  /** Returns `length` bytes from the offset `from` on. */
+  read(from: number, length: number): Promise<Uint8Array>;
+}
+
+/** Returns a stand-in for a `Blob`, for `sendFile` and `upload`. React Native's own cannot give its bytes. */
+export function fileFrom(source: FileSource): Blob & { name?: string } {
+  const { name, type, size } = source;
+  const slice = (from: number, to: number) => ({
+    async arrayBuffer() {
+      const length = Math.max(Math.min(to, size) - from, 0);
+      const bytes = new Uint8Array(length ? await source.read(from, length) : []);
+      if (bytes.length !== length)
+        throw new RangeError(`read gave ${bytes.length} bytes of ${name ?? "the file"} at ${from}, not ${length}`);
+      return bytes.buffer;
+    },
+  });
+  return { name, type, size, slice } as Blob & { name?: string };
+}

@@ -1,0 +1,4 @@
+// The entry point `parley-chat/store`: stores that outlive a program which has no IndexedDB.
+
+export { asyncStorageStore, type AsyncStorage } from "./journal/async_storage.js";
+export type { JournalStore } from "./journal/journal.js";

@@ -1,0 +1,13 @@
+// React Native has neither `AbortSignal.timeout` nor `throwIfAborted`, and its signals have no reason.
+
+/** Runs `action` with a signal that aborts after this time. */
+export function withTimeout<T>(ms: number, action: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const controller = new AbortController();
+  const timer = setTimeout(() => controller.abort(), ms);
+  return action(controller.signal).finally(() => clearTimeout(timer));
+}
+
+export function throwIfAborted(signal: AbortSignal | undefined): void {
+  if (signal?.aborted)
+    throw signal.reason ?? Object.assign(new Error("aborted"), { name: "AbortError" });
+}
