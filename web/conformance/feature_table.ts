@@ -1,0 +1,21 @@
+// The table of optional features in README.md. Each row comes from the first line of an adapter.
+
+import { readFileSync, writeFileSync } from "node:fs";
+
+import type { Adapter } from "./adapter.js";
+import { features, type Feature } from "./protocol.js";
+
+const readme = "conformance/README.md";
+
+const lineOf = (cells: string[]) => `| ${cells.join(" | ")} |\n`;
+
+const heading = lineOf(["library", ...Object.values(features)]) + "|---".repeat(Object.keys(features).length + 1) + "|\n";
+
+export const rowOf = (adapter: Adapter): string =>
+  lineOf([adapter.name, ...Object.keys(features).map(x => adapter.features.includes(x as Feature) ? "yes" : "no")]);
+
+export const readTable = (): string => /^\| library \|.*\n(\|.*\n)*/m.exec(readFileSync(readme, "utf8"))![0];
+
+export function writeTable(adapters: Adapter[]): void {
+  writeFileSync(readme, readFileSync(readme, "utf8").replace(readTable(), heading + adapters.map(rowOf).join("")));
+}

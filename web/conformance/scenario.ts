@@ -1,0 +1,70 @@
+// The form of a scenario, and the stage on which it runs.
+
+import type { Node } from "../test/node.js";
+import { User } from "../test/users.js";
+import type { Adapters } from "./adapter.js";
+import { addressOf, Client } from "./client.js";
+import { FrameProxy } from "./frame_proxy.js";
+import type { Feature, Place } from "./protocol.js";
+
+export interface Stage {
+  /** The library under test. It is online, with a new store. */
+  ada: Client;
+  /** The proxy between ada and the node. */
+  proxy: FrameProxy;
+  /** A user who writes over HTTP. */
+  bob: User;
+  node: Node;
+  /** Returns another program of ada, with a proxy and a store of its own. It is not open yet. */
+  another: () => Promise<Client>;
+}
+
+export interface Scenario {
+  /** The number of the rule in docs/build/clients.md. */
+  rule: string;
+  claim: string;
+  needs?: Feature;
+  /** It waits for ten seconds or more, so it runs only with PARLEY_LONG. */
+  slow?: true;
+  run(stage: Stage): Promise<void>;
+}
+
+export async function play(scenario: Scenario, node: Node, adapters: Adapters): Promise<void> {
+  const [user, bob] = [await User.create(node), await User.create(node)];
+  const clients: Client[] = [];
+  const another = async () => {
+    const client = new Client(adapters, user, await new FrameProxy(node.port).start());
+    clients.push(client);
+    return client;
+  };
+  let passed = false;
+  try {
+    const ada = await another();
+    await ada.open();
+    await ada.online();
+    await scenario.run({ ada, proxy: ada.proxy, bob, node, another });
+    passed = true;
+  } catch (cause) {
+    throw new Error([(cause as Error).message, ...clients.map(client => client.describe())].join("\n"), { cause });
+  } finally {
+    for (const client of clients)
+      await client.end(passed);
+  }
+}
+
+/** Sends texts over HTTP, one after the other. Returns the place of the last one. */
+export async function write(user: User, to: string | { name: string }, ...texts: string[]): Promise<Place> {
+  let place: Place | undefined;
+  for (const text of texts)
+    place = await user.http<Place>("POST", `conversations/${addressOf(to)}/messages`, { text });
+  return place!;
+}
+
+export async function createRoom(owner: User, members: { name: string }[], options?: object): Promise<string> {
+  const body = { title: "a room", members: members.map(x => x.name), ...options };
+  return (await owner.http<{ room: string }>("POST", "rooms", body)).room;
+}
+
+/** The fields of an `error` that the proxy gives in the node's place. With a pause it is retryable. */
+export const refusal = (code: string, retryAfterMs?: number): object =>
+  ({ code, text: "refused by the proxy", retryable: retryAfterMs !== undefined, retry_after_ms: retryAfterMs ?? 0 });

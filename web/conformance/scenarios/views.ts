@@ -1,0 +1,83 @@
+import assert from "node:assert/strict";
+
+import { becomes } from "../../test/wait.js";
+import type { Client } from "../client.js";
+import { write, type Scenario, type Stage } from "../scenario.js";
+
+const textsIn = async (ada: Client, to: string) => (await ada.view(to)).flatMap(x => x.text || []);
+
+/** Gives each message with this text a time at which it disappears, in pushes and in history. */
+function expire({ proxy }: Stage, text: string, inMs: number): void {
+  const change = (x: { time: number; text?: string }) => x.text === text
+    && Object.assign(x, { expires: x.time + inMs * 1000 });
+  proxy.rewrite("< message", change);
+  proxy.rewrite("< history", page => page.messages.forEach(change));
+}
+
+export const views: Scenario[] = [{
+  rule: "V1", claim: "a view shows edits, recalls and reactions in their targets", needs: "views",
+  async run({ ada, proxy, bob }) {
+    const { conversation } = await write(bob, ada, "a", "b", "c");
+    await becomes(() => textsIn(ada, conversation), ["a", "b", "c"]);
+    proxy.rewrite("< message", message => proxy.insert({ message })); // Each revision comes twice.
+    const messages = `conversations/${conversation}/messages`;
+    await bob.http("PATCH", `${messages}/1`, { text: "edited" });
+    await bob.http("DELETE", `${messages}/2`);
+    await bob.http("PUT", `${messages}/3/reactions?reaction=no`);
+    await bob.http("PUT", `${messages}/3/reactions?reaction=yes`);
+    await bob.http("DELETE", `${messages}/3/reactions?reaction=no`);
+    await ada.user.http("PUT", `${messages}/3/reactions?reaction=yes`);
+    await becomes(async () => (await ada.view(conversation)).map(x => [x.seq, x.type, x.text || "", x.reactions ?? {}]),
+      [[1, "message", "edited", {}], [2, "tombstone", "", {}], [3, "message", "c", { yes: 2 }]]);
+  },
+}, {
+  rule: "V2", claim: "the list counts messages and no edits, until the user writes", needs: "views",
+  async run({ ada, proxy, bob }) {
+    const counts = async () => (await ada.call("list", {})).conversations.map(x => x.unread);
+    const { conversation } = await write(bob, ada, "1");
+    await becomes(counts, [1]);
+    await ada.gets("1");
+    await ada.roundTrip();
+    proxy.hold("> read");
+    proxy.hold("> conversations");
+    await write(bob, ada, "2");
+    await bob.http("PATCH", `conversations/${conversation}/messages/1`, { text: "edited" });
+    await write(bob, ada, "3");
+    await ada.gets("1", "2", "3");
+    await becomes(counts, [3]);
+    await ada.send(bob, "own");
+    await becomes(counts, [0]);
+  },
+}, {
+  rule: "E1", claim: "a message that arrives after its time is not delivered",
+  async run(stage) {
+    expire(stage, "late", -60_000);
+    await write(stage.bob, stage.ada, "late", "stays");
+    await stage.ada.gets("stays");
+  },
+}, {
+  rule: "E1", claim: "a message leaves a view at its time", needs: "views",
+  async run(stage) {
+    const { ada, bob } = stage;
+    const { conversation } = await write(bob, ada, "first");
+    await becomes(() => textsIn(ada, conversation), ["first"]);
+    expire(stage, "brief", 700);
+    await write(bob, ada, "brief", "last");
+    await becomes(() => textsIn(ada, conversation), ["first", "last"]);
+  },
+}, {
+  rule: "E2", claim: "an own message disappears, also after a repeated answer", needs: "views",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    const { conversation } = await write(bob, ada, "first");
+    await becomes(() => textsIn(ada, conversation), ["first"]);
+    for (const [text, repeated] of [["answered", false], ["repeated", true]] as const) {
+      expire(stage, text, 300);
+      const stop = proxy.rewrite("< sent", x => Object.assign(x, repeated ? { repeated } : { expires: x.time + 3e5 }));
+      assert.ok((await ada.send(bob, text)).seq);
+      stop();
+    }
+    await write(bob, ada, "last");
+    await becomes(() => textsIn(ada, conversation), ["first", "last"]);
+  },
+}];
