@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { block, docComment, heading } from "./text.js";
 
 /** The keywords that decide a type or its comment. */
-interface Schema {
+export interface Schema {
   $ref?: string;
   type?: string;
   description?: string;
@@ -21,20 +21,30 @@ interface Schema {
   "x-parley-answers"?: string[];
 }
 
-type Schemas = Record<string, Schema>;
+export type Schemas = Record<string, Schema>;
 
 const plainTypes: Record<string, string> =
   { string: "string", boolean: "boolean", integer: "number", number: "number" };
 
+export const frames = ["ClientFrame", "ServerFrame"];
+
+/** The names of the schemas that a part of the document refers to. */
+export const namesIn = (part: unknown): string[] =>
+  [...JSON.stringify(part).matchAll(/"#\/components\/schemas\/(\w+)"/g)].map(([, name]) => name!);
+
+/** These schemas, and all that they refer to. */
+export function reachable(schemas: Schemas, roots: string[]): Set<string> {
+  const names = new Set(roots);
+  for (const name of names) // The loop also visits the names that it adds.
+    namesIn(schemas[name]).forEach(used => names.add(used));
+  return names;
+}
+
 export function jsonTypes(path: string): string {
   const { schemas } = (JSON.parse(readFileSync(path, "utf8")) as { components: { schemas: Schemas } }).components;
-  const names = new Set(["ClientFrame", "ServerFrame"]);
-  for (const name of names) // The loop also visits the names that it adds.
-    for (const [, used] of JSON.stringify(schemas[name]).matchAll(/"#\/components\/schemas\/(\w+)"/g))
-      names.add(used!);
   return [
     heading(path),
-    ...[...names].sort().map(name => declarationOf(name, schemas[name]!)),
+    ...[...reachable(schemas, frames)].sort().map(name => declarationOf(name, schemas[name]!)),
     declarationOf("Answers", answersOf(schemas)),
     block("export const eventKinds: readonly EventKind[] = [", schemas.EventKind!.enum!.map(x => `"${x}",`), "];"),
   ].join("\n");
@@ -52,7 +62,7 @@ function commentOf({ description = "", "x-enumDescriptions": words = {} }: Schem
   return docComment([description, ...Object.entries(words).map(([word, text]) => `- \`${word}\`: ${text}`)], indent);
 }
 
-function declarationOf(name: string, x: Schema): string {
+export function declarationOf(name: string, x: Schema): string {
   const fields = Object.entries(x.properties ?? {}).map(([field, y]) =>
     `${commentOf(y, "  ")}  ${field}${x.required?.includes(field) ? "" : "?"}: ${typeOf(y)};\n`);
   if (fields.length)
@@ -62,7 +72,7 @@ function declarationOf(name: string, x: Schema): string {
     : block(`export type ${name} =`, choices, "").slice(0, -1));
 }
 
-function typeOf(x: Schema): string {
+export function typeOf(x: Schema): string {
   const choices = x.enum?.map(word => ({ const: word })) ?? x.anyOf ?? x.oneOf;
   if (x.$ref)
     return x.$ref.replace(/.*\//, "");

@@ -1,3 +1,4 @@
+import { backendCalls, backendTypes } from "./backend.js";
 import { generate } from "./generate.js";
 import { jsonTypes } from "./json_types.js";
 import { libraryManifest, topManifest } from "./manifests.js";
@@ -6,6 +7,8 @@ import { libraryManifest, topManifest } from "./manifests.js";
 export const outputs = (): [path: string, text: string][] => [
   ["client/src/capnp/schema.ts", generate("../schema/client.capnp", "../codec/layout.js")],
   ["client/src/wire/json.ts", jsonTypes("../docs/reference/openapi.json")],
+  ["client/src/backend/types.ts", backendTypes("../docs/reference/openapi.json")],
+  ["client/src/backend/calls.ts", backendCalls("../docs/reference/openapi.json")],
   ["client/package.json", libraryManifest()],
   ["../package.json", topManifest()],
   ...["im", "v1", "v2"].map(name => `client/test/schemas/${name}`)

@@ -12,10 +12,12 @@
 /** @type {Record<string, Entry>} */
 export const entries = {
   ".": { source: "client/src/index.ts", node: "client/src/node.ts" },
+  "./backend": { source: "client/src/backend.ts" },
   "./capnp": { source: "client/src/capnp.ts", node: "client/src/capnp_node.ts" },
   "./growing": { source: "client/src/growing.ts" },
   "./list": { source: "client/src/list.ts" },
   "./native": { source: "client/src/native.ts" },
+  "./push": { source: "client/src/push.ts" },
   "./react": { source: "client/src/react.ts", options: { banner: { js: '"use client";' } } },
   "./sealed": { source: "client/src/sealed.ts" },
   "./store": { source: "client/src/store.ts", node: "client/src/store_node.ts", types: "client/src/store_node.ts" },

@@ -9,6 +9,8 @@ export const pingTimeoutOnWake = 3000;
 export const clockLeap = 2000;
 /** Characters of one WebSocket message; a node takes 192 KiB. */
 export const maxBatch = 40_000;
+/** Levels of objects and arrays in a request's fields. A node parses 16, and a batch and its frame take two. */
+export const maxDepth = 14;
 /** WebSockets in a row that did not open. Firefox delays the next one by less than a second then. */
 export const failuresBeforeProbing = 3;
 export const probeTimeout = 10_000;
@@ -60,6 +62,12 @@ export const totalsPause = 500;
 export const listRetryAfter = 1000;
 /** A node passes `typing` on every 2 s at most. */
 export const typingLasts = 6000;
+
+// -- the backend client ---------------------------------------------------------------------------
+
+export const backendRetries = 3;
+/** Of one attempt with JSON. A feed may wait 30 s for events. */
+export const backendTimeout = 60_000;
 
 // -- messages that grow ---------------------------------------------------------------------------
 

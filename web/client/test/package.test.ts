@@ -18,6 +18,7 @@ import { User } from "../../test/users.js";
 import { becomes, timeout, until } from "../../test/wait.js";
 import { connect as connectChat } from "../src/node.js";
 import * as sealed from "../src/sealed.js";
+import { runFirstExample } from "./support/first_example.js";
 
 const password = "correct horse";
 const cwd = mkdtempSync(join(tmpdir(), "parley-package-"));
@@ -95,6 +96,18 @@ suite("the package", () => node.remove().then(() => rmSync(cwd, { recursive: tru
     await until(() => output.includes("online"));
     await ada.send(assistant, "why?");
     await becomes(() => ada.textsWith(assistant), ["why?", "You asked: why?"]);
+  });
+
+  it("runs the README's first example, which misses nothing while it is down", () => runFirstExample(node, cwd));
+
+  it("gives all entries one ParleyError, in ESM and in CommonJS", () => {
+    const check = `new backend.Backend("${node.url}").listRooms()
+      .catch(error => console.log(error instanceof core.ParleyError, error.status))`;
+    const [core, backend] = ['"parley-chat"', '"parley-chat/backend"'];
+    assert.equal(run(process.execPath, "--input-type=module", "-e",
+      `import * as core from ${core}; import * as backend from ${backend}; ${check}`), "true 401\n");
+    assert.equal(run(process.execPath, "-e",
+      `const core = require(${core}), backend = require(${backend}); ${check}`), "true 401\n");
   });
 
   it("runs the README's example of a sealed chat", async () => {

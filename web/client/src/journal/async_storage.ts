@@ -54,8 +54,14 @@ class JournalItems implements Medium {
 
   async replace(record: string): Promise<void> {
     await this.#write(record, this.#parts.end);
-    for (const parts = this.#parts; parts.stale < parts.first; ++parts.stale)
+    const parts = this.#parts;
+    for (; parts.stale < parts.first; ++parts.stale)
       await this.storage.removeItem(`${this.name} ${parts.stale}`);
+    let beyond = parts.end; // A write that failed may have left parts there.
+    while (await this.storage.getItem(`${this.name} ${beyond}`) !== null)
+      ++beyond;
+    while (beyond-- > parts.end)
+      await this.storage.removeItem(`${this.name} ${beyond}`);
   }
 
   release(): Promise<void> {

@@ -1,0 +1,862 @@
+// Generated from openapi.json by `npm run generate`. Do not edit.
+
+import { path, Transport, type CallOptions, type KeyedOptions, type RangeOptions, type Upload } from "./transport.js";
+import type * as api from "./types.js";
+
+/** Has a method for each route of docs/reference/routes.md. */
+export class Backend extends Transport {
+  /** Shows the node's features and limits. */
+  async getLimits(
+    options?: CallOptions,
+  ): Promise<api.Limits> {
+    return this.call({
+      method: "GET", path: path`/v1/limits`, options,
+    });
+  }
+
+  /** Shows where a user is served best. */
+  async findNodes(
+    options?: CallOptions & api.FindNodesQuery,
+  ): Promise<api.Way> {
+    return this.call({
+      method: "GET", path: path`/v1/route`, options,
+    });
+  }
+
+  /** Gets this API as an OpenAPI document. */
+  async getOpenApi(
+    options?: CallOptions,
+  ): Promise<object> {
+    return this.call({
+      method: "GET", path: path`/v1/openapi.json`, options,
+    });
+  }
+
+  /** Creates an account. */
+  async register(
+    body: api.RegisterBody, options?: CallOptions,
+  ): Promise<api.Done> {
+    return this.call({
+      method: "POST", path: path`/v1/users`, json: body, options,
+    });
+  }
+
+  /** Lists all accounts. */
+  async listAccounts(
+    options?: CallOptions & api.ListAccountsQuery,
+  ): Promise<api.AccountsPage> {
+    return this.call({
+      method: "GET", path: path`/v1/users`, options,
+    });
+  }
+
+  /** Logs in, and gives the token for all other requests. */
+  async logIn(
+    body: api.LogInBody, options?: CallOptions,
+  ): Promise<api.Session> {
+    return this.call({
+      method: "POST", path: path`/v1/sessions`, json: body, options,
+    });
+  }
+
+  /** Shows your profile. */
+  async getOwnProfile(
+    options?: CallOptions,
+  ): Promise<api.Profile> {
+    return this.call({
+      method: "GET", path: path`/v1/me`, options,
+    });
+  }
+
+  /** Changes your profile, and who sees whether you are online. */
+  async changeOwnProfile(
+    body: api.ChangeOwnProfileBody, options?: CallOptions,
+  ): Promise<api.Profile> {
+    return this.call({
+      method: "PATCH", path: path`/v1/me`, json: body, options,
+    });
+  }
+
+  /** Closes your account for good. */
+  async closeOwnAccount(
+    options?: CallOptions,
+  ): Promise<api.ClosedAccount> {
+    return this.call({
+      method: "DELETE", path: path`/v1/me`, options,
+    });
+  }
+
+  /** Shows a user's profile. */
+  async getProfile(
+    name: string, options?: CallOptions,
+  ): Promise<api.Profile> {
+    return this.call({
+      method: "GET", path: path`/v1/users/${name}`, options,
+    });
+  }
+
+  /** Creates an account without a password, or changes the given fields. */
+  async putUser(
+    name: string, body: api.PutUserBody, options?: CallOptions,
+  ): Promise<api.User> {
+    return this.call({
+      method: "PUT", path: path`/v1/users/${name}`, json: body, options,
+    });
+  }
+
+  /** Closes an account. */
+  async closeAccount(
+    name: string, options?: CallOptions,
+  ): Promise<api.ClosedAccount> {
+    return this.call({
+      method: "DELETE", path: path`/v1/users/${name}`, options,
+    });
+  }
+
+  /** Downloads a user's picture. */
+  async downloadAvatar(
+    name: string, options?: RangeOptions & api.DownloadAvatarQuery,
+  ): Promise<Response> {
+    return this.call({
+      method: "GET", path: path`/v1/users/${name}/avatar`, options, raw: true,
+    });
+  }
+
+  /** Shows the profiles of several users. */
+  async listPeople(
+    options: CallOptions & api.ListPeopleQuery,
+  ): Promise<api.PeoplePage> {
+    return this.call({
+      method: "GET", path: path`/v1/people`, options,
+    });
+  }
+
+  /** Finds users in a directory by their display names. */
+  async findPeople(
+    options: CallOptions & api.FindPeopleQuery,
+  ): Promise<api.PeoplePage> {
+    return this.call({
+      method: "GET", path: path`/v1/directory/people`, options,
+    });
+  }
+
+  /** Finds rooms in a directory by their titles. */
+  async findRooms(
+    options: CallOptions & api.FindRoomsQuery,
+  ): Promise<api.RoomsPage> {
+    return this.call({
+      method: "GET", path: path`/v1/directory/rooms`, options,
+    });
+  }
+
+  /** Shows whether users are online. */
+  async getPresence(
+    options: CallOptions & api.GetPresenceQuery,
+  ): Promise<api.PresenceList> {
+    return this.call({
+      method: "GET", path: path`/v1/presence`, options,
+    });
+  }
+
+  /** Lists your devices. */
+  async listDevices(
+    options?: CallOptions,
+  ): Promise<api.DeviceList> {
+    return this.call({
+      method: "GET", path: path`/v1/devices`, options,
+    });
+  }
+
+  /** Logs all your other devices out. */
+  async revokeOtherDevices(
+    options: CallOptions & api.RevokeOtherDevicesQuery,
+  ): Promise<void> {
+    return this.call({
+      method: "DELETE", path: path`/v1/devices`, options,
+    });
+  }
+
+  /** Shows when you were online. */
+  async getOwnOnlineTimes(
+    options?: CallOptions & api.GetOwnOnlineTimesQuery,
+  ): Promise<api.OnlineTimes> {
+    return this.call({
+      method: "GET", path: path`/v1/me/online-times`, options,
+    });
+  }
+
+  /** Shows when a user was online. */
+  async getOnlineTimes(
+    name: string, options?: CallOptions & api.GetOnlineTimesQuery,
+  ): Promise<api.OnlineTimes> {
+    return this.call({
+      method: "GET", path: path`/v1/users/${name}/online-times`, options,
+    });
+  }
+
+  /** Gives the node the push token of this device. */
+  async setPush(
+    body: api.SetPushBody, options?: CallOptions,
+  ): Promise<api.PushState> {
+    return this.call({
+      method: "PUT", path: path`/v1/me/push`, json: body, options,
+    });
+  }
+
+  /** Shows the push apps with their public keys, and your quiet hours. */
+  async getPush(
+    options?: CallOptions,
+  ): Promise<api.PushState> {
+    return this.call({
+      method: "GET", path: path`/v1/me/push`, options,
+    });
+  }
+
+  /** Removes the push tokens of this device. */
+  async removePush(
+    options?: CallOptions,
+  ): Promise<api.PushState> {
+    return this.call({
+      method: "DELETE", path: path`/v1/me/push`, options,
+    });
+  }
+
+  /** Sets when your notifications make no sound; an empty object ends that. */
+  async setQuietHours(
+    body: api.SetQuietHoursBody, options?: CallOptions,
+  ): Promise<api.PushState> {
+    return this.call({
+      method: "PUT", path: path`/v1/me/quiet-hours`, json: body, options,
+    });
+  }
+
+  /** Sets who may write to you, add you to rooms and mention you. */
+  async changePrivacy(
+    body: api.ChangePrivacyBody, options?: CallOptions,
+  ): Promise<api.Privacy> {
+    return this.call({
+      method: "PATCH", path: path`/v1/me/privacy`, json: body, options,
+    });
+  }
+
+  /** Shows your privacy settings. */
+  async getPrivacy(
+    options?: CallOptions,
+  ): Promise<api.Privacy> {
+    return this.call({
+      method: "GET", path: path`/v1/me/privacy`, options,
+    });
+  }
+
+  /** Lists your invitations: joining the room accepts one, leaving it declines. */
+  async listInvitations(
+    options?: CallOptions & api.ListInvitationsQuery,
+  ): Promise<api.InvitationsPage> {
+    return this.call({
+      method: "GET", path: path`/v1/invitations`, options,
+    });
+  }
+
+  /** Reports messages, a conversation or a user. */
+  async report(
+    body: api.ReportBody, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "POST", path: path`/v1/reports`, json: body, options,
+    });
+  }
+
+  /** Lists the reports that you made. */
+  async listReports(
+    options?: CallOptions,
+  ): Promise<api.ReportList> {
+    return this.call({
+      method: "GET", path: path`/v1/me/reports`, options,
+    });
+  }
+
+  /** Asks for a contact, accepts, removes or blocks one. */
+  async changeContact(
+    name: string, change: api.ContactChange, body: api.ChangeContactBody, options?: CallOptions,
+  ): Promise<api.Change | undefined> {
+    return this.call({
+      method: "POST", path: path`/v1/contacts/${name}/${change}`, json: body, options,
+    });
+  }
+
+  /** Lists your contacts, contact requests or blocked users. */
+  async listContacts(
+    options?: CallOptions & api.ListContactsQuery,
+  ): Promise<api.ContactsPage> {
+    return this.call({
+      method: "GET", path: path`/v1/contacts`, options,
+    });
+  }
+
+  /** Sends a message, and answers once it is durable. */
+  async sendMessage(
+    conversation: string, body: api.SendMessageBody, options?: KeyedOptions,
+  ): Promise<api.Sent> {
+    return this.call({
+      method: "POST", path: path`/v1/conversations/${conversation}/messages`, json: body, options, keyed: true,
+    });
+  }
+
+  /** Reads messages; without bounds the last 50. */
+  async listMessages(
+    conversation: string, options?: CallOptions & api.ListMessagesQuery,
+  ): Promise<api.MessagesPage> {
+    return this.call({
+      method: "GET", path: path`/v1/conversations/${conversation}/messages`, options,
+    });
+  }
+
+  /** Sends a message to each of several users. */
+  async sendToMany(
+    body: api.SendToManyBody, options?: KeyedOptions,
+  ): Promise<api.Mailing> {
+    return this.call({
+      method: "POST", path: path`/v1/messages`, json: body, options, keyed: true,
+    });
+  }
+
+  /** Edits a message of yours. */
+  async editMessage(
+    conversation: string, seq: number, body: api.EditMessageBody, options?: KeyedOptions,
+  ): Promise<api.Sent> {
+    return this.call({
+      method: "PATCH", path: path`/v1/conversations/${conversation}/messages/${seq}`, json: body, options, keyed: true,
+    });
+  }
+
+  /** Recalls a message for all, or with for=me hides it from you. */
+  async removeMessage(
+    conversation: string, seq: number, options?: KeyedOptions & api.RemoveMessageQuery,
+  ): Promise<void> {
+    return this.call({
+      method: "DELETE", path: path`/v1/conversations/${conversation}/messages/${seq}`, options, keyed: true,
+    });
+  }
+
+  /** Shows what an edited message said before. */
+  async listVersions(
+    conversation: string, seq: number, options?: CallOptions,
+  ): Promise<api.VersionsPage> {
+    return this.call({
+      method: "GET", path: path`/v1/conversations/${conversation}/messages/${seq}/versions`, options,
+    });
+  }
+
+  /** Lists who has read a message. */
+  async listReaders(
+    conversation: string, seq: number, options?: CallOptions & api.ListReadersQuery,
+  ): Promise<api.ReadersPage> {
+    return this.call({
+      method: "GET", path: path`/v1/conversations/${conversation}/messages/${seq}/readers`, options,
+    });
+  }
+
+  /** Reacts to a message. */
+  async addReaction(
+    conversation: string, seq: number, options: KeyedOptions & api.AddReactionQuery,
+  ): Promise<void> {
+    return this.call({
+      method: "PUT", path: path`/v1/conversations/${conversation}/messages/${seq}/reactions`, options, keyed: true,
+    });
+  }
+
+  /** Lists who has reacted to a message, and how. */
+  async listReactions(
+    conversation: string, seq: number, options?: CallOptions & api.ListReactionsQuery,
+  ): Promise<api.ReactionsPage> {
+    return this.call({
+      method: "GET", path: path`/v1/conversations/${conversation}/messages/${seq}/reactions`, options,
+    });
+  }
+
+  /** Takes a reaction back. */
+  async removeReaction(
+    conversation: string, seq: number, options: KeyedOptions & api.RemoveReactionQuery,
+  ): Promise<void> {
+    return this.call({
+      method: "DELETE", path: path`/v1/conversations/${conversation}/messages/${seq}/reactions`, options, keyed: true,
+    });
+  }
+
+  /** Marks the replies to a message as read, or follows or unfollows them. */
+  async changeThread(
+    conversation: string, seq: number, body: api.ChangeThreadBody, options?: CallOptions,
+  ): Promise<api.Thread> {
+    return this.call({
+      method: "PUT", path: path`/v1/conversations/${conversation}/threads/${seq}`, json: body, options,
+    });
+  }
+
+  /** Lists the threads that you follow, with their unread replies. */
+  async listThreads(
+    conversation: string, options?: CallOptions & api.ListThreadsQuery,
+  ): Promise<api.ThreadsPage> {
+    return this.call({
+      method: "GET", path: path`/v1/conversations/${conversation}/threads`, options,
+    });
+  }
+
+  /** Sends a text in UTF-8 that members read while its chunks arrive. */
+  async growMessage(
+    conversation: string, body: Upload, options?: KeyedOptions & api.GrowMessageQuery,
+  ): Promise<api.Sent> {
+    return this.call({
+      method: "POST", path: path`/v1/conversations/${conversation}/growing`, bytes: body, options, keyed: true,
+    });
+  }
+
+  /** Stops a growing message whose writer allows that. */
+  async stopGrowing(
+    conversation: string, body: api.StopGrowingBody, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "POST", path: path`/v1/conversations/${conversation}/growing/stop`, json: body, options,
+    });
+  }
+
+  /** Lists your conversations. */
+  async listConversations(
+    options?: CallOptions & api.ListConversationsQuery,
+  ): Promise<api.ConversationsPage> {
+    return this.call({
+      method: "GET", path: path`/v1/conversations`, options,
+    });
+  }
+
+  /** Pins, mutes or hides a conversation, marks it as unread, or sets what notifies. */
+  async changeConversation(
+    conversation: string, body: api.ChangeConversationBody, options?: CallOptions,
+  ): Promise<api.Conversation> {
+    return this.call({
+      method: "PATCH", path: path`/v1/conversations/${conversation}`, json: body, options,
+    });
+  }
+
+  /** Sets after how long new messages disappear; in a direct chat your own. */
+  async setDisappearing(
+    conversation: string, body: api.SetDisappearingBody, options?: CallOptions,
+  ): Promise<api.Change | undefined> {
+    return this.call({
+      method: "PATCH", path: path`/v1/conversations/${conversation}/disappearing`, json: body, options,
+    });
+  }
+
+  /** Marks all messages up to this one as read. */
+  async markRead(
+    conversation: string, body: api.MarkReadBody, options?: CallOptions,
+  ): Promise<api.Conversation> {
+    return this.call({
+      method: "PUT", path: path`/v1/conversations/${conversation}/read`, json: body, options,
+    });
+  }
+
+  /** Shows others that you are writing. */
+  async showTyping(
+    conversation: string, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "POST", path: path`/v1/conversations/${conversation}/typing`, options,
+    });
+  }
+
+  /** Finds messages that have all of the words. */
+  async searchMessages(
+    conversation: string, body: api.SearchMessagesBody, options?: CallOptions & api.SearchMessagesQuery,
+  ): Promise<api.Found> {
+    return this.call({
+      method: "POST", path: path`/v1/conversations/${conversation}/search`, json: body, options,
+    });
+  }
+
+  /** Uploads a file: the body is its bytes. */
+  async uploadFile(
+    body: Upload, options?: CallOptions,
+  ): Promise<api.Upload> {
+    return this.call({
+      method: "POST", path: path`/v1/files`, bytes: body, options,
+    });
+  }
+
+  /** Uploads a file with PUT, as curl -T does. */
+  async putFile(
+    body: Upload, options?: CallOptions,
+  ): Promise<api.Upload> {
+    return this.call({
+      method: "PUT", path: path`/v1/files`, bytes: body, options,
+    });
+  }
+
+  /** Uploads a part of a file; the answer says how much is held. */
+  async uploadPart(
+    sha256: api.Bytes, body: Upload, options: CallOptions & api.UploadPartQuery,
+  ): Promise<api.FileState> {
+    return this.call({
+      method: "PUT", path: path`/v1/files/${sha256}`, bytes: body, options,
+    });
+  }
+
+  /** Downloads a file of a message, or a range of it. */
+  async downloadFile(
+    conversation: string, seq: number, options?: RangeOptions & api.DownloadFileQuery,
+  ): Promise<Response> {
+    return this.call({
+      method: "GET", path: path`/v1/conversations/${conversation}/messages/${seq}/file`, options, raw: true,
+    });
+  }
+
+  /** Makes a file of a message yours, so that you may send it on. */
+  async keepFile(
+    conversation: string, seq: number, options?: CallOptions & api.KeepFileQuery,
+  ): Promise<api.FileState> {
+    return this.call({
+      method: "POST", path: path`/v1/conversations/${conversation}/messages/${seq}/file/keep`, options,
+    });
+  }
+
+  /** Creates a room. */
+  async createRoom(
+    body: api.CreateRoomBody, options?: KeyedOptions,
+  ): Promise<api.Change> {
+    return this.call({
+      method: "POST", path: path`/v1/rooms`, json: body, options, keyed: true,
+    });
+  }
+
+  /** Lists all rooms. */
+  async listRooms(
+    options?: CallOptions & api.ListRoomsQuery,
+  ): Promise<api.RoomsPage> {
+    return this.call({
+      method: "GET", path: path`/v1/rooms`, options,
+    });
+  }
+
+  /** Shows a room. */
+  async getRoom(
+    room: string, options?: CallOptions,
+  ): Promise<api.Room> {
+    return this.call({
+      method: "GET", path: path`/v1/rooms/${room}`, options,
+    });
+  }
+
+  /** Changes the settings of a room. */
+  async changeRoom(
+    room: string, body: api.ChangeRoomBody, options?: CallOptions,
+  ): Promise<api.Change> {
+    return this.call({
+      method: "PATCH", path: path`/v1/rooms/${room}`, json: body, options,
+    });
+  }
+
+  /** Dissolves a room: it can be read, and nothing more. */
+  async dissolveRoom(
+    room: string, options?: CallOptions,
+  ): Promise<api.Change | undefined> {
+    return this.call({
+      method: "DELETE", path: path`/v1/rooms/${room}`, options,
+    });
+  }
+
+  /** Creates the managed room with the app's key, unless it exists. */
+  async putRoom(
+    room: string, body: api.PutRoomBody, options?: CallOptions,
+  ): Promise<api.Room> {
+    return this.call({
+      method: "PUT", path: path`/v1/rooms/${room}`, json: body, options,
+    });
+  }
+
+  /** Pins a message for all members. */
+  async pinMessage(
+    room: string, seq: number, options?: CallOptions,
+  ): Promise<api.Change | undefined> {
+    return this.call({
+      method: "PUT", path: path`/v1/rooms/${room}/pins/${seq}`, options,
+    });
+  }
+
+  /** Unpins a message. */
+  async unpinMessage(
+    room: string, seq: number, options?: CallOptions,
+  ): Promise<api.Change | undefined> {
+    return this.call({
+      method: "DELETE", path: path`/v1/rooms/${room}/pins/${seq}`, options,
+    });
+  }
+
+  /** Reads the pinned messages that you may see. */
+  async listPins(
+    room: string, options?: CallOptions & api.ListPinsQuery,
+  ): Promise<api.MessagesPage> {
+    return this.call({
+      method: "GET", path: path`/v1/rooms/${room}/pins`, options,
+    });
+  }
+
+  /** Lists the members of a room, and shows its settings. */
+  async listMembers(
+    room: string, options?: CallOptions & api.ListMembersQuery,
+  ): Promise<api.MembersPage> {
+    return this.call({
+      method: "GET", path: path`/v1/rooms/${room}/members`, options,
+    });
+  }
+
+  /** Adds members. */
+  async addMembers(
+    room: string, body: api.AddMembersBody, options?: CallOptions,
+  ): Promise<api.Change> {
+    return this.call({
+      method: "POST", path: path`/v1/rooms/${room}/members`, json: body, options,
+    });
+  }
+
+  /** Appoints or mutes a member, or changes the data of the membership. */
+  async changeMember(
+    room: string, member: string, body: api.ChangeMemberBody, options?: CallOptions,
+  ): Promise<api.Change> {
+    return this.call({
+      method: "PATCH", path: path`/v1/rooms/${room}/members/${member}`, json: body, options,
+    });
+  }
+
+  /** Removes a member. */
+  async removeMember(
+    room: string, member: string, options?: CallOptions,
+  ): Promise<api.Change | undefined> {
+    return this.call({
+      method: "DELETE", path: path`/v1/rooms/${room}/members/${member}`, options,
+    });
+  }
+
+  /** Bans a user, and recalls what the user wrote lately. */
+  async ban(
+    room: string, member: string, body: api.BanBody, options?: CallOptions,
+  ): Promise<api.Change | undefined> {
+    return this.call({
+      method: "PUT", path: path`/v1/rooms/${room}/bans/${member}`, json: body, options,
+    });
+  }
+
+  /** Ends a ban. */
+  async unban(
+    room: string, member: string, options?: CallOptions,
+  ): Promise<api.Change | undefined> {
+    return this.call({
+      method: "DELETE", path: path`/v1/rooms/${room}/bans/${member}`, options,
+    });
+  }
+
+  /** Lets in a user who has asked. */
+  async approveRequest(
+    room: string, member: string, options?: CallOptions,
+  ): Promise<api.Change | undefined> {
+    return this.call({
+      method: "PUT", path: path`/v1/rooms/${room}/requests/${member}`, options,
+    });
+  }
+
+  /** Refuses a user who has asked. */
+  async refuseRequest(
+    room: string, member: string, options?: CallOptions,
+  ): Promise<api.Change | undefined> {
+    return this.call({
+      method: "DELETE", path: path`/v1/rooms/${room}/requests/${member}`, options,
+    });
+  }
+
+  /** Shows admins what was done to people in a room, newest first. */
+  async getRoomLog(
+    room: string, options?: CallOptions & api.GetRoomLogQuery,
+  ): Promise<api.RoomLogPage> {
+    return this.call({
+      method: "GET", path: path`/v1/rooms/${room}/log`, options,
+    });
+  }
+
+  /** Makes a link into a room; only this answer has its code. */
+  async makeLink(
+    room: string, body: api.MakeLinkBody, options?: CallOptions,
+  ): Promise<api.LinkList> {
+    return this.call({
+      method: "POST", path: path`/v1/rooms/${room}/links`, json: body, options,
+    });
+  }
+
+  /** Lists your links into a room; for admins all links. */
+  async listLinks(
+    room: string, options?: CallOptions,
+  ): Promise<api.LinkList> {
+    return this.call({
+      method: "GET", path: path`/v1/rooms/${room}/links`, options,
+    });
+  }
+
+  /** Enters a room by a link, or shows what the link leads to. */
+  async enterByLink(
+    room: string, body: api.EnterByLinkBody, options?: CallOptions,
+  ): Promise<api.Change | api.Invitation> {
+    return this.call({
+      method: "POST", path: path`/v1/rooms/${room}/enter`, json: body, options,
+    });
+  }
+
+  /** Revokes a link. */
+  async revokeLink(
+    room: string, link: api.ShortId, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "DELETE", path: path`/v1/rooms/${room}/links/${link}`, options,
+    });
+  }
+
+  /** Enters a room, or asks to be let in (202). */
+  async joinRoom(
+    room: string, options?: CallOptions,
+  ): Promise<api.Change | undefined> {
+    return this.call({
+      method: "PUT", path: path`/v1/rooms/${room}/members/me`, options,
+    });
+  }
+
+  /** Leaves a room. */
+  async leaveRoom(
+    room: string, options?: CallOptions,
+  ): Promise<api.Change | undefined> {
+    return this.call({
+      method: "DELETE", path: path`/v1/rooms/${room}/members/me`, options,
+    });
+  }
+
+  /** Creates an account without a password, if there is none, and a token for it. */
+  async importAccount(
+    name: string, body: api.ImportAccountBody = {}, options?: CallOptions,
+  ): Promise<api.Session> {
+    return this.call({
+      method: "POST", path: path`/v1/users/${name}/sessions`, json: body, options,
+    });
+  }
+
+  /** Makes a short token for a user, and the account if there is none. */
+  async issueToken(
+    name: string, body: api.IssueTokenBody, options?: CallOptions,
+  ): Promise<api.ShortToken> {
+    return this.call({
+      method: "POST", path: path`/v1/users/${name}/tokens`, json: body, options,
+    });
+  }
+
+  /** Lists whom a user has blocked. */
+  async listBlocks(
+    name: string, options?: CallOptions & api.ListBlocksQuery,
+  ): Promise<api.ContactsPage> {
+    return this.call({
+      method: "GET", path: path`/v1/users/${name}/blocks`, options,
+    });
+  }
+
+  /** Brings a part of a conversation from another system. */
+  async importBatch(
+    body: api.ImportBatchBody, options?: CallOptions,
+  ): Promise<api.Imported> {
+    return this.call({
+      method: "POST", path: path`/v1/imports`, json: body, options,
+    });
+  }
+
+  /** Shows the settings and the current and past members of a conversation. */
+  async exportConversation(
+    conversation: string, options?: CallOptions & api.ExportConversationQuery,
+  ): Promise<api.Exported> {
+    return this.call({
+      method: "GET", path: path`/v1/conversations/${conversation}/export`, options,
+    });
+  }
+
+  /** Lists all direct chats. */
+  async listChats(
+    options?: CallOptions & api.ListChatsQuery,
+  ): Promise<api.RoomsPage> {
+    return this.call({
+      method: "GET", path: path`/v1/chats`, options,
+    });
+  }
+
+  /** Confirms batches of a feed, and leases the next ones. */
+  async pullFeed(
+    feed: number, body: api.PullFeedBody = {}, options?: CallOptions,
+  ): Promise<api.PulledFeed> {
+    return this.call({
+      method: "POST", path: path`/v1/feeds/${feed}/pull`, json: body, options,
+    });
+  }
+
+  /** Confirms batches of a feed, or extends their leases. */
+  async settleFeed(
+    feed: number, body: api.SettleFeedBody = {}, options?: CallOptions,
+  ): Promise<api.SettledFeed> {
+    return this.call({
+      method: "POST", path: path`/v1/feeds/${feed}/settle`, json: body, options,
+    });
+  }
+
+  /** Writes to everybody. */
+  async broadcast(
+    body: api.BroadcastBody = {}, options?: KeyedOptions,
+  ): Promise<api.Sent> {
+    return this.call({
+      method: "POST", path: path`/v1/broadcasts`, json: body, options, keyed: true,
+    });
+  }
+
+  /** Lists who was away when something was written, from one of 64 feeds. */
+  async listNotices(
+    options?: CallOptions & api.ListNoticesQuery,
+  ): Promise<api.NoticesPage> {
+    return this.call({
+      method: "GET", path: path`/v1/notices`, options,
+    });
+  }
+
+  /** Confirms notices, so that they do not come again. */
+  async confirmNotices(
+    body: api.ConfirmNoticesBody, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "POST", path: path`/v1/notices/confirm`, json: body, options,
+    });
+  }
+
+  /** Changes your password; all your other devices are logged out. */
+  async changePassword(
+    body: api.ChangePasswordBody, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "PUT", path: path`/v1/me/password`, json: body, options,
+    });
+  }
+
+  /** Logs a device out. */
+  async revokeDevice(
+    device: api.ShortId, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "DELETE", path: path`/v1/devices/${device}`, options,
+    });
+  }
+
+  /** Logs this device out. */
+  async logOut(
+    options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "DELETE", path: path`/v1/sessions/current`, options,
+    });
+  }
+}

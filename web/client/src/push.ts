@@ -1,0 +1,48 @@
+// The entry point `parley-chat/push`: keeps a browser's subscription to Web Push and the node's record of it alike.
+
+import { ParleyError, type Chat, type PushState, type PushTarget } from "./index.js";
+import { ignore } from "./util/basics.js";
+
+/** `app` is the name of a push app of the node; by default its first one for Web Push. */
+export type WebPushOptions = Partial<Pick<PushTarget, "app" | "words" | "hide_text">>;
+
+type Registration = Pick<ServiceWorkerRegistration, "pushManager">;
+
+/** In base64 for URLs. */
+function keyOf({ options }: PushSubscription): string {
+  const bytes = new Uint8Array(options.applicationServerKey ?? new ArrayBuffer(0));
+  return btoa(String.fromCharCode(...bytes)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+}
+
+const unsubscribe = async ({ pushManager }: Registration) => (await pushManager.getSubscription())?.unsubscribe();
+
+/**
+ * Subscribes the browser, unless it has a subscription for the node's present key, and gives that to the node. Call it
+ * at each start. A logout or a revocation then cancels the subscription, also without a connection to the node.
+ */
+export async function enablePush(chat: Chat, registration: Registration, options: WebPushOptions = {}):
+  Promise<PushState> {
+  const { apps } = await chat.pushState();
+  const app = apps.find(({ name, provider }) => provider === "web" && name === (options.app ?? name));
+  if (!app)
+    throw new ParleyError("unsupported", `the node has no app for Web Push${options.app ? ` called ${options.app}` : ""}`);
+  const { pushManager } = registration;
+  let subscription = await pushManager.getSubscription();
+  if (!subscription || keyOf(subscription) !== app.public_key) {
+    await subscription?.unsubscribe();
+    subscription = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: app.public_key });
+  }
+  const stop = chat.on("state", ({ code }) => {
+    if (code === "logged_out" || code === "revoked") {
+      stop();
+      unsubscribe(registration).catch(ignore);
+    }
+  });
+  return chat.setPush({ ...options, app: app.name, subscription });
+}
+
+/** Cancels the subscription first, so that notifications end even if the node cannot be reached. */
+export async function disablePush(chat: Chat, registration: Registration): Promise<PushState> {
+  await unsubscribe(registration);
+  return chat.setPush();
+}

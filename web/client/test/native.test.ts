@@ -1,0 +1,41 @@
+// Files and sign-in without the functions that React Native may lack. The conformance suite runs the rest that way.
+
+import "./support/like_native.js";
+
+import assert from "node:assert/strict";
+import { createHash, randomBytes } from "node:crypto";
+import { it } from "node:test";
+
+import { defer, suite } from "../../test/suite.js";
+import { startJwtNode, User } from "../../test/users.js";
+import { signIn, type Chat, type Said } from "../src/index.js";
+import { fileFrom } from "../src/native.js";
+
+const node = await startJwtNode();
+
+async function signedIn(): Promise<Chat> {
+  const { jwt } = await User.create(node);
+  const chat = await signIn(node.url, { login: () => ({ jwt }), kind: "mobile" });
+  defer(() => chat.close());
+  return chat;
+}
+
+const bytes = randomBytes(1_500_000);
+const about = { name: "film.mp4", type: "video/mp4", size: bytes.length };
+const film = fileFrom({ ...about, read: (from, length) => Promise.resolve(bytes.subarray(from, from + length)) });
+
+suite("as in React Native", () => node.remove(), () => {
+  it("a file is sent from a function that reads its bytes", async () => {
+    const [chat, bob] = [await signedIn(), await User.create(node)];
+    await chat.with(bob.name).sendFile(film, { signal: new AbortController().signal });
+    const [{ file }] = await bob.history(`@${chat.user}`) as [Said];
+    assert.deepEqual([file!.name, file!.sha256], [about.name, createHash("sha256").update(bytes).digest("hex")]);
+  });
+
+  it("an upload ends with its signal, or when the file is shorter than its size", async () => {
+    const chat = await signedIn();
+    await assert.rejects(chat.upload(film, { signal: AbortSignal.abort() }), { name: "AbortError" });
+    const short = fileFrom({ ...about, read: () => Promise.resolve(bytes.subarray(0, 7)) });
+    await assert.rejects(chat.upload(short), /read gave 7 bytes of film.mp4/);
+  });
+});
