@@ -6,7 +6,7 @@ import { it } from "node:test";
 import { defer, suite } from "../../test/suite.js";
 import { startJwtNode, User } from "../../test/users.js";
 import { becomes, until } from "../../test/wait.js";
-import { connect } from "../src/index.js";
+import { connect, type Data } from "../src/index.js";
 import { Client, pair } from "./support/clients.js";
 import { transport } from "./support/transports.js";
 
@@ -117,6 +117,16 @@ suite("sessions", () => node.remove(), () => {
     await becomes(() => [ada.logins, ada.chat.state.name], [2, "online"]);
     await (await User.create(next, bob.name)).send(ada, "new");
     await becomes(() => ada.received, ["old", "new"]);
+  });
+
+  it("data that is too deep for a node is refused, and holds up no other message", async () => {
+    const [ada, bob] = await pair(node);
+    const nested = (levels: number): Data => levels > 1 ? { in: nested(levels - 1) } : {};
+    const send = (levels: number) => ada.chat.with(bob.name).send({ text: `${levels}`, data: nested(levels) });
+    const [refused, allowed] = [send(14), send(8)];
+    await assert.rejects(refused, { code: "malformed", message: /levels/ });
+    await allowed;
+    await becomes(() => bob.received, ["8"]);
   });
 
   it("the outbox outlasts a crash of the node", async () => {

@@ -1,8 +1,8 @@
 // One WebSocket to a node: matches answers to requests, batches what leaves, and stays within the node's credit.
 
-import { maxBatch } from "../limits.js";
+import { maxBatch, maxDepth } from "../limits.js";
 import { steadyTime } from "../util/basics.js";
-import { interrupted, toError, type ParleyError } from "./errors.js";
+import { interrupted, ParleyError, toError } from "./errors.js";
 import { cutFallback, markUnknown, recordsIn } from "./messages.js";
 import type { Frame, Said } from "./types.js";
 
@@ -27,6 +27,10 @@ const paged = new RegExp("^(history|conversations|members|search|versions|reader
 
 /** A text may be cut within an emoji. A node cannot parse that, and would answer no request of the batch. */
 const wellFormed = (_: string, x: unknown) => typeof x === "string" ? x.replace(/\p{Cs}/gu, "\ufffd") : x;
+
+/** A node cannot parse such fields either. */
+const isTooDeep = (x: unknown, levels: number): boolean =>
+  typeof x === "object" && !!x && (!levels || Object.values(x).some(y => isTooDeep(y, levels - 1)));
 
 export class Connection {
   receivedAt = steadyTime();
@@ -70,6 +74,8 @@ export class Connection {
     return new Promise((resolve, reject) => {
       if (this.#closed)
         throw interrupted();
+      if (isTooDeep(fields, maxDepth))
+        throw new ParleyError("malformed", `the fields of a request have at most ${maxDepth} levels`);
       const text = JSON.stringify({ id: ++this.#lastId, [member]: fields }, wellFormed);
       const cost = paged.test(member) ? 65 << 10 : 3 * text.length + 256; // No less than its frame.
       this.#pending.set(this.#lastId, [resolve, reject, cost]);
