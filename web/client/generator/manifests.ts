@@ -11,12 +11,10 @@ const read = (path: string) => JSON.parse(readFileSync(path, "utf8")) as Manifes
 const print = (manifest: object) => JSON.stringify(manifest, undefined, 2) + "\n";
 
 function conditionsOf({ source, node, types = source, esmOnly }: Entry, dist: string): object {
-  const formOf = (folder: string, extension: string) => ({
-    types: `${dist}/${folder}/${declarationsOf(types)}`,
-    ...node && { node: `${dist}/${stemOf(node)}.${extension}` },
-    default: `${dist}/${stemOf(source)}.${node ? "js" : extension}`,
-  });
-  return esmOnly ? formOf("types", "js") : { require: formOf("types-cjs", "cjs"), default: formOf("types", "js") };
+  const formOf = (module: string, folder = "types", extension = "js") =>
+    ({ types: `${dist}/${folder}/${declarationsOf(types)}`, default: `${dist}/${stemOf(module)}.${extension}` });
+  const both = (module: string) => ({ require: formOf(module, "types-cjs", "cjs"), default: formOf(module) });
+  return esmOnly ? formOf(source) : node ? { node: both(node), default: formOf(source) } : both(source);
 }
 
 /** Returns the library's package.json with the paths of the built files, which lie in the folder `dist`. */

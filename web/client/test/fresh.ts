@@ -31,9 +31,12 @@ function projectWith(name: string, ...packages: string[]): string {
   const folder = join(top, name);
   mkdirSync(folder);
   writeFileSync(join(folder, "package.json"), '{ "name": "app" }');
-  run(folder, "npm", "install", "--no-audit", "--no-fund", ...packages);
+  run(folder, "npm", "install", "--no-audit", "--no-fund", "--prefer-offline", ...packages);
   return folder;
 }
+
+const importsOf = (entries: string[]) => entries
+  .map((name, i) => `import * as entry${i} from "parley-chat${name.slice(1)}";\nexport { entry${i} };\n`).join("");
 
 const clone = join(top, "clone");
 run(top, "git", "clone", "--quiet", resolve(".."), clone);
@@ -49,9 +52,9 @@ suite("a fresh installation", () => node.remove().then(() => rmSync(top, { recur
 
       const installed = join(project, "node_modules/parley-chat");
       const { exports } = JSON.parse(readFileSync(join(installed, "package.json"), "utf8")) as
-        { exports: Record<string, { require?: object }> };
+        { exports: Record<string, object> };
       const names = Object.keys(exports);
-      const shared = names.filter(name => exports[name]!.require);
+      const shared = names.filter(name => JSON.stringify(exports[name]).includes(".cjs"));
       run(project, "tar", "czf", "installed.tgz", "-C", "node_modules", "--transform=s/^parley-chat/package/",
         "parley-chat");
       run(project, tool("publint"), "installed.tgz", "--strict");
@@ -59,8 +62,6 @@ suite("a fresh installation", () => node.remove().then(() => rmSync(top, { recur
       run(project, tool("attw"), "installed.tgz", "--profile=esm-only");
 
       // The compiler checks the declarations themselves, without those of Node.
-      const importsOf = (entries: string[]) =>
-        entries.map((name, i) => `export * as entry${i} from "parley-chat${name.slice(1)}";\n`).join("");
       writeFileSync(join(project, "all.mts"), importsOf(names));
       writeFileSync(join(project, "all.cts"), importsOf(shared));
       writeFileSync(join(project, "tsconfig.json"), JSON.stringify({
@@ -75,8 +76,8 @@ suite("a fresh installation", () => node.remove().then(() => rmSync(top, { recur
 
   it("is built by Metro and the Hermes compiler", t => {
     const project = projectWith("native", tarball, ...nativeTools);
-    writeFileSync(join(project, "app.js"), ["", "/backend", "/growing", "/list", "/native", "/react", "/store"]
-      .map((entry, i) => `export * as entry${i} from "parley-chat${entry}";\n`).join(""));
+    writeFileSync(join(project, "app.js"),
+      importsOf([".", "./backend", "./growing", "./list", "./native", "./react", "./store"]));
     writeFileSync(join(project, "metro.config.js"), `module.exports = {
       cacheStores: [], maxWorkers: 1,
       resolver: { useWatchman: false, unstable_conditionNames: ["react-native"] },
