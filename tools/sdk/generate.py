@@ -1,0 +1,46 @@
+#!/usr/bin/env python3
+"""Writes the types and the HTTP calls of the Python and Kotlin libraries."""
+
+import argparse
+import json
+import sys
+from pathlib import Path
+
+from generator import kotlin, python
+from generator.api import Api, UnsupportedError
+
+ROOT = Path(__file__).resolve().parents[2]
+DOCUMENT = "docs/reference/openapi.json"
+
+
+def outputs(api: Api) -> dict[str, str]:
+    return {
+        "tools/sdk/python/src/parley_chat/models.py": python.models(api),
+        "tools/sdk/python/src/parley_chat/_routes.py": python.routes(api),
+        "tools/sdk/kotlin/src/generated/kotlin/Models.kt": kotlin.models(api),
+        "tools/sdk/kotlin/src/generated/kotlin/Routes.kt": kotlin.routes(api),
+    }
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--check", action="store_true",
+                        help="write nothing, and fail if a file is out of date")
+    args = parser.parse_args()
+    try:
+        texts = outputs(Api(json.loads((ROOT / DOCUMENT).read_bytes())))
+    except UnsupportedError as error:
+        sys.exit(f"{DOCUMENT}: {error}")
+    stale = [path for path, text in texts.items()
+             if not (ROOT / path).exists() or (ROOT / path).read_bytes() != text.encode()]
+    for path in stale:
+        if args.check:
+            print(f"{path} is out of date: run tools/sdk/generate.py")
+        else:
+            (ROOT / path).write_bytes(texts[path].encode())
+            print(f"wrote {path}")
+    return int(args.check and bool(stale))
+
+
+if __name__ == "__main__":
+    sys.exit(main())

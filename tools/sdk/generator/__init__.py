@@ -1,0 +1,1 @@
+"""Turns the OpenAPI document into source code."""
