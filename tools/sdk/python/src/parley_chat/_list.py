@@ -1,0 +1,95 @@
+"""The user's conversations. The node pushes no row for a new message, so they are counted here."""
+
+from . import _limits as limits
+from ._errors import RefusedError
+from ._live import Live
+from ._messages import expiry_of, revised, tombstone
+from ._session import Session
+from ._tasks import Tasks
+from .models import ContentMessage, Conversation, Message, RevisionMessage, ServerFrame
+
+
+class ConversationList(Live[Conversation]):
+    def __init__(self, session: Session, tasks: Tasks) -> None:
+        self._rows: dict[str, Conversation] = {}
+        self._doubted: dict[str, int] = {}  # The rows to ask for, with their lowest heads.
+        self._needs_all = True
+        super().__init__(session, tasks)
+
+    def _items(self) -> list[Conversation]:
+        rows = [x for x in self._rows.values() if not x.hidden]
+        return sorted(rows, key=lambda x: (x.pinned, x.active), reverse=True)
+
+    def _receive(self, frame: ServerFrame) -> None:
+        if frame.session:
+            self._needs_all = self._is_stale = True
+        elif frame.welcome and frame.welcome.deployment != self._session.identity.deployment:
+            self._rows, self._doubted = {}, {}
+        elif frame.conversation:
+            self._update(frame.conversation)
+        elif frame.message:
+            self._count(frame.message)
+        elif frame.sent and frame.sent.seq:
+            self._doubt(frame.sent.conversation, frame.sent.seq)
+        elif frame.hidden:
+            self._doubt(frame.hidden.conversation, 0)
+
+    def _doubt(self, key: str, head: int) -> None:
+        self._doubted[key] = max(self._doubted.get(key, 0), head)
+        self._is_stale = True
+
+    def _update(self, row: Conversation) -> None:
+        key = row.conversation
+        known = self._rows.get(key, row)
+        if row.head < known.head:  # Messages have overtaken the row.
+            self._doubt(key, 0)
+            return
+        if isinstance(row.last, RevisionMessage) and known.last:
+            row = row.model_copy(update={"last": revised(known.last, row.last)})
+        self._rows[key] = row if row.last else row.model_copy(update={"last": known.last})
+        if row.head >= self._doubted.get(key, 0):
+            self._doubted.pop(key, None)
+
+    def _count(self, message: Message) -> None:
+        key, seq = message.conversation, message.seq
+        if not (row := self._rows.get(key)) or seq > row.head + 1:
+            self._doubt(key, seq)
+            return
+        row = self._rows[key] = row.model_copy()
+        if isinstance(message, RevisionMessage):
+            row.last = row.last and revised(row.last, message)
+        elif seq > (row.last.seq if row.last else 0):
+            row.last = message
+        if seq <= row.head:
+            return
+        row.head, row.active = seq, message.time
+        if not isinstance(message, ContentMessage | RevisionMessage):
+            self._doubt(key, seq)
+        elif message.sender == self._session.identity.user:
+            row.read, row.unread, row.mentions = seq, 0, 0
+        elif isinstance(message, ContentMessage):
+            row.unread += seq > row.read
+            if row.hidden or message.mentions or message.mention_all:  # Settings decide on these.
+                self._doubt(key, seq)
+
+    async def _refresh(self) -> None:
+        fields: dict[str, object] = {"limit": limits.PAGE}
+        while self._needs_all:
+            page = (await self._session.request("conversations", fields)).conversations
+            for row in page.conversations if page else []:
+                self._update(row)
+            fields["page"] = page and page.next
+            self._needs_all = bool(fields["page"])
+        for key in list(self._doubted):
+            try:  # The read cursor never moves back, so this only asks. `_update` gets the row.
+                await self._session.request("read", {"conversation": key, "seq": 0})
+            except RefusedError as error:
+                if error.retryable:
+                    raise
+                self._doubted.pop(key, None)
+        self._is_stale |= bool(self._doubted)
+
+    def _expire(self) -> None:
+        for key, row in self._rows.items():
+            if row.last and self._session.has_passed(expiry_of(row.last)):
+                self._rows[key] = row.model_copy(update={"last": tombstone(row.last, expired=True)})

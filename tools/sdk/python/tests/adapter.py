@@ -1,0 +1,130 @@
+"""Lets the conformance suite drive the library (web/conformance/README.md)."""
+
+import asyncio
+import contextlib
+import json
+import logging
+import sys
+from collections.abc import AsyncIterator
+from typing import Any
+
+from parley_chat import Chat, ClosedError, Jwt, Live, ParleyError, State, connect
+from parley_chat.models import ContentMessage
+
+Json = dict[str, Any]
+FEATURES = ["views", "grow", "growing", "background", "stall"]
+
+
+def write(**line: object) -> None:
+    print(json.dumps(line), flush=True)
+
+
+class Adapter:
+    chat: Chat
+
+    def __init__(self) -> None:
+        self.stack = contextlib.AsyncExitStack()
+        self.tasks: set[asyncio.Task[None]] = set()
+        self.lives: dict[str, Live[Any]] = {}
+        self.pieces: asyncio.Queue[str | None] = asyncio.Queue()
+        self.running = asyncio.Event()
+        self.running.set()
+        self.is_open = True
+
+    async def open(self, x: Json) -> None:
+        self.chat = await self.stack.enter_async_context(
+            connect(x["url"], x["user"], Jwt(x["jwt"]), store=x["store"], on_state=self.show))
+        self.tasks.add(asyncio.create_task(self.listen()))
+
+    async def close(self) -> None:
+        self.is_open = False
+        for task in self.tasks:
+            task.cancel()
+        await self.stack.aclose()
+
+    def show(self, state: State) -> None:
+        if self.is_open and state.name != "closed":
+            write(state={"name": state.name, "code": state.error and state.error.code})
+
+    async def listen(self) -> None:
+        with contextlib.suppress(ParleyError):  # The state has the reason.
+            async for x in self.chat.records():
+                await self.running.wait()
+                if isinstance(x, ContentMessage):
+                    write(message=x.model_dump(include={"conversation", "seq", "sender", "text"}))
+
+    async def texts(self) -> AsyncIterator[str]:
+        while (text := await self.pieces.get()) is not None:
+            yield text
+
+    async def items(self, name: str, to: str) -> list[Any]:
+        key = f"{name} {to}"
+        if key not in self.lives:
+            self.lives[key] = (self.chat.conversations() if name == "list" else
+                               self.chat.view(to) if name == "view" else self.chat.growing(to))
+        return (await self.lives[key].loaded()).items
+
+    async def run(self, number: int, name: str, x: Json) -> Json | None:
+        match name:
+            case "open":
+                await self.open(x)
+            case "close":
+                await self.close()
+            case "logout":
+                await self.chat.logout()
+                await self.close()
+            case "send":
+                outcome = await self.chat.enqueue(x["to"], x["text"])
+                write(id=number, queued=True)
+                try:
+                    return (await outcome).model_dump()
+                except ClosedError:  # The next chat sends it.
+                    return None
+            case "request":
+                frame = await self.chat.request(x["name"], x.get("fields"))
+                answer: Json = next(iter(
+                    frame.model_dump(exclude_none=True, exclude={"id"}).values()), {})
+                return answer
+            case "view" | "list":
+                items = await self.items(name, x.get("to", ""))
+                rows = [y.model_dump(exclude_none=True) for y in items]
+                return {"messages" if name == "view" else "conversations": rows}
+            case "growing":
+                return {"texts": [y.text for y in await self.items(name, x["to"])]}
+            case "grow":
+                return (await self.chat.grow(x["to"], self.texts())).model_dump()
+            case "piece":
+                self.pieces.put_nowait(x.get("text"))
+            case "background":
+                self.chat.set_away(x["on"])
+            case "stall":
+                (self.running.clear if x["on"] else self.running.set)()
+        return {}
+
+    async def answer(self, number: int, name: str, x: Json) -> None:
+        try:
+            if (result := await self.run(number, name, x)) is not None:
+                write(id=number, ok=result)
+        except ParleyError as error:
+            write(id=number, error={"code": error.code, "text": error.text})
+
+
+async def main() -> None:
+    logging.disable(logging.WARNING)
+    write(adapter={"name": "Python", "features": FEATURES})
+    adapter = Adapter()
+    while line := await asyncio.to_thread(sys.stdin.buffer.readline):
+        command = json.loads(line)
+        number = command.pop("id")
+        [(name, fields)] = command.items()
+        if name == "open":
+            adapter = Adapter()
+        if name in ("open", "close", "logout"):
+            await adapter.answer(number, name, fields)
+        else:
+            adapter.tasks.add(asyncio.create_task(adapter.answer(number, name, fields)))
+    await adapter.close()
+
+
+if __name__ == "__main__":
+    asyncio.run(main())

@@ -1,0 +1,72 @@
+"""A real node for the tests, from the folder in PARLEY_BIN."""
+
+import asyncio
+import json
+import os
+import re
+import subprocess
+import uuid
+from collections.abc import Callable, Coroutine
+from pathlib import Path
+from typing import Any, TypeVar
+
+from parley_chat import Backend, Live, Token
+
+_T = TypeVar("_T")
+PATIENCE = 120  # Only a test that has failed waits so many seconds.
+
+
+class Node:
+    """Keeps its port and its data when it is killed and started again."""
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+        self._programs = Path(os.environ["PARLEY_BIN"])
+        self._ports = {"clients": "0"}
+        self.start()
+        self.url = f"http://127.0.0.1:{self._ports['clients']}"
+        scopes = [f"--scope={x}" for x in ("send", "rooms", "read", "users", "act")]
+        self.key: str = self.parleyctl("key", "add", "shop", "test", *scopes)["key"]
+        self.backend = Backend(self.url, self.key)
+
+    def start(self) -> None:
+        self._process = subprocess.Popen(
+            [self._programs / "parleyd", "--data-dir", self._folder, "--http-listen", "none",
+             "--listen", f"127.0.0.1:{self._ports['clients']}", "--admin-listen", "127.0.0.1:0"],
+            stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
+        self._ports = {}
+        for line in self._process.stdout or []:
+            self._ports.update(re.findall(r"(\w+) on .*127\.0\.0\.1:(\d+)", line))
+            if self._ports.keys() >= {"clients", "parleyctl"}:
+                return
+        raise RuntimeError("parleyd did not start")
+
+    def kill(self) -> None:
+        self._process.kill()
+        self._process.communicate()
+
+    def parleyctl(self, *command: str) -> Any:
+        return json.loads(subprocess.check_output(
+            [self._programs / "parleyctl", "--node", f"127.0.0.1:{self._ports['parleyctl']}",
+             "--key-file", self._folder / "admin.key", "--timeout", str(PATIENCE), "--json",
+             *command]))
+
+    def user(self) -> tuple[str, Token]:
+        """Makes an account, and returns its name and the token of a device."""
+        name = f"u{uuid.uuid4().hex[:12]}"
+        return name, Token(self.backend.import_account(f"@{name}").token or "")
+
+    def texts(self, conversation: str) -> list[str | None]:
+        return [getattr(x, "text", None) for x in self.backend.list_messages(conversation).messages
+                if x.type == "message"]
+
+
+def run(test: Coroutine[Any, Any, _T]) -> _T:
+    return asyncio.run(asyncio.wait_for(test, PATIENCE))
+
+
+async def until(live: Live[_T], holds: Callable[[list[_T]], object]) -> list[_T]:
+    async for items in live:
+        if holds(items):
+            return items
+    raise AssertionError("the live list was closed")

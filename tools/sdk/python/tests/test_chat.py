@@ -1,0 +1,167 @@
+"""The parts of the API that the conformance suite does not reach."""
+
+import asyncio
+import stat
+from collections.abc import AsyncIterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from nodes import Node, run, until
+
+from parley_chat import ClosedError, Password, RefusedError, StoreError, _limits, connect, models
+
+
+def texts(messages: list[models.Message]) -> list[str | None]:
+    return [x.text for x in messages if isinstance(x, models.ContentMessage)]
+
+
+def test_an_unfinished_message_comes_again_and_a_finished_one_does_not(
+        node: Node, tmp_path: Path) -> None:
+    name, token = node.user()
+
+    async def scene() -> None:
+        async with connect(node.url, name, token, store=tmp_path / "db") as chat:
+            await chat.online()
+            for text in "abc":
+                node.backend.send_message(f"@{name}", text=text)
+            async for message in chat.messages():
+                if message.text == "b":
+                    break
+        async with connect(node.url, name, token, store=tmp_path / "db") as chat:
+            messages = chat.messages()
+            assert [(await anext(messages)).text for _ in "bc"] == ["b", "c"]
+    run(scene())
+
+
+def test_messages_beyond_the_buffer_come_from_history(
+        node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(_limits, "MAX_BUFFERED", 3)
+    (ada, hers), (bob, his) = node.user(), node.user()
+    written = [str(x) for x in range(30)]
+
+    async def scene() -> None:
+        async with (connect(node.url, ada, hers, store=None) as writer,
+                    connect(node.url, bob, his, store=None) as reader):
+            view = await reader.view(f"@{ada}").loaded()
+            await asyncio.gather(*(writer.send(f"@{bob}", x) for x in written))
+            await until(view, lambda x: texts(x) == written)
+            messages = reader.messages()
+            assert [(await anext(messages)).text for _ in written] == written
+    run(scene())
+
+
+def test_a_full_outbox_refuses(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(_limits, "MAX_OUTBOX", 1)
+    name, token = node.user()
+
+    async def scene() -> None:
+        async with connect(node.url, name, token, store=None) as chat:
+            first = asyncio.create_task(chat.send(f"@{name}", "first"))
+            with pytest.raises(RefusedError, match="outbox_full"):
+                await asyncio.create_task(chat.send(f"@{name}", "second"))
+            await first
+    run(scene())
+
+
+def test_a_message_that_no_node_takes_does_not_block_the_outbox(node: Node) -> None:
+    name, token = node.user()
+    nested: dict[str, Any] = {}
+    for _ in range(40):
+        nested = {"in": nested}
+
+    async def scene() -> None:
+        async with connect(node.url, name, token, store=None) as chat:
+            for content in ("x" * 20_000, "x" * 150_000, "x" * 300_000,
+                            models.SendMessageBody(text="deep", data=nested)):
+                with pytest.raises(RefusedError):
+                    await chat.send(f"@{name}", content)
+            assert node.texts((await chat.send(f"@{name}", "fine")).conversation) == ["fine"]
+    run(scene())
+
+
+def test_a_refused_login_ends_every_call_with_its_code(node: Node) -> None:
+    async def scene() -> None:
+        async with connect(node.url, "nobody-here", Password("wrong horse"), store=None) as chat:
+            for call in (chat.send("@ada", "hi"), anext(chat.messages()), chat.view("@a").loaded()):
+                with pytest.raises(ClosedError, match="wrong_credentials"):
+                    await call
+            assert chat.state.name == "refused"
+    run(scene())
+
+
+def test_a_failing_model_leaves_an_interrupted_reply(node: Node) -> None:
+    name, token = node.user()
+
+    async def model() -> AsyncIterator[str]:
+        yield "Let me"
+        raise EOFError
+
+    async def scene() -> None:
+        async with connect(node.url, name, token, store=None) as chat:
+            await chat.online()
+            node.backend.send_message(f"@{name}", text="Why?")
+            question = await anext(chat.messages())
+            with pytest.raises(EOFError):
+                await chat.reply(question, model())
+            reply = (await chat.api.list_messages(question.conversation)).messages[-1]
+            assert isinstance(reply, models.ContentMessage)
+            assert (reply.text, reply.interrupted, reply.reply_to) == ("Let me", True, question.seq)
+    run(scene())
+
+
+def test_a_reader_stops_a_growing_message(node: Node) -> None:
+    (ada, hers), (bob, his) = node.user(), node.user()
+
+    async def model() -> AsyncIterator[str]:
+        yield "Once"
+        await asyncio.Event().wait()
+
+    async def scene() -> None:
+        async with (connect(node.url, ada, hers, store=None) as writer,
+                    connect(node.url, bob, his, store=None) as reader):
+            growing = reader.growing(f"@{ada}")
+            await reader.send(f"@{ada}", "A story, please")
+            writing = asyncio.create_task(writer.grow(f"@{bob}", model(), stoppable=True))
+            [text] = await until(growing, bool)
+            await reader.api.stop_growing(f"@{ada}", sender_id=text.sender_id, counter=text.counter)
+            with pytest.raises(RefusedError) as refused:
+                await writing
+            assert refused.value.stopped
+    run(scene())
+
+
+def test_a_view_shows_own_changes_and_widens(node: Node) -> None:
+    name, token = node.user()
+
+    async def scene() -> None:
+        async with connect(node.url, name, token, store=None) as chat:
+            me = f"@{name}"
+            a, _, c, d = [(await chat.send(me, x)).seq for x in "abcd"]
+            view = chat.view(me, last=2)
+            assert texts((await view.loaded()).items) == ["c", "d"]
+            await chat.edit(me, c, "C")
+            await chat.recall(me, d)
+            await chat.react(me, a, "+1")
+            await until(view, lambda x: texts(x) == ["C"])
+            assert not await view.older()
+            assert texts(view.items) == ["a", "b", "C"]
+            assert [getattr(x, "reactions", None) for x in view.items if x.seq == a] == [{"+1": 1}]
+    run(scene())
+
+
+def test_a_store_is_private_and_reports_a_changed_byte(node: Node, tmp_path: Path) -> None:
+    name, token = node.user()
+    store = tmp_path / "db"
+
+    async def open_as(user: str) -> None:
+        async with connect(node.url, user, token, store=store) as chat:
+            await chat.online()
+
+    run(open_as(name))
+    assert stat.S_IMODE(store.stat().st_mode) == 0o600
+    with pytest.raises(StoreError, match=f"belongs to {name}"):
+        run(open_as("eve"))
+    store.write_bytes(store.read_bytes().replace(b'"counter":0', b'"counter":1'))
+    with pytest.raises(StoreError, match="is damaged"):
+        run(open_as(name))
