@@ -172,4 +172,4 @@ def _method(api: Api, route: Route) -> str:
         *(f"    {x}," for x in call), f"){parse}", "",
         *_doc(route.text), *["@JvmOverloads"] * ("= null" in signature),
         f"fun {route.name}Async{signature}: CompletableFuture<{result}> = "
-        f"future {{ {route.name}({names}) }}"])
+        f"eagerly {{ {route.name}({names}) }}"])

@@ -58,7 +58,7 @@ class Adapter:
             yield text
 
     async def items(self, name: str, to: str) -> list[Any]:
-        key = f"{name} {to}"
+        key = f"{name} {self.chat.id_of(to)}"
         if key not in self.lives:
             self.lives[key] = (self.chat.conversations() if name == "list" else
                                self.chat.view(to) if name == "view" else self.chat.growing(to))

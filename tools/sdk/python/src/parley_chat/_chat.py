@@ -99,7 +99,8 @@ class Chat:
                 raise RuntimeError("another loop reads the messages of this chat")
             has_expired = self._session.has_passed(expiry_of(record))
             yield tombstone(record, expired=True) if has_expired else record
-            await self._tasks.run(self._inbox.handled(record))
+            self._inbox.handled(record)
+            await self._tasks.run(self._store.commit())
 
     def on_frame(self, listener: Callable[[ServerFrame], object]) -> Callable[[], None]:
         """Passes every frame on, such as typing and receipts. Returns a function that ends it."""
@@ -111,7 +112,7 @@ class Chat:
     def view(self, to: str, *, last: int = 50) -> View:
         if last < 1:
             raise ValueError(f"last must be at least 1, not {last}")
-        return View(self._session, self._tasks, conversation_id(self.user, to), last)
+        return View(self._session, self._tasks, self.id_of(to), last)
 
     def conversations(self) -> Live[Conversation]:
         """Follows the user's list: pinned conversations first, and then the most recent."""
@@ -119,7 +120,7 @@ class Chat:
 
     def growing(self, to: str) -> Live[GrowingText]:
         """Follows the messages that others are writing."""
-        return Reader(self._session, self._tasks, conversation_id(self.user, to))
+        return Reader(self._session, self._tasks, self.id_of(to))
 
     # -- sending -----------------------------------------------------------------------------------
 
@@ -162,6 +163,10 @@ class Chat:
         return await self._revise(to, seq, "react" if on else "unreact", {"reaction": reaction})
 
     # -- the device --------------------------------------------------------------------------------
+
+    def id_of(self, to: str) -> str:
+        """Returns the id of a conversation, which need not exist yet."""
+        return conversation_id(self.user, to)
 
     async def online(self) -> None:
         """Waits for the login."""
@@ -210,7 +215,7 @@ class Chat:
                        fields: Mapping[str, object]) -> asyncio.Future[Sent]:
         if self._tasks.error:
             raise self._tasks.error
-        outcome = self._outbox.add(Entry(conversation=conversation_id(self.user, to),
+        outcome = self._outbox.add(Entry(conversation=self.id_of(to),
                                          request=request, fields=json.loads(to_json(fields))))
         await self._store.commit()
         return outcome

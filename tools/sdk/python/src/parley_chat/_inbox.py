@@ -63,7 +63,7 @@ class Inbox:
                 await self._changed.wait(left)
         return self._live[0]
 
-    async def handled(self, message: Message) -> None:
+    def handled(self, message: Message) -> None:
         x = self._timelines.get(message.conversation)
         if self._live and self._live[0] is message:
             self._live.popleft()
@@ -71,7 +71,6 @@ class Inbox:
             self._pass(x, message.seq)
             del self._due[message.conversation]  # Its next turn is the last.
             self._save(message.conversation)
-            await self._store.commit()
 
     def fill(self, sent: Sent) -> None:
         """Fills the place of a message of this device."""

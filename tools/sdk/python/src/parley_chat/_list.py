@@ -30,7 +30,11 @@ class ConversationList(Live[Conversation]):
         elif frame.message:
             self._count(frame.message)
         elif frame.sent and frame.sent.seq:
-            self._doubt(frame.sent.conversation, frame.sent.seq)
+            key, seq = frame.sent.conversation, frame.sent.seq
+            if (row := self._rows.get(key)) and seq == row.head + 1:  # Writing counts as reading.
+                self._rows[key] = row.model_copy(
+                    update={"head": seq, "read": seq, "unread": 0, "mentions": 0})
+            self._doubt(key, seq)
         elif frame.hidden:
             self._doubt(frame.hidden.conversation, 0)
 

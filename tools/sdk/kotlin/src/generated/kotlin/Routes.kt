@@ -19,7 +19,7 @@ abstract class Routes internal constructor(
     ).let { parse(Limits.serializer(), it) }
 
     /** Shows the node's features and limits. */
-    fun getLimitsAsync(): CompletableFuture<Limits> = future { getLimits() }
+    fun getLimitsAsync(): CompletableFuture<Limits> = eagerly { getLimits() }
 
     /**
      * Shows where a user is served best.
@@ -38,7 +38,7 @@ abstract class Routes internal constructor(
     @JvmOverloads
     fun findNodesAsync(
         user: String? = null,
-    ): CompletableFuture<Way> = future { findNodes(user) }
+    ): CompletableFuture<Way> = eagerly { findNodes(user) }
 
     /** Gets this API as an OpenAPI document. */
     @JvmSynthetic
@@ -48,7 +48,7 @@ abstract class Routes internal constructor(
     ).let { parse(JsonObject.serializer(), it) }
 
     /** Gets this API as an OpenAPI document. */
-    fun getOpenApiAsync(): CompletableFuture<JsonObject> = future { getOpenApi() }
+    fun getOpenApiAsync(): CompletableFuture<JsonObject> = eagerly { getOpenApi() }
 
     /** Creates an account. */
     @JvmSynthetic
@@ -63,7 +63,7 @@ abstract class Routes internal constructor(
     /** Creates an account. */
     fun registerAsync(
         body: RegisterBody,
-    ): CompletableFuture<JsonObject> = future { register(body) }
+    ): CompletableFuture<JsonObject> = eagerly { register(body) }
 
     /**
      * Lists all accounts.
@@ -85,7 +85,7 @@ abstract class Routes internal constructor(
     fun listAccountsAsync(
         page: String? = null,
         limit: Long? = null,
-    ): CompletableFuture<AccountsPage> = future { listAccounts(page, limit) }
+    ): CompletableFuture<AccountsPage> = eagerly { listAccounts(page, limit) }
 
     /** Logs in, and gives the token for all other requests. */
     @JvmSynthetic
@@ -100,7 +100,7 @@ abstract class Routes internal constructor(
     /** Logs in, and gives the token for all other requests. */
     fun logInAsync(
         body: LogInBody,
-    ): CompletableFuture<Session> = future { logIn(body) }
+    ): CompletableFuture<Session> = eagerly { logIn(body) }
 
     /** Shows your profile. */
     @JvmSynthetic
@@ -110,7 +110,7 @@ abstract class Routes internal constructor(
     ).let { parse(Profile.serializer(), it) }
 
     /** Shows your profile. */
-    fun getOwnProfileAsync(): CompletableFuture<Profile> = future { getOwnProfile() }
+    fun getOwnProfileAsync(): CompletableFuture<Profile> = eagerly { getOwnProfile() }
 
     /** Changes your profile, and who sees whether you are online. */
     @JvmSynthetic
@@ -125,7 +125,7 @@ abstract class Routes internal constructor(
     /** Changes your profile, and who sees whether you are online. */
     fun changeOwnProfileAsync(
         body: ChangeOwnProfileBody,
-    ): CompletableFuture<Profile> = future { changeOwnProfile(body) }
+    ): CompletableFuture<Profile> = eagerly { changeOwnProfile(body) }
 
     /** Closes your account for good. */
     @JvmSynthetic
@@ -135,7 +135,7 @@ abstract class Routes internal constructor(
     ).let { parse(ClosedAccount.serializer(), it) }
 
     /** Closes your account for good. */
-    fun closeOwnAccountAsync(): CompletableFuture<ClosedAccount> = future { closeOwnAccount() }
+    fun closeOwnAccountAsync(): CompletableFuture<ClosedAccount> = eagerly { closeOwnAccount() }
 
     /**
      * Shows a user's profile.
@@ -153,7 +153,7 @@ abstract class Routes internal constructor(
     /** Shows a user's profile. */
     fun getProfileAsync(
         name: String,
-    ): CompletableFuture<Profile> = future { getProfile(name) }
+    ): CompletableFuture<Profile> = eagerly { getProfile(name) }
 
     /**
      * Creates an account without a password, or changes the given fields.
@@ -174,7 +174,7 @@ abstract class Routes internal constructor(
     fun putUserAsync(
         name: String,
         body: PutUserBody,
-    ): CompletableFuture<User> = future { putUser(name, body) }
+    ): CompletableFuture<User> = eagerly { putUser(name, body) }
 
     /**
      * Closes an account.
@@ -192,7 +192,7 @@ abstract class Routes internal constructor(
     /** Closes an account. */
     fun closeAccountAsync(
         name: String,
-    ): CompletableFuture<ClosedAccount> = future { closeAccount(name) }
+    ): CompletableFuture<ClosedAccount> = eagerly { closeAccount(name) }
 
     /**
      * Downloads a user's picture.
@@ -222,7 +222,7 @@ abstract class Routes internal constructor(
         ticket: String? = null,
         v: String? = null,
         range: String? = null,
-    ): CompletableFuture<ByteArray> = future { downloadAvatar(name, ticket, v, range) }
+    ): CompletableFuture<ByteArray> = eagerly { downloadAvatar(name, ticket, v, range) }
 
     /**
      * Shows the profiles of several users.
@@ -244,7 +244,7 @@ abstract class Routes internal constructor(
     fun listPeopleAsync(
         names: List<String>,
         with: List<String>? = null,
-    ): CompletableFuture<PeoplePage> = future { listPeople(names, with) }
+    ): CompletableFuture<PeoplePage> = eagerly { listPeople(names, with) }
 
     /**
      * Finds users in a directory by their display names.
@@ -266,7 +266,7 @@ abstract class Routes internal constructor(
     fun findPeopleAsync(
         prefix: String,
         directory: String? = null,
-    ): CompletableFuture<PeoplePage> = future { findPeople(prefix, directory) }
+    ): CompletableFuture<PeoplePage> = eagerly { findPeople(prefix, directory) }
 
     /**
      * Finds rooms in a directory by their titles.
@@ -288,7 +288,7 @@ abstract class Routes internal constructor(
     fun findRoomsAsync(
         prefix: String,
         directory: String? = null,
-    ): CompletableFuture<RoomsPage> = future { findRooms(prefix, directory) }
+    ): CompletableFuture<RoomsPage> = eagerly { findRooms(prefix, directory) }
 
     /**
      * Shows whether users are online.
@@ -306,7 +306,7 @@ abstract class Routes internal constructor(
     /** Shows whether users are online. */
     fun getPresenceAsync(
         names: List<String>,
-    ): CompletableFuture<PresenceList> = future { getPresence(names) }
+    ): CompletableFuture<PresenceList> = eagerly { getPresence(names) }
 
     /** Lists your devices. */
     @JvmSynthetic
@@ -316,7 +316,7 @@ abstract class Routes internal constructor(
     ).let { parse(DeviceList.serializer(), it) }
 
     /** Lists your devices. */
-    fun listDevicesAsync(): CompletableFuture<DeviceList> = future { listDevices() }
+    fun listDevicesAsync(): CompletableFuture<DeviceList> = eagerly { listDevices() }
 
     /**
      * Logs all your other devices out.
@@ -334,7 +334,7 @@ abstract class Routes internal constructor(
     /** Logs all your other devices out. */
     fun revokeOtherDevicesAsync(
         others: Boolean,
-    ): CompletableFuture<Unit> = future { revokeOtherDevices(others) }
+    ): CompletableFuture<Unit> = eagerly { revokeOtherDevices(others) }
 
     /**
      * Shows when you were online.
@@ -356,7 +356,7 @@ abstract class Routes internal constructor(
     fun getOwnOnlineTimesAsync(
         since: Long? = null,
         until: Long? = null,
-    ): CompletableFuture<OnlineTimes> = future { getOwnOnlineTimes(since, until) }
+    ): CompletableFuture<OnlineTimes> = eagerly { getOwnOnlineTimes(since, until) }
 
     /**
      * Shows when a user was online.
@@ -382,7 +382,7 @@ abstract class Routes internal constructor(
         name: String,
         since: Long? = null,
         until: Long? = null,
-    ): CompletableFuture<OnlineTimes> = future { getOnlineTimes(name, since, until) }
+    ): CompletableFuture<OnlineTimes> = eagerly { getOnlineTimes(name, since, until) }
 
     /** Gives the node the push token of this device. */
     @JvmSynthetic
@@ -397,7 +397,7 @@ abstract class Routes internal constructor(
     /** Gives the node the push token of this device. */
     fun setPushAsync(
         body: SetPushBody,
-    ): CompletableFuture<PushState> = future { setPush(body) }
+    ): CompletableFuture<PushState> = eagerly { setPush(body) }
 
     /** Shows the push apps with their public keys, and your quiet hours. */
     @JvmSynthetic
@@ -407,7 +407,7 @@ abstract class Routes internal constructor(
     ).let { parse(PushState.serializer(), it) }
 
     /** Shows the push apps with their public keys, and your quiet hours. */
-    fun getPushAsync(): CompletableFuture<PushState> = future { getPush() }
+    fun getPushAsync(): CompletableFuture<PushState> = eagerly { getPush() }
 
     /** Removes the push tokens of this device. */
     @JvmSynthetic
@@ -417,7 +417,7 @@ abstract class Routes internal constructor(
     ).let { parse(PushState.serializer(), it) }
 
     /** Removes the push tokens of this device. */
-    fun removePushAsync(): CompletableFuture<PushState> = future { removePush() }
+    fun removePushAsync(): CompletableFuture<PushState> = eagerly { removePush() }
 
     /** Sets when your notifications make no sound; an empty object ends that. */
     @JvmSynthetic
@@ -432,7 +432,7 @@ abstract class Routes internal constructor(
     /** Sets when your notifications make no sound; an empty object ends that. */
     fun setQuietHoursAsync(
         body: SetQuietHoursBody,
-    ): CompletableFuture<PushState> = future { setQuietHours(body) }
+    ): CompletableFuture<PushState> = eagerly { setQuietHours(body) }
 
     /** Sets who may write to you, add you to rooms and mention you. */
     @JvmSynthetic
@@ -447,7 +447,7 @@ abstract class Routes internal constructor(
     /** Sets who may write to you, add you to rooms and mention you. */
     fun changePrivacyAsync(
         body: ChangePrivacyBody,
-    ): CompletableFuture<Privacy> = future { changePrivacy(body) }
+    ): CompletableFuture<Privacy> = eagerly { changePrivacy(body) }
 
     /** Shows your privacy settings. */
     @JvmSynthetic
@@ -457,7 +457,7 @@ abstract class Routes internal constructor(
     ).let { parse(Privacy.serializer(), it) }
 
     /** Shows your privacy settings. */
-    fun getPrivacyAsync(): CompletableFuture<Privacy> = future { getPrivacy() }
+    fun getPrivacyAsync(): CompletableFuture<Privacy> = eagerly { getPrivacy() }
 
     /**
      * Lists your invitations: joining the room accepts one, leaving it declines.
@@ -479,7 +479,7 @@ abstract class Routes internal constructor(
     fun listInvitationsAsync(
         page: String? = null,
         limit: Long? = null,
-    ): CompletableFuture<InvitationsPage> = future { listInvitations(page, limit) }
+    ): CompletableFuture<InvitationsPage> = eagerly { listInvitations(page, limit) }
 
     /** Reports messages, a conversation or a user. */
     @JvmSynthetic
@@ -494,7 +494,7 @@ abstract class Routes internal constructor(
     /** Reports messages, a conversation or a user. */
     fun reportAsync(
         body: ReportBody,
-    ): CompletableFuture<Unit> = future { report(body) }
+    ): CompletableFuture<Unit> = eagerly { report(body) }
 
     /** Lists the reports that you made. */
     @JvmSynthetic
@@ -504,7 +504,7 @@ abstract class Routes internal constructor(
     ).let { parse(ReportList.serializer(), it) }
 
     /** Lists the reports that you made. */
-    fun listReportsAsync(): CompletableFuture<ReportList> = future { listReports() }
+    fun listReportsAsync(): CompletableFuture<ReportList> = eagerly { listReports() }
 
     /**
      * Asks for a contact, accepts, removes or blocks one.
@@ -527,7 +527,7 @@ abstract class Routes internal constructor(
         name: String,
         change: String,
         body: ChangeContactBody,
-    ): CompletableFuture<Change?> = future { changeContact(name, change, body) }
+    ): CompletableFuture<Change?> = eagerly { changeContact(name, change, body) }
 
     /**
      * Lists your contacts, contact requests or blocked users.
@@ -551,7 +551,7 @@ abstract class Routes internal constructor(
         which: String? = null,
         page: String? = null,
         limit: Long? = null,
-    ): CompletableFuture<ContactsPage> = future { listContacts(which, page, limit) }
+    ): CompletableFuture<ContactsPage> = eagerly { listContacts(which, page, limit) }
 
     /**
      * Sends a message, and answers once it is durable.
@@ -578,7 +578,7 @@ abstract class Routes internal constructor(
         conversation: String,
         body: SendMessageBody,
         idempotencyKey: String? = null,
-    ): CompletableFuture<Sent> = future { sendMessage(conversation, body, idempotencyKey) }
+    ): CompletableFuture<Sent> = eagerly { sendMessage(conversation, body, idempotencyKey) }
 
     /**
      * Reads messages; without bounds the last 50.
@@ -626,7 +626,7 @@ abstract class Routes internal constructor(
         shared: Boolean? = null,
         with: List<String>? = null,
         thread: Long? = null,
-    ): CompletableFuture<MessagesPage> = future { listMessages(conversation, before, after, since, until, limit, page, shared, with, thread) }
+    ): CompletableFuture<MessagesPage> = eagerly { listMessages(conversation, before, after, since, until, limit, page, shared, with, thread) }
 
     /**
      * Sends a message to each of several users.
@@ -648,7 +648,7 @@ abstract class Routes internal constructor(
     fun sendToManyAsync(
         body: SendToManyBody,
         idempotencyKey: String? = null,
-    ): CompletableFuture<Mailing> = future { sendToMany(body, idempotencyKey) }
+    ): CompletableFuture<Mailing> = eagerly { sendToMany(body, idempotencyKey) }
 
     /**
      * Edits a message of yours.
@@ -678,7 +678,7 @@ abstract class Routes internal constructor(
         seq: Long,
         body: EditMessageBody,
         idempotencyKey: String? = null,
-    ): CompletableFuture<Sent> = future { editMessage(conversation, seq, body, idempotencyKey) }
+    ): CompletableFuture<Sent> = eagerly { editMessage(conversation, seq, body, idempotencyKey) }
 
     /**
      * Recalls a message for all, or with for=me hides it from you.
@@ -708,7 +708,7 @@ abstract class Routes internal constructor(
         seq: Long,
         `for`: String? = null,
         idempotencyKey: String? = null,
-    ): CompletableFuture<Unit> = future { removeMessage(conversation, seq, `for`, idempotencyKey) }
+    ): CompletableFuture<Unit> = eagerly { removeMessage(conversation, seq, `for`, idempotencyKey) }
 
     /**
      * Shows what an edited message said before.
@@ -730,7 +730,7 @@ abstract class Routes internal constructor(
     fun listVersionsAsync(
         conversation: String,
         seq: Long,
-    ): CompletableFuture<VersionsPage> = future { listVersions(conversation, seq) }
+    ): CompletableFuture<VersionsPage> = eagerly { listVersions(conversation, seq) }
 
     /**
      * Lists who has read a message.
@@ -760,7 +760,7 @@ abstract class Routes internal constructor(
         seq: Long,
         page: String? = null,
         limit: Long? = null,
-    ): CompletableFuture<ReadersPage> = future { listReaders(conversation, seq, page, limit) }
+    ): CompletableFuture<ReadersPage> = eagerly { listReaders(conversation, seq, page, limit) }
 
     /**
      * Reacts to a message.
@@ -791,7 +791,7 @@ abstract class Routes internal constructor(
         seq: Long,
         reaction: String,
         idempotencyKey: String? = null,
-    ): CompletableFuture<Unit> = future { addReaction(conversation, seq, reaction, idempotencyKey) }
+    ): CompletableFuture<Unit> = eagerly { addReaction(conversation, seq, reaction, idempotencyKey) }
 
     /**
      * Lists who has reacted to a message, and how.
@@ -821,7 +821,7 @@ abstract class Routes internal constructor(
         seq: Long,
         page: String? = null,
         limit: Long? = null,
-    ): CompletableFuture<ReactionsPage> = future { listReactions(conversation, seq, page, limit) }
+    ): CompletableFuture<ReactionsPage> = eagerly { listReactions(conversation, seq, page, limit) }
 
     /**
      * Takes a reaction back.
@@ -852,7 +852,7 @@ abstract class Routes internal constructor(
         seq: Long,
         reaction: String,
         idempotencyKey: String? = null,
-    ): CompletableFuture<Unit> = future { removeReaction(conversation, seq, reaction, idempotencyKey) }
+    ): CompletableFuture<Unit> = eagerly { removeReaction(conversation, seq, reaction, idempotencyKey) }
 
     /**
      * Marks the replies to a message as read, or follows or unfollows them.
@@ -877,7 +877,7 @@ abstract class Routes internal constructor(
         conversation: String,
         seq: Long,
         body: ChangeThreadBody,
-    ): CompletableFuture<Thread> = future { changeThread(conversation, seq, body) }
+    ): CompletableFuture<Thread> = eagerly { changeThread(conversation, seq, body) }
 
     /**
      * Lists the threads that you follow, with their unread replies.
@@ -904,7 +904,7 @@ abstract class Routes internal constructor(
         conversation: String,
         page: Long? = null,
         limit: Long? = null,
-    ): CompletableFuture<ThreadsPage> = future { listThreads(conversation, page, limit) }
+    ): CompletableFuture<ThreadsPage> = eagerly { listThreads(conversation, page, limit) }
 
     /**
      * Sends a text in UTF-8 that members read while its chunks arrive.
@@ -941,7 +941,7 @@ abstract class Routes internal constructor(
         stoppable: Boolean? = null,
         thread: Long? = null,
         idempotencyKey: String? = null,
-    ): CompletableFuture<Sent> = future { growMessage(conversation, body, replyTo, stoppable, thread, idempotencyKey) }
+    ): CompletableFuture<Sent> = eagerly { growMessage(conversation, body, replyTo, stoppable, thread, idempotencyKey) }
 
     /**
      * Stops a growing message whose writer allows that.
@@ -963,7 +963,7 @@ abstract class Routes internal constructor(
     fun stopGrowingAsync(
         conversation: String,
         body: StopGrowingBody,
-    ): CompletableFuture<Unit> = future { stopGrowing(conversation, body) }
+    ): CompletableFuture<Unit> = eagerly { stopGrowing(conversation, body) }
 
     /**
      * Lists your conversations.
@@ -997,7 +997,7 @@ abstract class Routes internal constructor(
         tag: String? = null,
         unread: Boolean? = null,
         with: List<String>? = null,
-    ): CompletableFuture<ConversationsPage> = future { listConversations(which, page, limit, tag, unread, with) }
+    ): CompletableFuture<ConversationsPage> = eagerly { listConversations(which, page, limit, tag, unread, with) }
 
     /**
      * Pins, mutes or hides a conversation, marks it as unread, or sets what notifies.
@@ -1019,7 +1019,7 @@ abstract class Routes internal constructor(
     fun changeConversationAsync(
         conversation: String,
         body: ChangeConversationBody,
-    ): CompletableFuture<Conversation> = future { changeConversation(conversation, body) }
+    ): CompletableFuture<Conversation> = eagerly { changeConversation(conversation, body) }
 
     /**
      * Sets after how long new messages disappear; in a direct chat your own.
@@ -1041,7 +1041,7 @@ abstract class Routes internal constructor(
     fun setDisappearingAsync(
         conversation: String,
         body: SetDisappearingBody,
-    ): CompletableFuture<Change?> = future { setDisappearing(conversation, body) }
+    ): CompletableFuture<Change?> = eagerly { setDisappearing(conversation, body) }
 
     /**
      * Marks all messages up to this one as read.
@@ -1063,7 +1063,7 @@ abstract class Routes internal constructor(
     fun markReadAsync(
         conversation: String,
         body: MarkReadBody,
-    ): CompletableFuture<Conversation> = future { markRead(conversation, body) }
+    ): CompletableFuture<Conversation> = eagerly { markRead(conversation, body) }
 
     /**
      * Shows others that you are writing.
@@ -1082,7 +1082,7 @@ abstract class Routes internal constructor(
     /** Shows others that you are writing. */
     fun showTypingAsync(
         conversation: String,
-    ): CompletableFuture<Unit> = future { showTyping(conversation) }
+    ): CompletableFuture<Unit> = eagerly { showTyping(conversation) }
 
     /**
      * Finds messages that have all of the words.
@@ -1115,7 +1115,7 @@ abstract class Routes internal constructor(
         page: Long? = null,
         limit: Long? = null,
         with: List<String>? = null,
-    ): CompletableFuture<Found> = future { searchMessages(conversation, body, page, limit, with) }
+    ): CompletableFuture<Found> = eagerly { searchMessages(conversation, body, page, limit, with) }
 
     /** Uploads a file: the body is its bytes. */
     @JvmSynthetic
@@ -1130,7 +1130,7 @@ abstract class Routes internal constructor(
     /** Uploads a file: the body is its bytes. */
     fun uploadFileAsync(
         body: RequestBody,
-    ): CompletableFuture<Upload> = future { uploadFile(body) }
+    ): CompletableFuture<Upload> = eagerly { uploadFile(body) }
 
     /** Uploads a file with PUT, as curl -T does. */
     @JvmSynthetic
@@ -1145,7 +1145,7 @@ abstract class Routes internal constructor(
     /** Uploads a file with PUT, as curl -T does. */
     fun putFileAsync(
         body: RequestBody,
-    ): CompletableFuture<Upload> = future { putFile(body) }
+    ): CompletableFuture<Upload> = eagerly { putFile(body) }
 
     /**
      * Uploads a part of a file; the answer says how much is held.
@@ -1174,7 +1174,7 @@ abstract class Routes internal constructor(
         size: Long,
         body: RequestBody,
         from: Long? = null,
-    ): CompletableFuture<FileState> = future { uploadPart(sha256, size, body, from) }
+    ): CompletableFuture<FileState> = eagerly { uploadPart(sha256, size, body, from) }
 
     /**
      * Downloads a file of a message, or a range of it.
@@ -1211,7 +1211,7 @@ abstract class Routes internal constructor(
         index: Long? = null,
         thumbnail: Boolean? = null,
         range: String? = null,
-    ): CompletableFuture<ByteArray> = future { downloadFile(conversation, seq, ticket, index, thumbnail, range) }
+    ): CompletableFuture<ByteArray> = eagerly { downloadFile(conversation, seq, ticket, index, thumbnail, range) }
 
     /**
      * Makes a file of a message yours, so that you may send it on.
@@ -1240,7 +1240,7 @@ abstract class Routes internal constructor(
         seq: Long,
         index: Long? = null,
         thumbnail: Boolean? = null,
-    ): CompletableFuture<FileState> = future { keepFile(conversation, seq, index, thumbnail) }
+    ): CompletableFuture<FileState> = eagerly { keepFile(conversation, seq, index, thumbnail) }
 
     /**
      * Creates a room.
@@ -1262,7 +1262,7 @@ abstract class Routes internal constructor(
     fun createRoomAsync(
         body: CreateRoomBody,
         idempotencyKey: String? = null,
-    ): CompletableFuture<Change> = future { createRoom(body, idempotencyKey) }
+    ): CompletableFuture<Change> = eagerly { createRoom(body, idempotencyKey) }
 
     /**
      * Lists all rooms.
@@ -1284,7 +1284,7 @@ abstract class Routes internal constructor(
     fun listRoomsAsync(
         page: String? = null,
         limit: Long? = null,
-    ): CompletableFuture<RoomsPage> = future { listRooms(page, limit) }
+    ): CompletableFuture<RoomsPage> = eagerly { listRooms(page, limit) }
 
     /**
      * Shows a room.
@@ -1302,7 +1302,7 @@ abstract class Routes internal constructor(
     /** Shows a room. */
     fun getRoomAsync(
         room: String,
-    ): CompletableFuture<Room> = future { getRoom(room) }
+    ): CompletableFuture<Room> = eagerly { getRoom(room) }
 
     /**
      * Changes the settings of a room.
@@ -1323,7 +1323,7 @@ abstract class Routes internal constructor(
     fun changeRoomAsync(
         room: String,
         body: ChangeRoomBody,
-    ): CompletableFuture<Change> = future { changeRoom(room, body) }
+    ): CompletableFuture<Change> = eagerly { changeRoom(room, body) }
 
     /**
      * Dissolves a room: it can be read, and nothing more.
@@ -1341,7 +1341,7 @@ abstract class Routes internal constructor(
     /** Dissolves a room: it can be read, and nothing more. */
     fun dissolveRoomAsync(
         room: String,
-    ): CompletableFuture<Change?> = future { dissolveRoom(room) }
+    ): CompletableFuture<Change?> = eagerly { dissolveRoom(room) }
 
     /**
      * Creates the managed room with the app's key, unless it exists.
@@ -1362,7 +1362,7 @@ abstract class Routes internal constructor(
     fun putRoomAsync(
         room: String,
         body: PutRoomBody,
-    ): CompletableFuture<Room> = future { putRoom(room, body) }
+    ): CompletableFuture<Room> = eagerly { putRoom(room, body) }
 
     /**
      * Pins a message for all members.
@@ -1383,7 +1383,7 @@ abstract class Routes internal constructor(
     fun pinMessageAsync(
         room: String,
         seq: Long,
-    ): CompletableFuture<Change?> = future { pinMessage(room, seq) }
+    ): CompletableFuture<Change?> = eagerly { pinMessage(room, seq) }
 
     /**
      * Unpins a message.
@@ -1404,7 +1404,7 @@ abstract class Routes internal constructor(
     fun unpinMessageAsync(
         room: String,
         seq: Long,
-    ): CompletableFuture<Change?> = future { unpinMessage(room, seq) }
+    ): CompletableFuture<Change?> = eagerly { unpinMessage(room, seq) }
 
     /**
      * Reads the pinned messages that you may see.
@@ -1433,7 +1433,7 @@ abstract class Routes internal constructor(
         limit: Long? = null,
         page: String? = null,
         with: List<String>? = null,
-    ): CompletableFuture<MessagesPage> = future { listPins(room, limit, page, with) }
+    ): CompletableFuture<MessagesPage> = eagerly { listPins(room, limit, page, with) }
 
     /**
      * Lists the members of a room, and shows its settings.
@@ -1464,7 +1464,7 @@ abstract class Routes internal constructor(
         page: String? = null,
         limit: Long? = null,
         with: List<String>? = null,
-    ): CompletableFuture<MembersPage> = future { listMembers(room, which, page, limit, with) }
+    ): CompletableFuture<MembersPage> = eagerly { listMembers(room, which, page, limit, with) }
 
     /**
      * Adds members.
@@ -1485,7 +1485,7 @@ abstract class Routes internal constructor(
     fun addMembersAsync(
         room: String,
         body: AddMembersBody,
-    ): CompletableFuture<Change> = future { addMembers(room, body) }
+    ): CompletableFuture<Change> = eagerly { addMembers(room, body) }
 
     /**
      * Appoints or mutes a member, or changes the data of the membership.
@@ -1509,7 +1509,7 @@ abstract class Routes internal constructor(
         room: String,
         member: String,
         body: ChangeMemberBody,
-    ): CompletableFuture<Change> = future { changeMember(room, member, body) }
+    ): CompletableFuture<Change> = eagerly { changeMember(room, member, body) }
 
     /**
      * Removes a member.
@@ -1530,7 +1530,7 @@ abstract class Routes internal constructor(
     fun removeMemberAsync(
         room: String,
         member: String,
-    ): CompletableFuture<Change?> = future { removeMember(room, member) }
+    ): CompletableFuture<Change?> = eagerly { removeMember(room, member) }
 
     /**
      * Bans a user, and recalls what the user wrote lately.
@@ -1554,7 +1554,7 @@ abstract class Routes internal constructor(
         room: String,
         member: String,
         body: BanBody,
-    ): CompletableFuture<Change?> = future { ban(room, member, body) }
+    ): CompletableFuture<Change?> = eagerly { ban(room, member, body) }
 
     /**
      * Ends a ban.
@@ -1575,7 +1575,7 @@ abstract class Routes internal constructor(
     fun unbanAsync(
         room: String,
         member: String,
-    ): CompletableFuture<Change?> = future { unban(room, member) }
+    ): CompletableFuture<Change?> = eagerly { unban(room, member) }
 
     /**
      * Lets in a user who has asked.
@@ -1596,7 +1596,7 @@ abstract class Routes internal constructor(
     fun approveRequestAsync(
         room: String,
         member: String,
-    ): CompletableFuture<Change?> = future { approveRequest(room, member) }
+    ): CompletableFuture<Change?> = eagerly { approveRequest(room, member) }
 
     /**
      * Refuses a user who has asked.
@@ -1617,7 +1617,7 @@ abstract class Routes internal constructor(
     fun refuseRequestAsync(
         room: String,
         member: String,
-    ): CompletableFuture<Change?> = future { refuseRequest(room, member) }
+    ): CompletableFuture<Change?> = eagerly { refuseRequest(room, member) }
 
     /**
      * Shows admins what was done to people in a room, newest first.
@@ -1646,7 +1646,7 @@ abstract class Routes internal constructor(
         before: Long? = null,
         page: Long? = null,
         limit: Long? = null,
-    ): CompletableFuture<RoomLogPage> = future { getRoomLog(room, before, page, limit) }
+    ): CompletableFuture<RoomLogPage> = eagerly { getRoomLog(room, before, page, limit) }
 
     /**
      * Makes a link into a room; only this answer has its code.
@@ -1667,7 +1667,7 @@ abstract class Routes internal constructor(
     fun makeLinkAsync(
         room: String,
         body: MakeLinkBody,
-    ): CompletableFuture<LinkList> = future { makeLink(room, body) }
+    ): CompletableFuture<LinkList> = eagerly { makeLink(room, body) }
 
     /**
      * Lists your links into a room; for admins all links.
@@ -1685,7 +1685,7 @@ abstract class Routes internal constructor(
     /** Lists your links into a room; for admins all links. */
     fun listLinksAsync(
         room: String,
-    ): CompletableFuture<LinkList> = future { listLinks(room) }
+    ): CompletableFuture<LinkList> = eagerly { listLinks(room) }
 
     /**
      * Enters a room by a link, or shows what the link leads to.
@@ -1706,7 +1706,7 @@ abstract class Routes internal constructor(
     fun enterByLinkAsync(
         room: String,
         body: EnterByLinkBody,
-    ): CompletableFuture<JsonObject> = future { enterByLink(room, body) }
+    ): CompletableFuture<JsonObject> = eagerly { enterByLink(room, body) }
 
     /**
      * Revokes a link.
@@ -1726,7 +1726,7 @@ abstract class Routes internal constructor(
     fun revokeLinkAsync(
         room: String,
         link: String,
-    ): CompletableFuture<Unit> = future { revokeLink(room, link) }
+    ): CompletableFuture<Unit> = eagerly { revokeLink(room, link) }
 
     /**
      * Enters a room, or asks to be let in (202).
@@ -1744,7 +1744,7 @@ abstract class Routes internal constructor(
     /** Enters a room, or asks to be let in (202). */
     fun joinRoomAsync(
         room: String,
-    ): CompletableFuture<Change?> = future { joinRoom(room) }
+    ): CompletableFuture<Change?> = eagerly { joinRoom(room) }
 
     /**
      * Leaves a room.
@@ -1762,7 +1762,7 @@ abstract class Routes internal constructor(
     /** Leaves a room. */
     fun leaveRoomAsync(
         room: String,
-    ): CompletableFuture<Change?> = future { leaveRoom(room) }
+    ): CompletableFuture<Change?> = eagerly { leaveRoom(room) }
 
     /**
      * Creates an account without a password, if there is none, and a token for it.
@@ -1783,7 +1783,7 @@ abstract class Routes internal constructor(
     fun importAccountAsync(
         name: String,
         body: ImportAccountBody,
-    ): CompletableFuture<Session> = future { importAccount(name, body) }
+    ): CompletableFuture<Session> = eagerly { importAccount(name, body) }
 
     /**
      * Makes a short token for a user, and the account if there is none.
@@ -1804,7 +1804,7 @@ abstract class Routes internal constructor(
     fun issueTokenAsync(
         name: String,
         body: IssueTokenBody,
-    ): CompletableFuture<ShortToken> = future { issueToken(name, body) }
+    ): CompletableFuture<ShortToken> = eagerly { issueToken(name, body) }
 
     /**
      * Lists whom a user has blocked.
@@ -1830,7 +1830,7 @@ abstract class Routes internal constructor(
         name: String,
         page: String? = null,
         limit: Long? = null,
-    ): CompletableFuture<ContactsPage> = future { listBlocks(name, page, limit) }
+    ): CompletableFuture<ContactsPage> = eagerly { listBlocks(name, page, limit) }
 
     /** Brings a part of a conversation from another system. */
     @JvmSynthetic
@@ -1845,7 +1845,7 @@ abstract class Routes internal constructor(
     /** Brings a part of a conversation from another system. */
     fun importBatchAsync(
         body: ImportBatchBody,
-    ): CompletableFuture<Imported> = future { importBatch(body) }
+    ): CompletableFuture<Imported> = eagerly { importBatch(body) }
 
     /**
      * Shows the settings and the current and past members of a conversation.
@@ -1869,7 +1869,7 @@ abstract class Routes internal constructor(
     fun exportConversationAsync(
         conversation: String,
         page: String? = null,
-    ): CompletableFuture<Exported> = future { exportConversation(conversation, page) }
+    ): CompletableFuture<Exported> = eagerly { exportConversation(conversation, page) }
 
     /**
      * Lists all direct chats.
@@ -1891,7 +1891,7 @@ abstract class Routes internal constructor(
     fun listChatsAsync(
         page: String? = null,
         limit: Long? = null,
-    ): CompletableFuture<RoomsPage> = future { listChats(page, limit) }
+    ): CompletableFuture<RoomsPage> = eagerly { listChats(page, limit) }
 
     /**
      * Confirms batches of a feed, and leases the next ones.
@@ -1912,7 +1912,7 @@ abstract class Routes internal constructor(
     fun pullFeedAsync(
         feed: Long,
         body: PullFeedBody,
-    ): CompletableFuture<PulledFeed> = future { pullFeed(feed, body) }
+    ): CompletableFuture<PulledFeed> = eagerly { pullFeed(feed, body) }
 
     /**
      * Confirms batches of a feed, or extends their leases.
@@ -1933,7 +1933,7 @@ abstract class Routes internal constructor(
     fun settleFeedAsync(
         feed: Long,
         body: SettleFeedBody,
-    ): CompletableFuture<SettledFeed> = future { settleFeed(feed, body) }
+    ): CompletableFuture<SettledFeed> = eagerly { settleFeed(feed, body) }
 
     /**
      * Writes to everybody.
@@ -1955,7 +1955,7 @@ abstract class Routes internal constructor(
     fun broadcastAsync(
         body: BroadcastBody,
         idempotencyKey: String? = null,
-    ): CompletableFuture<Sent> = future { broadcast(body, idempotencyKey) }
+    ): CompletableFuture<Sent> = eagerly { broadcast(body, idempotencyKey) }
 
     /**
      * Lists who was away when something was written, from one of 64 feeds.
@@ -1977,7 +1977,7 @@ abstract class Routes internal constructor(
     fun listNoticesAsync(
         feed: Int? = null,
         limit: Long? = null,
-    ): CompletableFuture<NoticesPage> = future { listNotices(feed, limit) }
+    ): CompletableFuture<NoticesPage> = eagerly { listNotices(feed, limit) }
 
     /** Confirms notices, so that they do not come again. */
     @JvmSynthetic
@@ -1992,7 +1992,7 @@ abstract class Routes internal constructor(
     /** Confirms notices, so that they do not come again. */
     fun confirmNoticesAsync(
         body: ConfirmNoticesBody,
-    ): CompletableFuture<Unit> = future { confirmNotices(body) }
+    ): CompletableFuture<Unit> = eagerly { confirmNotices(body) }
 
     /** Changes your password; all your other devices are logged out. */
     @JvmSynthetic
@@ -2007,7 +2007,7 @@ abstract class Routes internal constructor(
     /** Changes your password; all your other devices are logged out. */
     fun changePasswordAsync(
         body: ChangePasswordBody,
-    ): CompletableFuture<Unit> = future { changePassword(body) }
+    ): CompletableFuture<Unit> = eagerly { changePassword(body) }
 
     /** Logs a device out. */
     @JvmSynthetic
@@ -2022,7 +2022,7 @@ abstract class Routes internal constructor(
     /** Logs a device out. */
     fun revokeDeviceAsync(
         device: String,
-    ): CompletableFuture<Unit> = future { revokeDevice(device) }
+    ): CompletableFuture<Unit> = eagerly { revokeDevice(device) }
 
     /** Logs this device out. */
     @JvmSynthetic
@@ -2032,5 +2032,5 @@ abstract class Routes internal constructor(
     ).let { }
 
     /** Logs this device out. */
-    fun logOutAsync(): CompletableFuture<Unit> = future { logOut() }
+    fun logOutAsync(): CompletableFuture<Unit> = eagerly { logOut() }
 }
