@@ -19,3 +19,8 @@ foreach(NAME conversations rich sealed)
     RESOURCE_LOCK pages
     ENVIRONMENT "PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PARLEY_TRANSPORT=tcp")
 endforeach()
+
+# The conformance suite is among the tests above, for JavaScript and Python. These are Python's own.
+add_test(NAME sdk_python_test COMMAND ${CMAKE_SOURCE_DIR}/tools/sdk/python/test.sh)
+set_tests_properties(sdk_python_test PROPERTIES LABELS process TIMEOUT 400
+  ENVIRONMENT PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

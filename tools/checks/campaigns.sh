@@ -4,13 +4,13 @@
 # can be repeated:
 #
 #   FIRST=20261220 tools/checks/campaigns.sh     the seeds of that day
-#   tools/checks/campaigns.sh fuzzers            one group; also nodes, clusters, processes
+#   tools/checks/campaigns.sh fuzzers            one group; also nodes, clusters, processes, sdks
 set -eu
 cd "$(dirname "$0")/../.."
 export PARLEY_FIRST_SEED="${FIRST:-$(date +%Y%m%d)}"
 lives=5000   # Of each kind, in a simulation.
 rounds=20    # With real processes.
-cuts=1000    # Of the JavaScript library's connections.
+cuts=1000    # Of the libraries' connections.
 kills=20     # Of the leading node, while a webhook is told.
 schedules=200 # Of sealed conversations, on a model of the node.
 seconds=60   # Of each fuzzer.
@@ -69,6 +69,21 @@ processes() {
   tools/bench/webhooks.py kills --kills $kills
 }
 
+sdks() {
+  libraries=javascript,native,python,kotlin
+  tools/sdk/python/install.sh
+  tools/sdk/kotlin/install.sh
+  echo "campaign: the tests of the library for Kotlin"
+  tools/sdk/kotlin/test.sh
+  echo "campaign: all scenarios for $libraries"
+  PARLEY_LONG=yes web/conformance/run.sh $libraries
+  echo "campaign: $cuts cuts for $libraries in one room"
+  PARLEY_CUTS=$cuts web/conformance/run.sh $libraries trial
+  echo "campaign: fresh installations of the last commit"
+  web/test/run.sh client/test/fresh.ts
+  tools/sdk/fresh.sh
+}
+
 fuzzers() {
   cmake --preset fuzz >/dev/null
   cmake --build --preset fuzz --parallel 1
@@ -84,7 +99,7 @@ fuzzers() {
 }
 
 case ${1-} in
-  nodes | clusters | processes | fuzzers) "$1" ;;
-  '') echo clusters processes nodes fuzzers | xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
+  nodes | clusters | processes | sdks | fuzzers) "$1" ;;
+  '') echo clusters processes nodes sdks fuzzers | xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
   *) echo "there are no campaigns called $1" >&2 && exit 2 ;;
 esac
