@@ -13,8 +13,8 @@ import { Node } from "../../test/node.js";
 import { suite } from "../../test/suite.js";
 import { runFirstExample } from "./support/first_example.js";
 
-/** These versions run on Node 18, which Debian 12 has. */
-const checkers = ["publint@0.3.25", "@arethetypeswrong/cli@0.17.4", "typescript@5.9.3", "@types/react@19.3.4"];
+const checkers = ["publint@0.3.25", "@arethetypeswrong/cli@0.18.5", "typescript@5.9.3", "@types/react@19.3.4"];
+/** Later versions of Metro need a later Node than Debian has. */
 const nativeTools = ["metro@0.82.5", "@react-native/metro-babel-transformer@0.80.2", "hermes-compiler@0.14.0",
   "@babel/runtime@7.28.4", "react@19.3.1"];
 

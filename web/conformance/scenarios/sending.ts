@@ -10,7 +10,9 @@ export const sending: Scenario[] = [{
     const answers = proxy.hold("< sent");
     await ada.queue(bob, "left");
     await answers.count(1);
-    await ada.goOffline();
+    await ada.kill();
+    proxy.down = true;
+    await ada.open();
     await ada.queue(bob, "waited");
     await ada.kill();
     answers.drop();
@@ -83,7 +85,7 @@ export const sending: Scenario[] = [{
         most.pages = Math.max(most.pages, [...open.values()].filter(x => x === "> history").length);
         return false;
       });
-    for (const kind of ["< sent", "< history"] as const) // Late answers let the requests pile up.
+    for (const kind of ["< sent", "< history", "< error"] as const) // Late answers let the requests pile up.
       proxy.intercept(kind, frame => !!setTimeout(() => {
         open.delete(frame.id);
         frame.pass();
