@@ -24,7 +24,8 @@ from parley_chat import (
 SENT = {"conversation": "00", "seq": 1, "time": 2}
 
 
-def scripted(*answers: httpx.Response | None) -> tuple[Backend, list[httpx.Request]]:
+def scripted(*answers: httpx.Response | None,
+             key: str = "key") -> tuple[Backend, list[httpx.Request]]:
     """Returns a backend that gets these answers, and its requests. None breaks the connection."""
     requests: list[httpx.Request] = []
 
@@ -34,7 +35,7 @@ def scripted(*answers: httpx.Response | None) -> tuple[Backend, list[httpx.Reque
             return response
         raise httpx.ReadError("reset")
     client = httpx.Client(transport=httpx.MockTransport(answer))
-    return Backend("http://127.0.0.1", "key", client=client), requests
+    return Backend("http://127.0.0.1", key, client=client), requests
 
 
 def test_a_refusal_has_the_code_and_text_of_the_node(node: Node) -> None:
@@ -72,6 +73,12 @@ def test_an_argument_cannot_lead_to_another_route() -> None:
         backend.revoke_device("..")
     backend.revoke_device("a/b?c")
     assert requests[0].url.raw_path == b"/v1/devices/a%2Fb%3Fc"
+
+
+def test_a_key_with_a_line_end_is_refused_and_not_shown() -> None:
+    backend, _ = scripted(key="secret\n")
+    with pytest.raises(ValueError, match=r"^Authorization must have no control characters$"):
+        backend.get_limits()
 
 
 def test_fields_values_and_kinds_of_a_later_release_pass() -> None:

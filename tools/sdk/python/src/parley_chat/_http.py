@@ -102,6 +102,9 @@ class _Base:
                    "Authorization": f"Bearer {key}" if key else None}
         if "Idempotency-Key" in headers:
             headers["Idempotency-Key"] = headers["Idempotency-Key"] or str(uuid.uuid4())
+        for name, value in headers.items():
+            if value and not value.isprintable():  # The error of httpx would show the key.
+                raise ValueError(f"{name} must have no control characters")
         content = call.content
         if call.body is not None:
             headers["Content-Type"] = "application/json"

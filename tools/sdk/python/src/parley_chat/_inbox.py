@@ -122,7 +122,7 @@ class Inbox:
             self._add(key, message.seq, message)
             self._pushed[key] = max(self._pushed.get(key, 0), message.seq)
             self._unacknowledged.add(key)
-        elif frame.live:
+        elif frame.live and not self._is_own(frame.live):
             self._live.append(frame.live)
         elif (row := frame.conversation) and row.next:
             self._offer(row.conversation, row.next)
@@ -136,6 +136,9 @@ class Inbox:
                 self._timelines, self._due, self._buffered = {}, {}, 0
                 self._store.clear("cursor/")
         self._changed.notify()
+
+    def _is_own(self, x: Message) -> bool:
+        return bool(x.client_id and x.client_id.device in self._session.identity.devices)
 
     def _timeline(self, key: str) -> _Timeline:
         """Also makes it the most recent one, for `resume`."""
@@ -186,11 +189,10 @@ class Inbox:
 
     def _first_ready(self) -> Message | None:
         """Passes own messages, and places that history has shown to be empty."""
-        devices = self._session.identity.devices
         for key, x in list(self._due.items()):
             while (seq := x.cursor.handled + 1) in x.buffer or seq <= x.complete:
                 message = x.buffer.get(seq)
-                if message and not (message.client_id and message.client_id.device in devices):
+                if message and not self._is_own(message):
                     return message
                 self._pass(x, seq if seq in x.buffer else min([x.complete + 1, *x.buffer]) - 1)
                 self._save(key)

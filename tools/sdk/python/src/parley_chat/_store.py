@@ -50,11 +50,12 @@ class Store:
         try:
             return {key.removeprefix(prefix): kind.model_validate_json(value)
                     for key, value in sorted(self._rows.items()) if key.startswith(prefix)}
-        except ValidationError as cause:
-            raise self.failure(f"has a row in {prefix} of another release") from cause
+        except ValidationError:  # Its text would show the token.
+            raise self.failure(f"has a row in {prefix} of another release") from None
 
     def put(self, key: str, value: Model) -> None:
-        self._staged[key] = self._rows[key] = to_json(value)
+        if (text := to_json(value)) != self._rows.get(key):
+            self._staged[key] = self._rows[key] = text
 
     def delete(self, key: str) -> None:
         self._staged[key] = None
