@@ -5,7 +5,7 @@ import textwrap
 
 from .api import BYTES, NOTICE, Api, Field, Record, Route, Schema, Union, UnsupportedError, name_of
 
-PLAIN = {"string": "String", "integer": "Int", "number": "Double", "boolean": "Boolean"}
+PLAIN = {"string": "String", "integer": "Long", "number": "Double", "boolean": "Boolean"}
 KEYWORDS = {"as", "class", "do", "else", "for", "fun", "if", "in", "interface", "is", "object",
             "package", "return", "this", "throw", "try", "val", "var", "when", "while"}
 
@@ -30,13 +30,13 @@ package parley.chat
 
 import kotlinx.serialization.json.JsonObject
 import okhttp3.RequestBody
-import parley.chat.model.*
+{{imports}}
 import java.util.concurrent.CompletableFuture
 
 /** The routes of docs/reference/routes.md. Java calls those that end in `Async`. */
 abstract class Routes internal constructor(
     internal val http: Http,
-) {{"""
+) {{{{"""
 
 
 def models(api: Api) -> str:
@@ -47,7 +47,10 @@ def models(api: Api) -> str:
 
 def routes(api: Api) -> str:
     methods = "\n\n".join(_method(api, x) for x in api.routes)
-    return f"{ROUTES}\n{textwrap.indent(methods, '    ')}\n}}\n"
+    # A wildcard would lose against the engine's own classes, such as Session.
+    used = sorted(set(re.findall(r"[ <(]([A-Z]\w+)(?=\.serializer)", methods)) - {"JsonObject"})
+    head = ROUTES.format(imports="\n".join(f"import parley.chat.model.{x}" for x in used))
+    return f"{head}\n{textwrap.indent(methods, '    ')}\n}}\n"
 
 
 def _camel(name: str) -> str:
@@ -80,8 +83,7 @@ def _type(api: Api, schema: Schema) -> str:
         return f"Map<String, {_type(api, values)}>" if isinstance(values, dict) else "JsonObject"
     if schema.get("type") not in PLAIN:
         raise UnsupportedError(f"Kotlin has no type for {schema}")
-    is_long = schema.get("format") == "int64" or schema.get("maximum", 0) >= 2**31
-    return "Long" if is_long else PLAIN[schema["type"]]
+    return PLAIN[schema["type"]]
 
 
 def _argument_type(api: Api, schema: Schema) -> str:

@@ -893,9 +893,9 @@ data class ContentMessage(
     /** In history: the seq of the last edit. */
     val edited: Long? = null,
     /** In history: how many members react in each way. */
-    val reactions: Map<String, Int>? = null,
+    val reactions: Map<String, Long>? = null,
     /** In history: the seq of the latest reaction of each kind, by which an admin recalls it. */
-    @SerialName("reaction_records") val reactionRecords: Map<String, Int>? = null,
+    @SerialName("reaction_records") val reactionRecords: Map<String, Long>? = null,
     /** In history: how many replies its thread has. */
     val replies: Long? = null,
     /** In history: the seq of the last one. */
@@ -2243,7 +2243,7 @@ data class Problem(
     val type: String,
     /** The cause, for people. */
     val title: String,
-    val status: Int,
+    val status: Long,
     /** See [ErrorCode]. */
     val code: String,
     /** Whether the same request, with the same Idempotency-Key, may succeed later. */

@@ -4,7 +4,81 @@ package parley.chat
 
 import kotlinx.serialization.json.JsonObject
 import okhttp3.RequestBody
-import parley.chat.model.*
+import parley.chat.model.AccountsPage
+import parley.chat.model.AddMembersBody
+import parley.chat.model.BanBody
+import parley.chat.model.BroadcastBody
+import parley.chat.model.Change
+import parley.chat.model.ChangeContactBody
+import parley.chat.model.ChangeConversationBody
+import parley.chat.model.ChangeMemberBody
+import parley.chat.model.ChangeOwnProfileBody
+import parley.chat.model.ChangePasswordBody
+import parley.chat.model.ChangePrivacyBody
+import parley.chat.model.ChangeRoomBody
+import parley.chat.model.ChangeThreadBody
+import parley.chat.model.ClosedAccount
+import parley.chat.model.ConfirmNoticesBody
+import parley.chat.model.ContactsPage
+import parley.chat.model.Conversation
+import parley.chat.model.ConversationsPage
+import parley.chat.model.CreateRoomBody
+import parley.chat.model.DeviceList
+import parley.chat.model.EditMessageBody
+import parley.chat.model.EnterByLinkBody
+import parley.chat.model.Exported
+import parley.chat.model.FileState
+import parley.chat.model.Found
+import parley.chat.model.ImportAccountBody
+import parley.chat.model.ImportBatchBody
+import parley.chat.model.Imported
+import parley.chat.model.InvitationsPage
+import parley.chat.model.IssueTokenBody
+import parley.chat.model.Limits
+import parley.chat.model.LinkList
+import parley.chat.model.LogInBody
+import parley.chat.model.Mailing
+import parley.chat.model.MakeLinkBody
+import parley.chat.model.MarkReadBody
+import parley.chat.model.MembersPage
+import parley.chat.model.MessagesPage
+import parley.chat.model.NoticesPage
+import parley.chat.model.OnlineTimes
+import parley.chat.model.PeoplePage
+import parley.chat.model.PresenceList
+import parley.chat.model.Privacy
+import parley.chat.model.Profile
+import parley.chat.model.PullFeedBody
+import parley.chat.model.PulledFeed
+import parley.chat.model.PushState
+import parley.chat.model.PutRoomBody
+import parley.chat.model.PutUserBody
+import parley.chat.model.ReactionsPage
+import parley.chat.model.ReadersPage
+import parley.chat.model.RegisterBody
+import parley.chat.model.ReportBody
+import parley.chat.model.ReportList
+import parley.chat.model.Room
+import parley.chat.model.RoomLogPage
+import parley.chat.model.RoomsPage
+import parley.chat.model.SearchMessagesBody
+import parley.chat.model.SendMessageBody
+import parley.chat.model.SendToManyBody
+import parley.chat.model.Sent
+import parley.chat.model.Session
+import parley.chat.model.SetDisappearingBody
+import parley.chat.model.SetPushBody
+import parley.chat.model.SetQuietHoursBody
+import parley.chat.model.SettleFeedBody
+import parley.chat.model.SettledFeed
+import parley.chat.model.ShortToken
+import parley.chat.model.StopGrowingBody
+import parley.chat.model.Thread
+import parley.chat.model.ThreadsPage
+import parley.chat.model.Upload
+import parley.chat.model.User
+import parley.chat.model.VersionsPage
+import parley.chat.model.Way
 import java.util.concurrent.CompletableFuture
 
 /** The routes of docs/reference/routes.md. Java calls those that end in `Async`. */
@@ -1964,7 +2038,7 @@ abstract class Routes internal constructor(
      */
     @JvmSynthetic
     suspend fun listNotices(
-        feed: Int? = null,
+        feed: Long? = null,
         limit: Long? = null,
     ): NoticesPage = http.call(
         "GET",
@@ -1975,7 +2049,7 @@ abstract class Routes internal constructor(
     /** Lists who was away when something was written, from one of 64 feeds. */
     @JvmOverloads
     fun listNoticesAsync(
-        feed: Int? = null,
+        feed: Long? = null,
         limit: Long? = null,
     ): CompletableFuture<NoticesPage> = eagerly { listNotices(feed, limit) }
 

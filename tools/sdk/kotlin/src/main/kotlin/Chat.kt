@@ -1,0 +1,338 @@
+package parley.chat
+
+import kotlinx.coroutines.CancellationException
+import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.Deferred
+import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.NonCancellable
+import kotlinx.coroutines.channels.BufferOverflow
+import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.MutableSharedFlow
+import kotlinx.coroutines.flow.SharedFlow
+import kotlinx.coroutines.flow.StateFlow
+import kotlinx.coroutines.flow.asFlow
+import kotlinx.coroutines.flow.asSharedFlow
+import kotlinx.coroutines.flow.asStateFlow
+import kotlinx.coroutines.flow.catch
+import kotlinx.coroutines.flow.channelFlow
+import kotlinx.coroutines.flow.conflate
+import kotlinx.coroutines.flow.distinctUntilChanged
+import kotlinx.coroutines.flow.filter
+import kotlinx.coroutines.flow.filterIsInstance
+import kotlinx.coroutines.flow.flow
+import kotlinx.coroutines.future.future
+import kotlinx.coroutines.runBlocking
+import kotlinx.coroutines.runInterruptible
+import kotlinx.coroutines.sync.Mutex
+import kotlinx.coroutines.sync.withLock
+import kotlinx.coroutines.withContext
+import kotlinx.coroutines.withTimeoutOrNull
+import kotlinx.serialization.json.jsonObject
+import okhttp3.HttpUrl.Companion.toHttpUrl
+import parley.chat.model.ContentMessage
+import parley.chat.model.Conversation
+import parley.chat.model.Message
+import parley.chat.model.SendMessageBody
+import parley.chat.model.Sent
+import parley.chat.model.ServerFrame
+import java.io.Closeable
+import java.util.concurrent.CompletableFuture
+import java.util.function.Consumer
+
+/**
+ * One device of a user, which logs in and reconnects in the background. Any thread may call it.
+ *
+ * `to` is "@name" or the id of a conversation. Java calls the methods that end in `Async`, and [subscribe].
+ */
+class Chat private constructor(
+    url: String,
+    val user: String,
+    private val store: Store,
+    loaded: Map<String, String>,
+    options: ChatOptions,
+    login: suspend (String) -> Credentials,
+) : Closeable {
+    private val tasks = Tasks()
+    private val rows = Rows(store, loaded, tasks)
+    private val session = Session(url.trimEnd('/'), user, options, rows, login)
+    private val inbox = Inbox(session, rows)
+    private val outbox = Outbox(session, rows, tasks, inbox::fill)
+    private val http = Http(url.toHttpUrl(), options.client ?: defaultClient, { "$user~${session.me.token}" })
+    private val revoker = Logout(rows, http)
+    private val received = MutableSharedFlow<ServerFrame>(0, MAX_UNREAD_FRAMES, BufferOverflow.DROP_OLDEST)
+    private val reader = Mutex()
+    private val ending = Mutex()
+    private var isClosed = false
+
+    init {
+        session.listeners += { frame -> received.tryEmit(frame) }
+        tasks.onEnd = { error ->
+            session.online = null
+            session.state.value = State(if (error.isWanted) State.Phase.CLOSED else State.Phase.REFUSED, error)
+            outbox.abandon(error)
+        }
+        tasks.spawn { session.keepOnline() }
+        tasks.spawn { inbox.acknowledge() }
+        tasks.spawn { inbox.catchUp() }
+        tasks.spawn { revoker.keepRevoking() }
+    }
+
+    val state: StateFlow<State> = session.state.asStateFlow()
+
+    /** The HTTP routes with this device's token, which it has after its first login. */
+    val api: Backend = Backend(http)
+
+    // -- receiving ---------------------------------------------------------------------------------------------------
+
+    /**
+     * All that this device has not written, once and in each conversation's order, for one collector at a time.
+     *
+     * A record is handled when the collector returns. After a crash, an exception or `first()`, the unfinished one
+     * comes again. The flow completes at [close] and [logout], and throws if the chat ends for another reason.
+     */
+    val records: Flow<Message> = flow {
+        check(reader.tryLock()) { "the messages of this chat have a collector already" }
+        try {
+            while (true) {
+                val record = tasks.call { inbox.peek() }
+                emit(tasks.call { if (session.hasPassed(record.expiry)) record.erased(expired = true) else record })
+                tasks.call {
+                    inbox.handled(record)
+                    rows.commit()
+                }
+            }
+        } finally {
+            reader.unlock()
+        }
+    }.catch { if (it !is ParleyException || !it.isWanted) throw it }
+
+    /** The messages of other users among the [records]. */
+    val messages: Flow<ContentMessage> = records.filterIsInstance<ContentMessage>().filter { it.sender != user }
+
+    /** Every frame, such as typing and receipts. A slow collector loses the oldest. */
+    val frames: SharedFlow<ServerFrame> = received.asSharedFlow()
+
+    /** The user's list: pinned conversations first, and then the most recent. */
+    val conversations: Flow<List<Conversation>> = follow { ConversationList(session) }
+
+    /** Returns the last messages, oldest first, with edits, recalls and reactions applied. */
+    @JvmOverloads
+    fun view(to: String, last: Int = 50): Flow<List<Message>> {
+        require(last > 0) { "last must be at least 1, not $last" }
+        return follow { View(session, idOf(to), last) }
+    }
+
+    /** Returns the messages that others are writing. */
+    fun growing(to: String): Flow<List<GrowingText>> = follow { GrowingReader(session, idOf(to)) }
+
+    // -- sending -----------------------------------------------------------------------------------------------------
+
+    /** The outbox, oldest first. */
+    val unsent: StateFlow<List<Unsent>> = outbox.unsent.asStateFlow()
+
+    /** Returns when the node has stored the message. Cancelling does not take it back. */
+    @JvmSynthetic
+    suspend fun send(to: String, content: SendMessageBody): Sent = outcomeOf(enqueue(to, content))
+
+    @JvmSynthetic
+    suspend fun send(to: String, text: String): Sent = send(to, SendMessageBody(text = text))
+
+    /** Returns when the store has the message, also while offline. The result is that of [send]. */
+    @JvmSynthetic
+    suspend fun enqueue(to: String, content: SendMessageBody): Deferred<Sent> =
+        add("send", to, fieldsOf(content) + ("to" to to))
+
+    @JvmSynthetic
+    suspend fun edit(to: String, seq: Long, content: SendMessageBody): Sent = revise(to, seq, "edit", fieldsOf(content))
+
+    @JvmSynthetic
+    suspend fun recall(to: String, seq: Long): Sent = revise(to, seq, "recall", emptyMap())
+
+    @JvmSynthetic
+    suspend fun react(to: String, seq: Long, reaction: String, on: Boolean = true): Sent =
+        revise(to, seq, if (on) "react" else "unreact", mapOf("reaction" to reaction))
+
+    /**
+     * Writes a message while others read along. It does not pass through the outbox.
+     *
+     * If [pieces] throws, the text so far is stored as interrupted, and this throws the same. If a reader stops the
+     * message, this throws a [RefusedException] with `isStopped`.
+     */
+    @JvmSynthetic
+    suspend fun grow(
+        to: String,
+        pieces: Flow<String>,
+        replyTo: Long? = null,
+        thread: Long? = null,
+        stoppable: Boolean = false,
+    ): Sent = tasks.call {
+        GrowingWriter(session, to, mapOf("reply_to" to replyTo, "thread" to thread), stoppable).write(pieces)
+    }
+
+    /** Removes an entry of [unsent] that the node has refused. */
+    fun discard(key: Long) = tasks.spawn {
+        outbox.discard(key)
+        rows.commit()
+    }
+
+    // -- the device --------------------------------------------------------------------------------------------------
+
+    /** Returns the id of a conversation, which need not exist yet. */
+    fun idOf(to: String): String = conversationId(user, to)
+
+    @JvmSynthetic
+    suspend fun awaitOnline() {
+        tasks.call { session.awaitOnline() }
+    }
+
+    /** Waits for a connection, and sends a request of docs/reference/requests.md once. */
+    @JvmSynthetic
+    suspend fun request(name: String, fields: Map<String, Any?> = emptyMap()): ServerFrame =
+        tasks.call { session.request(name, fields) }
+
+    /** An app is away in the background. Coming back also tests the connection. */
+    fun setAway(away: Boolean) = tasks.spawn { session.setAway(away) }
+
+    /** Closes the chat and empties the store. If the node is away, the next chat on the store revokes the token. */
+    @JvmSynthetic
+    suspend fun logout() = end(ClosedException("logged_out", "the device has logged out")) {
+        if (isClosed) throw ClosedException("closed", "a closed chat cannot log out")
+        revoker.forget(session.me)
+        rows.commit()
+        withTimeoutOrNull(LOGOUT_TIMEOUT) { revoker.revoke() }
+    }
+
+    /** Ends the chat, and blocks until the store is written and released. */
+    override fun close() = runBlocking { closeStore() }
+
+    // -- for Java ----------------------------------------------------------------------------------------------------
+
+    /** Collects one of the chat's flows in the background. Cancel the future to stop. It fails if the flow does. */
+    fun <T> subscribe(flow: Flow<T>, listener: Consumer<in T>): CompletableFuture<Unit> =
+        CoroutineScope(Dispatchers.IO).future { flow.collect { listener.accept(it) } }
+
+    fun onMessage(listener: Consumer<in ContentMessage>): CompletableFuture<Unit> = subscribe(messages, listener)
+
+    fun sendAsync(to: String, text: String): CompletableFuture<Sent> = eagerly { send(to, text) }
+
+    fun sendAsync(to: String, content: SendMessageBody): CompletableFuture<Sent> = eagerly { send(to, content) }
+
+    fun editAsync(to: String, seq: Long, content: SendMessageBody): CompletableFuture<Sent> =
+        eagerly { edit(to, seq, content) }
+
+    fun recallAsync(to: String, seq: Long): CompletableFuture<Sent> = eagerly { recall(to, seq) }
+
+    @JvmOverloads
+    fun reactAsync(to: String, seq: Long, reaction: String, on: Boolean = true): CompletableFuture<Sent> =
+        eagerly { react(to, seq, reaction, on) }
+
+    /** The iterator may block. */
+    @JvmOverloads
+    fun growAsync(to: String, pieces: Iterator<String>, replyTo: Long? = null): CompletableFuture<Sent> =
+        eagerly { grow(to, pieces.asFlow(), replyTo) }
+
+    fun awaitOnlineAsync(): CompletableFuture<Unit> = eagerly { awaitOnline() }
+
+    fun requestAsync(name: String, fields: Map<String, Any?>): CompletableFuture<ServerFrame> =
+        eagerly { request(name, fields) }
+
+    fun logoutAsync(): CompletableFuture<Unit> = eagerly { logout() }
+
+    fun closeAsync(): CompletableFuture<Unit> = eagerly { closeStore() }
+
+    // ----------------------------------------------------------------------------------------------------------------
+
+    private val ParleyException.isWanted get() = this === tasks.error && code in setOf("closed", "logged_out")
+
+    /** The flow completes when the chat ends. [state] has the reason. */
+    private fun <T> follow(make: () -> Live<T>): Flow<List<T>> = channelFlow<List<T>> {
+        orNull { tasks.call { make().follow { trySend(it) } } }
+    }.conflate().distinctUntilChanged()
+
+    private fun fieldsOf(content: SendMessageBody): Fields =
+        parleyJson.encodeToJsonElement(SendMessageBody.serializer(), content).jsonObject
+
+    private suspend fun revise(to: String, seq: Long, change: String, fields: Fields): Sent =
+        outcomeOf(add("revise", to, fields + mapOf("conversation" to to, "target" to seq, "change" to change)))
+
+    private suspend fun add(request: String, to: String, fields: Fields): Deferred<Sent> = withContext(NonCancellable) {
+        tasks.call { outbox.add(idOf(to), request, jsonOf(fields).jsonObject).also { rows.commit() } }
+    }
+
+    /** A cancelled caller cancels the outcome, so that a refusal stays in [unsent]. */
+    private suspend fun outcomeOf(outcome: Deferred<Sent>): Sent = try {
+        outcome.await()
+    } finally {
+        outcome.cancel()
+    }
+
+    /** The calls that needed a failed write have thrown its error. */
+    private suspend fun closeStore() = end(ClosedException("closed", "the chat is closed")) { orNull { rows.commit() } }
+
+    private suspend fun end(reason: ClosedException, last: suspend () -> Unit) {
+        withContext(tasks.dispatcher + NonCancellable) {
+            tasks.end(reason)
+            ending.withLock {
+                tasks.join()
+                try {
+                    last()
+                } finally {
+                    if (!isClosed) store.close()
+                    isClosed = true
+                }
+            }
+        }
+    }
+
+    companion object {
+        /**
+         * Reads the store and returns a chat, without waiting for the node.
+         *
+         * [login] gets the word for this device. It is called when the store has no token, or the node refuses that
+         * token, and again after an exception.
+         */
+        @JvmSynthetic
+        suspend fun connect(
+            url: String,
+            user: String,
+            store: Store,
+            options: ChatOptions = ChatOptions(),
+            login: suspend (device: String) -> Credentials,
+        ): Chat {
+            var chat: Chat? = null
+            try {
+                return withContext(Dispatchers.IO) { open(url, user, store, options, login).also { chat = it } }
+            } catch (e: CancellationException) { // Nobody else could release the store.
+                chat?.closeStore()
+                throw e
+            }
+        }
+
+        @JvmStatic
+        @JvmOverloads
+        fun connectAsync(
+            url: String,
+            user: String,
+            store: Store,
+            options: ChatOptions = ChatOptions(),
+            login: Login,
+        ): CompletableFuture<Chat> =
+            eagerly { connect(url, user, store, options) { runInterruptible { login.credentials(it) } } }
+
+        private fun open(
+            url: String,
+            user: String,
+            store: Store,
+            options: ChatOptions,
+            login: suspend (String) -> Credentials,
+        ): Chat {
+            val loaded = try {
+                store.open()
+            } catch (e: Exception) {
+                throw StoreException("the store cannot be opened: ${e.message}", e)
+            }
+            return runCatching { Chat(url, user.removePrefix("@").lowercase(), store, loaded, options, login) }
+                .onFailure { store.close() }.getOrThrow()
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package parley.chat
+
+import parley.chat.model.ContentMessage
+import parley.chat.model.Conversation
+import parley.chat.model.Message
+import parley.chat.model.RevisionMessage
+import parley.chat.model.ServerFrame
+
+/** The user's conversations. The node pushes no row for a new message, so they are counted here. */
+internal class ConversationList(session: Session) : Live<Conversation>(session) {
+    private val rows = HashMap<String, Conversation>()
+    private val doubted = HashMap<String, Long>() // The rows to ask for, with their lowest heads.
+    private var needsAll = true
+
+    override fun items(): List<Conversation> {
+        for (x in rows.values.filter { session.hasPassed(it.last?.expiry) }) {
+            rows[x.conversation] = x.copy(last = x.last?.erased(expired = true))
+        }
+        return rows.values.filter { !it.hidden }
+            .sortedWith(compareByDescending<Conversation> { it.pinned }.thenByDescending { it.active })
+    }
+
+    override fun receive(frame: ServerFrame) {
+        if (frame.session != null) {
+            needsAll = true
+            isStale = true
+        }
+        if (frame.welcome != null && frame.welcome.deployment != session.me.deployment) {
+            rows.clear()
+            doubted.clear()
+        }
+        frame.conversation?.let(::update)
+        frame.message?.let(::count)
+        frame.hidden?.run { doubt(conversation, 0) }
+        frame.sent?.takeIf { it.seq > 0 }?.run {
+            rows[conversation]?.takeIf { seq == it.head + 1 }?.let { rows[conversation] = it.written(seq) }
+            doubt(conversation, seq)
+        }
+    }
+
+    override suspend fun refresh() {
+        var next: String? = null
+        while (needsAll) {
+            val page = session.request("conversations", mapOf("limit" to PAGE, "page" to next)).conversations
+            page?.conversations?.forEach(::update)
+            next = page?.next
+            needsAll = next != null
+        }
+        for (id in doubted.keys.toList()) {
+            try { // The read cursor never moves back, so this only asks. `update` gets the row.
+                session.request("read", mapOf("conversation" to id, "seq" to 0))
+            } catch (e: RefusedException) {
+                if (e.isRetryable) throw e else doubted.remove(id)
+            }
+        }
+        if (doubted.isNotEmpty()) isStale = true
+    }
+
+    /** Writing counts as reading. */
+    private fun Conversation.written(seq: Long) = copy(head = seq, read = seq, unread = 0, mentions = 0)
+
+    private fun doubt(id: String, head: Long) {
+        doubted[id] = maxOf(doubted[id] ?: 0, head)
+        isStale = true
+    }
+
+    private fun update(row: Conversation) {
+        val id = row.conversation
+        val known = rows[id] ?: row
+        if (row.head < known.head) return doubt(id, 0) // Messages have overtaken the row.
+        val last = if (row.last is RevisionMessage) known.last?.revised(row.last) ?: row.last else row.last
+        rows[id] = row.copy(last = last ?: known.last)
+        if (row.head >= (doubted[id] ?: 0)) doubted.remove(id)
+    }
+
+    private fun count(message: Message) {
+        val id = message.conversation
+        val seq = message.seq
+        var row = rows[id]?.takeIf { seq <= it.head + 1 } ?: return doubt(id, seq)
+        if (message is RevisionMessage) {
+            row = row.copy(last = row.last?.revised(message))
+        } else if (seq > (row.last?.seq ?: 0)) {
+            row = row.copy(last = message)
+        }
+        if (seq > row.head) {
+            row = row.copy(head = seq, active = message.time)
+            if (message !is ContentMessage && message !is RevisionMessage) {
+                doubt(id, seq)
+            } else if (message.sender == session.me.user) {
+                row = row.written(seq)
+            } else if (message is ContentMessage) {
+                if (seq > row.read) row = row.copy(unread = row.unread + 1)
+                // The user's settings decide on these.
+                if (row.hidden || message.mentions != null || message.mentionAll == true) doubt(id, seq)
+            }
+        }
+        rows[id] = row
+    }
+}

@@ -1,0 +1,208 @@
+package parley.chat
+
+import kotlinx.coroutines.delay
+import kotlinx.serialization.Serializable
+import kotlinx.serialization.Transient
+import parley.chat.model.Message
+import parley.chat.model.Sent
+import parley.chat.model.ServerFrame
+import java.util.TreeMap
+
+@Serializable
+private class Timeline(
+    var handled: Long = 0,
+    var head: Long = 0,
+    /** The first seq that the node has offered. Earlier ones count since the first login. */
+    var start: Long = 0,
+    /** Null stands for an own message. */
+    @Transient val buffer: TreeMap<Long, Message?> = TreeMap(),
+    /** Up to here, the buffer has all that history has. */
+    @Transient var complete: Long = 0,
+    /** The time at which a gap is read from history. */
+    @Transient var readAt: Long = 0,
+) {
+    /** Returns the end of the gap behind [handled], or [limit] if that is lower. */
+    fun gapEnd(limit: Long) = minOf(limit, (buffer.higherKey(handled) ?: Long.MAX_VALUE) - 1)
+}
+
+/**
+ * Hands over each message once and in order (docs/build/clients.md, "Receiving").
+ *
+ * A push is acknowledged as soon as the store has the conversation's head. Whatever lies between the last handled
+ * message and that head can be read from history, so the buffer may drop it.
+ */
+internal class Inbox(private val session: Session, private val rows: Rows) {
+    private val timelines = LinkedHashMap(rows.load(CURSOR, Timeline.serializer())) // The most recent one is last.
+    private val due = LinkedHashMap(timelines.filterValues { it.head > it.handled }) // They take turns.
+    private val live = ArrayDeque<Message>()
+    private val pushed = HashMap<String, Long>() // The highest seqs of this connection.
+    private val unacknowledged = HashSet<String>()
+    private val changed = Signal()
+    private var buffered = 0
+
+    init {
+        session.listeners += ::receive
+        session.resume = {
+            timelines.filterValues { it.handled > 0 }.map { cursorOf(it.key, it.value.head) }.takeLast(MAX_CURSORS)
+        }
+    }
+
+    /** Returns the next message, and the same one until it is [handled]. */
+    suspend fun peek(): Message {
+        while (true) {
+            (live.firstOrNull() ?: firstReady())?.let { return it }
+            val gap = due.entries.minByOrNull { it.value.readAt }?.takeIf { session.online != null }
+            val left = gap?.let { it.value.readAt - steadyTime() } ?: Long.MAX_VALUE
+            if (gap != null && left <= 0) read(gap.key, gap.value) else changed.await(left)
+        }
+    }
+
+    fun handled(message: Message) {
+        if (live.firstOrNull() === message) live.removeAt(0)
+        // A new deployment empties the buffers.
+        val x = timelines[message.conversation]?.takeIf { it.buffer[message.seq] === message } ?: return
+        pass(x, message.seq)
+        due.remove(message.conversation) // Its next turn is the last.
+        save(message.conversation, x)
+    }
+
+    /** Fills the place of a message of this device. */
+    fun fill(sent: Sent) {
+        if (sent.seq > 0) add(sent.conversation, sent.seq, null)
+    }
+
+    suspend fun acknowledge(): Nothing {
+        while (true) {
+            while (unacknowledged.isEmpty()) changed.await()
+            val connection = session.online
+            val cursors = unacknowledged.map { cursorOf(it, pushed.getValue(it)) }
+            unacknowledged.clear()
+            rows.commit()
+            cursors.chunked(MAX_CURSORS).forEach { connection?.tell("ack", mapOf("cursors" to it)) }
+        }
+    }
+
+    /** Turns what was written while the device was logged out into gaps. */
+    suspend fun catchUp(): Nothing {
+        while (true) {
+            while (!session.me.isBehind) changed.await()
+            orNull { reachAll(session.awaitOnline()) } ?: delay(GAP_TIMEOUT)
+        }
+    }
+
+    private suspend fun reachAll(connection: Connection) {
+        var next: String? = null
+        do {
+            val fields = mapOf("which" to "all", "limit" to PAGE, "page" to next)
+            val page = connection.request("conversations", fields).conversations
+            page?.conversations?.forEach { if (it.active >= session.me.since) reach(it.conversation, it.head) }
+            next = page?.next
+        } while (next != null)
+        session.me.isBehind = false
+        session.save()
+    }
+
+    private fun isOwn(message: Message) = message.clientId?.device in session.me.devices
+
+    private fun cursorOf(id: String, seq: Long): Fields = mapOf("conversation" to id, "seq" to seq)
+
+    private fun receive(frame: ServerFrame) {
+        frame.message?.run {
+            offer(conversation, seq)
+            add(conversation, seq, this)
+            pushed[conversation] = maxOf(pushed[conversation] ?: 0, seq)
+            unacknowledged += conversation
+        }
+        frame.live?.takeUnless(::isOwn)?.let {
+            if (live.size >= MAX_BUFFERED) live.removeAt(0)
+            live += it
+        }
+        frame.conversation?.run {
+            if (next != null && next > 0) {
+                offer(conversation, next)
+                reach(conversation, next - 1)
+            }
+        }
+        frame.change?.run { if (seq > 0) reach(room, seq) }
+        frame.welcome?.let {
+            pushed.clear()
+            unacknowledged.clear()
+            if (it.deployment != session.me.deployment) {
+                timelines.clear()
+                due.clear()
+                buffered = 0
+                rows.clear(CURSOR)
+            }
+        }
+        changed.fire()
+    }
+
+    private fun touch(id: String) = (timelines.remove(id) ?: Timeline()).also { timelines[id] = it }
+
+    private fun offer(id: String, seq: Long) = touch(id).run { if (start == 0L || seq < start) start = seq }
+
+    private fun add(id: String, seq: Long, message: Message?) {
+        val x = touch(id)
+        if (seq > x.head + 1 && x.readAt <= steadyTime()) x.readAt = steadyTime() + GAP_TIMEOUT
+        x.head = maxOf(x.head, seq)
+        if (buffered < MAX_BUFFERED) keep(x, seq, message)
+        save(id, x)
+    }
+
+    /** The conversation goes up to [head], and what is missing up to there is not pushed. */
+    private fun reach(id: String, head: Long) {
+        val x = touch(id)
+        x.head = maxOf(x.head, head)
+        if (head > x.handled) x.readAt = 0
+        save(id, x)
+    }
+
+    private fun keep(x: Timeline, seq: Long, message: Message?) {
+        if (seq <= x.handled || seq in x.buffer) return
+        x.buffer[seq] = message
+        ++buffered
+    }
+
+    private fun pass(x: Timeline, seq: Long) {
+        x.handled = seq
+        if (x.buffer.keys.remove(seq)) --buffered
+    }
+
+    private fun save(id: String, x: Timeline) {
+        rows.put(CURSOR + id, Timeline.serializer(), x)
+        if (x.head > x.handled) due[id] = x else due.remove(id)
+        changed.fire()
+    }
+
+    /** Passes own messages, and places that history has shown to be empty. */
+    private fun firstReady(): Message? {
+        for ((id, x) in due.toList()) {
+            while (x.handled + 1 in x.buffer || x.handled < x.complete) {
+                val seq = x.handled + 1
+                x.buffer[seq]?.takeUnless(::isOwn)?.let { return it }
+                pass(x, if (seq in x.buffer) seq else x.gapEnd(x.complete))
+                save(id, x)
+            }
+        }
+        return null
+    }
+
+    private suspend fun read(id: String, x: Timeline) {
+        val isBeforeStart = x.handled == 0L && x.start != 1L
+        var end = x.gapEnd(if (isBeforeStart && x.start > 0) minOf(x.head, x.start - 1) else x.head)
+        val size = if (buffered < MAX_BUFFERED) PAGE else SMALL_PAGE
+        val since = session.me.since.takeIf { isBeforeStart }
+        val page = try {
+            session.history(id, mapOf("from" to x.handled + 1, "to" to end, "since" to since, "limit" to size))
+        } catch (e: ParleyException) {
+            x.readAt = steadyTime() + maxOf(e.retryAfterMs, REFRESH_PAUSE)
+            return
+        }
+        if (page != null && timelines[id] === x) {
+            page.messages.forEach { keep(x, it.seq, it) }
+            end = if (page.more) page.messages.last().seq else minOf(end, page.head)
+        }
+        x.complete = end
+        if (end <= x.handled) x.readAt = steadyTime() + GAP_TIMEOUT // The node's history does not reach so far yet.
+    }
+}

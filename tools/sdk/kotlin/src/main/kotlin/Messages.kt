@@ -1,0 +1,30 @@
+package parley.chat
+
+import parley.chat.model.ContentMessage
+import parley.chat.model.Message
+import parley.chat.model.RevisionKind
+import parley.chat.model.RevisionMessage
+import parley.chat.model.TombstoneMessage
+import parley.chat.model.TombstoneWhy
+
+internal val Message.expiry: Long? get() = (this as? ContentMessage)?.expires ?: (this as? RevisionMessage)?.expires
+
+internal fun Message.erased(why: String = TombstoneWhy.RECALLED, expired: Boolean? = null): Message {
+    val root = this as? ContentMessage
+    return TombstoneMessage(conversation, seq, ordinal, time, senderId, sender, "tombstone", why)
+        .copy(clientId = clientId, expired = expired, replies = root?.replies, lastReply = root?.lastReply)
+}
+
+/** Returns the message after a revision. Applying a revision again changes nothing. */
+internal fun Message.revised(x: RevisionMessage): Message = when {
+    this !is ContentMessage || seq != x.target -> this
+    x.change == RevisionKind.RECALL -> erased()
+    x.change == RevisionKind.EDIT && x.seq > (edited ?: 0) -> copy(
+        text = x.text, file = x.file, location = x.location, kind = x.kind, body = x.body, sealed = x.sealed,
+        replyTo = x.replyTo, mentions = x.mentions, forwarded = x.forwarded, data = x.data,
+        interrupted = x.interrupted, edited = x.seq,
+    )
+    x.change in setOf(RevisionKind.REACT, RevisionKind.UNREACT) && x.reaction != null ->
+        copy(reactions = (reactions.orEmpty() + (x.reaction to (x.count ?: 0))).filterValues { it > 0 })
+    else -> this
+}

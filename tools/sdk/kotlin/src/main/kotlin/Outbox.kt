@@ -1,0 +1,170 @@
+package parley.chat
+
+import kotlinx.coroutines.CompletableDeferred
+import kotlinx.coroutines.Deferred
+import kotlinx.coroutines.delay
+import kotlinx.coroutines.flow.MutableStateFlow
+import kotlinx.serialization.Serializable
+import kotlinx.serialization.json.JsonObject
+import kotlinx.serialization.json.JsonPrimitive
+import parley.chat.model.ClientId
+import parley.chat.model.Error
+import parley.chat.model.Sent
+
+/** A message or a revision that the node has not stored. */
+@Serializable
+data class Unsent(
+    val key: Long,
+    val conversation: String,
+    /** The name of the request: `send` or `revise`. */
+    val request: String,
+    val fields: JsonObject,
+    /** The node has refused it while no call was waiting. It stays until [Chat.discard]. */
+    val refusal: Error? = null,
+) {
+    val text: String? get() = (fields["text"] as? JsonPrimitive)?.content
+}
+
+/** A counter holds only for the device under whose id the entry has left. */
+@Serializable
+private class Entry(var unsent: Unsent, var device: String = "", var counter: Long = 0, var tried: Long = 0) {
+    val key get() = unsent.key
+    val conversation get() = unsent.conversation
+    val row get() = OUTBOX + "$key".padStart(16, '0')
+}
+
+/** Sends each entry until it is stored or refused for good (docs/build/clients.md, "Sending"). */
+internal class Outbox(
+    private val session: Session,
+    private val rows: Rows,
+    private val tasks: Tasks,
+    private val onStored: (Sent) -> Unit,
+) {
+    private val entries = rows.load(OUTBOX, Entry.serializer()).values.associateByTo(LinkedHashMap()) { it.key }
+    private val inFlight = HashSet<Long>()
+    private val notBefore = HashMap<String, Long>() // The conversations that wait after an error.
+    private val outcomes = HashMap<Long, CompletableDeferred<Sent>>()
+    private var lastKey = entries.keys.lastOrNull() ?: 0
+    val unsent = MutableStateFlow(entries.values.map { it.unsent })
+
+    init {
+        session.listeners += { frame -> if (frame.session != null) pump() }
+    }
+
+    /** The entry is durable after the next commit. */
+    fun add(conversation: String, request: String, fields: JsonObject): Deferred<Sent> {
+        if (entries.size >= MAX_OUTBOX) throw RefusedException("outbox_full", "$MAX_OUTBOX messages are waiting", true)
+        val entry = Entry(Unsent(++lastKey, conversation, request, fields))
+        entries[entry.key] = entry
+        save(entry)
+        publish()
+        pump()
+        return CompletableDeferred<Sent>().also { outcomes[entry.key] = it }
+    }
+
+    fun discard(key: Long) {
+        entries[key]?.takeIf { it.unsent.refusal != null }?.let(::remove)
+    }
+
+    fun abandon(error: ParleyException) = outcomes.values.forEach { it.completeExceptionally(error) }
+
+    private fun pump() {
+        val connection = session.online ?: return
+        val device = session.me.devices.first()
+        notBefore.values.removeAll { it <= steadyTime() }
+        val blocked = HashSet(notBefore.keys)
+        val counters = HashMap<String, Long>()
+        for (entry in entries.values) {
+            if (entry.unsent.refusal != null || entry.conversation in blocked) continue
+            if (entry.key !in inFlight) {
+                if (inFlight.size >= MAX_IN_FLIGHT) return
+                inFlight += entry.key
+                if (entry.device.isEmpty() || entry.device == device) stamp(entry, device)
+                val previous = counters[entry.conversation] ?: 0
+                tasks.spawn { attempt(connection, entry, device, previous) }
+            }
+            // An entry of another device may have to leave again, before the others.
+            if (entry.device != device) blocked += entry.conversation
+            counters[entry.conversation] = entry.counter
+        }
+    }
+
+    private fun stamp(entry: Entry, device: String) {
+        entry.tried = session.now()
+        if (entry.device.isEmpty()) {
+            entry.device = device
+            entry.counter = maxOf(session.me.counter + 1, entry.tried)
+            session.me.counter = entry.counter
+            session.save()
+        }
+        save(entry)
+    }
+
+    private suspend fun attempt(connection: Connection, entry: Entry, device: String, previous: Long) {
+        rows.commit()
+        var pause = 0L
+        try {
+            val fields = entry.unsent.fields + mapOf("counter" to entry.counter, "previous" to previous)
+            val sent = if (entry.device ==
+                device
+            ) {
+                connection.request(entry.unsent.request, fields).sent
+            } else {
+                find(entry)
+            }
+            if (sent != null) {
+                onStored(sent)
+                remove(entry)
+                outcomes.remove(entry.key)?.complete(sent)
+            }
+        } catch (e: ParleyException) {
+            if (e.isRetryable && !(e.code == "too_fast" && e.retryAfterMs > LONGEST_WAIT)) {
+                pause = maxOf(e.retryAfterMs, SHORTEST_WAIT)
+                notBefore[entry.conversation] = maxOf(notBefore[entry.conversation] ?: 0, steadyTime() + pause)
+            } else {
+                refuse(entry, e)
+            }
+        }
+        inFlight -= entry.key
+        pump()
+        rows.commit()
+        if (pause > 0) {
+            delay(pause)
+            pump()
+        }
+    }
+
+    /** Looks in history for an entry that has left under another device's id. If it is missing, it becomes new. */
+    private suspend fun find(entry: Entry): Sent? {
+        delay(LATE_ARRIVAL - (session.now() - entry.tried) / 1000)
+        val wanted = ClientId(entry.device, "${entry.counter}")
+        val fields = mutableMapOf<String, Any>("since" to entry.counter - CLOCK_SKEW * 1000, "limit" to PAGE)
+        while (true) {
+            val page = session.history(entry.conversation, fields) ?: break
+            page.messages.find { it.clientId == wanted }?.run { return Sent(conversation, seq, time, repeated = true) }
+            if (!page.more) break
+            fields["from"] = page.messages.last().seq + 1
+        }
+        entry.device = ""
+        return null
+    }
+
+    private fun refuse(entry: Entry, error: ParleyException) {
+        if (outcomes.remove(entry.key)?.completeExceptionally(error) == true) return remove(entry)
+        entry.unsent = entry.unsent.copy(refusal = Error(error.code, error.text, error.isRetryable))
+        save(entry)
+        publish()
+    }
+
+    private fun save(entry: Entry) = rows.put(entry.row, Entry.serializer(), entry)
+
+    private fun remove(entry: Entry) {
+        entries.remove(entry.key)
+        rows.delete(entry.row)
+        publish()
+    }
+
+    private fun publish() {
+        unsent.value = entries.values.map { it.unsent }
+    }
+}

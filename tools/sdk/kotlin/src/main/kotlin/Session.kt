@@ -1,0 +1,204 @@
+package parley.chat
+
+import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.currentCoroutineContext
+import kotlinx.coroutines.delay
+import kotlinx.coroutines.ensureActive
+import kotlinx.coroutines.flow.MutableStateFlow
+import kotlinx.coroutines.withContext
+import kotlinx.serialization.Serializable
+import okhttp3.HttpUrl.Companion.toHttpUrlOrNull
+import parley.chat.State.Phase
+import parley.chat.model.HistoryPage
+import parley.chat.model.ServerFrame
+import java.util.UUID
+
+@Serializable
+internal class Identity(
+    val user: String,
+    /** Logins repeat it, so that they get the same device. */
+    val word: String,
+    @Volatile var token: String = "",
+    /** The application has given the token, which may be a short one. */
+    var isLent: Boolean = false,
+    var deployment: String = "",
+    /** The ids that this device has had, the present one first. */
+    var devices: List<String> = emptyList(),
+    var counter: Long = 0,
+    /** The time of the first login. */
+    var since: Long = 0,
+    /** The device was logged out, and has not yet asked for what it missed. */
+    var isBehind: Boolean = false,
+)
+
+/** Keeps a device logged in (docs/build/clients.md, "Coming back"). */
+internal class Session(
+    private val url: String,
+    private val user: String,
+    private val options: ChatOptions,
+    private val rows: Rows,
+    private val login: suspend (String) -> Credentials,
+) {
+    val me = rows.load(IDENTITY, Identity.serializer())[""] ?: Identity(user, "${UUID.randomUUID()}".replace("-", ""))
+    val state = MutableStateFlow(State(Phase.CONNECTING))
+    val listeners = ArrayList<(ServerFrame) -> Unit>()
+    var resume: () -> List<Fields> = { emptyList() }
+    var features = emptyList<String>()
+    var online: Connection? = null
+
+    private val loggedIn = Signal()
+    private val woken = Signal()
+    private var connection: Connection? = null
+    private var credentials: Credentials? = null // Kept until a node has accepted them.
+    private var nodes = emptyList<String>()
+    private var untried = ArrayDeque<String>()
+    private var failures = 0
+    private var skipsBackoff = false
+    private var expectsLateLogin = true
+    private var isAway = false
+    private var steadyOffset = (System.currentTimeMillis() - steadyTime()) * 1000
+    private var wallOffset = 0L
+
+    init {
+        if (me.user != user) throw StoreException("the store belongs to ${me.user}, not to $user")
+    }
+
+    /** Returns microseconds by the node's clock. */
+    fun now(): Long = steadyTime() * 1000 + steadyOffset
+
+    /** Also asks the wall clock, because the steady one stops while the machine sleeps. */
+    fun hasPassed(time: Long?): Boolean =
+        time != null && time <= maxOf(now(), System.currentTimeMillis() * 1000 + wallOffset)
+
+    fun save() = rows.put(IDENTITY, Identity.serializer(), me)
+
+    suspend fun awaitOnline(): Connection {
+        while (true) online?.let { return it } ?: loggedIn.await()
+    }
+
+    suspend fun request(name: String, fields: Fields): ServerFrame = awaitOnline().request(name, fields)
+
+    /** Returns null if the node refuses for good, as for a conversation that does not exist. */
+    suspend fun history(conversation: String, fields: Fields): HistoryPage? = try {
+        request("history", fields + ("conversation" to conversation)).history
+    } catch (e: RefusedException) {
+        if (e.isRetryable) throw e else null
+    }
+
+    suspend fun setAway(away: Boolean) {
+        isAway = away
+        if (!away) {
+            woken.fire()
+            online?.doubt()
+        }
+        tellPresence()
+    }
+
+    suspend fun keepOnline(): Nothing {
+        while (true) {
+            state.value = State(Phase.CONNECTING)
+            save()
+            rows.commit()
+            try {
+                connect()
+            } catch (e: ParleyException) {
+                currentCoroutineContext().ensureActive()
+                if (!mayRetry(e)) {
+                    rows.commit()
+                    throw ClosedException(e.code, e.text, e)
+                }
+                state.value = State(Phase.OFFLINE, e)
+                if (!skipsBackoff) {
+                    delay(e.retryAfterMs)
+                    woken.await(backoff(failures++))
+                }
+                skipsBackoff = false
+            }
+        }
+    }
+
+    private suspend fun connect(): Nothing {
+        if (me.token.isEmpty() && credentials == null) credentials = askForCredentials()
+        val next = untried.removeFirstOrNull() ?: url.also { untried = ArrayDeque(nodes) }
+        val opened = Connection(options.client ?: defaultClient, next, ::receive)
+        connection = opened
+        opened.serve {
+            orNull { logIn(opened) } // `receive` ends the connection at a refusal.
+        }
+    }
+
+    private suspend fun askForCredentials(): Credentials = try {
+        withContext(Dispatchers.IO) { login(me.word) }
+    } catch (e: Exception) {
+        throw e as? ParleyException ?: NetworkException("login has thrown $e", e)
+    }
+
+    private suspend fun logIn(to: Connection) {
+        to.request("hello", mapOf("agent" to "parley-chat-kotlin", "user" to user, "features" to listOf("rich")))
+        val given = credentials ?: Token(me.token)
+        val fields =
+            mapOf("name" to user, "kind" to options.kind, "label" to options.label, given.field to given.secret)
+        to.request("login", fields + if (given is Token) "resume" to resume() else "device" to me.word)
+        if (isAway) tellPresence()
+    }
+
+    /** The next login repeats it, so it may fail. */
+    private suspend fun tellPresence() =
+        orNull { online?.request("set_presence", mapOf("state" to if (isAway) "away" else "active")) }
+
+    private fun receive(frame: ServerFrame) {
+        frame.closing?.let {
+            learn(it.elsewhere)
+            skipsBackoff = it.elsewhere.isNotEmpty() && online != null
+        }
+        if (frame.closing != null || online == null) refusalOf(frame)?.let { throw it }
+        frame.session?.takeIf { online == null }?.let { accept(it.device, it.token, it.time) }
+        listeners.toList().forEach { it(frame) }
+        frame.welcome?.let {
+            learn(it.nodes)
+            features = it.features
+            me.deployment = it.deployment
+        }
+    }
+
+    private fun accept(device: String, token: String?, time: Long) {
+        steadyOffset = time - steadyTime() * 1000
+        wallOffset = time - System.currentTimeMillis() * 1000
+        credentials?.let {
+            me.isLent = it is Token
+            me.token = if (it is Token) it.secret else token.orEmpty()
+        }
+        me.devices = (listOf(device) + me.devices).distinct().take(16)
+        if (me.since == 0L) me.since = time else me.isBehind = me.isBehind || me.isLent || credentials != null
+        save()
+        credentials = null
+        failures = 0
+        online = connection
+        loggedIn.fire()
+        state.value = State(Phase.ONLINE)
+    }
+
+    private fun learn(others: List<String>) {
+        val urls = others.map { it.replaceFirst(Regex("^ws"), "http").trimEnd('/') }
+        if (urls.isNotEmpty()) nodes = urls.filter { it != url && it.toHttpUrlOrNull() != null }
+        untried = ArrayDeque(nodes)
+    }
+
+    private fun mayRetry(error: ParleyException): Boolean {
+        val wasOnline = online != null
+        val given = credentials
+        val wasExpected = expectsLateLogin
+        online = null
+        credentials = given as? Password // A token may expire while the node is away.
+        expectsLateLogin = error.code != "replaced"
+        if (error.code == "replaced") return wasExpected
+        if (error.code in setOf("revoked", "wrong_credentials", "token_expired") && me.token.isNotEmpty()) {
+            me.token = ""
+            save()
+            skipsBackoff = true
+            return error.code != "revoked"
+        }
+        if (wasOnline) return error.code !in setOf("displaced", "locked")
+        return error.isRetryable || error.code == "token_expired" && given is Token
+    }
+}
