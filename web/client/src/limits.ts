@@ -9,6 +9,8 @@ export const pingTimeoutOnWake = 3000;
 export const clockLeap = 2000;
 /** Characters of one WebSocket message; a node takes 192 KiB. */
 export const maxBatch = 40_000;
+/** Levels of objects and arrays in a request's fields. A node parses 16, and a batch and its frame take two. */
+export const maxDepth = 14;
 /** WebSockets in a row that did not open. Firefox delays the next one by less than a second then. */
 export const failuresBeforeProbing = 3;
 export const probeTimeout = 10_000;
@@ -50,6 +52,22 @@ export const expiryLookedAtEvery = 1000;
 export const maxLiveMessages = 1000;
 /** Larger rooms have neither receipts nor typing. */
 export const maxMembersWithReceipts = 32;
+
+// -- live lists and hooks -------------------------------------------------------------------------
+
+export const listPageRows = 40;
+export const maxListPageRows = 256;
+/** A live list asks the node for its totals at most so often. */
+export const totalsPause = 500;
+export const listRetryAfter = 1000;
+/** A node passes `typing` on every 2 s at most. */
+export const typingLasts = 6000;
+
+// -- the backend client ---------------------------------------------------------------------------
+
+export const backendRetries = 3;
+/** Of one attempt with JSON. A feed may wait 30 s for events. */
+export const backendTimeout = 60_000;
 
 // -- messages that grow ---------------------------------------------------------------------------
 
@@ -107,3 +125,9 @@ export const maxCachedMessages = 200;
 export const maxCachedBytes = 50e6;
 /** Pruning the cache reads all rows, so it makes room for a while. */
 export const bytesAfterPruning = 40e6;
+/** A journal is replaced by its rows when it has grown by their characters, and by at least so many. */
+export const minJournalLength = 100_000;
+/** Characters of one value in AsyncStorage. Each takes up to 3 bytes, and Android reads 2 MB. */
+export const maxStoredPart = 400_000;
+/** Bytes of a Unix socket's path on macOS. Node cuts a longer one without an error. */
+export const maxSocketPath = 103;
