@@ -4,7 +4,7 @@ import { traitsOf, type NamedBlob, type UploadOptions } from "../files/upload.js
 import type { FileRef, Said } from "../wire/types.js";
 import type { ChatServices } from "./contract.js";
 
-export type Progress = Pick<UploadOptions, "onProgress" | "signal">;
+export type Progress = Pick<UploadOptions, "onProgress" | "onPrepare" | "signal">;
 
 /** A file to send, with its thumbnail, its size as a picture, or its length as a recording. */
 export interface Attachment extends Omit<UploadOptions, keyof Progress> {
@@ -13,13 +13,14 @@ export interface Attachment extends Omit<UploadOptions, keyof Progress> {
 
 /** Uploads one file after the other. With `sealed` each file and each thumbnail is encrypted with a key of its own. */
 export async function uploadAll(chat: ChatServices, all: Attachment[], sealed: boolean,
-  { onProgress, signal }: Progress): Promise<FileRef[]> {
+  { onProgress, onPrepare, signal }: Progress): Promise<FileRef[]> {
   const total = all.reduce((sum, x) => sum + (x.file.size || 1), 0);
   const uploaded = [];
   let done = 0;
   for (const { file, ...about } of all) {
     const bytes = file.size || 1;
-    const options = { ...about, signal, onProgress: (share: number) => onProgress?.((done + share * bytes) / total) };
+    const ofAll = (report: Progress["onProgress"]) => (share: number) => report?.((done + share * bytes) / total);
+    const options = { ...about, signal, onProgress: ofAll(onProgress), onPrepare: ofAll(onPrepare) };
     uploaded.push(await (sealed ? uploadSealed(chat, file, options) : chat.upload(file, options)));
     done += bytes;
   }

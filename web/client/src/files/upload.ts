@@ -13,6 +13,8 @@ export interface UploadOptions extends Picture, Recording {
   thumbnail?: Blob;
   /** The share of the file that the node holds, from 0 to 1. */
   onProgress?: (fraction: number) => void;
+  /** The share of the file that is hashed, from 0 to 1. No byte leaves before that is done. */
+  onPrepare?: (fraction: number) => void;
   signal?: AbortSignal;
 }
 
@@ -26,10 +28,10 @@ export const traitsOf = (x: Picture & Recording): Picture & Recording =>
 type Fetch = (path: string, init: RequestInit) => Promise<Response>;
 
 export async function upload(file: NamedBlob, fetch: Fetch, options: UploadOptions = {}): Promise<FileRef> {
-  const { thumbnail, signal, onProgress } = options;
+  const { thumbnail, signal, onProgress, onPrepare } = options;
   const small = thumbnail && await uploadBytes(thumbnail, fetch, { signal });
   return {
-    ...await uploadBytes(file, fetch, { signal, onProgress }), ...traitsOf(options),
+    ...await uploadBytes(file, fetch, { signal, onProgress, onPrepare }), ...traitsOf(options),
     ...small && { thumbnail: pick(small, ["type", "size", "sha256"]) },
   };
 }
@@ -40,6 +42,7 @@ async function uploadBytes(file: NamedBlob, fetch: Fetch, options: UploadOptions
   let at = 0;
   for (; at + partBytes < size; at += partBytes) {
     throwIfAborted(options.signal);
+    options.onPrepare?.(at / size);
     hash.add(await file.slice(at, at + partBytes).arrayBuffer());
   }
   const sha256 = hash.end(new Uint8Array(await file.slice(at, at + partBytes).arrayBuffer()));
