@@ -175,15 +175,17 @@ status node::rule_web(const node_options& options) {
   dir_->web = rules_at(options.host, port(), options);
   dir_->web.tls = options.tls.enabled();
   dir_->web_behind_proxy = rules_at(options.web_host, web_port(), options);
-  auto [plain, packed] = chat_page();
-  auto chat = options.no_chat ? nullptr : std::make_shared<core::web_page>(plain, packed);
-  if (chat)
-    for (auto& x : chat_files())
-      chat->add(x.path, {x.type, x.bytes.plain, x.bytes.packed});
+  auto page = find_embedded("chat", "/index.html");
+  auto chat = options.no_chat ? nullptr : std::make_shared<core::web_page>(page.plain, page.packed);
+  for (auto& x : embedded_files())
+    if (chat && x.site == "chat")
+      chat->add(x.path, {x.type, x.plain, x.packed});
+  auto library = find_embedded("library", "/parley-1.js");
+  auto sealed = find_embedded("library", "/parley-sealed.js");
   for (auto rules : {&dir_->web, &dir_->web_behind_proxy}) {
     rules->chat = chat;
-    rules->library = {"text/javascript", client_library().plain, client_library().packed};
-    rules->sealed_library = {"text/javascript", sealed_library().plain, sealed_library().packed};
+    rules->library = {library.type, library.plain, library.packed};
+    rules->sealed_library = {sealed.type, sealed.plain, sealed.packed};
     rules->sign_in_url = options.sign_in_url;
     rules->request_key = request_key;
     rules->address = advertised_web(options, dir_->advertised);

@@ -1,26 +1,67 @@
 #!/bin/sh
-# Makes the files of the web chat and the library that a node serves, and compressed copies:
+# Makes the files that a node serves, compressed copies, and the table that pages.cpp includes:
 #
 #   web/build.sh ESBUILD FOLDER
+#
+# Each file below FOLDER/sites/SITE gets a row, with the rest of its name as its path.
 set -eu
 out=$(realpath "$2")
-cd "$(dirname "$0")/chat"
+sites=$out/sites
+cd "$(dirname "$0")"
 esbuild=$1
 bundle() {
   "$esbuild" --bundle --minify --target=es2022 --charset=utf8 --log-level=warning "$@"
 }
-{
-  cat index.html
-  printf '<style>'
-  bundle style.css
-  printf '</style>\n<body>\n<script type="module">'
-  bundle src/main.tsx --format=esm --tsconfig=tsconfig.json
-  printf '</script>\n'
-} >"$out/chat.html"
-bundle worker/main.ts >"$out/parley-worker.js"
-cp manifest.json "$out/parley.webmanifest"
-cp icon.png "$out/parley-icon.png"
-bundle ../client/src/index.ts --format=esm >"$out/parley.js"
-bundle ../client/src/sealed.ts --format=esm >"$out/parley-sealed.js"
-cd "$out"
-gzip -9nkf chat.html parley-worker.js parley.webmanifest parley-icon.png parley.js parley-sealed.js
+
+library() {
+  bundle client/src/index.ts --format=esm --outfile="$sites/library/parley-1.js"
+  bundle client/src/sealed.ts --format=esm --outfile="$sites/library/parley-sealed.js"
+}
+
+# The page and the element share their modules. The name of an asset has a hash of its content.
+chat() {
+  site=$sites/chat
+  bundle chat/style.css --outfile="$out/chat.css"
+  bundle page=chat/src/main.tsx element=chat/src/element.ts --format=esm --splitting \
+    --tsconfig=chat/tsconfig.json --alias:parley-styles="$out/chat.css" --loader:.css=text \
+    --entry-names='[name]-[hash]' --outdir="$site/assets"
+  bundle chat/worker/main.ts --outfile="$site/parley-worker.js"
+  cp chat/manifest.json "$site/parley.webmanifest"
+  cp chat/icon.png "$site/parley-icon.png"
+  page=$(cd "$site" && echo assets/page-*.js)
+  printf 'export * from "./%s";\n' "$(cd "$site" && echo assets/element-*.js)" >"$site/parley-chat-1.js"
+  {
+    cat chat/index.html
+    grep -o 'chunk-[A-Z0-9]*\.js' "$site/$page" | sort -u |
+      sed 's|.*|<link rel="modulepreload" href="/assets/&">|'
+    printf '<meta name="parley-offline" content="%s">\n' \
+      "$(cd "$site" && find assets -type f ! -name 'emoji*' ! -name 'element-*' | sort | sed 's|^|/|' | xargs)"
+    printf '<style>%s</style>\n<body>\n' "$(cat "$out/chat.css")"
+    printf '<script type="module">import "/%s";</script>\n' "$page"
+  } >"$site/index.html"
+}
+
+type_of() {
+  case $1 in
+    *.html) echo text/html ;;
+    *.js) echo text/javascript ;;
+    *.css) echo text/css ;;
+    *.png) echo image/png ;;
+    *.svg) echo image/svg+xml ;;
+    *.webmanifest) echo application/manifest+json ;;
+    *) echo "web/build.sh has no media type for $1" >&2 && exit 1 ;;
+  esac
+}
+
+rm -rf "$sites"
+library
+chat
+cd "$sites"
+number=0
+find . -type f | cut -c 3- | LC_ALL=C sort | while read -r file; do
+  type=$(type_of "$file")
+  gzip -9nk "$file"
+  number=$((number + 1))
+  printf 'PARLEY_FILE(%s, "%s", "/%s", "%s")\n' $number "${file%%/*}" "${file#*/}" "$type"
+done >"$out/pages.new"
+mv "$out/pages.new" "$out/pages.inc"

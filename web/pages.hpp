@@ -1,33 +1,22 @@
 #pragma once
 
-#include <array>
+#include <span>
 #include <string_view>
 
 namespace parley {
 
-/// A file, and the same compressed with gzip.
-struct page_bytes {
-  std::string_view plain;
-  std::string_view packed;
-};
-
-/// The web chat: one HTML file.
-page_bytes chat_page() noexcept;
-
-/// A file of the web chat that browsers take only from a path of its own.
-struct chat_file {
-  std::string_view path;
+/// A file that web/build.sh has made, and that is part of the program.
+struct embedded_file {
+  std::string_view site; ///< "chat" or "library".
+  std::string_view path; ///< As in a URL: "/index.html".
   std::string_view type;
-  page_bytes bytes;
+  std::string_view plain;
+  std::string_view packed; ///< The same, compressed with gzip.
 };
 
-/// The service worker, the manifest and the icon, which make the chat installable.
-std::array<chat_file, 3> chat_files() noexcept;
+std::span<const embedded_file> embedded_files() noexcept;
 
-/// The JavaScript library: one module.
-page_bytes client_library() noexcept;
-
-/// The library's module for sealed conversations. Pages load it on demand.
-page_bytes sealed_library() noexcept;
+/// Returns an empty file if the site has none with this path.
+embedded_file find_embedded(std::string_view site, std::string_view path) noexcept;
 
 } // namespace parley

@@ -1,8 +1,8 @@
-// Chromium for tests: the one in CHROMIUM, or else the one on the PATH.
+// Chromium for tests: the one in CHROMIUM, or else the one on the PATH. With PARLEY_BROWSER=firefox, Firefox.
 
 import { execSync } from "node:child_process";
 
-import { chromium, type Browser, type BrowserContext, type Page } from "playwright-core";
+import playwright, { chromium, type Browser, type BrowserContext, type BrowserType, type Page } from "playwright-core";
 
 const launchOptions = () => ({
   executablePath: process.env.CHROMIUM ?? execSync("command -v chromium", { encoding: "utf8" }).trim(),
@@ -11,8 +11,19 @@ const launchOptions = () => ({
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"],
 });
 
+export const inFirefox = process.env.PARLEY_BROWSER === "firefox";
+
+/** Playwright drives a Firefox that it has not built itself only through WebDriver BiDi. */
+function openFirefox(): Promise<Browser> {
+  return (playwright as unknown as { _bidiFirefox: BrowserType })._bidiFirefox.launch({
+    executablePath: execSync("command -v firefox-esr || command -v firefox", { encoding: "utf8" }).trim(),
+    // Tests need this machine only.
+    firefoxUserPrefs: { "network.dns.disabled": true },
+  });
+}
+
 export function openBrowser(): Promise<Browser> {
-  return chromium.launch(launchOptions());
+  return inFirefox ? openFirefox() : chromium.launch(launchOptions());
 }
 
 /** A browser that keeps its data in a folder. The contexts of `openBrowser` keep theirs in memory. */

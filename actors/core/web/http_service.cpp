@@ -113,7 +113,7 @@ bool http_service::admits(const http_request& x, std::vector<char>& out) {
   }
   if (auto why = rules_.refuse_host(x.field("host").value_or("")); !why.empty())
     return advise(421, why);
-  if (x.path() == library_path || x.path() == sealed_library_path) {
+  if (x.path() == library_path || x.path() == sealed_library_path || is_chat_asset(x.path())) {
     origin_ = "*";
     return true;
   }

@@ -28,9 +28,11 @@ web_file::web_file(std::string_view type, std::string_view plain, std::string_vi
 
 http_answer web_file::answer(const http_request& to) const {
   auto charset = type_.starts_with("text/") ? "; charset=utf-8" : "";
+  // The name of an asset has a hash of its content.
+  auto caching = to.path().starts_with("/assets/") ? "max-age=31536000, immutable" : "no-cache";
   http_answer result{200,
                      {{"Content-Type", std::string{type_} + charset},
-                      {"Cache-Control", "no-cache"},
+                      {"Cache-Control", caching},
                       {"Vary", "Accept-Encoding"},
                       {"ETag", tag_}}};
   if (to.field("if-none-match") == tag_) {
@@ -63,6 +65,8 @@ http_answer web_page::answer(const http_request& to, const std::vector<std::stri
                                "default-src 'none'; connect-src 'self'; img-src 'self'");
     return result;
   }
+  if (to.path() != "/")
+    return http_answer::problem(404, "unsupported", "the web chat of this node has no such file");
   auto result = file_.answer(to);
   result.fields.emplace_back("Content-Security-Policy", policy(nodes));
   result.fields.emplace_back("Referrer-Policy", "no-referrer");

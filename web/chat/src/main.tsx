@@ -4,11 +4,17 @@ import { h, render } from "preact";
 
 import { App } from "./shell/app.js";
 import { account } from "./state/account.js";
-import { redrawOnAttention } from "./state/attention.js";
+import { preferences } from "./state/preferences.js";
 import { redraw } from "./state/redraw.js";
+import { setLanguage } from "./texts/index.js";
+import { Surface, SurfaceContext } from "./ui/surface.js";
 
+const surface = new Surface(document, {
+  path: () => location.hash,
+  go: (path, replace) => history[replace ? "replaceState" : "pushState"](null, "", location.pathname + path),
+});
+surface.attach();
 account.start();
 addEventListener("hashchange", redraw);
-redrawOnAttention();
-setInterval(redraw, 60_000); // Days and mutes end without an event.
-render(<App />, document.body);
+void setLanguage(preferences.language)
+  .then(() => render(<SurfaceContext.Provider value={surface}><App /></SurfaceContext.Provider>, document.body));

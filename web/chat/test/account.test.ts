@@ -9,7 +9,7 @@ import { defer, suite } from "../../test/suite.js";
 import { jwtOf, startJwtNode, User } from "../../test/users.js";
 import { becomes } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
-import { paintPicture } from "./picture.js";
+import { paintPicture } from "./media.js";
 import { password, Visitor } from "./visitor.js";
 
 const fixture = await Fixture.start(["--second-login", "web=replace-oldest"]);

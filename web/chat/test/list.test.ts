@@ -40,6 +40,22 @@ suite("the list", fixture.stop, () => {
     assert.equal(await ada.box.inputValue(), "dear bob");
   });
 
+  test("a chat that is marked as unread opens at the mark, and loses it then", async () => {
+    const { ada, bob, toAda } = await fixture.pair();
+    await toAda.send("remember this");
+    await ada.act("remember", "markUnread");
+    await ada.sees(".row .badge");
+    await ada.seesNo(".timeline");
+    const own = await fixture.client(ada.name);
+    await becomes(async () => (await own.list())[0]!.info!.unread_from, 2);
+    await ada.openChat(bob.user);
+    await ada.sees(".unread-line + .message", "remember this");
+    await ada.seesNo(".row .badge");
+    await ada.row(bob.user).click({ button: "right" });
+    await ada.choose("markUnread");
+    await ada.sees(".badge.dot");
+  });
+
   test("a draft of release 0.2 moves out of localStorage", async () => {
     const { ada, toAda } = await fixture.pair();
     const key = `parley-draft ${ada.name} ${toAda.id}`;
@@ -61,7 +77,7 @@ suite("the list", fixture.stop, () => {
     await rows.nth(35).waitFor();
     await ada.button("showMore").scrollIntoViewIfNeeded();
     await rows.nth(45).waitFor(); // The node's first page has 40.
-    await ada.field("filterChats").fill("BO");
+    await ada.field("searchAll").fill("BO");
     await becomes(() => rows.locator("small").allTextContents(), ["the oldest"]);
   });
 

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { named } from "../../client/test/support/files.js";
 import { suite } from "../../test/suite.js";
 import { becomes, until } from "../../test/wait.js";
 import { Fixture, phone, times } from "./fixture.js";
-import { paintPicture } from "./picture.js";
+import { paintPicture } from "./media.js";
 
 const fixture = await Fixture.start();
 
@@ -58,7 +59,7 @@ suite("messages", fixture.stop, () => {
     const { ada, toAda } = await fixture.pair();
     const { page } = ada;
     await times(70, number => toAda.send(`old ${number}`));
-    await ada.pickFiles("attach", [await paintPicture(page)]);
+    await ada.sendFiles([await paintPicture(page)]);
     await until(() => toAda.last?.type === "message" && toAda.last.file);
     await times(49, number => toAda.send(`line ${number}`));
     await ada.message("line 49").waitFor();
@@ -122,6 +123,7 @@ suite("messages", fixture.stop, () => {
     const followLink = () => ada.page.goto("about:blank").then(() => ada.page.goto(link));
     for (const jump of [() => ada.page.locator(".quote", { hasText: "Café" }).click(), search, followLink]) {
       await ada.go("");
+      await ada.page.reload(); // The chat would open where it was left.
       await ada.openChat(bob.user);
       await ada.seesNo(`.unread-line, [data-seq="${seq}"]`);
       await jump();
@@ -129,28 +131,78 @@ suite("messages", fixture.stop, () => {
     }
   });
 
-  test("a message far back opens in the timeline, without loading all that lies between", async () => {
+  test("a message far back opens in the timeline with its files, without loading all that lies between", async () => {
     const { ada, bob, toAda } = await fixture.pair();
     await ada.page.goto("about:blank");
-    await times(600, number => toAda.send(`line ${number}`));
+    await toAda.sendFile(named("the old plan"));
+    await times(650, number => toAda.send(`line ${number}`));
     await (await fixture.client(ada.name)).with(bob.user).send("enough");
     const other = await fixture.signedIn(ada.name);
-    await other.go(`#chat/${toAda.id}/21`);
+    await other.go(`#chat/${toAda.id}/22`);
     await other.sees(".message:focus .text", /line 20$/);
-    await other.sees(".message .text", /line 19$/);
     assert.ok(await other.page.locator(".message").count() <= 100);
+    const link = await other.page.getAttribute(".file", "href");
+    assert.equal(await (await fetch(link!)).text(), "the old plan");
   });
 
-  test("a phone shows one pane, goes back, and opens the menu on a long press", async () => {
-    const { ada, bob } = await fixture.pair(phone);
+  test("a hover bar reacts and answers, and a short menu tells who reacted", async () => {
+    const { ada, bob, toAda } = await fixture.pair();
+    await toAda.react(1, "🚀");
+    await ada.message("hello").hover();
+    await ada.page.locator(".hover-bar").getByText("👍").click();
+    await ada.sees(".reactions [aria-pressed=true]", "👍 1");
+    await ada.page.locator(".hover-bar .button-reply").click();
+    await ada.sees(".task", "hello");
+    await ada.page.locator(".reactions").getByText("🚀").hover();
+    await ada.sees(`.reactions [title=${bob.user}]`, "🚀");
+    await ada.page.locator(".hover-bar .button-more").click();
+    await becomes(() => ada.page.locator(".menu button:not(.quick)").allTextContents(),
+      ["Reply", "Reply in thread", "React…", "Copy text", "Forward", "More…"]);
+    await ada.choose("reactors");
+    await ada.sees("dialog .person", new RegExp(`@${bob.user}🚀`));
+    await ada.sees("dialog .person", new RegExp(`@${ada.name}👍`));
+  });
+
+  test("Back returns from a quote, and a link to a message opens in the same tab", async () => {
+    const { ada, toAda } = await fixture.pair();
+    await ada.write("hi");
+    await times(40, number => toAda.send(`line ${number}`));
+    await ada.message("line 40").waitFor();
+    const { seq } = await toAda.send({ text: `see ${fixture.node.url}/#chat/${toAda.id}/7`, reply_to: 1 });
+    await ada.page.locator(".quote").click();
+    await ada.sees('[data-seq="1"]:focus');
+    await ada.page.goBack();
+    await ada.sees(`[data-seq="${seq}"]:focus`);
+    await ada.page.locator(".text a").click();
+    await ada.sees('[data-seq="7"]:focus');
+    assert.equal(ada.page.context().pages().length, 1);
+  });
+
+  test("a phone shows one pane, takes line breaks, and chooses nothing at the end of a long press", async () => {
+    const { ada, bob, toAda } = await fixture.pair(phone);
     await ada.seesNo(".sidebar");
-    const { x, y } = (await ada.page.locator(".text").boundingBox())!;
+    await ada.box.fill("one");
+    await ada.box.press("Enter");
+    await ada.box.press("2");
+    await ada.click("send");
+    await becomes(() => toAda.last?.text, "one\n2");
+
+    const { x, y } = (await ada.message("hello").locator(".text").boundingBox())!;
     const touch = await ada.page.context().newCDPSession(ada.page);
-    await touch.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x, y }] });
+    await touch.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x: x + 20, y }] });
     await ada.sees(".menu");
-    await touch.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+    // Some phones make a click of the end of a press, wherever the menu has put its items.
+    await ada.page.getByRole("menuitem", { name: "Forward" }).dispatchEvent("click");
+    await touch.send("Input.dispatchTouchEvent", { type: "touchCancel", touchPoints: [] });
     await ada.choose("reply");
     await ada.sees(".task", "hello");
+
+    await ada.sendFiles([await paintPicture(ada.page)]);
+    await ada.page.locator(".picture:has(img)").tap();
+    await ada.sees(".viewer");
+    await ada.page.goBack();
+    await ada.seesNo(".viewer");
+    await ada.sees(".picture");
     await ada.page.goBack();
     await ada.openChat(bob.user);
     await ada.click("back");

@@ -18,7 +18,7 @@ import { lacksRelease, releasedBundle } from "../../test/release.js";
 import { suite } from "../../test/suite.js";
 import { becomes, until } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
-import { paintPicture } from "./picture.js";
+import { paintPicture } from "./media.js";
 import { password, type Visitor } from "./visitor.js";
 
 const scratch = mkdtempSync(join(tmpdir(), "parley-needle-"));
@@ -109,7 +109,7 @@ suite("the needle", fixture.stop, () => {
     await toAda.send("hello");
     await ada.openChat("bob");
     await ada.write(plain);
-    await ada.pickFiles("attach", [note(plain)]);
+    await ada.sendFiles([note(plain)]);
     await becomes(() => lastFile(toAda), `${plain}.txt`);
     await bob.keys.seal(toAda);
     const vault = await bob.createRoom("Vault", ["ada"]);
@@ -125,7 +125,8 @@ suite("the needle", fixture.stop, () => {
     await ada.sees(".version", `text ${needle}`);
     await ada.press("Escape");
     const photo = await paintPicture(ada.page, `${needle}.png`);
-    await ada.pickFiles("attach", [photo, note(needle)]);
+    await ada.sendFiles([photo], `caption ${needle}`);
+    await ada.sendFiles([note(needle)]);
     for (const forwarded of [`reply ${needle}`, `${needle}.txt`]) {
       await ada.act(forwarded, "forward");
       await ada.row("Vault").click();
@@ -134,7 +135,7 @@ suite("the needle", fixture.stop, () => {
     await toAda.send({ location: { latitude: 1, longitude: 2, label: `place ${needle}` } });
     await ada.sees(".message", `place ${needle}`);
     await ada.box.pressSequentially(`draft @${needle}`);
-    await ada.field("filterChats").fill(needle);
+    await ada.field("searchAll").fill(needle);
 
     await fixture.node.kill("SIGTERM");
     await ada.write(`offline ${needle}`);
@@ -166,7 +167,7 @@ suite("the needle", fixture.stop, () => {
     await Promise.all([released.waitForEvent("websocket"),
       released.evaluate(() => document.dispatchEvent(new Event("visibilitychange", { bubbles: true })))]);
     await ada.write(`text ${needle}`);
-    await ada.pickFiles("attach", [note(needle)]);
+    await ada.sendFiles([note(needle)]);
     await ada.sees(".waiting", `${needle}.txt`);
     await toAda.send("through the released tab");
     await ada.sees(".unreadable");

@@ -13,7 +13,7 @@ import { databasesOf, openProfile } from "../../test/browser.js";
 import { defer, suite } from "../../test/suite.js";
 import { becomes, eventually, until } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
-import { paintPicture } from "./picture.js";
+import { paintPicture } from "./media.js";
 import { Visitor, type TestFile } from "./visitor.js";
 
 const fixture = await Fixture.start();
@@ -60,7 +60,7 @@ suite("privacy", fixture.stop, () => {
   test("photos leave without their metadata and look the same, unless the original is sent", async () => {
     const { ada, bob, toAda } = await fixture.pair();
     for (const file of ["jpg", "png", "webp", "avif", "gif", "heic"].map(photo)) {
-      await ada.pickFiles("attach", [file]);
+      await ada.sendFiles([file]);
       const bytes = await received(bob, toAda, file.name);
       assert.ok(file.buffer.includes("secret") && !bytes.includes("secret"), `${file.name} has its metadata`);
       if (file.mimeType !== "image/heic") // Chromium cannot show it.
@@ -68,11 +68,11 @@ suite("privacy", fixture.stop, () => {
     }
     assert.equal((await looksOf(ada.page, photo("jpg").buffer)).width, 16);
 
-    await ada.pickFiles("attach", [{ ...photo("avif"), buffer: photo("avif").buffer.subarray(0, 60) }]);
+    await ada.sendFiles([{ ...photo("avif"), buffer: photo("avif").buffer.subarray(0, 60) }]);
     await ada.sees(".uploads", ada.text("error_damaged_photo"));
-    await ada.click("chatOptions");
-    const [chooser] = await Promise.all([ada.page.waitForEvent("filechooser"), ada.choose("sendOriginals")]);
-    await chooser.setFiles(photo("jpg"));
+    await ada.pickFiles("attach", [photo("jpg")]);
+    await ada.checkbox("sendOriginals").check();
+    await ada.click("send");
     assert.deepEqual(await received(bob, toAda, "photo.jpg"), photo("jpg").buffer);
   });
 

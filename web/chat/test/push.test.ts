@@ -64,7 +64,7 @@ async function reaches(browser: PushBrowser, user: string): Promise<void> {
 
 const cached = ({ page }: Visitor) => page.evaluate(async () => {
   const all = await Promise.all((await caches.keys()).map(async name => (await caches.open(name)).keys()));
-  return all.flat().map(request => request.url);
+  return all.flat().map(request => request.url).filter(url => !url.includes("/assets/"));
 });
 
 suite("push", fixture.stop, () => {
@@ -75,7 +75,7 @@ suite("push", fixture.stop, () => {
     assert.deepEqual(await tools.send("Page.getInstallabilityErrors"), { installabilityErrors: [] });
   });
 
-  test("the worker keeps only the page, and uses its copy only while the node is down", async () => {
+  test("the worker keeps only the page with its modules, and uses its copy only while the node is down", async () => {
     const { browser, ada, bob, toAda } = await signedIn();
     await toAda.sendFile(new Blob(["GIF89a"], { type: "image/gif" }));
     await toAda.send("kept");

@@ -3,7 +3,7 @@
 import type { Page } from "playwright-core";
 
 import type { Fixture } from "./fixture.js";
-import { paintPicture } from "./picture.js";
+import { blobOf, paintPicture } from "./media.js";
 
 /** Everything that people wrote goes through `words`. User names end in `suffix`. */
 export async function createSample(fixture: Fixture, page: Page, words: (text: string) => string, suffix: string) {
@@ -31,15 +31,19 @@ export async function createSample(fixture: Fixture, page: Page, words: (text: s
   await room.change({ pinned: true });
   await room.changeRoom({ announcement: words("Saturday, 8:15 at the main station. Bring water.") });
   await noor.conversation(room.id).join();
-  const { buffer } = await paintPicture(page);
-  const file = (name: string, type: string) =>
-    Object.assign(new Blob([new Uint8Array(buffer)], { type }), { name: words(name) });
-  await asMei.sendFile(file("ridge.png", "image/png"), { width: 900, height: 450 });
-  const question = await asMei.send(words("The ridge last autumn. Shall we take the same way?"));
+  const photos = await Promise.all([0, 140, 300].map(async (hue, at) =>
+    ({ file: blobOf(await paintPicture(page, words(`ridge ${at}.png`), 1, hue)), width: 900, height: 450 })));
+  const file = (name: string, type: string) => Object.assign(new Blob([new Uint8Array(48_000)], { type }), { name });
+  await asBob.sendFile(file(words("Route and trains.pdf"), "application/pdf"));
+  const plan = await asBob.send(
+    words("**The plan**\n1. Train at 8:15\n2. Up to the ridge, *slowly*\n> Rain from 16:00"));
+  await room.pin(plan.seq);
+  const question = await asMei.sendFiles(photos, { text: words("The ridge last autumn. The same way again?") });
   await Promise.all([asBob.react(question.seq, "😍"), room.react(question.seq, "😍"), asBob.react(question.seq, "👍")]);
-  const answer = await room.send({ text: words("Yes!"), reply_to: question.seq });
-  await room.edit(answer.seq, { text: words("Yes! And down by the lake this time."), reply_to: question.seq });
-  await asBob.sendFile(file("Route and trains.pdf", "application/pdf"));
+  const answer = await room.send({ text: words("Yes!"), thread: question.seq });
+  await room.edit(answer.seq, { text: words("Yes! And down by the **lake** this time.") });
+  const waveform = "2060a0e0c080b0ffd0906040a0d0b07030508090c0e0a06030204070b0d09050a0c0804020";
+  await asBob.sendFile(file(words("voice.webm"), "audio/webm"), { duration_ms: 14_000, waveform });
   await asBob.send({ text: `@${ada.user} ${words("can you book the hut for lunch?")}`, mentions: [ada.user] });
   await room.send(words("Done, a table for four 🎉"));
   return { ada, bob, room, release };

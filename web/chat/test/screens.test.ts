@@ -39,7 +39,7 @@ function misfits(): string[] {
 }
 
 /** The names of the product, of languages, users, browsers and emoji, and recovery keys. */
-const sameInAllLanguages = /Parley|English|[a-z]+\.x|Chrome, \w+|:[\w+-]+:|(?:[A-Z2-7]{4}-?){4}/g;
+const sameInAllLanguages = /Parley|English|@all|UTC|[a-z]+\.x|Chrome, \w+|:[\w+-]+:|(?:[A-Z2-7]{4}-?){4}/g;
 
 suite("every screen", fixture.stop, () => {
   test("axe finds no violation, in light and in dark", async () => {

@@ -10,7 +10,7 @@ import { zh } from "../src/texts/zh.js";
 import { Fixture } from "./fixture.js";
 import { tour } from "./tour.js";
 
-const { OUT = "../build/screenshots", CHAT_LANGUAGE = "en", SCREENS = "", WIDTHS = "1400,800,360" } = process.env;
+const { OUT = "../build/screenshots", CHAT_LANGUAGE = "en", SCREENS = "", WIDTHS = "1400,800,390" } = process.env;
 const fixture = await Fixture.start();
 await fixture.parleyctl("push", "add", "web", "--web", "mailto:ops@example.org");
 
@@ -30,6 +30,7 @@ suite("screenshots", fixture.stop, () => {
           await page.emulateMedia({ colorScheme });
           await page.screenshot({ path: `${OUT}/${screen}-${CHAT_LANGUAGE}-${width}-${colorScheme}.png` });
         }
+      await page.setViewportSize({ width: Number(WIDTHS.split(",")[0]), height: 780 }); // Menus open at this width.
     });
   });
 });

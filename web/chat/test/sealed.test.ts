@@ -9,7 +9,7 @@ import { tablesWith } from "../../test/browser.js";
 import { suite } from "../../test/suite.js";
 import { becomes, until } from "../../test/wait.js";
 import { Fixture, times } from "./fixture.js";
-import { paintPicture } from "./picture.js";
+import { paintPicture } from "./media.js";
 import type { Visitor } from "./visitor.js";
 
 const fixture = await Fixture.start(["--user-rate", "0"]);
@@ -44,7 +44,7 @@ suite("sealed conversations", fixture.stop, () => {
     await ada.sees(".reader", "@bob");
 
     await ada.write("After");
-    await ada.pickFiles("attach", [await paintPicture(ada.page)]);
+    await ada.sendFiles([await paintPicture(ada.page)]);
     await bob.row("ada").getByRole("img", { name: bob.text("encrypted") }).waitFor();
     await bob.openChat("ada");
     await showsPhoto(bob);
@@ -235,7 +235,7 @@ suite("sealed conversations", fixture.stop, () => {
     await ada.page.route(/messages\/\d+\/file/, route => route.fulfill({ body: "something else" }), { times: 1 });
     const { buffer } = await paintPicture(ada.page);
     await toAda.sendFile(fileOf("hills.png", "image/png", new Uint8Array(buffer)));
-    await ada.sees(".sealed-file .error", ada.text("error_damaged_file"));
+    await ada.sees(".attachment .error", ada.text("error_damaged_file"));
     await ada.message("hills.png").locator(".file").click();
     await showsPhoto(ada);
   });

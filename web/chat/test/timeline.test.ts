@@ -127,6 +127,35 @@ suite("the timeline", fixture.stop, () => {
     await becomes(async () => (await rowsOf(ada)).shown.slice(-3), [last, last + 4, last + 6]);
   });
 
+  test("a chat keeps its place and its reply while the user is in another one", async () => {
+    const { ada, bob, mention } = await unreadRoom(120);
+    await ada.openChat("Busy");
+    await scrollTo(ada, mention + 60, 1);
+    await scrollTo(ada, mention + 20, -1);
+    await ada.act(/^line 22$/, "reply");
+    const top = async () => (await ada.message(/^line 22$/).boundingBox())?.y;
+    const before = await top();
+    await ada.openChat(bob.user);
+    await ada.seesNo(".task");
+    await ada.openChat("Busy");
+    await ada.sees(".task", "line 22");
+    assert.ok(Math.abs((await top())! - before!) <= 1);
+  });
+
+  test("the @ button leads from one unread mention to the next", async () => {
+    const { ada, room } = await unreadRoom(300);
+    const far = await room.send({ text: "for you again", mentions: [ada.name] });
+    await times(60, number => room.send(`more ${number}`));
+    const last = await room.send({ text: "for all", mention_all: true });
+    await ada.openChat("Busy");
+    await ada.sees(".button-at .badge", "2");
+    for (const { seq } of [far, last]) {
+      await ada.click("toMention");
+      await ada.sees(`[data-seq="${seq}"]:focus`);
+    }
+    await ada.seesNo(".button-at");
+  });
+
   test("a window without the focus reads nothing and notifies", async () => {
     const { ada, bob, toAda } = await fixture.pair();
     await ada.write("hi"); // Strangers get no receipts.

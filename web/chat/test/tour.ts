@@ -2,7 +2,7 @@
 
 import type { TextKey } from "../src/texts/en.js";
 import { times, type Fixture } from "./fixture.js";
-import { paintPicture } from "./picture.js";
+import { paintPicture, plugMicrophone } from "./media.js";
 import { createSample } from "./sample.js";
 import type { Visitor } from "./visitor.js";
 
@@ -26,9 +26,14 @@ export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen:
   await overlay("keys");
   await visitor.press("Control+k");
   await overlay("jump");
+  await visitor.field("searchAll").fill(words("ridge"));
+  await screen("found", ".hit");
+  await visitor.field("searchAll").fill("");
   await visitor.click("newChat");
   await screen("new");
-  await tab("room");
+  await visitor.tab("room");
+  await visitor.row(words("Mei Chen")).click();
+  await screen("room", ".chips");
   await tab("joinByLink");
   await visitor.press("Escape");
   await visitor.click("contacts");
@@ -41,6 +46,7 @@ export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen:
   await tab("privacy", "[type=checkbox]");
   await visitor.tab("general");
   await visitor.checkbox("push").waitFor();
+  await visitor.checkbox("quietHours").check();
   await screen("general");
   await tab("devices", ".person");
   await tab("account");
@@ -53,7 +59,10 @@ export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen:
   await visitor.message(words("Done")).press("Enter");
   await screen("menu");
   await visitor.choose("react");
+  await visitor.sees(".emoji-grid button");
   await overlay("emoji");
+  await visitor.act(words("autumn"), "reactors");
+  await overlay("reactors", ".person");
   await visitor.act(words("lake"), "readers");
   await overlay("readers", ".person");
   await visitor.act(words("hut"), "reportMessage");
@@ -61,7 +70,26 @@ export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen:
   await visitor.click("edited");
   await overlay("versions", ".version");
   await page.click(".picture");
-  await overlay("picture");
+  await overlay("picture", ".viewer img");
+  await page.locator(".author").last().click();
+  await overlay("card");
+  await page.click(".replies");
+  await screen("thread", ".thread .own");
+  await visitor.click("close");
+  await visitor.click("chatOptions");
+  await visitor.choose("threads");
+  await overlay("threads", ".threads .row");
+  await visitor.click("pinnedMessages");
+  await overlay("pins", ".pins .row");
+  await visitor.click("chatOptions");
+  await visitor.choose("disappearing");
+  await overlay("disappearing", "[role=menuitemradio]");
+  await plugMicrophone(page);
+  await visitor.click("record");
+  await screen("recording", ".button-send:enabled");
+  await visitor.click("discard");
+  await visitor.pickFiles("attach", [await paintPicture(page, words("map.png")),
+    { name: words("Tickets.pdf"), mimeType: "application/pdf", buffer: Buffer.alloc(9000) }]);
   await visitor.act(words("hut"), "reply");
   await visitor.box.fill("@");
   await screen("writing", "[role=listbox]");

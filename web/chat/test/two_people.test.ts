@@ -6,18 +6,23 @@ import { test } from "node:test";
 import { suite } from "../../test/suite.js";
 import { becomes } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
-import { paintPicture } from "./picture.js";
+import { paintPicture } from "./media.js";
 
 const fixture = await Fixture.start();
 
 suite("two people", fixture.stop, () => {
-  test("the page has at most 120 kB gzipped, and a strict policy", async () => {
-    const answer = await fetch(fixture.node.url);
-    await answer.text();
-    const size = Number(answer.headers.get("content-length"));
-    assert.equal(answer.headers.get("content-encoding"), "gzip");
-    assert.ok(size > 0 && size <= 120_000, `${size} bytes`);
-    assert.match(answer.headers.get("content-security-policy")!, /^default-src 'none'(?!.*unsafe)/);
+  test("the first view has at most 120 kB gzipped, and a strict policy", async () => {
+    const { ada } = await fixture.pair();
+    const paths = await ada.page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+    const modules = paths.filter(path => path.endsWith(".js"));
+    assert.deepEqual(modules.filter(path => !/\/assets\/(page|chunk)-/.test(path)), []);
+    const answers = await Promise.all([fixture.node.url, ...modules].map(url => fetch(url)));
+    await Promise.all(answers.map(answer => answer.text()));
+    const size = answers.reduce((sum, { headers }) => sum + Number(headers.get("content-length")), 0);
+    assert.ok(answers.every(({ headers }) => headers.get("content-encoding") === "gzip"));
+    assert.ok(modules.length > 0 && size <= 120_000, `${size} bytes`);
+    assert.match(answers[0]!.headers.get("content-security-policy")!, /^default-src 'none'(?!.*unsafe)/);
+    console.log(`the first view has ${size} bytes`);
   });
 
   test("two people sign up and chat, with receipts, edits, files and a room", async () => {
@@ -28,7 +33,7 @@ suite("two people", fixture.stop, () => {
       await visitor.button("writeToSomebody").waitFor();
     }));
     await ada.click("writeToSomebody");
-    await ada.field("userName").fill("@Bob");
+    await ada.field("findPerson").fill("@Bob");
     await ada.click("openChat");
     await ada.write("hello");
     await ada.sees(".state-sent");
@@ -50,7 +55,8 @@ suite("two people", fixture.stop, () => {
     await bob.sees(".row", "lunch at one?");
 
     const plan = { name: "plan.bin", mimeType: "application/octet-stream", buffer: randomBytes(1_500_000) };
-    await ada.pickFiles("attach", [plan, await paintPicture(ada.page)]);
+    await ada.sendFiles([plan]);
+    await ada.sendFiles([await paintPicture(ada.page)]);
     const [download] = await Promise.all([bob.page.waitForEvent("download"), bob.page.click(".file")]);
     assert.ok(readFileSync(await download.path()).equals(plan.buffer));
     for (const { page } of [ada, bob])

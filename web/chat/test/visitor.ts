@@ -43,7 +43,7 @@ export class Visitor {
   }
 
   get box(): Locator {
-    return this.page.locator(".composer textarea");
+    return this.page.locator(".conversation .composer textarea");
   }
 
   /** A count may follow the name. */
@@ -62,7 +62,7 @@ export class Visitor {
   }
 
   message(text: string | RegExp): Locator {
-    return this.page.locator(".message", { has: this.page.locator(".text, .file, .gone", { hasText: text }) });
+    return this.page.locator(".conversation .message", { has: this.page.locator(".text, .file, .gone", { hasText: text }) });
   }
 
   row(title: string): Locator {
@@ -97,8 +97,13 @@ export class Visitor {
     return this.top.getByRole("tab", { name: this.text(key) }).click();
   }
 
-  choose(key: TextKey): Promise<void> {
-    return this.page.getByRole("menuitem", { name: this.text(key), exact: true }).click();
+  /** From the open menu, or from its second page. */
+  async choose(key: TextKey): Promise<void> {
+    const item = (name: TextKey) => this.page.locator(".menu button").getByText(this.text(name), { exact: true });
+    await item(key).or(item("more")).first().waitFor();
+    if (await item(key).count() === 0)
+      await item("more").click();
+    await item(key).click();
   }
 
   /** Chooses from the menu of a message. */
@@ -155,12 +160,18 @@ export class Visitor {
 
   async write(text: string): Promise<void> {
     await this.box.fill(text);
-    await this.box.press("Enter");
+    await this.box.press("Control+Enter"); // On a phone Enter begins a line.
   }
 
   async pickFiles(button: TextKey, files: TestFile[]): Promise<void> {
     const [chooser] = await Promise.all([this.page.waitForEvent("filechooser"), this.click(button)]);
     await chooser.setFiles(files);
+  }
+
+  async sendFiles(files: TestFile[], caption = ""): Promise<void> {
+    await this.pickFiles("attach", files);
+    await this.sees(".staged");
+    await this.write(caption);
   }
 
   /** Waits until the clipboard matches, and returns its text. */

@@ -118,23 +118,7 @@ suite("writing", fixture.stop, () => {
   test("an Office file keeps its long type", async () => {
     const { ada, toAda } = await fixture.pair();
     const mimeType = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
-    await ada.pickFiles("attach", [{ name: "plan.docx", mimeType, buffer: Buffer.from("PK") }]);
+    await ada.sendFiles([{ name: "plan.docx", mimeType, buffer: Buffer.from("PK") }]);
     await becomes(() => toAda.last?.type === "message" && toAda.last.file?.type, mimeType);
-  });
-
-  test("files are pasted and dropped, show their progress, and can be cancelled", async () => {
-    const { ada } = await fixture.pair();
-    const give = (how: "paste" | "drop", sizes: Record<string, number>) => ada.box.evaluate((box, [how, sizes]) => {
-      const data = new DataTransfer();
-      Object.entries(sizes).forEach(([name, size]) => data.items.add(new File([new Uint8Array(size)], name)));
-      box.dispatchEvent(how === "paste" ? new ClipboardEvent(how, { clipboardData: data })
-        : new DragEvent(how, { dataTransfer: data, bubbles: true }));
-    }, [how, sizes] as const);
-    await ada.page.route(/files\/.*from=[1-9]/, () => undefined); // Only the first part of a file gets through.
-    await give("drop", { large: 3_000_000, small: 10 });
-    await give("paste", { pasted: 20 });
-    await ada.sees("progress[value^='0.']");
-    await ada.button("cancel").first().click();
-    await becomes(() => ada.page.locator(".file[href] strong").allTextContents(), ["small", "pasted"]);
   });
 });

@@ -1,8 +1,10 @@
-// Keeps one copy of the page, for a start without the node. Nothing else is cached.
+// Keeps one copy of the page and its modules, for a start without the node. Nothing else is cached.
 
 const cacheName = "parley-page";
 
 export const isPage = ({ url }: { url: string }): boolean => new URL(url).pathname === "/";
+
+export const isAsset = ({ url }: { url: string }): boolean => url.startsWith(`${location.origin}/assets/`);
 
 /** Asks the node first, so that an upgrade brings the new page at once. A proxy answers 5xx for a node that is down. */
 export async function loadPage(event: FetchEvent): Promise<Response> {
@@ -13,12 +15,24 @@ export async function loadPage(event: FetchEvent): Promise<Response> {
   return answer;
 }
 
+/** The name of an asset has a hash of its content, so a copy is never out of date. */
+export async function loadAsset(request: Request): Promise<Response> {
+  return await caches.match(request.url, { cacheName, ignoreVary: true }) ?? fetch(request);
+}
+
 export async function keepPage(): Promise<void> {
   await keep(await fetch("/", { redirect: "manual" }));
 }
 
-/** The copy has no address, which may end with a token or the code of a link. */
+/** The copy has no address, which may end with a token or the code of a link. It replaces the old one when whole. */
 async function keep(answer: Response): Promise<void> {
-  if (answer.ok)
-    await (await caches.open(cacheName)).put("/", new Response(answer.body, answer));
+  if (!answer.ok)
+    return;
+  const html = await answer.text();
+  const assets = /name="parley-offline" content="(.*?)"/.exec(html)?.[1]!.split(" ") ?? [];
+  const cache = await caches.open(cacheName);
+  const kept = (await cache.keys()).filter(isAsset).map(({ url }) => new URL(url).pathname);
+  await cache.addAll(assets.filter(path => !kept.includes(path)));
+  await cache.put("/", new Response(html, answer));
+  await Promise.all(kept.filter(path => !assets.includes(path)).map(path => cache.delete(path, { ignoreVary: true })));
 }

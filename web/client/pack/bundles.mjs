@@ -25,6 +25,10 @@ function keepImportsOfOthers(own) {
 
 /** @param {string} folder */
 export async function bundleAll(folder) {
+  await build({
+    absWorkingDir: process.cwd(), entryPoints: ["chat/style.css"], bundle: true, minify: true, logLevel: "warning",
+    outfile: `${folder}/element/styles.css`,
+  });
   for (const [name, { source, node, esmOnly, options }] of Object.entries(entries)) {
     const bundle = (/** @type {string} */ module, /** @type {"esm" | "cjs"} */ format) => build({
       absWorkingDir: process.cwd(), entryPoints: [module], bundle: true, target: "es2022", logLevel: "warning", format,

@@ -9,14 +9,29 @@
  * @property {import("esbuild").BuildOptions} [options] Further options for esbuild.
  */
 
+/**
+ * The element has parts that it loads on demand, and its styles as a text.
+ * @type {import("esbuild").BuildOptions}
+ */
+const elementOptions = {
+  outfile: undefined, outdir: "client/dist", chunkNames: "element/[name]-[hash]", splitting: true, charset: "utf8",
+  tsconfig: "chat/tsconfig.json", alias: { "parley-styles": "./client/dist/element/styles.css" },
+  loader: { ".css": "text" },
+};
+
 /** @type {Record<string, Entry>} */
 export const entries = {
   ".": { source: "client/src/index.ts", node: "client/src/node.ts" },
   "./capnp": { source: "client/src/capnp.ts", node: "client/src/capnp_node.ts" },
+  "./element": { source: "chat/src/element.ts", esmOnly: true, options: elementOptions },
   "./growing": { source: "client/src/growing.ts" },
   "./list": { source: "client/src/list.ts" },
   "./native": { source: "client/src/native.ts" },
   "./react": { source: "client/src/react.ts", options: { banner: { js: '"use client";' } } },
+  "./react-ui": {
+    source: "chat/src/react_ui.ts", esmOnly: true,
+    options: { banner: { js: '"use client";' }, external: ["react", "react-dom"] },
+  },
   "./sealed": { source: "client/src/sealed.ts" },
   "./store": { source: "client/src/store.ts", node: "client/src/store_node.ts", types: "client/src/store_node.ts" },
 };

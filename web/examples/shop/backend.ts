@@ -56,8 +56,8 @@ const actions: Record<string, Action | undefined> = {
     if (!user.staff || !buyers.has(order))
       return;
     await parley.call("PATCH", `rooms/key:order-${order}`, { data: { status: "shipped" } });
-    return parley.call("POST", `conversations/key:order-${order}/messages`, { text: "Your order has shipped." },
-      { "Idempotency-Key": `shipped-${order}` });
+    return parley.call("POST", `conversations/key:order-${order}/messages`,
+      { kind: "shipment", data: { parcel: `P-${order}` } }, { "Idempotency-Key": `shipped-${order}` });
   },
 };
 

@@ -1,12 +1,10 @@
-// The shop's page: the user's orders, and the chat of one of them.
+// The shop's page: the user's orders, and the chat of one of them in the element <parley-chat>.
 
-import { signIn, type Conversation, type Shown, type View } from "parley-chat";
-import { Growing } from "parley-chat/growing";
+import { signIn, type Conversation, type Said } from "parley-chat";
 
 import type { OrderData } from "./backend.js";
 
 const $ = (selector: string) => document.querySelector<HTMLElement>(selector)!;
-const element = (tag: string, textContent: string) => Object.assign(document.createElement(tag), { textContent });
 
 async function shop<T>(path: string): Promise<T> {
   const response = await fetch(path, { method: "POST" });
@@ -19,14 +17,16 @@ const me = await shop<{ name: string; staff: boolean; parley: string }>("/me");
 const chat = await signIn(me.parley, {
   login: ({ device = "" }) => shop<{ name: string; token: string }>(`/chat-token?device=${device}`),
 });
-const growing = new Growing(chat);
+
+await import(`${me.parley}/parley-chat-1.js`);
+const view = $("parley-chat");
+const shipment = ({ data }: Said, box: HTMLElement) => box.append(`📦 Parcel ${data?.parcel as string} is on its way.`);
+Object.assign(view, { chat, kinds: { shipment } });
 
 let orders: Conversation[] = [];
-let current: { room: Conversation; view: View } | undefined;
-let unsubscribe: (() => void) | undefined;
+let current: Conversation | undefined;
 
 const dataOf = (room: Conversation) => room.data as OrderData | undefined;
-const growingHere = () => growing.get().filter(x => x.conversation === current?.room.id);
 
 async function loadOrders(): Promise<void> {
   orders = await chat.list({ tag: "order", with: ["data"] });
@@ -34,64 +34,27 @@ async function loadOrders(): Promise<void> {
 }
 
 function open(room: Conversation): void {
-  unsubscribe?.();
-  current = { room, view: room.view({ with: ["people", "data"] }) };
-  unsubscribe = current.view.subscribe(drawMessages);
+  current = room;
+  view.setAttribute("conversation", room.id);
+  view.hidden = false;
   drawOrders();
-}
-
-function nameOf(user: string): string {
-  const profile = chat.profiles.get(user);
-  return (profile?.display_name || user) + (profile?.data?.staff ? " (support)" : "");
-}
-
-function linesOf(message: Shown): string[] {
-  if (message.type === "event" && message.event_kind === "added")
-    return message.members.map(member => `${nameOf(member)} has joined.`);
-  if (message.type !== "message")
-    return [];
-  const note = message.waiting?.refused ? " (not sent)" : message.interrupted ? " (stopped)" : "";
-  return [`${nameOf(message.sender)}: ${message.text ?? "…"}${note}`];
 }
 
 function drawOrders(): void {
   $("[role=status]").textContent = `${me.name}, ${chat.state.text}`;
-  $("nav").replaceChildren(...orders.map(room => Object.assign(
-    element("button", `${room.title}, ${dataOf(room)?.status ?? "…"}${room.unread ? ` (${room.unread})` : ""}`),
-    { onclick: () => open(room), ariaCurrent: `${room === current?.room}` })));
-  if (!current)
-    return;
-  const { room } = current;
-  $("section").hidden = false;
-  $("h2").textContent = `Order ${dataOf(room)?.order ?? ""}`;
-  $("#help").hidden = !room.tags.includes("assistant");
-  $("#ship").hidden = !me.staff || dataOf(room)?.status !== "paid";
-  if (room.unread && !document.hidden)
-    void room.read();
-}
-
-function drawMessages(): void {
-  const unfinished = growingHere();
-  const lines = current?.view.get().flatMap(linesOf) ?? [];
-  lines.push(...unfinished.map(x => `${nameOf(x.sender)}: ${x.text}`));
-  $("ul").replaceChildren(...lines.map(line => element("li", line)));
-  $("ul").scrollTop = $("ul").scrollHeight;
-  $("#stop").hidden = !unfinished.some(x => x.stoppable);
+  $("nav").replaceChildren(...orders.map(room => Object.assign(document.createElement("button"), {
+    textContent: `${room.title}, ${dataOf(room)?.status ?? "…"}${room.unread ? ` (${room.unread})` : ""}`,
+    onclick: () => open(room), ariaCurrent: `${room === current}`,
+  })));
+  $("#help").hidden = !current?.tags.includes("assistant");
+  $("#ship").hidden = !me.staff || !current || dataOf(current)?.status !== "paid";
 }
 
 $("#buy").hidden = me.staff;
 $("#buy").onclick = async () => open(chat.conversation((await shop<{ room: string }>("/buy")).room));
-$("#help").onclick = () => shop(`/help?order=${dataOf(current!.room)!.order}`);
-$("#ship").onclick = () => shop(`/ship?order=${dataOf(current!.room)!.order}`);
-$("#stop").onclick = () => Promise.all(growingHere().map(text => growing.stop(text)));
-$("form").onsubmit = event => {
-  const input = document.querySelector("input")!;
-  event.preventDefault();
-  void current!.room.send(input.value);
-  input.value = "";
-};
+$("#help").onclick = () => shop(`/help?order=${dataOf(current!)!.order}`);
+$("#ship").onclick = () => shop(`/ship?order=${dataOf(current!)!.order}`);
 
-growing.subscribe(drawMessages);
 chat.on("change", drawOrders);
 chat.on("conversation", row => orders.some(x => x.id === row.conversation) || void loadOrders());
 chat.on("state", state => state.name === "online" ? void loadOrders() : drawOrders());

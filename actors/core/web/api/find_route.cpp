@@ -1,3 +1,4 @@
+#include "actors/core/web/api/route_handlers.hpp"
 #include "actors/core/web/api/routes.hpp"
 #include "actors/core/web/url.hpp"
 #include "schema/app_ids.hpp"
@@ -12,6 +13,14 @@
 namespace parley::core {
 
 namespace {
+
+/// The names of assets change with each release, so the table of routes does not list them.
+constexpr route chat_asset{.method = "GET",
+                           .path = "/assets/",
+                           .name = "getChatAsset",
+                           .does = "Gets a module of the web chat or of its element",
+                           .handle = show_chat,
+                           .who = caller::anyone};
 
 /// Returns what the parameter must be if `part` cannot stand for it, and an empty text otherwise.
 std::string_view misfit(std::string_view parameter, std::string_view part) {
@@ -85,8 +94,17 @@ std::vector<route_field> fields_in(std::string_view list) {
   return result;
 }
 
+bool is_chat_asset(std::string_view path) noexcept {
+  return path == "/parley-chat-1.js" || path.starts_with("/assets/");
+}
+
 destination find_route(std::string_view method, std::string_view path) {
   destination result;
+  if (is_chat_asset(path)) {
+    result.way = method == "GET" || method == "HEAD" ? &chat_asset : nullptr;
+    result.methods = chat_asset.method;
+    return result;
+  }
   for (auto& x : all_routes()) {
     auto found = match(x, path);
     if (!found)

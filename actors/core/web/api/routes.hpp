@@ -15,6 +15,10 @@ class http_call;
 inline constexpr std::string_view library_path = "/parley-1.js";
 inline constexpr std::string_view sealed_library_path = "/parley-sealed.js";
 
+/// Returns whether the path is that of the element <parley-chat>, or of a module that it shares
+/// with the web chat. Pages of any origin may load them.
+bool is_chat_asset(std::string_view path) noexcept;
+
 /// Who may use a route. The handler checks a ticket, and logs in if there is none.
 enum class caller : uint8_t { anyone, user, user_or_ticket };
 

@@ -1,10 +1,11 @@
 import { Fragment, h } from "preact";
 
+import { QuietHoursSetting } from "../push/quiet_hours.js";
 import { PushSetting } from "../push/setting.js";
 import { enableNotifications, notificationsEnabled, playSound } from "../shell/notifications.js";
 import { ShortcutHelp } from "../shell/shortcuts.js";
+import { account } from "../state/account.js";
 import { preferences, setPreference } from "../state/preferences.js";
-import { useSession } from "../state/session.js";
 import { languages, t } from "../texts/index.js";
 import { Button, Checkbox, Select } from "../ui/controls.js";
 import { attempt, openOverlay } from "../ui/overlays.js";
@@ -13,12 +14,12 @@ const bind = (name: keyof typeof preferences) =>
   ({ label: t(name), value: preferences[name], change: (value: string) => setPreference(name, value) });
 
 export function LanguageSelect() {
-  const names = Object.entries(languages).map(([tag, texts]): [string, string] => [tag, texts.languageName as string]);
+  const names = Object.entries(languages).map(([tag, { name }]): [string, string] => [tag, name]);
   return <Select {...bind("language")} options={[["", t("automatic")], ...names]} />;
 }
 
 export function Preferences() {
-  const { push } = useSession();
+  const push = account.push!;
   return <>
     <Select {...bind("theme")} options={[["", t("automatic")], ["light", t("light")], ["dark", t("dark")]]} />
     <LanguageSelect />
@@ -28,6 +29,7 @@ export function Preferences() {
       checked={push.works || notificationsEnabled()} disabled={push.works}
       change={on => on ? attempt(enableNotifications()) : setPreference("notifications", "")} />
     <PushSetting />
+    <QuietHoursSetting />
     <Checkbox label={t("sound")} checked={preferences.sound !== ""} change={on => {
       setPreference("sound", on ? "on" : "");
       playSound();

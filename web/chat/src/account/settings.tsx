@@ -2,9 +2,8 @@ import { Fragment, h } from "preact";
 
 import type { Profile } from "../client.js";
 import { Avatar } from "../people/avatar.js";
-import { EncryptionSettings } from "../sealed/settings.js";
+import { EncryptionSettings } from "../sealed/on_demand.js";
 import { account } from "../state/account.js";
-import { server } from "../state/server.js";
 import { useSession } from "../state/session.js";
 import { dateAndTime } from "../texts/format.js";
 import { t } from "../texts/index.js";
@@ -20,7 +19,7 @@ import { Preferences } from "./preferences.js";
 import { PrivacySettings } from "./privacy.js";
 
 export function Settings() {
-  const { list } = useSession();
+  const { list, server } = useSession();
   const encrypts = server.features.includes("sealing") || list.rows().some(row => row.sealed);
   return (
     <Dialog title={t("settings")}>
@@ -84,7 +83,7 @@ export function Devices() {
 }
 
 function Account() {
-  const { chat } = useSession();
+  const { chat, server } = useSession();
   const deleteAccount = () => confirmAction({
     title: t("deleteAccount"), text: t("deleteAccountWarning"), phrase: chat.user,
     action: () => account.delete(),

@@ -3,7 +3,8 @@ import { useState } from "preact/hooks";
 
 import { cleanName, nameErrors } from "../people/names.js";
 import { account } from "../state/account.js";
-import { register, server } from "../state/server.js";
+import { useRoute } from "../state/route.js";
+import { register } from "../state/server.js";
 import { storage } from "../state/storage.js";
 import { errorText, t } from "../texts/index.js";
 import { Checkbox, useInitialFocus } from "../ui/controls.js";
@@ -12,12 +13,15 @@ import { Icon } from "../ui/icon.js";
 import { LanguageSelect } from "./preferences.js";
 
 export function SignIn() {
+  const { server } = account;
+  const { screen } = useRoute();
   const ready = server.loaded && !account.checksToken;
   return (
     <main class="sign-in" ref={useInitialFocus([ready])}>
       <div class="card stack">
         <h1><Icon name="chat" />Parley</h1>
         {account.endedBy && <p class="notice" role="alert">{errorText({ code: account.endedBy })}</p>}
+        {(screen === "enter" || screen === "join") && <p class="notice">{t("invitedLead")}</p>}
         {!ready ? <p class="lead">{t("connecting")}</p>
           : server.sign_in_url ? <OperatorLink url={server.sign_in_url} /> : <PasswordForm />}
       </div>

@@ -1,75 +1,90 @@
 // Completes @member and :emoji before the caret.
 
 import { Fragment, h, type ComponentChild } from "preact";
-import { useLayoutEffect, useState } from "preact/hooks";
+import { useId, useLayoutEffect, useState } from "preact/hooks";
 
+import type { Content } from "../client.js";
+import { findEmoji, loadEmoji } from "../emoji/catalog.js";
+import { prose } from "../message/markdown.js";
 import { Avatar } from "../people/avatar.js";
+import { handleOf } from "../people/names.js";
 import { inBackground } from "../state/background.js";
 import type { Room } from "../state/room.js";
 import { useSession, type Session } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { matches } from "../ui/controls.js";
-import { findEmoji } from "./emoji.js";
+import { Icon } from "../ui/icon.js";
 
 const maxSuggestions = 6;
 const maxMentions = 32;
+
+type Suggestion = [text: string, row: ComponentChild];
 
 function memberNames({ conversation: { peer }, members }: Room): string[] {
   return peer ? [peer] : members.map(member => member.name);
 }
 
 /** While the members are not all loaded, every name counts. The node ignores those that are no members. */
-export function mentionsIn(text: string, room: Room): string[] {
+export function mentionsIn(text: string, room: Room): Pick<Content, "mentions" | "mention_all"> {
   const members = memberNames(room);
   const isComplete = members.length >= (room.details?.total ?? 1);
-  const names = text.toLowerCase().match(/(?<=(?<![\w/])@)[\w.-]{0,63}\w/g) ?? [];
-  return [...new Set(names)].filter(name => !isComplete || members.includes(name)).slice(0, maxMentions);
+  const names: string[] = prose(text).toLowerCase().match(/(?<=(?<![\w/])@)[\w.-]{0,63}\w/g) ?? [];
+  return {
+    mentions: [...new Set(names)].filter(name => !isComplete || members.includes(name)).slice(0, maxMentions),
+    ...room.mayMentionAll && names.includes("all") && { mention_all: true },
+  };
 }
 
-function suggest({ chat, people }: Session, room: Room, word: string): [text: string, row: ComponentChild][] {
+function suggest({ chat, people }: Session, room: Room, word: string): Suggestion[] {
   const filter = word.slice(1).toLowerCase();
   if (word.startsWith(":"))
-    return findEmoji(filter).slice(0, maxSuggestions).map(([name, emoji]) => [emoji, `${emoji} :${name}:`]);
-  return memberNames(room).filter(name => name !== chat.user && matches(filter, name, people.cachedName(name)))
+    return findEmoji(filter).slice(0, maxSuggestions)
+      .map(({ emoji, names }) => [emoji, `${emoji} :${names.find(name => name.startsWith(filter)) ?? names[0]}:`]);
+  const members = memberNames(room).filter(name => name !== chat.user && matches(filter, name, people.cachedName(name)))
     .sort((a, b) => Number(b.startsWith(filter)) - Number(a.startsWith(filter)) || a.localeCompare(b))
     .slice(0, maxSuggestions)
-    .map(name => [`@${name}`, <><Avatar user={name} />{people.nameOf(name)} <small>@{name}</small></>]);
+    .map((name): Suggestion =>
+      [`@${name}`, <><Avatar user={name} />{people.nameOf(name)} <small>{handleOf(name)}</small></>]);
+  const all: Suggestion = ["@all", <><Icon name="announce" /><bdi>@all</bdi> <small>{t("mentionAllHint")}</small></>];
+  return room.mayMentionAll && "all".startsWith(filter) ? [...members, all] : members;
 }
 
 export function useCompletion(room: Room, beforeCaret: string, insert: (text: string, replaced: number) => void) {
   const session = useSession();
-  const word = /(?<![\w/:])(@[\p{L}\w.-]*|:[a-z+-]\w+)$/u.exec(beforeCaret)?.[0] ?? "";
+  const id = useId();
+  const word = /(?<![\w/:])(@[\p{L}\w.-]*|:[a-z+-][\w-]+|:\p{sc=Han}+)$/u.exec(beforeCaret.slice(-80))?.[0] ?? "";
   const [active, setActive] = useState(0);
   const [dismissed, setDismissed] = useState(false);
   useLayoutEffect(() => {
-    setActive(0);
+    setActive(word.startsWith(":") ? -1 : 0); // "status :ok" and Enter sends those words.
     setDismissed(false);
-    if (word.startsWith("@"))
-      inBackground(room.loadAllMembers());
+    if (word)
+      inBackground(word.startsWith("@") ? room.loadAllMembers() : loadEmoji());
   }, [word]);
 
   const options = word && !dismissed ? suggest(session, room, word) : [];
   const count = options.length;
   if (count === 0)
     return {};
-  const accept = (at = active) => insert(`${options[at % count]![0]} `, word.length);
+  const accept = (at = Math.max(active, 0)) => insert(`${options[at % count]![0]} `, word.length);
   const dismiss = () => setDismissed(true);
   return {
     keys: {
       ArrowDown: () => setActive((active + 1) % count),
-      ArrowUp: () => setActive((active + count - 1) % count),
-      Enter: accept, Tab: accept, Escape: dismiss,
+      ArrowUp: () => setActive((Math.max(active, 0) + count - 1) % count),
+      Tab: accept, Escape: dismiss, ...active >= 0 && { Enter: accept },
     },
     inputProps: {
-      "aria-controls": "suggestions", "aria-activedescendant": `suggestion-${active}`,
+      "aria-controls": id, "aria-activedescendant": active >= 0 ? `${id}-${active}` : undefined,
       // The suggestions are for the place where the caret was.
       onClick: dismiss, onBlur: dismiss,
       onKeyUp: ({ key }: KeyboardEvent) => /Left|Right|Home|End/.test(key) && dismiss(),
     },
     list: (
-      <ul id="suggestions" role="listbox" aria-label={t("suggestions")} onMouseDown={event => event.preventDefault()}>
+      <ul id={id} class="suggestions" role="listbox" aria-label={t("suggestions")}
+        onMouseDown={event => event.preventDefault()}>
         {options.map(([, row], at) =>
-          <li id={`suggestion-${at}`} role="option" aria-selected={at === active} onClick={() => accept(at)}>
+          <li id={`${id}-${at}`} role="option" aria-selected={at === active} onClick={() => accept(at)}>
             {row}
           </li>)}
       </ul>

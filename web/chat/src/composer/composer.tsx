@@ -1,108 +1,123 @@
-import { h } from "preact";
+import { Fragment, h } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
-import type { Said, Shown } from "../client.js";
-import { useUnexpired } from "../message/expiry.js";
-import { EmojiPicker } from "../message/reactions.js";
+import type { Content, Conversation } from "../client.js";
+import { replaceEmojiNames } from "../emoji/catalog.js";
+import { openEmojiPicker } from "../emoji/picker.js";
 import { inBackground } from "../state/background.js";
 import type { Room } from "../state/room.js";
-import { server } from "../state/server.js";
 import { useSession } from "../state/session.js";
+import type { Staged } from "../state/uploads.js";
 import { errorText, t } from "../texts/index.js";
-import { summary } from "../texts/summary.js";
 import { chooseFiles } from "../ui/file_chooser.js";
-import { Icon, IconButton } from "../ui/icon.js";
-import { isComposing } from "../ui/keyboard.js";
-import { openOverlay, toast } from "../ui/overlays.js";
+import { IconButton } from "../ui/icon.js";
+import { isComposing, isTouchScreen } from "../ui/keyboard.js";
+import { toast } from "../ui/overlays.js";
+import { useSurface } from "../ui/surface.js";
 import { mentionsIn, useCompletion } from "./completion.js";
-import { replaceEmojiNames } from "./emoji.js";
-import { DropZone, UploadList } from "./files.js";
+import { DropZone, StagedFiles, UploadList } from "./files.js";
+import { focusComposer } from "./focus.js";
+import { canRecord, Recorder } from "./recorder.js";
+import { TaskLine, type Tasks } from "./task.js";
 
-/** The message that the user is answering or editing. */
-export interface Task {
-  kind: "reply" | "edit";
-  message: Shown & Said;
-}
-
-interface Props {
+interface Props extends Tasks {
   room: Room;
-  task: Task | undefined;
-  setTask: (task: Task | undefined) => void;
-  editLast: () => void;
+  /** The root, if the messages are replies in a thread. */
+  thread?: number;
   /** Called for each new message or file. */
   sent: () => void;
 }
 
 const typingEveryMs = 3000;
 const warnFromBytesLeft = 2000;
+/** By the key that is pressed with Ctrl. */
+const marks: Record<string, string | undefined> = { b: "**", i: "*", e: "`" };
 
-/**
- * Waits for the current render, in which a dialog may still hold the focus. On a touch screen the focus brings up the
- * keyboard, so there it moves only if the user is about to write.
- */
-export function focusComposer(writes = false): void {
-  if (writes || !matchMedia("(pointer: coarse)").matches)
-    queueMicrotask(() => document.querySelector<HTMLElement>(".composer textarea")?.focus());
-}
+export const draftKey = ({ id }: Conversation, thread?: number): string => thread ? `${id}/${thread}` : id;
 
-export function Composer({ room, task, setTask, editLast, sent }: Props) {
+export function Composer({ room, thread, task, setTask, editLast, sent }: Props) {
   const session = useSession();
-  const { drafts } = session;
+  const surface = useSurface();
+  const { drafts, uploads } = session;
   const { conversation } = room;
+  const draft = draftKey(conversation, thread);
   const input = useRef<HTMLTextAreaElement>(null);
   const typedAt = useRef(0);
   const editing = task?.kind === "edit" ? task.message : undefined;
   const replyTo = editing ? editing.reply_to : task?.message.seq;
   const [text, setText] = useState("");
+  const [original, setOriginal] = useState(false);
+  const [recording, setRecording] = useState(false);
+  const files = editing ? [] : uploads.staged(draft);
   const message = replaceEmojiNames(text).trim();
-  const bytesLeft = server.max_text_bytes - new TextEncoder().encode(message).length;
-  const canSend = message !== "" && bytesLeft >= 0;
+  const bytesLeft = session.server.max_text_bytes - new TextEncoder().encode(message).length;
+  const hasContent = message !== "" || files.length > 0 || Boolean(editing?.attachments);
+  const canSend = hasContent && bytesLeft >= 0 && !files.some(item => item.maxBytes);
   const takesFiles = conversation.info?.kind !== "live";
+  const focus = (writes = true) => focusComposer(writes, () => input.current);
 
   useLayoutEffect(() => {
-    const known = drafts.get(conversation.id);
+    const known = drafts.get(draft);
     let wantsDraft = !editing;
     setText(editing?.text ?? known);
     void drafts.load().then(() => {
-      if (wantsDraft && drafts.get(conversation.id) !== known)
-        setText(drafts.get(conversation.id));
+      if (wantsDraft && drafts.get(draft) !== known)
+        setText(drafts.get(draft));
     });
     return () => wantsDraft = false;
   }, [editing]);
-  useLayoutEffect(() => focusComposer(task !== undefined), [task]);
+  useLayoutEffect(() => {
+    if (surface.mayTakeFocus)
+      focus(task !== undefined);
+  }, [task]);
 
   const change = (value: string) => {
     setText(value);
     if (editing)
       return;
-    drafts.set(conversation.id, value);
+    drafts.set(draft, value);
     if (value && session.online && Date.now() - typedAt.current > typingEveryMs) {
       typedAt.current = Date.now();
       void conversation.typing();
+      if (!text)
+        inBackground(room.checkMute());
     }
   };
   const insert = (piece: string, replaced = 0) => {
     const box = input.current!;
     box.setRangeText(piece, box.selectionStart - replaced, box.selectionEnd, "end");
     change(box.value);
-    focusComposer(true);
+    focus();
+  };
+  const surround = (mark: string) => {
+    const { selectionStart: start, selectionEnd: end } = input.current!;
+    insert(mark + text.slice(start, end) + mark);
+    input.current!.setSelectionRange(start + mark.length, end + mark.length);
   };
   const completion = useCompletion(room, text.slice(0, input.current?.selectionStart), insert);
 
+  const place: Content = { ...replyTo && { reply_to: replyTo }, thread: editing ? editing.thread : thread };
+  const sendFiles = (all: Staged[], content: Content) => {
+    uploads.send({ draft, conversation, files: all, content: { ...content, ...place }, original });
+    sent();
+    setTask(undefined);
+  };
   const send = () => {
     if (!canSend)
       return;
-    const content = {
-      text: message, mentions: mentionsIn(message, room), forwarded: editing?.forwarded,
-      ...replyTo && { reply_to: replyTo },
-    };
+    const { mention_all, mentions } = mentionsIn(message, room);
+    const content = { text: message, mentions, forwarded: editing?.forwarded };
     if (editing?.waiting) // It was refused, and goes out as a new message.
       session.chat.drop(editing.waiting.key);
-    if (!editing || editing.waiting) {
-      inBackground(conversation.send({ ...content, attachments: editing?.attachments }));
+    if (files.length > 0) {
+      sendFiles(files, { ...content, mention_all });
+      uploads.unstage(draft);
+      setOriginal(false);
+    } else if (!editing || editing.waiting) {
+      inBackground(conversation.send({ ...content, ...place, mention_all, attachments: editing?.attachments }));
       sent();
     } else if (message !== editing.text) {
-      conversation.edit(editing.seq, content).catch((error: unknown) => {
+      conversation.edit(editing.seq, { ...content, reply_to: replyTo }).catch((error: unknown) => {
         toast(errorText(error));
         setText(current => current || message);
       });
@@ -110,22 +125,24 @@ export function Composer({ room, task, setTask, editLast, sent }: Props) {
     change("");
     typedAt.current = 0;
     setTask(undefined);
-    focusComposer(true);
+    focus();
   };
-  const sendFiles = (files: File[]) => {
+  const stage = (chosen: File[]) => {
     if (!takesFiles)
       return toast(t("noLiveFiles"));
-    const isReply = task?.kind === "reply";
-    session.uploads.add(conversation, files, isReply ? { reply_to: replyTo } : {});
-    sent();
-    if (isReply)
+    if (editing)
       setTask(undefined);
+    uploads.stage(draft, chosen);
+    focus(false);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (isComposing(event) || event.altKey || event.shiftKey)
       return;
+    const control = event.ctrlKey || event.metaKey;
+    const mark = control && marks[event.key];
     const keys: Record<string, (() => void) | undefined> = {
-      Enter: send, Escape: () => setTask(undefined), ArrowUp: text ? undefined : editLast, ...completion.keys,
+      Enter: control || !isTouchScreen() ? send : undefined, Escape: task && (() => setTask(undefined)),
+      ArrowUp: text ? undefined : editLast, ...completion.keys, ...mark && { [event.key]: () => surround(mark) },
     };
     if (keys[event.key])
       event.preventDefault();
@@ -136,46 +153,48 @@ export function Composer({ room, task, setTask, editLast, sent }: Props) {
     // Office programs copy a picture of the text beside the text.
     if (files.length > 0 && !(types.includes("text/plain") && types.includes("text/html"))) {
       event.preventDefault();
-      sendFiles([...files]);
+      stage([...files]);
     }
   };
+  const pickEmoji = (event: Event) => {
+    const { right, top } = (event.currentTarget as Element).getBoundingClientRect();
+    openEmojiPicker({ at: { x: right - 260, y: top - 12 }, above: true, pick: insert });
+  };
+  const endRecording = (note?: Staged) => {
+    if (note)
+      sendFiles([note], {});
+    setRecording(false);
+    focus(false);
+  };
 
+  const hint = files.length > 0 ? "caption" : thread ? "replyInThread"
+    : conversation.sealed ? "encryptedMessage" : "message";
   return (
     <div class="composer">
-      <DropZone take={sendFiles} />
+      <DropZone take={stage} />
       {completion.list}
-      <UploadList conversation={conversation} />
+      <UploadList draft={draft} restore={caption => text || change(caption)} />
       {task && <TaskLine task={task} cancel={() => setTask(undefined)} />}
+      {files.length > 0 && <StagedFiles draft={draft} original={original} setOriginal={setOriginal} />}
       <div class="compose-line">
-        <div class="grow" data-text={text}>
-          {/* With autocomplete, the browser saves the text with its session. */}
-          <textarea ref={input} rows={1} value={text} dir={text ? "auto" : undefined} enterkeyhint="send"
-            autocomplete="off" placeholder={t(conversation.sealed ? "encryptedMessage" : "message")}
-            aria-label={t("message")} {...completion.inputProps}
-            onInput={event => change(event.currentTarget.value)} onKeyDown={onKeyDown} onPaste={onPaste} />
-        </div>
-        <IconButton icon="smile" label={t("emoji")} onClick={() => openOverlay(() => <EmojiPicker pick={insert} />)} />
-        {takesFiles && <IconButton icon="attach" label={t("attach")}
-          onClick={() => chooseFiles({ multiple: true }, sendFiles)} />}
-        <IconButton icon="send" label={t(editing ? "save" : "send")} disabled={!canSend} onClick={send} />
+        {recording ? <Recorder done={endRecording} /> : <>
+          <div class="grow" data-text={text}>
+            {/* With autocomplete, the browser saves the text with its session. */}
+            <textarea ref={input} rows={1} value={text} dir={text ? "auto" : undefined} autocomplete="off"
+              placeholder={t(hint)} aria-label={t(thread ? "replyInThread" : "message")} {...completion.inputProps}
+              onInput={event => change(event.currentTarget.value)} onKeyDown={onKeyDown} onPaste={onPaste} />
+          </div>
+          <IconButton icon="smile" label={t("emoji")} onClick={pickEmoji} />
+          {takesFiles && <IconButton icon="attach" label={t("attach")}
+            onClick={() => chooseFiles({ multiple: true }, stage)} />}
+          {!hasContent && !editing && takesFiles && canRecord()
+            ? <IconButton key="record" icon="mic" label={t("record")} onClick={() => setRecording(true)} />
+            : <IconButton key="send" icon="send" label={t(editing ? "save" : "send")} disabled={!canSend}
+              onClick={send} />}
+        </>}
       </div>
       {bytesLeft < 0 ? <p class="limit error" role="alert">{t("tooLong", -bytesLeft)}</p>
         : bytesLeft < warnFromBytesLeft && <small class="limit">{t("bytesLeft", bytesLeft)}</small>}
-    </div>
-  );
-}
-
-function TaskLine({ task: { kind, message }, cancel }: { task: Task; cancel: () => void }) {
-  const { people: { nameOf } } = useSession();
-  const [shown] = useUnexpired([message]);
-  return (
-    <div class="task">
-      <Icon name={kind} />
-      <div class="lines" role="status">
-        <strong>{kind === "edit" ? t("editing") : t("replyingTo", nameOf(message.sender))}</strong>
-        <small>{shown ? summary(shown, nameOf) : t("earlierMessage")}</small>
-      </div>
-      <IconButton icon="close" label={t("cancel")} onClick={cancel} />
     </div>
   );
 }

@@ -1,45 +1,105 @@
+// Files in a composer: dropping them, their previews before they are sent, and their progress.
+
 import { h } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 
-import type { Conversation } from "../client.js";
+import { inPlainOrder } from "../people/names.js";
 import { useSession } from "../state/session.js";
-import { t } from "../texts/index.js";
-import { ErrorLine } from "../ui/form.js";
-import { useWindowEvent } from "../ui/hooks.js";
+import type { Staged, Upload } from "../state/uploads.js";
+import { fileSize } from "../texts/format.js";
+import { errorText, t } from "../texts/index.js";
+import { Checkbox } from "../ui/controls.js";
 import { Icon, IconButton } from "../ui/icon.js";
+import { isPicture } from "../ui/pictures.js";
 
-const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files");
-
-/** Takes files that are dropped anywhere on the page. */
+/** Takes files that are dropped on the conversation or the thread around it. */
 export function DropZone({ take }: { take: (files: File[]) => void }) {
+  const zone = useRef<HTMLDivElement>(null);
   const [depth, setDepth] = useState(0); // Each element under the pointer has its own enter and leave.
-  useWindowEvent("dragenter", event => hasFiles(event) && setDepth(before => before + 1));
-  useWindowEvent("dragleave", () => setDepth(before => Math.max(0, before - 1)));
-  useWindowEvent("dragover", event => hasFiles(event) && event.preventDefault());
-  useWindowEvent("drop", event => {
-    setDepth(0);
-    if (!hasFiles(event))
-      return;
-    event.preventDefault();
-    take([...event.dataTransfer!.files]);
-  });
-  return depth > 0 ? <div class="drop-zone"><Icon name="attach" />{t("dropFiles")}</div> : null;
+  const latest = useRef(take);
+  latest.current = take;
+  useLayoutEffect(() => {
+    const area = zone.current!.closest<HTMLElement>(".conversation, .side-panel")!;
+    const listening = new AbortController();
+    const on = (name: "dragenter" | "dragleave" | "dragover" | "drop", listener?: (files: FileList) => void) =>
+      area.addEventListener(name, event => {
+        if (!event.dataTransfer?.types.includes("Files"))
+          return;
+        event.preventDefault();
+        listener?.(event.dataTransfer.files);
+      }, { signal: listening.signal });
+    on("dragenter", () => setDepth(before => before + 1));
+    on("dragleave", () => setDepth(before => Math.max(0, before - 1)));
+    on("dragover");
+    on("drop", files => {
+      setDepth(0);
+      latest.current([...files]);
+    });
+    return () => listening.abort();
+  }, []);
+  return <div ref={zone} class="drop-zone" hidden={depth === 0}><Icon name="attach" />{t("dropFiles")}</div>;
 }
 
-export function UploadList({ conversation }: { conversation: Conversation }) {
+export function StagedFiles({ draft, original, setOriginal }:
+  { draft: string; original: boolean; setOriginal: (original: boolean) => void }) {
   const { uploads } = useSession();
+  const files = uploads.staged(draft);
+  return (
+    <div class="staged">
+      <ul aria-label={t("attached")}>
+        {files.map(item => <Preview key={item} item={item} remove={() => uploads.unstage(draft, item)} />)}
+      </ul>
+      {files.filter(item => item.maxBytes).map(({ file, maxBytes }) =>
+        <p class="error" role="alert">{t("authorAndText", inPlainOrder(file.name), tooLarge(maxBytes!))}</p>)}
+      {files.some(({ file }) => file.type.startsWith("image/"))
+        && <Checkbox label={t("sendOriginals")} checked={original} change={setOriginal} />}
+    </div>
+  );
+}
+
+const tooLarge = (maxBytes: number) => t("fileTooLarge", fileSize(maxBytes));
+
+function Preview({ item: { file }, remove }: { item: Staged; remove: () => void }) {
+  const name = inPlainOrder(file.name);
+  const url = useMemo(() => isPicture(file) ? URL.createObjectURL(file) : "", []);
+  const [broken, setBroken] = useState(false);
+  useEffect(() => () => URL.revokeObjectURL(url), []);
+  return (
+    <li title={name}>
+      {url && !broken ? <img src={url} alt={name} onError={() => setBroken(true)} />
+        : <div class="lines"><Icon name="file" /><strong>{name}</strong><small>{fileSize(file.size)}</small></div>}
+      <IconButton icon="close" label={t("remove", name)} onClick={remove} />
+    </li>
+  );
+}
+
+/** `restore` gets the caption of an upload that the user cancels. */
+export function UploadList({ draft, restore }: { draft: string; restore: (caption: string) => void }) {
+  const { uploads } = useSession();
+  const cancel = (upload: Upload) => {
+    uploads.cancel(upload);
+    restore(upload.content.text ?? "");
+  };
   return (
     <div class="uploads">
-      {[...uploads.all].filter(upload => upload.conversation === conversation).map(upload =>
-        <div key={upload.id} class="task">
-          <Icon name="file" />
-          <div class="lines">
-            <strong>{upload.file.name}</strong>
-            {upload.error ? <ErrorLine error={upload.error} />
-              : <progress value={upload.progress} aria-label={upload.file.name} />}
+      {[...uploads.all].filter(upload => upload.draft === draft).map(upload => {
+        const { id, files, phase, progress, error } = upload;
+        const name = files.length > 1 ? t("fileCount", files.length) : inPlainOrder(files[0]!.file.name);
+        const maxBytes = files.find(item => item.maxBytes)?.maxBytes;
+        return (
+          <div key={id} class="task">
+            <Icon name="file" />
+            <div class="lines">
+              <div><strong>{name}</strong>{!error && <span class="phase">{t(phase)}</span>}</div>
+              {error ? <p class="error" role="alert">{maxBytes ? tooLarge(maxBytes) : errorText(error)}</p>
+                : <progress value={progress} aria-label={name} />}
+            </div>
+            {Boolean(error) && !maxBytes
+              && <button class="link" onClick={() => uploads.retry(upload)}>{t("retry")}</button>}
+            <IconButton icon="close" label={t("cancel")} onClick={() => cancel(upload)} />
           </div>
-          <IconButton icon="close" label={t("cancel")} onClick={() => uploads.cancel(upload)} />
-        </div>)}
+        );
+      })}
     </div>
   );
 }

@@ -1,21 +1,20 @@
 import { Fragment, h } from "preact";
-import { useLayoutEffect, useState } from "preact/hooks";
 
 import type { Conversation, GrowingText } from "../client.js";
-import { focusComposer } from "../composer/composer.js";
+import { focusComposer } from "../composer/focus.js";
 import { RichText } from "../message/rich_text.js";
 import { Author } from "../message/row.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { Button } from "../ui/controls.js";
+import { useStore } from "../ui/hooks.js";
 import { attempt } from "../ui/overlays.js";
 
 /** Messages that grow, at the end of the timeline. No live region has them: the stored message is announced, once. */
 export function GrowingRows({ conversation, writable }: { conversation: Conversation; writable: boolean }) {
   const { chat, people, growing } = useSession();
-  const [all, setAll] = useState(growing.get);
-  useLayoutEffect(() => growing.subscribe(setAll), []);
-  const shown = all.filter(item => item.conversation === conversation.id && !people.isBlocked(item.sender));
+  const shown = useStore(growing)
+    .filter(item => item.conversation === conversation.id && !people.isBlocked(item.sender));
   const stop = (item: GrowingText) => {
     attempt(growing.stop(item));
     focusComposer(); // The button goes.
@@ -24,7 +23,7 @@ export function GrowingRows({ conversation, writable }: { conversation: Conversa
     <li key={key} class={`message growing${sender === chat.user ? " own" : ""}`}
       aria-label={t("typing", 1, people.nameOf(sender))}>
       {sender !== chat.user && !conversation.peer && <Author user={sender} />}
-      <div class="bubble-line"><div class="bubble"><RichText text={text} tabIndex={-1} /></div></div>
+      <div class="bubble-line"><div class="bubble"><RichText text={text} tabIndex={-1} whole /></div></div>
       {stoppable && writable && <Button label={t("stopGrowing")} action={() => stop(shown[at]!)} />}
     </li>
   ))}</>;

@@ -1,68 +1,76 @@
 import { Fragment, h } from "preact";
 import { useEffect } from "preact/hooks";
 
-import type { Presence } from "../client.js";
 import { openChatMenu } from "../list/chat_menu.js";
 import { ChatAvatar } from "../people/avatar.js";
-import { deletedName } from "../people/names.js";
-import { RoomDetails } from "../room/details.js";
+import { describePresence, opensCard } from "../people/card.js";
+import { deletedName, handleOf } from "../people/names.js";
 import { maySeal } from "../sealed/hooks.js";
 import type { Room } from "../state/room.js";
 import { navigate } from "../state/route.js";
-import { server } from "../state/server.js";
 import { useSession } from "../state/session.js";
-import { dateAndTime } from "../texts/format.js";
+import { duration, secondsOptions } from "../texts/format.js";
 import { t } from "../texts/index.js";
-import { chooseFiles } from "../ui/file_chooser.js";
 import { Icon, IconButton } from "../ui/icon.js";
-import { pointOf, type MenuItem } from "../ui/menu.js";
-import { openOverlay } from "../ui/overlays.js";
+import { openChoice, pointOf, type Point } from "../ui/menu.js";
+import { openPart } from "../ui/on_demand.js";
+import { attempt } from "../ui/overlays.js";
+import { useSurface } from "../ui/surface.js";
+import { PinBar } from "./pins.js";
 
 /** The panels that can be open beside the messages. */
-export type Panel = "search" | "encryption";
+export type Panel = "search" | "encryption" | "pins" | "threads";
+
+const [hour, day] = [3600, 86_400];
 
 export function Header({ room, writable, panel, toggle }:
   { room: Room; writable: boolean; panel: Panel | undefined; toggle: (panel: Panel) => void }) {
   const session = useSession();
-  const { conversation, details } = room;
+  const { host, layout } = useSurface();
+  const { conversation, details, disappearing } = room;
   const { peer, info, sealed } = conversation;
   const name = peer !== deletedName && peer;
   useEffect(() => name ? session.people.watch(name) : undefined, [name]);
   const isLive = info?.kind === "live";
+  const isStored = info !== undefined && !isLive;
   const isMember = !peer && !info?.last_seq;
-  const facts = peer ? [name && `@${name}`, describePresence(session.people.presence.get(peer))]
-    : [isMember && details && t("memberCount", details.total), isLive && t("liveRoom")];
-  const openDetails = () => openOverlay(() => <RoomDetails room={room} />);
-  const sendOriginals: MenuItem = writable && !isLive && ["file", t("sendOriginals"), () =>
-    chooseFiles({ multiple: true }, files => session.uploads.add(conversation, files, { original: true }))];
-  const seal: MenuItem = writable && maySeal(room) && panel !== "encryption"
-    && ["lock", t("encryptChat"), () => toggle("encryption")];
+  const facts = [
+    ...peer ? [handleOf(peer), describePresence(session.people.presence.get(peer))]
+      : [isMember && details && t("memberCount", details.total), isLive && t("liveRoom")],
+    disappearing > 0 && t("disappearAfter", duration(disappearing)),
+  ];
+  const openDetails = () => openPart(import("../parts/room.js"), ({ RoomDetails }) => <RoomDetails room={room} />);
+  const chooseTimer = (at: Point) => openChoice(at, t(peer ? "disappearingOwn" : "disappearingAll"),
+    secondsOptions("off", [hour, day, 7 * day, 30 * day], disappearing), disappearing,
+    seconds => attempt(conversation.setDisappearing(seconds).then(() => room.loadDisappearing())));
+  const openOptions = (at: Point) => openChatMenu(at, session, conversation, [
+    isStored && ["thread", t("threads"), () => toggle("threads")],
+    isStored && writable && (Boolean(peer) || room.isAdmin) && ["timer", t("disappearing"), () => chooseTimer(at)],
+    writable && maySeal(room) && panel !== "encryption" && ["lock", t("encryptChat"), () => toggle("encryption")],
+  ]);
   return <>
     <header class="bar">
-      <IconButton icon="back" label={t("back")} onClick={() => navigate("")} />
-      <ChatAvatar conversation={conversation} />
-      <div class="lines">
-        <h2>{session.titleOf(conversation)}</h2>
-        <small><bdi>{facts.filter(Boolean).join(" · ")}</bdi></small>
+      {layout === "both" && <IconButton icon="back" label={t("back")} onClick={() => navigate("")} />}
+      <div class="who">
+        <ChatAvatar conversation={conversation} />
+        <div class="lines">
+          <h2>{session.titleOf(conversation)}</h2>
+          <small><bdi>{facts.filter(Boolean).join(" · ")}</bdi></small>
+        </div>
+        {name && <button aria-label={t("profileOf", session.titleOf(conversation))} onClick={opensCard(name)} />}
       </div>
-      {server.features.includes("search") && info && !isLive && !sealed && <IconButton icon="search"
+      {host && <slot name="actions" />}
+      {session.server.features.includes("search") && isStored && !sealed && <IconButton icon="search"
         label={t("search")} aria-expanded={panel === "search"} onClick={() => toggle("search")} />}
       {sealed && <IconButton icon="lock" label={t("encrypted")} aria-expanded={panel === "encryption"}
         onClick={() => toggle("encryption")} />}
       {isMember && <IconButton icon="info" label={t("roomDetails")} badge={room.asking.length + Number(room.isOffered)}
         onClick={openDetails} />}
-      <IconButton icon="more" label={t("chatOptions")}
-        onClick={event => openChatMenu(pointOf(event), session, conversation, [seal, sendOriginals])} />
+      <IconButton icon="more" label={t("chatOptions")} onClick={event => openOptions(pointOf(event))} />
     </header>
     {isMember && details?.announcement && <button class="announcement" onClick={openDetails}>
       <Icon name="announce" label={t("announcement")} /><span dir="auto">{details.announcement}</span>
     </button>}
+    <PinBar room={room} showAll={() => toggle("pins")} />
   </>;
-}
-
-/** Users who hide their presence look offline without a time, so that case shows nothing. */
-function describePresence(presence: Presence | undefined): string {
-  if (presence && presence.state !== "offline")
-    return t(presence.state);
-  return presence?.last_seen ? t("lastSeen", dateAndTime(presence.last_seen)) : "";
 }

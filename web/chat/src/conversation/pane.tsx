@@ -1,73 +1,81 @@
 import { h } from "preact";
-import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useCallback, useEffect, useMemo, useRef, useState } from "preact/hooks";
 
-import { isSilent, type Conversation, type Shown } from "../client.js";
-import { Composer, focusComposer, type Task } from "../composer/composer.js";
+import { isMuted, type Conversation, type Shown } from "../client.js";
+import { Composer, draftKey } from "../composer/composer.js";
+import { focusComposer } from "../composer/focus.js";
+import { useTasks } from "../composer/task.js";
 import { deletedName } from "../people/names.js";
 import { lacksKey, OpenEncryption, useEncryption } from "../sealed/hooks.js";
-import { EncryptionNotice } from "../sealed/notice.js";
-import { EncryptionPanel } from "../sealed/panel.js";
+import { EncryptionNotice, EncryptionPanel } from "../sealed/on_demand.js";
 import { inBackground, throttle } from "../state/background.js";
-import { isMuted } from "../state/chat_list.js";
 import { Room } from "../state/room.js";
+import { chatPath, navigate, useRoute } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { t, type TextKey } from "../texts/index.js";
+import { useStore } from "../ui/hooks.js";
+import { useSurface } from "../ui/surface.js";
 import { Header, type Panel } from "./header.js";
+import { PinsPanel } from "./pins.js";
+import { isForPeople } from "./rows.js";
 import { Search } from "./search.js";
+import { StrangerNotice } from "./stranger.js";
+import { ThreadPanel } from "./thread.js";
+import { ThreadsPanel } from "./threads.js";
 import { Timeline } from "./timeline.js";
 import { Typing } from "./typing.js";
 
 const mutedPollMs = 15_000;
 
-const isForPeople = (item: Shown) =>
-  item.type === "tombstone" ? item.why === "recalled" && !item.expired : !isSilent(item);
-
 export function ConversationPane({ conversation }: { conversation: Conversation }) {
   const session = useSession();
-  const { chat, people } = session;
-  const view = useMemo(() => conversation.view(), []);
-  const [all, setAll] = useState(view.get);
-  useLayoutEffect(() => view.subscribe(setAll), []);
+  const { host } = useSurface();
+  const { thread } = useRoute();
+  const view = useMemo(() => conversation.view({ with: ["people"] }), []);
+  const all = useStore(view);
   const messages = useMemo(() => all.filter(isForPeople), [all]);
   const room = useRoom(conversation, messages);
-  const [task, setTask] = useState<Task>();
+  const tasks = useTasks(draftKey(conversation), messages, view.atEnd);
   const [sends, setSends] = useState(0);
   const [panel, setPanel] = useState<Panel>();
   const { sealed } = conversation;
   const encryption = useEncryption(room, sealed || panel === "encryption");
   const locked = sealed && encryption.status !== undefined && encryption.status.state !== "ready";
 
-  const editLast = () => {
-    const message = messages.filter(item => item.type === "message")
-      .filter(({ sender, text, seq }) => sender === chat.user && text && seq > 0).at(-1);
-    if (message && view.atEnd)
-      setTask({ kind: "edit", message });
+  const closeThread = () => navigate(chatPath(conversation), true);
+  const toggle = (which: Panel) => {
+    setPanel(which === panel && !thread ? undefined : which);
+    closeThread();
   };
-  const openEncryption = useCallback(() => setPanel("encryption"), []);
+  const openEncryption = useCallback(() => { setPanel("encryption"); closeThread(); }, []);
   const closePanel = () => {
     setPanel(undefined);
     focusComposer();
   };
-  const readOnly = people.isBlocked(conversation.peer ?? "") ? "youBlocked" : whyReadOnly(room, messages);
+  const { peer } = conversation;
+  const readOnly = session.people.isBlocked(peer ?? "") ? "youBlocked" : whyReadOnly(room, messages);
   const writable = !readOnly && !locked;
+  const shownPanel = thread ? undefined : panel;
   return (
     <section class="pane" aria-label={session.titleOf(conversation)}>
-      <div class="conversation">
-        <Header room={room} writable={writable} panel={panel}
-          toggle={which => setPanel(which === panel ? undefined : which)} />
-        <OpenEncryption.Provider value={openEncryption}>
+      <OpenEncryption.Provider value={openEncryption}>
+        <div class="conversation">
+          <Header room={room} writable={writable} panel={shownPanel} toggle={toggle} />
+          {peer && !readOnly && !host && <StrangerNotice peer={peer} messages={messages} />}
           <Timeline room={room} view={view} all={all} messages={messages} sends={sends}
-            begin={writable ? setTask : undefined} changes={encryption.group?.changes} />
+            begin={writable ? tasks.setTask : undefined} changes={encryption.group?.changes} />
           <Typing conversation={conversation} />
-          {sealed && (!readOnly || locked)
-            && <EncryptionNotice conversation={conversation} encryption={encryption} />}
-        </OpenEncryption.Provider>
-        {readOnly && <p class="read-only" role="status">{t(readOnly)}</p>}
-        {writable && <Composer room={room} task={task} setTask={setTask} editLast={editLast}
-          sent={() => setSends(sends + 1)} />}
-      </div>
-      {panel === "search" && !sealed && <Search conversation={conversation} close={closePanel} />}
-      {panel === "encryption" && <EncryptionPanel conversation={conversation} encryption={encryption}
+          {sealed && (!readOnly || locked) && <EncryptionNotice conversation={conversation} encryption={encryption} />}
+          {readOnly && <p class="read-only" role="status">{t(readOnly)}</p>}
+          {writable && <Composer room={room} {...tasks} sent={() => setSends(sends + 1)} />}
+        </div>
+        {thread ? <ThreadPanel key={thread} room={room} root={thread} writable={writable}
+          close={() => { closeThread(); focusComposer(); }} /> : null}
+      </OpenEncryption.Provider>
+      {shownPanel === "search" && !sealed && <Search conversation={conversation} close={closePanel} />}
+      {shownPanel === "pins" && <PinsPanel room={room} close={closePanel} />}
+      {shownPanel === "threads" && <ThreadsPanel conversation={conversation} close={closePanel} />}
+      {shownPanel === "encryption" && <EncryptionPanel conversation={conversation} encryption={encryption}
         lacksOldKeys={messages.some(lacksKey)} close={closePanel} />}
     </section>
   );
@@ -75,7 +83,7 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
 
 /**
  * Each event in the timeline or in the log reloads the members and rules. Only admins get the log: a member learns
- * of a mute from a refusal, and of its early end by asking again.
+ * of a mute and of its early end by asking. A recall unpins a message without an event.
  */
 function useRoom(conversation: Conversation, messages: Shown[]): Room {
   const { chat, online } = useSession();
@@ -87,7 +95,15 @@ function useRoom(conversation: Conversation, messages: Shown[]): Room {
   useEffect(() => {
     if (online && !conversation.peer)
       loadSoon();
-  }, [online, lastEvent.current]);
+    else if (online && conversation.info)
+      inBackground(room.loadDisappearing());
+  }, [online, lastEvent.current, !conversation.info]);
+  const { last } = conversation;
+  const isPinGone = messages.some(item => item.type === "tombstone" && room.pins.some(pin => pin.seq === item.seq));
+  useEffect(() => {
+    if (room.pins.length > 0 && (isPinGone || last?.type !== "message"))
+      inBackground(room.loadPins());
+  }, [isPinGone, conversation.info?.head]);
   useEffect(() => chat.on("logged", entry => entry.conversation === conversation.id && loadSoon()), []);
   useEffect(() => chat.on("refused", entry => entry.refused?.code === "muted" && loadSoon()), []);
   const muted = isMuted(room.me);

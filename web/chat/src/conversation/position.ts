@@ -4,11 +4,12 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 
 import type { Conversation, Shown, View } from "../client.js";
-import { isAttended } from "../state/attention.js";
-import { chatPath, navigate, route } from "../state/route.js";
-import { useSession } from "../state/session.js";
+import { inBackground } from "../state/background.js";
+import { chatPath, useRoute } from "../state/route.js";
+import { useSession, type ScrollPlace } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { toast } from "../ui/overlays.js";
+import { useSurface } from "../ui/surface.js";
 import { useReading } from "./reading.js";
 import { ScrollKeeper } from "./scroll_keeper.js";
 
@@ -16,8 +17,8 @@ import { ScrollKeeper } from "./scroll_keeper.js";
 const maxRows = 300;
 const keptRows = 80;
 
-/** A seq, the first unread message, or the last message. "here" leaves the timeline where it is. */
-type Place = number | "unread" | "end" | "here";
+/** A seq, an earlier place, the first unread message, or the last message. "here" leaves the timeline where it is. */
+type Place = number | ScrollPlace | "unread" | "end" | "here";
 
 export interface Contents {
   view: View;
@@ -30,6 +31,8 @@ export interface Contents {
 
 export function usePosition(conversation: Conversation, { view, all, messages, sends }: Contents) {
   const session = useSession();
+  const surface = useSurface();
+  const wanted = useRoute().seq;
   const reading = useReading(conversation);
   const box = useRef<HTMLDivElement>(null);
   const keeper = useMemo(() => new ScrollKeeper(), []);
@@ -43,25 +46,26 @@ export function usePosition(conversation: Conversation, { view, all, messages, s
   // The unread line is set by the first message that arrived out of sight, and stays while the user reads on.
   const readBefore = useRef<number>();
   const wasCaughtUp = useRef(true);
-  const drawLine = () => {
-    readBefore.current = reading.cursor();
+  const drawLine = (cursor = reading.cursor()) => {
+    readBefore.current = cursor;
     wasCaughtUp.current = false;
   };
   if (conversation.unread === 0)
     wasCaughtUp.current = true;
-  else if (wasCaughtUp.current && (!isAttended() || !atEnd || reading.hasSkipped))
+  else if (wasCaughtUp.current && (!surface.attended || !atEnd || reading.hasSkipped))
     drawLine();
 
   // While the window moves, rows pass through the page that nobody sees.
   const move = useRef<{ place: Place }>();
   const [arrival, setArrival] = useState<{ place: Place }>();
   const isStill = () => arrival !== undefined && arrival === move.current;
-  const go = async (place: Place) => {
+  const go = async (place: Place, cursor = reading.cursor()) => {
     const goal = move.current = { place };
     if (place === "unread")
-      drawLine();
+      drawLine(cursor);
     if (place !== "here" && !(place === "end" && view.atEnd)) {
-      const seq = place === "unread" ? reading.cursor() + 1 : place === "end" ? undefined : place;
+      const seq = place === "unread" ? cursor + 1 : place === "end" ? undefined
+        : typeof place === "object" ? place.seq : place;
       await view.jump(seq).catch(() => false);
     }
     if (goal === move.current)
@@ -73,6 +77,8 @@ export function usePosition(conversation: Conversation, { view, all, messages, s
       keeper.show();
     else if (place === "unread")
       keeper.show(box.current!.querySelector<HTMLElement>(".unread-line") ?? rowFrom(readBefore.current! + 1));
+    else if (typeof place === "object")
+      keeper.show(rowFrom(place.seq), place.offset);
     else if (place !== "here")
       showMessage(place);
   }, [arrival]);
@@ -80,20 +86,33 @@ export function usePosition(conversation: Conversation, { view, all, messages, s
   const showMessage = (seq: number) => {
     const row = rowFrom(seq);
     if (row?.dataset.seq !== `${seq}`)
-      toast(t(session.online ? "error_unknown_message" : "error_offline"));
-    else
+      toast(t(session.online ? "error_unknown_message" : "error_offline"), surface);
+    else if (surface.mayTakeFocus)
       row.focus({ preventScroll: true });
     keeper.show(row);
-    if (route().seq === seq) // The same link then works again.
-      navigate(chatPath(conversation), "replaceState");
+    if (wanted === seq) // The same link then works again.
+      surface.navigate(chatPath(conversation), true);
   };
 
-  const wanted = route().seq;
+  const open = () => {
+    const { read = 0, unread_from } = conversation.info ?? {};
+    if (!unread_from)
+      return go(session.places.get(conversation.id) ?? (conversation.unread > 0 ? "unread" : "here"));
+    inBackground(conversation.read(read)); // This removes the mark, and reads nothing.
+    return go("unread", Math.min(read, unread_from - 1));
+  };
+  useLayoutEffect(() => () => {
+    if (keeper.place)
+      session.places.set(conversation.id, keeper.place);
+    else
+      session.places.delete(conversation.id);
+    conversation.leave(view);
+  }, []);
   useEffect(() => {
     if (wanted)
       void go(wanted);
     else
-      void view.loaded.then(() => move.current ? undefined : go(conversation.unread > 0 ? "unread" : "here"));
+      void view.loaded.then(() => move.current ? undefined : open());
   }, [wanted]);
   useLayoutEffect(() => {
     if (sends > 0)
@@ -107,7 +126,8 @@ export function usePosition(conversation: Conversation, { view, all, messages, s
     setAtEnd(keeper.follows);
     const { range } = view;
     const [top, bottom] = keeper.onScreen;
-    if (!isStill() || !range || view.get() !== all || top >= bottom)
+    const isCovered = getComputedStyle(box.current).visibility === "hidden";
+    if (!isStill() || !range || view.get() !== all || top >= bottom || isCovered)
       return;
     const [above, below] = [messages.slice(0, top), messages.slice(bottom)];
     reading.look({ above, below, range });

@@ -3,9 +3,9 @@
 import { useMemo, useState } from "preact/hooks";
 
 import type { Conversation, Shown } from "../client.js";
-import { isAttended } from "../state/attention.js";
 import { inBackground, throttle } from "../state/background.js";
 import { useSession } from "../state/session.js";
+import { useSurface } from "../ui/surface.js";
 import { Seen } from "./seen.js";
 
 /** The messages of the window, split at the edges of the screen, and the seqs that the window covers. */
@@ -17,6 +17,7 @@ export interface Sight {
 
 export function useReading(conversation: Conversation) {
   const session = useSession();
+  const surface = useSurface();
   const seen = useMemo(() => new Seen(), []);
   const [isPastGap, setPastGap] = useState(false);
   const cursor = () => seen.cursorFrom(conversation.info?.read ?? 0);
@@ -33,7 +34,7 @@ export function useReading(conversation: Conversation) {
     look({ above, below, range: [first, last] }: Sight): void {
       const after = above.filter(item => item.type === "message" && item.seq > 0).at(-1)?.seq ?? first - 1;
       const upTo = (below.find(item => item.seq > 0)?.seq ?? last + 1) - 1;
-      if (isAttended() && after < upTo) {
+      if (surface.attended && after < upTo) {
         seen.add(after, upTo);
         markRead();
       }

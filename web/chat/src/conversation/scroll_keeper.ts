@@ -1,3 +1,5 @@
+import type { ScrollPlace } from "../state/session.js";
+
 const nearEndPixels = 40;
 /** A row is on the screen if so much of it is, or all of it. */
 const legiblePixels = 40;
@@ -47,6 +49,12 @@ export class ScrollKeeper {
     return [rows.filter(row => bottomOf(row) <= scrollTop).length, rows.filter(startsAbove).length];
   }
 
+  /** Undefined at the end. It is known without a layout, so also when the timeline has left the page. */
+  get place(): ScrollPlace | undefined {
+    const seq = Number(this.#anchor?.dataset.seq);
+    return !this.follows && seq ? { seq, offset: this.#anchorBottom - this.#top } : undefined;
+  }
+
   /** One for each message. */
   rows(): HTMLElement[] {
     return [...this.#box.querySelectorAll<HTMLElement>("[data-seq]")];
@@ -74,9 +82,10 @@ export class ScrollKeeper {
     this.#remember();
   }
 
-  /** Puts the row into the upper part of the view. Without a row it goes to the end. */
-  show(row?: HTMLElement | null): void {
-    this.#box.scrollTop = row ? row.offsetTop - this.#box.clientHeight / 4 : this.#box.scrollHeight;
+  /** Puts the row into the upper part of the view, or its lower edge at `offset`. Without a row it goes to the end. */
+  show(row?: HTMLElement | null, offset?: number): void {
+    this.#box.scrollTop = !row ? this.#box.scrollHeight
+      : offset === undefined ? row.offsetTop - this.#box.clientHeight / 4 : bottomOf(row) - offset;
     this.follows = this.#isNearEnd;
     this.#remember();
   }

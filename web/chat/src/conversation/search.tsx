@@ -5,14 +5,13 @@ import type { Conversation, Message } from "../client.js";
 import { useUnexpired } from "../message/expiry.js";
 import { openChat } from "../state/route.js";
 import { useSession } from "../state/session.js";
-import { shortTime } from "../texts/format.js";
 import { t } from "../texts/index.js";
-import { summary } from "../texts/summary.js";
 import { More, SearchBox, useInitialFocus } from "../ui/controls.js";
 import { ErrorLine } from "../ui/form.js";
 import { IconButton } from "../ui/icon.js";
 import { isComposing, navigateResults } from "../ui/keyboard.js";
-import { Marked } from "./marked.js";
+import { coversMessages } from "../ui/side_panel.js";
+import { MessageHit, wordsOf } from "./hit.js";
 
 const pauseMs = 200;
 
@@ -23,17 +22,17 @@ interface Found {
 }
 
 export function Search({ conversation, close }: { conversation: Conversation; close: () => void }) {
-  const { people: { nameOf } } = useSession();
+  const { searcher } = useSession();
   const panel = useInitialFocus();
   const [{ text, before }, setQuery] = useState({ text: "", before: 0 });
   const [found, setFound] = useState<Found>();
   const shown = useUnexpired(found?.messages);
-  const words = text.match(/[\p{L}\p{N}\p{M}]+/gu) ?? [];
+  const words = wordsOf(text);
   useEffect(() => {
     if (words.length === 0)
       return setFound(undefined);
     let current = true;
-    const timer = setTimeout(() => void conversation.search(text, before).then(
+    const timer = setTimeout(() => void searcher.messages(conversation, text, before).then(
       page => current && setFound({ ...page, messages: [...before ? found!.messages : [], ...page.messages] }),
       (error: unknown) => current && setFound({ messages: [], error })), pauseMs);
     return () => {
@@ -43,7 +42,7 @@ export function Search({ conversation, close }: { conversation: Conversation; cl
   }, [text, before]);
 
   const show = (seq: number) => {
-    if (getComputedStyle(panel.current!).position === "absolute") // It covers the messages.
+    if (coversMessages(panel.current!))
       close();
     openChat(conversation, seq);
   };
@@ -58,14 +57,8 @@ export function Search({ conversation, close }: { conversation: Conversation; cl
         <ErrorLine error={found?.error} />
         <small role="status">{!found ? t("searchHint") : !found.next && t("foundCount", shown.length)}</small>
         <ul class="rows">
-          {shown.map(message => <li key={message.seq}>
-            <button class="row" onClick={() => show(message.seq)}>
-              <div class="lines">
-                <div><strong>{nameOf(message.sender)}</strong><time>{shortTime(message.time)}</time></div>
-                <Marked text={summary(message, nameOf)} words={words} />
-              </div>
-            </button>
-          </li>)}
+          {shown.map(message =>
+            <MessageHit key={message.seq} message={message} words={words} open={() => show(message.seq)} />)}
         </ul>
         {found?.next && <More count={found.next} load={() => setQuery({ text, before: found.next! })} />}
       </div>

@@ -1,19 +1,20 @@
 import { h } from "preact";
-import { useState } from "preact/hooks";
 
-import type { GroupStatus, Shown } from "../client.js";
-import { focusComposer, type Task } from "../composer/composer.js";
-import { MessageRow } from "../message/row.js";
+import type { GroupStatus } from "../client.js";
+import { focusComposer } from "../composer/focus.js";
+import { Gallery } from "../message/attachment.js";
 import type { Room } from "../state/room.js";
-import { useSession } from "../state/session.js";
+import { useSession, type Task } from "../state/session.js";
 import { dayName, dayOf } from "../texts/format.js";
-import { locale, t } from "../texts/index.js";
+import { t } from "../texts/index.js";
 import { Button, Empty } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
 import { moveFocus } from "../ui/keyboard.js";
 import { attempt } from "../ui/overlays.js";
 import { GrowingRows } from "./growing.js";
+import { MentionButton } from "./mention_button.js";
 import { usePosition, type Contents } from "./position.js";
+import { useRows } from "./rows.js";
 
 interface Props extends Contents {
   room: Room;
@@ -23,24 +24,15 @@ interface Props extends Contents {
   changes?: GroupStatus["changes"];
 }
 
-const groupGapUs = 5 * 60e6;
-
-function continues(before: Shown | undefined, message: Shown): boolean {
-  return before?.sender === message.sender && before.type !== "event" && message.time - before.time < groupGapUs;
-}
-
 /** The list is one stop for the Tab key. Arrows go from message to message. */
 export function Timeline({ room, begin, changes = [], ...contents }: Props) {
   const { chat, people } = useSession();
   const { conversation } = room;
   const { messages } = contents;
   const { box, moving, atEnd, marked, readBefore, hasSkipped, go, onScroll } = usePosition(conversation, contents);
-  const [focusedKey, setFocusedKey] = useState("");
-  const focused = messages.find(item => item.key === focusedKey);
   const firstUnread = messages
     .find(item => item.seq > readBefore && item.type !== "event" && item.sender !== chat.user);
-  const bySeq = new Map(messages.map(item => [item.seq, item]));
-  const wording = locale() + people.version;
+  const messageRows = useRows({ room, messages, firstUnread, marked, begin });
   const changesBetween = (after: number, upTo: number) => changes.filter(({ time }) => after < time && time <= upTo)
     .map(({ time, user_id, name, what }) => <li key={`${time} ${user_id} ${what}`} class={`event change ${what}`}>
       {t(`change_${what}`, name ? people.nameOf(name) : t("unknownPerson"))}
@@ -53,11 +45,7 @@ export function Timeline({ room, begin, changes = [], ...contents }: Props) {
       ...before ? changesBetween(before.time, message.time) : [],
       startsDay && <li key={`day ${message.key}`} class="day"><h3>{dayName(message.time)}</h3></li>,
       message === firstUnread && <li key="unread" class="unread-line">{t("unreadLine")}</li>,
-      <MessageRow key={message.key} room={room} message={message} begin={begin} wording={wording}
-        quoted={message.type === "message" && message.reply_to ? bySeq.get(message.reply_to) : undefined}
-        grouped={!startsDay && message !== firstUnread && continues(before, message)}
-        marked={marked > 0 && message.seq === marked} focused={message === focused}
-        isTabStop={message === (focused ?? messages.at(-1))} setFocused={setFocusedKey} />,
+      messageRows[at],
     ].filter(Boolean);
   });
   return (
@@ -72,13 +60,17 @@ export function Timeline({ room, begin, changes = [], ...contents }: Props) {
         {!moving && messages.length === 0 && <Empty text={t("noMessages")} />}
         <ol aria-label={t("messages")} aria-busy={moving} class={conversation.peer ? "" : "with-authors"}
           onKeyDown={event => event.key === "Escape" ? focusComposer() : moveFocus(event, "[data-seq]")}>
-          {rows}{contents.view.atEnd && changesBetween(messages.at(-1)?.time ?? 0, Infinity)}
+          <Gallery.Provider value={contents.view}>{rows}</Gallery.Provider>
+          {contents.view.atEnd && changesBetween(messages.at(-1)?.time ?? 0, Infinity)}
           {contents.view.atEnd && <GrowingRows conversation={conversation} writable={!!begin} />}
         </ol>
       </div>
-      {!atEnd && <button class="button to-end" onClick={() => { go("end"); focusComposer(); }}>
-        {conversation.unread > 0 ? t("newCount", conversation.unread) : t("toLatest")}<Icon name="down" />
-      </button>}
+      <div class="jumps">
+        {(!atEnd || hasSkipped) && <MentionButton conversation={conversation} go={go} />}
+        {!atEnd && <button class="button to-end" onClick={() => { go("end"); focusComposer(); }}>
+          {conversation.unread > 0 ? t("newCount", conversation.unread) : t("toLatest")}<Icon name="down" />
+        </button>}
+      </div>
     </div>
   );
 }

@@ -12,7 +12,7 @@ import { navigateResults } from "../ui/keyboard.js";
 import { useClose } from "../ui/overlays.js";
 
 /** Nodes cannot filter the list, so the first letter of a filter loads the remaining pages. */
-export function useFilteredChats(rows: Conversation[], filter: string): Conversation[] {
+export function useFilteredChats(rows: readonly Conversation[], filter: string): readonly Conversation[] {
   const session = useSession();
   useEffect(() => {
     if (filter)

@@ -1,8 +1,8 @@
 import { Fragment, h } from "preact";
 
-import type { Conversation } from "../client.js";
+import { isMuted, type Conversation } from "../client.js";
+import { withoutMarkup } from "../message/markdown.js";
 import { ChatAvatar } from "../people/avatar.js";
-import { isMuted } from "../state/chat_list.js";
 import { chatPath } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { shortTime } from "../texts/format.js";
@@ -17,7 +17,7 @@ const previewLength = 120;
 export function ChatRow({ conversation, isOpen, isTabStop }:
   { conversation: Conversation; isOpen: boolean; isTabStop: boolean }) {
   const session = useSession();
-  const { pinned, active, unread, mentions } = conversation.info!;
+  const { pinned, active, unread, unread_from, mentions } = conversation.info!;
   const muted = isMuted(conversation.info);
   const draft = isOpen ? "" : session.drafts.get(conversation.id).trim().slice(0, previewLength);
   return (
@@ -39,6 +39,7 @@ export function ChatRow({ conversation, isOpen, isTabStop }:
             {unread > 0 && <b class={muted ? "badge muted" : "badge"} role="img" aria-label={t("unreadCount", unread)}>
               {unread > 999 ? "999+" : unread}
             </b>}
+            {unread === 0 && Boolean(unread_from) && <b class="badge dot" role="img" aria-label={t("markedUnread")} />}
           </div>
         </div>
       </a>
@@ -53,7 +54,7 @@ function LastLine({ conversation: { last, peer } }: { conversation: Conversation
     return null;
   if (!peer && last.type === "message" && people.isBlocked(last.sender))
     return <>{t("folded")}</>;
-  const text = summary(last, nameOf).slice(0, previewLength).replaceAll("`", "");
+  const text = withoutMarkup(summary(last, nameOf), previewLength);
   const author = last.sender === chat.user ? t("you") : nameOf(last.sender);
   return <>{last.type === "event" || last.sender === peer || !text ? text : t("authorAndText", author, text)}</>;
 }

@@ -1,19 +1,29 @@
 import { h } from "preact";
+import { useState } from "preact/hooks";
 
 import { ParleyError, type Access } from "../client.js";
 import { writeTo } from "../people/contacts.js";
-import { cleanName, nameErrors, splitNames } from "../people/names.js";
+import { cleanName, nameErrors } from "../people/names.js";
+import { PeopleField, PersonButton, pickedNames, usePeopleSuggestions } from "../people/picker.js";
 import { joinRoom } from "../room/join.js";
-import { accessOptions } from "../room/rules.js";
 import { enterPattern, openChat } from "../state/route.js";
 import { useSession } from "../state/session.js";
+import { accessOptions } from "../texts/format.js";
 import { t } from "../texts/index.js";
-import { Checkbox, Select, Tabs } from "../ui/controls.js";
+import { Checkbox, LongList, Select, Tabs } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
 import { Field, Form, type FormValue } from "../ui/form.js";
-import { closeOverlays, toast } from "../ui/overlays.js";
+import { IconButton } from "../ui/icon.js";
+import { moveFocus } from "../ui/keyboard.js";
+import { closeOverlays, openOverlay, toast } from "../ui/overlays.js";
 
-export function NewChat() {
+export const openNewChat = (): void => openOverlay(() => <NewChat />);
+
+export function NewChatButton() {
+  return <IconButton icon="plus" label={t("newChat")} onClick={openNewChat} />;
+}
+
+function NewChat() {
   return (
     <Dialog title={t("newChat")}>
       <Tabs panels={{ person: <WithPerson />, room: <NewRoom />, joinByLink: <JoinByLink /> }} />
@@ -24,25 +34,36 @@ export function NewChat() {
 function WithPerson() {
   const { chat } = useSession();
   const submit = async (value: FormValue) => writeTo(chat, (await chat.profile(cleanName(value("name")))).name);
+  const [filter, setFilter] = useState("");
+  const suggestions = usePeopleSuggestions(filter);
   return (
-    <Form button={t("openChat")} errorFields={nameErrors} submit={submit}>
-      <Field name="name" label={t("userName")} hint={t("exactName")} required autofocus />
-    </Form>
+    <div class="stack picker" onKeyDown={event => moveFocus(event, "input, .row")}>
+      <Form inline button={t("openChat")} errorFields={nameErrors} submit={submit}>
+        <Field name="name" label={t("findPerson")} required autofocus
+          onInput={event => setFilter((event.target as HTMLInputElement).value)} />
+      </Form>
+      {suggestions.length === 0 && <small>{t("exactName")}</small>}
+      <LongList items={suggestions}
+        row={name => <PersonButton key={name} user={name} pick={() => writeTo(chat, name)} />} />
+    </div>
   );
 }
 
 function NewRoom() {
   const { chat } = useSession();
   const submit = async (value: FormValue) => {
-    const options = { access: value("access") as Access, live: value("live") !== "" };
-    openChat(await chat.createRoom(value("title").trim(), splitNames(value("name")), options));
+    const live = value("live") !== "";
+    const history = value("history") && !live ? "shared" as const : undefined;
+    const options = { access: value("access") as Access, live, history };
+    openChat(await chat.createRoom(value("title").trim(), pickedNames(value), options));
     closeOverlays();
   };
   return (
     <Form button={t("createRoom")} errorFields={nameErrors} submit={submit}>
       <Field name="title" label={t("title")} required />
-      <Field name="name" label={t("members")} hint={t("namesHint")} />
+      <PeopleField label={t("members")} eager />
       <Select name="access" label={t("access")} options={accessOptions()} />
+      <Checkbox name="history" label={t("shareHistory")} />
       <Checkbox name="live" label={t("liveRoom")} hint={t("liveHint")} />
     </Form>
   );

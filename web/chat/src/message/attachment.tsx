@@ -1,71 +1,133 @@
-import { Fragment, h } from "preact";
-import { useState } from "preact/hooks";
+// The files of a message. Sealed pictures are decrypted when they come near the screen, other files on a click.
 
-import type { FileRef } from "../client.js";
+import { createContext, Fragment, h } from "preact";
+import { useContext, useEffect, useRef, useState } from "preact/hooks";
+
+import type { FileRef, Said, Shown, View } from "../client.js";
+import { inPlainOrder } from "../people/names.js";
 import { useSession } from "../state/session.js";
 import { fileSize } from "../texts/format.js";
-import { t } from "../texts/index.js";
-import { Dialog } from "../ui/dialog.js";
-import { Icon, type IconName } from "../ui/icon.js";
-import { openOverlay } from "../ui/overlays.js";
+import { isVoiceNote } from "../texts/summary.js";
+import { ErrorLine } from "../ui/form.js";
+import { Icon } from "../ui/icon.js";
+import { openPart } from "../ui/on_demand.js";
 import { isPicture, previewUrl } from "../ui/pictures.js";
+import { useSource } from "./source.js";
+import { VoiceNote } from "./voice_note.js";
 
 const maxSide = 320;
 const minSide = 48;
+/** A larger sealed picture waits for a click. */
+const maxUnaskedBytes = 20e6;
 
-/** `url` is missing while the message waits. */
-export function Attachment({ file, url, tabIndex }: { file: FileRef; url: string | undefined; tabIndex?: number }) {
-  const { name, type } = file;
-  const [brokenUrl, setBrokenUrl] = useState("");
-  const onError = () => setBrokenUrl(url ?? "");
-  const usable = url !== brokenUrl;
-  if (usable && isPicture(file))
-    return <Picture file={{ ...file, url }} tabIndex={tabIndex} onError={onError} />;
-  const player = { src: url, controls: true, tabIndex, onError, "aria-label": name };
-  return (
-    <div class="attachment">
-      {usable && type.startsWith("video/") && <video {...player} preload="metadata" />}
-      {usable && type.startsWith("audio/") && <audio {...player} preload="none" />}
-      <a class="file" href={url} download={name} target="_blank" tabIndex={tabIndex}>
-        <FileLabel file={file} icon="file" />
-      </a>
-    </div>
-  );
-}
+/** The view whose pictures the viewer pages through. */
+export const Gallery = createContext<View | undefined>(undefined);
 
-export function FileLabel({ file: { name, size }, icon }: { file: FileRef; icon: IconName }) {
+export const filesOf = ({ file, attachments = [] }: Said): FileRef[] => file ? [file] : attachments;
+
+export const showsAsPicture = (file: FileRef): boolean =>
+  isPicture(file) && (!file.key || (file.thumbnail ?? file).size <= maxUnaskedBytes);
+
+export function Attachments({ message, tabIndex }: { message: Shown & Said; tabIndex?: number }) {
+  const view = useContext(Gallery);
+  const [broken, setBroken] = useState<string[]>([]);
+  const files = filesOf(message);
+  const pictures = files.filter(file => showsAsPicture(file) && !broken.includes(file.url ?? ""));
+  const open = (file: FileRef) => openPart(import("../parts/viewer.js"),
+    ({ Viewer }) => <Viewer view={view!} message={message} index={files.indexOf(file)} />);
   return <>
-    <Icon name={icon} />
-    <span class="lines"><strong>{name}</strong><small>{fileSize(size)}</small></span>
+    {pictures.length > 0 && <div class={pictures.length > 1 ? "pictures album" : "pictures"}>
+      {pictures.map(file => <Picture key={`${files.indexOf(file)} ${file.sha256}`} file={file} tabIndex={tabIndex}
+        open={() => open(file)} onError={() => setBroken(before => [...before, file.url!])} />)}
+    </div>}
+    {files.map((file, at) => !pictures.includes(file)
+      && <OtherFile key={`${at} ${file.sha256}`} file={file} tabIndex={tabIndex} />)}
   </>;
 }
 
-/** The frame has its final size before the picture loads. A picture of unknown size is fitted into a fixed frame. */
-export function Picture({ file, tabIndex, onError }: { file: FileRef; tabIndex?: number; onError?: () => void }) {
+/** The frame has its final size before the file loads. A file of unknown size is fitted into a fixed frame. */
+function frameOf({ width, height }: Pick<FileRef, "width" | "height">) {
+  const sides = [width || maxSide, height || maxSide * 0.75];
+  const scale = Math.min(1, maxSide / Math.max(...sides));
+  const [across, down] = sides.map(side => Math.max(minSide, Math.round(side * scale)));
+  return { "--width": `${across}px`, "--shape": `${across}/${down}` };
+}
+
+function Picture({ file, tabIndex, open, onError }:
+  { file: FileRef; tabIndex?: number; open: () => void; onError: () => void }) {
   const { pictures } = useSession();
+  const button = useRef<HTMLButtonElement>(null);
+  const [attempts, setAttempts] = useState(0);
   const [loaded, setLoaded] = useState(false);
+  const small = file.thumbnail ?? file;
+  const { url, error } = useSource(small, attempts);
+  useEffect(() => {
+    const observer = new IntersectionObserver(seen => seen.some(x => x.isIntersecting) && setAttempts(x => x || 1));
+    if (small.key)
+      observer.observe(button.current!);
+    return () => observer.disconnect();
+  }, []);
   const onLoad = () => {
-    if (!file.key) // The address of a decrypted picture is not used again.
-      pictures.keep(file.url!, file.size);
+    if (!small.key) // The address of a decrypted picture is not used again.
+      pictures.keep(url!, small.size);
     setLoaded(true);
   };
-  const sides = [file.width || maxSide, file.height || maxSide * 0.75];
-  const scale = Math.min(1, maxSide / Math.max(...sides));
-  const [width, height] = sides.map(side => Math.max(minSide, Math.round(side * scale)));
+  if (error)
+    return (
+      <div class="attachment">
+        <button class="file" tabIndex={tabIndex} onClick={() => setAttempts(attempts + 1)}>
+          <Label file={file} />
+        </button>
+        <ErrorLine error={error} />
+      </div>
+    );
   const backgroundImage = file.preview && !loaded ? `url(${previewUrl(file.preview)})` : "";
   return (
-    <button class="picture" style={{ width: `${width}px`, aspectRatio: `${width}/${height}`, backgroundImage }}
-      aria-label={file.name} tabIndex={tabIndex} onClick={() => file.url && openOverlay(() => <Viewer file={file} />)}>
-      {file.url && <img loading="lazy" src={file.url} alt="" onLoad={onLoad} onError={onError} />}
+    <button ref={button} class="picture" style={{ ...frameOf(file), backgroundImage }} tabIndex={tabIndex}
+      aria-label={inPlainOrder(file.name)} onClick={() => url && open()}>
+      {url && <img loading="lazy" src={url} alt="" onLoad={onLoad} onError={onError} />}
     </button>
   );
 }
 
-function Viewer({ file: { name, url, size } }: { file: FileRef }) {
+function OtherFile({ file, tabIndex }: { file: FileRef; tabIndex?: number }) {
+  const link = useRef<HTMLAnchorElement>(null);
+  const [attempts, setAttempts] = useState(0);
+  const [brokenUrl, setBrokenUrl] = useState("");
+  const [measured, setMeasured] = useState<Pick<FileRef, "width" | "height">>();
+  const { url, error } = useSource(file, attempts);
+  const name = inPlainOrder(file.name);
+  const medium = url !== brokenUrl && /^(video|audio)\//.exec(file.type)?.[1];
+  const poster = useSource(medium === "video" ? file.thumbnail : undefined, attempts).url;
+  useEffect(() => {
+    if (url && file.key && !medium)
+      link.current!.click();
+  }, [url]);
+  const busy = attempts > 0 && !url && !error;
+  const load = () => busy || setAttempts(attempts + 1);
+  const onError = () => setBrokenUrl(url ?? "");
+  if (medium && isVoiceNote(file) && !error)
+    return <VoiceNote file={file} url={url} load={load} tabIndex={tabIndex} onError={onError} />;
+
+  const player = { src: url, controls: true, tabIndex, onError, "aria-label": name };
+  const label = <Label file={file} busy={busy} />;
   return (
-    <Dialog title={name} kind="viewer">
-      <img src={url} alt={name} />
-      <a class="button" href={url} download={name} target="_blank">{t("download", fileSize(size))}</a>
-    </Dialog>
+    <div class="attachment">
+      {url && medium === "video" && <video {...player} poster={poster} preload={poster ? "none" : "metadata"}
+        style={frameOf(measured ?? file)}
+        onLoadedMetadata={({ currentTarget: { videoWidth: width, videoHeight: height } }) =>
+          file.width || setMeasured({ width, height })} />}
+      {url && medium === "audio" && <audio {...player} preload="none" />}
+      {file.key && !url ? <button class="file" tabIndex={tabIndex} aria-busy={busy} onClick={load}>{label}</button>
+        : <a ref={link} class="file" href={url} download={name} target="_blank" tabIndex={tabIndex}>{label}</a>}
+      <ErrorLine error={error} />
+    </div>
   );
+}
+
+function Label({ file: { name, size }, busy }: { file: FileRef; busy?: boolean }) {
+  return <>
+    <Icon name={busy ? "clock" : "file"} />
+    <span class="lines"><strong><bdi>{inPlainOrder(name)}</bdi></strong><small>{fileSize(size)}</small></span>
+  </>;
 }

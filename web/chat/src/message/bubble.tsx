@@ -2,19 +2,20 @@ import { h } from "preact";
 import { useContext } from "preact/hooks";
 
 import type { Conversation, Message, Said, Shown } from "../client.js";
-import type { Task } from "../composer/composer.js";
-import { SealedAttachment } from "../sealed/attachment.js";
 import { lacksKey, OpenEncryption } from "../sealed/hooks.js";
 import { chatPath } from "../state/route.js";
-import { useSession } from "../state/session.js";
-import { clock } from "../texts/format.js";
+import { useSession, type Task } from "../state/session.js";
+import { clock, dateAndTime } from "../texts/format.js";
 import { errorText, t } from "../texts/index.js";
 import { contentText, summary, warningOf } from "../texts/summary.js";
 import { useLoad } from "../ui/hooks.js";
 import { Icon } from "../ui/icon.js";
-import { Attachment } from "./attachment.js";
+import { useSurface } from "../ui/surface.js";
+import { Attachments, filesOf } from "./attachment.js";
+import { CustomMessage } from "./custom.js";
 import { openVersions } from "./dialogs.js";
 import { useUnexpired } from "./expiry.js";
+import { withoutMarkup } from "./markdown.js";
 import { RichText } from "./rich_text.js";
 
 export interface MessageProps {
@@ -37,11 +38,15 @@ export function stateText(message: Shown): string {
   return [clock(message.time), ...marks, state && t(`state_${state}`)].filter(Boolean).join(", ");
 }
 
-export function Bubble(props: MessageProps & { quoted: Shown | undefined }) {
-  const { chat, people: { nameOf } } = useSession();
+export function Bubble(props: MessageProps & { quoted: Shown | undefined; inThread?: boolean }) {
+  const { people: { nameOf } } = useSession();
+  const { kinds } = useSurface();
   const { message, tabIndex } = props;
-  const { file, location, forwarded } = message;
-  const text = contentText(message, nameOf);
+  const { location, forwarded, kind, expires } = message;
+  const hasFiles = filesOf(message).length > 0;
+  const text = hasFiles ? message.text : kind ? t("unknownMessage") : contentText(message, nameOf);
+  const draw = kind && Object.hasOwn(kinds, kind) && kinds[kind];
+  const mentions = [...message.mentions ?? [], ...message.mention_all ? ["all"] : []];
   const state = stateOf(message);
   const warning = warningOf(message);
   const openEncryption = useContext(OpenEncryption);
@@ -53,15 +58,16 @@ export function Bubble(props: MessageProps & { quoted: Shown | undefined }) {
       {forwarded && <small class="forwarded">
         <Icon name="forward" />{forwarded === message.sender ? t("forwarded") : t("forwardedFrom", nameOf(forwarded))}
       </small>}
-      {message.reply_to && <Quote {...props} />}
-      {file?.key ? <SealedAttachment key={file.sha256} file={file} tabIndex={tabIndex} />
-        : file ? <Attachment file={file} url={file.url && chat.link(file.url)} tabIndex={tabIndex} />
-          : location ? <a href={`geo:${location.latitude},${location.longitude}`} tabIndex={tabIndex}>{text}</a>
-            : <RichText text={text} mentions={message.mentions} tabIndex={tabIndex} />}
+      {message.reply_to && !(props.inThread && message.reply_to === message.thread) && <Quote {...props} />}
+      {hasFiles && <Attachments message={message} tabIndex={tabIndex} />}
+      {draw ? <CustomMessage message={message} draw={draw} />
+        : location ? <a href={`geo:${location.latitude},${location.longitude}`} tabIndex={tabIndex}>{text}</a>
+          : text && <RichText text={text} mentions={mentions} tabIndex={tabIndex} />}
       {lacksKey(message)
         && <button class="link" tabIndex={tabIndex} onClick={openEncryption}>{t("enterKey")}</button>}
       <small class="meta">
         {message.edited && <button tabIndex={tabIndex} onClick={() => openVersions(props)}>{t("edited")}</button>}
+        {expires && <Icon name="timer" label={t("disappearsAt", dateAndTime(expires))} />}
         {message.interrupted && <em>{t("interrupted")}</em>}
         <time aria-hidden="true">{clock(message.time)}</time>
         {state && <span class={`state-${state}`} title={t(`state_${state}`)} aria-hidden="true">
@@ -74,6 +80,7 @@ export function Bubble(props: MessageProps & { quoted: Shown | undefined }) {
 
 function Quote({ conversation, message, quoted, tabIndex }: MessageProps & { quoted: Shown | undefined }) {
   const { chat, people } = useSession();
+  const surface = useSurface();
   const { nameOf } = people;
   const seq = message.reply_to!;
   const { value: page } = useLoad(async () => quoted ? undefined
@@ -83,11 +90,18 @@ function Quote({ conversation, message, quoted, tabIndex }: MessageProps & { quo
   const [loaded] = useUnexpired(page?.messages);
   const original = quoted ?? loaded;
   const folded = original && !conversation.peer && people.isBlocked(original.sender);
+  const follow = (event: MouseEvent) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey)
+      return;
+    event.preventDefault();
+    surface.address.go(chatPath(conversation, message.seq), true); // Back then returns to this message.
+    surface.navigate(chatPath(conversation, seq));
+  };
   return (
-    <a class="quote lines" href={`${chatPath(conversation)}/${seq}`} tabIndex={tabIndex}>
+    <a class="quote lines" href={chatPath(conversation, seq)} tabIndex={tabIndex} onClick={follow}>
       <strong>{original ? nameOf(original.sender) : "…"}</strong>
       <small dir="auto">
-        {folded ? t("folded") : original && summary(original, nameOf).slice(0, 80) || t("earlierMessage")}
+        {folded ? t("folded") : original && withoutMarkup(summary(original, nameOf), 80) || t("earlierMessage")}
       </small>
     </a>
   );

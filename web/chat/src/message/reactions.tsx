@@ -1,13 +1,23 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
 
-import { emojiByName, findEmoji } from "../composer/emoji.js";
+import type { Reactor } from "../client.js";
+import { emojiNamed } from "../emoji/catalog.js";
+import { PersonRow } from "../people/avatar.js";
+import { inBackground } from "../state/background.js";
+import { useSession } from "../state/session.js";
+import { listOf } from "../texts/format.js";
 import { errorCode, t } from "../texts/index.js";
-import { Button, SearchBox } from "../ui/controls.js";
+import { Button, LongList } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
-import { navigateResults } from "../ui/keyboard.js";
+import { ErrorLine } from "../ui/form.js";
+import { useLoad } from "../ui/hooks.js";
 import { attempt, useClose } from "../ui/overlays.js";
 import type { MessageProps } from "./bubble.js";
+
+const namesInTitle = 20;
+
+const signOf = (reaction: string) => emojiNamed(reaction) ?? reaction;
 
 export function toggleReaction({ conversation, message: { seq, reacted } }: MessageProps, reaction: string): void {
   const remove = () => conversation.unreact(seq, reaction);
@@ -18,14 +28,37 @@ export function toggleReaction({ conversation, message: { seq, reacted } }: Mess
   }));
 }
 
+/** A button names those who reacted, once the pointer is over it. */
 export function Reactions(props: MessageProps) {
-  const { reactions = {}, reacted = [] } = props.message;
+  const { people } = useSession();
+  const { conversation, message: { seq, reactions = {}, reacted = [] } } = props;
+  const counts = JSON.stringify(reactions);
+  const [known, setKnown] = useState<{ counts: string; all: Reactor[] }>();
+  const load = () => known?.counts === counts
+    || inBackground(conversation.reactions(seq).then(all => setKnown({ counts, all })));
+  const namesFor = (reaction: string) => known?.counts !== counts ? undefined : listOf(known.all
+    .filter(reactor => reactor.with.includes(reaction)).slice(0, namesInTitle).map(({ user }) => people.nameOf(user)));
   return (
-    <div class="reactions">
+    <div class="reactions" onMouseEnter={load}>
       {Object.entries(reactions).map(([reaction, count]) =>
         <button key={reaction} tabIndex={props.tabIndex} aria-pressed={reacted.includes(reaction)}
-          onClick={() => toggleReaction(props, reaction)}>{emojiByName.get(reaction) ?? reaction} {count}</button>)}
+          title={namesFor(reaction)} onClick={() => toggleReaction(props, reaction)}>
+          {signOf(reaction)} {count}
+        </button>)}
     </div>
+  );
+}
+
+export function Reactors({ conversation, message: { seq } }: MessageProps) {
+  const { value = [], error } = useLoad(() => conversation.reactions(seq));
+  return (
+    <Dialog title={t("reactors")}>
+      <ErrorLine error={error} />
+      <LongList items={value} row={reactor =>
+        <PersonRow key={reactor.user} user={reactor.user}>
+          <span class="signs">{reactor.with.map(signOf).join(" ")}</span>
+        </PersonRow>} />
+    </Dialog>
   );
 }
 
@@ -35,26 +68,8 @@ export function ReactionRemover({ conversation, message: { seq, reactions = {} }
   return (
     <Dialog title={t("removeReaction")}>
       <div class="buttons">
-        {Object.keys(reactions).map(reaction => <Button key={reaction} label={emojiByName.get(reaction) ?? reaction}
+        {Object.keys(reactions).map(reaction => <Button key={reaction} label={signOf(reaction)}
           action={() => attempt(conversation.recallReaction(seq, reaction).then(close))} />)}
-      </div>
-    </Dialog>
-  );
-}
-
-/** Offers the emoji that have a name, and any that the system's picker puts into the box. */
-export function EmojiPicker({ pick }: { pick: (emoji: string) => void }) {
-  const close = useClose();
-  const [filter, setFilter] = useState("");
-  const found = /\p{Extended_Pictographic}|\p{RI}/u.test(filter) ? [["", filter.trim()] as const] : findEmoji(filter);
-  return (
-    <Dialog title={t("emoji")}>
-      <div class="stack picker" onKeyDown={event => navigateResults(event, "button", true)}>
-        <SearchBox label={t("findEmoji")} value={filter} change={setFilter} autofocus />
-        <div class="emoji-grid">
-          {found.map(([name, emoji], at) => <button key={name} title={name && `:${name}:`} tabIndex={at ? -1 : 0}
-            onClick={() => { close(); pick(emoji); }}>{emoji}</button>)}
-        </div>
       </div>
     </Dialog>
   );

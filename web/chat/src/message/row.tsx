@@ -2,15 +2,17 @@ import { Component, h } from "preact";
 import { useState } from "preact/hooks";
 
 import type { Shown } from "../client.js";
-import type { Task } from "../composer/composer.js";
 import { Avatar, hueOf } from "../people/avatar.js";
+import { opensCard } from "../people/card.js";
+import { handleOf } from "../people/names.js";
 import type { Room } from "../state/room.js";
-import { useSession } from "../state/session.js";
+import { openThread } from "../state/route.js";
+import { useSession, type Task } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { summary } from "../texts/summary.js";
-import { IconButton } from "../ui/icon.js";
+import { Icon, IconButton } from "../ui/icon.js";
 import { contextMenu, pointOf, type Point } from "../ui/menu.js";
-import { openMessageMenu } from "./actions.js";
+import { HoverBar, openMessageMenu } from "./actions.js";
 import { Bubble, Refusal, stateText } from "./bubble.js";
 import { Reactions } from "./reactions.js";
 
@@ -25,7 +27,9 @@ interface Props {
   marked: boolean;
   focused: boolean;
   isTabStop: boolean;
-  /** Changes with the language and with people's names. */
+  /** The row is in the panel of a thread. */
+  inThread?: boolean;
+  /** Changes with the language, with people's names and with the app's kinds of message. */
   wording: string;
   setFocused: (key: string) => void;
   begin?: (task: Task) => void;
@@ -42,18 +46,20 @@ export class MessageRow extends Component<Props> {
   }
 }
 
-export function Author({ user }: { user: string }) {
+export function Author({ user, tabIndex = -1 }: { user: string; tabIndex?: number }) {
   return (
-    <div class="author" style={hueOf(user)} title={`@${user}`} aria-hidden="true">
+    <button class="author" style={hueOf(user)} title={handleOf(user)} tabIndex={tabIndex} onClick={opensCard(user)}>
       <Avatar user={user} /><bdi>{useSession().people.nameOf(user)}</bdi>
-    </div>
+    </button>
   );
 }
 
-function Row({ room, message, quoted, grouped, marked, focused, isTabStop, setFocused, begin }: Props) {
-  const { chat, people } = useSession();
+function Row({ room, message, quoted, grouped, marked, focused, isTabStop, inThread, setFocused, begin }: Props) {
+  const session = useSession();
+  const { chat, people } = session;
   const { nameOf } = people;
   const [unfolded, setUnfolded] = useState(false);
+  const [hovered, setHovered] = useState(false);
   const { conversation } = room;
   const { sender } = message;
   const text = summary(message, nameOf);
@@ -83,7 +89,8 @@ function Row({ room, message, quoted, grouped, marked, focused, isTabStop, setFo
   const said = message.type === "message" && message;
   const mention = said && (said.mentions?.includes(chat.user) || (said.mention_all && !own));
   const flags = { own, grouped, marked, waiting: message.waiting, mention };
-  const openMenu = (at: Point) => said && openMessageMenu(at, { room, message: said, own, begin });
+  const openMenu = (at: Point) => said && openMessageMenu(at, { session, room, message: said, inThread, begin });
+  const { replies = 0 } = message as { replies?: number };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === "Enter" && event.target === event.currentTarget) {
       event.preventDefault();
@@ -91,18 +98,24 @@ function Row({ room, message, quoted, grouped, marked, focused, isTabStop, setFo
     }
   };
   const tabIndex = focused ? 0 : -1; // Links and buttons are stops only while the focus is in their message.
+  const label = `${t("authorAndText", own ? t("you") : nameOf(sender), text)}, ${stateText(message)}`;
   return (
     <li {...stop} {...contextMenu(openMenu)} onKeyDown={onKeyDown}
+      onPointerEnter={event => setHovered(event.pointerType === "mouse")} onPointerLeave={() => setHovered(false)}
       class={["message", ...Object.entries(flags).flatMap(([name, isSet]) => isSet ? name : [])].join(" ")}
-      aria-label={`${t("authorAndText", own ? t("you") : nameOf(sender), text)}, ${stateText(message)}`}>
-      {!grouped && !own && !conversation.peer && <Author user={sender} />}
+      aria-label={said && said.kind ? undefined : label}>
+      {!grouped && !own && !conversation.peer && <Author user={sender} tabIndex={tabIndex} />}
       <div class="bubble-line">
-        {said ? <Bubble conversation={conversation} message={said} quoted={quoted} tabIndex={tabIndex} />
+        {said ? <Bubble conversation={conversation} message={said} quoted={quoted} inThread={inThread}
+          tabIndex={tabIndex} />
           : <p class="bubble gone">{text}</p>}
+        {said && hovered && <HoverBar session={session} room={room} message={said} inThread={inThread} begin={begin} />}
         {said && <IconButton icon="more" label={t("actions")} tabIndex={-1} aria-hidden={!focused}
           onClick={event => openMenu(pointOf(event))} />}
       </div>
       {said && said.reactions && <Reactions conversation={conversation} message={said} tabIndex={tabIndex} />}
+      {replies > 0 && !inThread && <button class="link replies" tabIndex={tabIndex}
+        onClick={() => openThread(conversation, message.seq)}><Icon name="thread" />{t("replyCount", replies)}</button>}
       {said && said.waiting && <Refusal message={said} begin={begin} />}
     </li>
   );

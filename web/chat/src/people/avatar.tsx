@@ -3,6 +3,7 @@ import { h, type ComponentChildren } from "preact";
 import type { Conversation } from "../client.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
+import { handleOf } from "./names.js";
 
 /** The same name always gets the same colour. */
 export function hueOf(name: string) {
@@ -26,8 +27,11 @@ export function Avatar({ user, withPresence = false }: { user: string; withPrese
 }
 
 export function ChatAvatar({ conversation: { peer, title } }: { conversation: Conversation }) {
-  return peer ? <Avatar user={peer} withPresence />
-    : <span class="avatar square" style={hueOf(title)} aria-hidden="true" data-initial={initial(title)} />;
+  return peer ? <Avatar user={peer} withPresence /> : <RoomAvatar title={title} />;
+}
+
+export function RoomAvatar({ title }: { title: string }) {
+  return <span class="avatar square" style={hueOf(title)} aria-hidden="true" data-initial={initial(title)} />;
 }
 
 /** Anybody can choose any display name, so the row has the user name, too. */
@@ -38,7 +42,7 @@ export function PersonRow({ user, note, children }: { user: string; note?: strin
       <Avatar user={user} withPresence />
       <div class="lines">
         <strong>{people.nameOf(user)}</strong>
-        <small><bdi>@{user}</bdi>{note && ` · ${note}`}</small>
+        <small><bdi>{handleOf(user)}</bdi>{handleOf(user) && note && " · "}{note}</small>
       </div>
       {children}
     </li>

@@ -10,6 +10,7 @@ import { Field, Form } from "../ui/form.js";
 import { IconButton } from "../ui/icon.js";
 import { openMenu, pointOf, type MenuItem } from "../ui/menu.js";
 import { attempt, closeOverlays, openOverlay, toast, useClose } from "../ui/overlays.js";
+import { activeSurface } from "../ui/surface.js";
 import { PersonRow } from "./avatar.js";
 import { cleanName, deletedName, nameErrors } from "./names.js";
 import { reportItem } from "./report.js";
@@ -47,6 +48,11 @@ function ContactRow({ contact: { name, state, greeting, blocked } }: { contact: 
   );
 }
 
+/** An element that shows one conversation has no room for another. */
+export function opensChats(): boolean {
+  return activeSurface()?.layout !== "chat";
+}
+
 export function writeTo(chat: Chat, name: string): void {
   closeOverlays();
   openChat(chat.with(name));
@@ -56,13 +62,17 @@ export function contactItems({ chat, people }: Session, name: string): MenuItem[
   const { state = "none", blocked = false } = people.contacts.get(name) ?? {};
   const change = (what: Parameters<Chat["changeContact"]>[1]) => () => attempt(chat.changeContact(name, what));
   return name === chat.user || name === deletedName ? [] : [
-    state === "none" && !blocked && ["plus", t("addContact"), () => openOverlay(() => <AddContact name={name} />)],
+    state === "none" && !blocked && ["plus", t("addContact"), () => openAddContact(name)],
     state === "asking" && ["close", t("withdraw"), change("withdraw")],
     state === "contact" && ["edit", t("remark"), () => openOverlay(() => <Remark name={name} />)],
     state === "contact" && ["trash", t("removeContact"), change("remove")],
     blocked ? ["check", t("unblock"), change("unblock")] : ["ban", t("block"), change("block")],
     reportItem("reportPerson", (reason, text) => chat.report(name, reason, text)),
   ];
+}
+
+export function openAddContact(name: string): void {
+  openOverlay(() => <AddContact name={name} />);
 }
 
 function AddContact({ name }: { name?: string }) {
@@ -75,7 +85,7 @@ function AddContact({ name }: { name?: string }) {
         close();
         toast(t("requestSent"));
       }}>
-        <Field name="name" label={t("userName")} hint={t("exactName")} defaultValue={name} required autofocus />
+        <Field name="name" label={t("userName")} defaultValue={name} required autofocus />
         <Field name="greeting" label={t("greeting")} />
       </Form>
     </Dialog>

@@ -1,6 +1,7 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
 
+import { account } from "../state/account.js";
 import { useSession } from "../state/session.js";
 import { storage } from "../state/storage.js";
 import { t } from "../texts/index.js";
@@ -12,7 +13,8 @@ import { webApp } from "./push.js";
 
 /** Shows nothing on a shared computer, or if the node has no app for Web Push. */
 export function PushSetting() {
-  const { chat, push, online } = useSession();
+  const { chat, online } = useSession();
+  const push = account.push!;
   const { value: state } = useLoad(() => chat.pushState(), [online]);
   const [asking, setAsking] = useState(false);
   const change = (on: boolean) => {

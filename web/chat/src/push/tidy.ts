@@ -4,12 +4,14 @@ import { useLayoutEffect } from "preact/hooks";
 
 import type { Subject } from "../../worker/contract.js";
 import type { Chat, ConversationInfo, ParleyError } from "../client.js";
+import { account } from "../state/account.js";
 import { inBackground, throttle } from "../state/background.js";
 import { openChat } from "../state/route.js";
 import { useSession, type Session } from "../state/session.js";
 import { locale } from "../texts/index.js";
 import { closeOverlays } from "../ui/overlays.js";
 import { onWorkerNews, setBadge, shownNotifications } from "./browser.js";
+import type { Push } from "./push.js";
 
 const ringMicros = 45_000_000;
 /** Timers stand still while the machine sleeps. */
@@ -18,7 +20,8 @@ const longestWaitMs = 60_000;
 /** Follows the worker and the chats while push works. */
 export function usePush(): void {
   const session = useSession();
-  const { push, online } = session;
+  const { online } = session;
+  const push = account.push!;
   useLayoutEffect(() => push.refresh(), [locale()]);
   useLayoutEffect(() => onWorkerNews(({ what, conversation }) => {
     if (what === "clicked" && conversation) {
@@ -26,11 +29,11 @@ export function usePush(): void {
       openChat(session.chat.conversation(conversation));
     }
   }), [session]);
-  useLayoutEffect(() => push.works ? keepTidy(session) : undefined, [session, push.works, online]);
+  useLayoutEffect(() => push.works ? keepTidy(session, push) : undefined, [session, push.works, online]);
 }
 
 /** Returns the function that stops it. */
-function keepTidy({ chat, list, push }: Session): () => void {
+function keepTidy({ chat, list }: Session, push: Push): () => void {
   /** By conversation: when its notification ends, by the node's clock. One that is missing has to be looked at. */
   const ends = new Map<string, Promise<number>>();
   let timer = 0;

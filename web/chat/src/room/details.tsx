@@ -34,15 +34,14 @@ function Overview({ room }: { room: Room }) {
     action: () => conversation.leaveRoom().then(closeOverlays),
   });
   return <>
-    {details?.announcement && <p class="notice"><RichText text={details.announcement} /></p>}
+    {details?.announcement && <div class="notice"><RichText text={details.announcement} /></div>}
     {details && <Ownership room={room} />}
-    <div class="buttons">
-      {details && details.access !== "closed"
-        && <Button icon="link" label={t("copyLink")} action={() => copy(absoluteLink(`#join/${conversation.id}`))} />}
-      <Button icon="leave" kind="warning" label={t("leaveRoom")} action={leave} />
-    </div>
+    {details && details.access !== "closed" && <Button icon="link" label={t("copyLink")}
+      action={() => copy(absoluteLink(room.chat, `#join/${conversation.id}`))} />}
     {room.asking.length > 0 && <Requests room={room} />}
     {details && <Members room={room} />}
+    <hr />
+    <Button icon="leave" kind="warning" label={t("leaveRoom")} action={leave} />
   </>;
 }
 

@@ -2,12 +2,13 @@ import { h } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 
 import type { Chat } from "../client.js";
-import { chatPath, navigate } from "../state/route.js";
+import { chatPath } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { errorCode, errorText, t } from "../texts/index.js";
 import { Empty } from "../ui/controls.js";
 import { Form } from "../ui/form.js";
 import { useLoad } from "../ui/hooks.js";
+import { useSurface } from "../ui/surface.js";
 
 type Outcome = "asked" | "joined";
 
@@ -23,6 +24,7 @@ function reasonOfBan(error: Error): string | undefined {
 /** The screen behind a link to a room. It asks first, because joining shows the user's name to the members. */
 export function Join({ id, code }: { id: string; code?: string }) {
   const { chat, online } = useSession();
+  const surface = useSurface();
   const [outcome, setOutcome] = useState<Outcome>();
   const [reason, setReason] = useState<string>();
   const room = chat.conversation(id);
@@ -30,7 +32,7 @@ export function Join({ id, code }: { id: string; code?: string }) {
   const isMember = outcome === "joined" || room.info?.last_seq === 0;
   useLayoutEffect(() => {
     if (isMember)
-      navigate(chatPath(room), "replaceState");
+      surface.navigate(chatPath(room), true);
   }, [isMember]);
   const join = () => joinRoom(chat, id, code).then(setOutcome, (refusal: Error) => {
     setReason(reasonOfBan(refusal));

@@ -34,7 +34,7 @@ export function Links({ room }: { room: Room }) {
       {links.some(({ link }) => link === made?.link) && <>
         <p class="notice">{t("linkMade")}</p>
         <Button icon="link" label={t("copyLink")}
-          action={() => copy(absoluteLink(`#enter/${conversation.id}/${made!.code}`))} />
+          action={() => copy(absoluteLink(room.chat, `#enter/${conversation.id}/${made!.code}`))} />
       </>}
     </div>
     <ErrorLine error={error} />

@@ -1,18 +1,17 @@
 import { Fragment, h } from "preact";
 import { useState } from "preact/hooks";
 
-import type { Conversation, Member } from "../client.js";
+import { isMuted, type Conversation, type Member } from "../client.js";
 import { PersonRow } from "../people/avatar.js";
-import { contactItems, writeTo } from "../people/contacts.js";
-import { splitNames } from "../people/names.js";
-import { isMuted } from "../state/chat_list.js";
+import { contactItems, opensChats, writeTo } from "../people/contacts.js";
+import { PeopleField, pickedNames } from "../people/picker.js";
 import { rankOf, type Room } from "../state/room.js";
 import { useSession, type Session } from "../state/session.js";
 import { dateAndTime } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Button, LongList, matches, SearchBox } from "../ui/controls.js";
 import { confirmAction } from "../ui/dialog.js";
-import { Field, Form } from "../ui/form.js";
+import { Form } from "../ui/form.js";
 import { IconButton } from "../ui/icon.js";
 import { openMenu, openMuteMenu, pointOf, type Point } from "../ui/menu.js";
 import { attempt } from "../ui/overlays.js";
@@ -32,7 +31,7 @@ export function Members({ room }: { room: Room }) {
   const noteOf = (member: Member) =>
     [rankOf(member) > 0 && t(`role_${member.role}`), isMuted(member) && t("mutedMember")].filter(Boolean).join(" · ");
   return <>
-    {room.mayInvite && <NamesForm label={t("inviteByName")} button={t("invite")}
+    {room.mayInvite && <NamesForm label={t("inviteByName")} button={t("invite")} except={room.members}
       submit={names => room.conversation.invite(names).then(() => room.load())} />}
     {room.invited.length > 0 && <div>
       <h3>{t("invited")}</h3>
@@ -54,7 +53,7 @@ function openMemberMenu(at: Point, session: Session, room: Room, member: Member)
   const outranks = rankOf(room.me) > rankOf(member);
   const isAdmin = member.role === "admin";
   openMenu(at, [
-    ["chat", t("sendMessage"), () => writeTo(session.chat, name)],
+    opensChats() && ["chat", t("sendMessage"), () => writeTo(session.chat, name)],
     ...contactItems(session, name),
     room.isOwner && ["shield", t(isAdmin ? "dismissAdmin" : "makeAdmin"),
       () => change(room, name, { role: isAdmin ? "member" : "admin" })],
@@ -84,7 +83,8 @@ export function Requests({ room }: { room: Room }) {
 export function Bans({ room }: { room: Room }) {
   return <>
     <small>{t("bannedHint")}</small>
-    <NamesForm label={t("banByName")} button={t("ban")} submit={names => Promise.resolve(openBan(room, names))} />
+    <NamesForm label={t("banByName")} button={t("ban")} except={room.banned}
+      submit={names => Promise.resolve(openBan(room, names))} />
     <LongList items={room.banned} row={({ name, until, reason }) =>
       <PersonRow key={name} user={name}
         note={[until && t("until", dateAndTime(until)), reason].filter(Boolean).join(" · ")}>
@@ -93,11 +93,12 @@ export function Bans({ room }: { room: Room }) {
   </>;
 }
 
-function NamesForm({ label, button, submit }:
-  { label: string; button: string; submit: (names: string[]) => Promise<unknown> }) {
+function NamesForm({ label, button, except, submit }:
+  { label: string; button: string; except: Member[]; submit: (names: string[]) => Promise<unknown> }) {
   return (
-    <Form inline button={button} submit={(value, form) => submit(splitNames(value("name"))).then(() => form.reset())}>
-      <Field name="name" label={label} required />
+    <Form inline button={button} ready={value => pickedNames(value).length > 0}
+      submit={(value, form) => submit(pickedNames(value)).then(() => form.reset())}>
+      <PeopleField label={label} except={except} />
     </Form>
   );
 }

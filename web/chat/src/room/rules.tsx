@@ -1,9 +1,8 @@
 import { Fragment, h } from "preact";
 
-import type { Access, Retention, Role } from "../client.js";
+import type { Retention, Role } from "../client.js";
 import type { Room } from "../state/room.js";
-import { server } from "../state/server.js";
-import { secondsOptions } from "../texts/format.js";
+import { accessOptions, secondsOptions } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Button, Checkbox, Select } from "../ui/controls.js";
 import { confirmAction } from "../ui/dialog.js";
@@ -12,10 +11,6 @@ import { attempt, closeOverlays, openOverlay, toast } from "../ui/overlays.js";
 import { Wave } from "./wave.js";
 
 const roles: Role[] = ["member", "admin", "owner"];
-
-export function accessOptions(): [Access, string][] {
-  return (["closed", "by_request", "open"] as const).map(access => [access, t(`access_${access}`)]);
-}
 
 /** The usual limits, and the current one, which another client may have set. */
 function limitOptions(current: number): [number, string][] {
@@ -59,7 +54,7 @@ export function Rules({ room }: { room: Room }) {
 
 function OwnerRules({ room }: { room: Room }) {
   const { conversation } = room;
-  const { access, keep, history } = room.details!;
+  const { access, keep, history, members_mention_all } = room.details!;
   const limit = (which: keyof Retention) => (value: number) => {
     const action = () => room.change({ keep: { ...keep, [which]: value } });
     if (value > 0 && value < (keep[which] || Infinity))
@@ -75,9 +70,11 @@ function OwnerRules({ room }: { room: Room }) {
     <Select label={t("access")} value={access} options={accessOptions()}
       change={value => attempt(room.change({ access: value }))} />
     {conversation.info?.kind !== "live" && <>
-      {server.features.includes("apps") && !room.conversation.sealed
+      {!room.conversation.sealed
         && <Checkbox label={t("shareHistory")} hint={t("shareHistoryHint")}
           checked={history === "shared"} change={on => attempt(room.change({ history: on ? "shared" : "joined" }))} />}
+      <Checkbox label={t("membersMentionAll")} checked={members_mention_all ?? false}
+        change={on => attempt(room.change({ members_mention_all: on }))} />
       <Select label={t("keepFor")} value={keep.seconds} change={limit("seconds")}
         options={secondsOptions("noLimit", [1, 7, 30, 365].map(days => days * 86_400), keep.seconds)} />
       <Select label={t("keepAtMost")} value={keep.messages} change={limit("messages")}

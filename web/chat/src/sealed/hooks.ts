@@ -3,7 +3,7 @@ import { createContext } from "preact";
 import type { GroupStatus, KeysStatus, Sealing, Shown } from "../client.js";
 import { deletedName } from "../people/names.js";
 import type { Room } from "../state/room.js";
-import { server } from "../state/server.js";
+import { serverAt } from "../state/server.js";
 import { useSession } from "../state/session.js";
 import { useLoad } from "../ui/hooks.js";
 
@@ -36,8 +36,9 @@ export const lacksKey = (message: Shown): boolean =>
   message.type === "message" && ["no_key", "outside"].includes(message.unreadable?.why ?? "");
 
 /** In a room that a backend manages, every member may once the backend allows it. */
-export function maySeal({ conversation: { sealed, peer, info }, details, isAdmin }: Room): boolean {
-  if (sealed || !server.features.includes("sealing") || info?.kind === "live" || peer === deletedName)
+export function maySeal({ chat, conversation: { sealed, peer, info }, details, isAdmin }: Room): boolean {
+  if (sealed || !chat.sealing || info?.kind === "live" || peer === deletedName
+    || !serverAt(chat.url).features.includes("sealing"))
     return false;
   return Boolean(peer ?? (details?.managed ? details.sealable && !info?.last_seq : isAdmin));
 }

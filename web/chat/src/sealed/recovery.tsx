@@ -4,7 +4,6 @@ import { Fragment, h } from "preact";
 import { useState } from "preact/hooks";
 
 import type { KeysStatus } from "../client.js";
-import { loadSealedModule } from "../state/keys.js";
 import { useSession } from "../state/session.js";
 import { reworded, t } from "../texts/index.js";
 import { copy } from "../ui/clipboard.js";
@@ -53,7 +52,7 @@ export function NewKey({ replace = false }) {
     return <>
       <p>{t(replace ? "replaceKeyWarning" : "createKeyLead")}</p>
       <Form button={t(replace ? "replaceKey" : "createKey")} danger={replace}
-        submit={async () => setKey((await loadSealedModule()).newRecoveryKey())} />
+        submit={async () => setKey((await keys.module()).newRecoveryKey())} />
     </>;
   const use = async () => {
     await keys.change(sealing => sealing.setUp(key, { replace })).catch(reword);

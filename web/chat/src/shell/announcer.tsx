@@ -1,17 +1,17 @@
 import { h } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 
-import type { Conversation, ConversationInfo, Said } from "../client.js";
+import { isMuted, type Conversation, type ConversationInfo, type Said } from "../client.js";
 import { useUnexpired } from "../message/expiry.js";
-import { isAttended } from "../state/attention.js";
-import { isMuted } from "../state/chat_list.js";
-import { openChat } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { summary } from "../texts/summary.js";
-import { notify, playSound } from "./notifications.js";
+import { useSurface } from "../ui/surface.js";
 
 const linesKept = 5;
+
+export type Alert =
+  (news: { author: string; text: string; conversation: Conversation; seq: number; inSight: boolean }) => void;
 
 function alerts({ alert, mentions, mention_all }: Said, info: ConversationInfo | undefined, user: string): boolean {
   const level = info?.notify ?? "all";
@@ -19,8 +19,9 @@ function alerts({ alert, mentions, mention_all }: Said, info: ConversationInfo |
     && (level === "all" || (level === "mentions" && Boolean(mention_all || mentions?.includes(user))));
 }
 
-/** Reports the messages of others: to screen readers, by notification and by sound. */
-export function Announcer({ open }: { open: Conversation | undefined }) {
+/** Reports the messages of others to screen readers, and to `alert`. */
+export function Announcer({ open, alert }: { open: Conversation | undefined; alert?: Alert }) {
+  const surface = useSurface();
   const session = useSession();
   const { chat, people: { nameOf } } = session;
   const [lines, setLines] = useState<{ text: string; expires?: number }[]>([]);
@@ -29,17 +30,16 @@ export function Announcer({ open }: { open: Conversation | undefined }) {
     const { sender, seq, expires } = message;
     const conversation = chat.conversation(message.conversation);
     const { info, peer, title } = conversation;
-    const inSight = conversation === open && isAttended();
+    const inSight = conversation === open && surface.attended;
     const wanted = alerts(message, info, chat.user) && seq > (info?.read ?? 0); // Live messages have no seq.
     if (sender === chat.user || session.people.isBlocked(sender) || !(inSight || wanted))
+      return;
+    if (surface.layout === "chat" ? conversation !== open : surface.layout === "list") // Another element has it.
       return;
     const author = peer || inSight || !title ? nameOf(sender) : t("authorInRoom", nameOf(sender), title);
     const text = summary(message, nameOf) + (message.interrupted ? ` (${t("interrupted")})` : "");
     setLines(before => [...before, { text: t("authorAndText", author, text), expires }].slice(-linesKept));
-    if (!inSight)
-      playSound();
-    if (!session.push.works)
-      notify(author, { body: text, tag: conversation.id }, () => openChat(conversation, seq));
+    alert?.({ author, text, conversation, seq, inSight });
   }), [open]);
   return (
     <div class="offscreen" role="log" aria-live="polite">{shown.map(line => <p key={line}>{line.text}</p>)}</div>

@@ -4,42 +4,38 @@ import { useState } from "preact/hooks";
 import type { Conversation } from "../client.js";
 import { ConversationPane } from "../conversation/pane.js";
 import { Sidebar } from "../list/sidebar.js";
-import { usePush } from "../push/tidy.js";
 import { Join } from "../room/join.js";
-import { navigate, route } from "../state/route.js";
+import { conversationAt, navigate, useRoute } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { Empty } from "../ui/controls.js";
-import { useLoad, useWindowEvent } from "../ui/hooks.js";
-import { closeOverlays, Overlays } from "../ui/overlays.js";
-import { Announcer } from "./announcer.js";
+import { useLoad } from "../ui/hooks.js";
+import { Overlays } from "../ui/overlays.js";
+import { useSurface } from "../ui/surface.js";
+import { Announcer, type Alert } from "./announcer.js";
 import { ConnectionBar } from "./connection_bar.js";
-import { useShortcuts } from "./shortcuts.js";
 
 /** Links to files expire after 12 hours. A chat that stays open is loaded again before that. */
 const reopenMs = 11 * 3_600_000;
 
-/** The page of a user who is signed in: the list, and beside it what the address selects. */
-export function Shell() {
-  const { chat, uploads } = useSession();
-  const { screen, target, code } = route();
-  const open = screen !== "chat" ? undefined : target.startsWith("@") ? chat.with(target) : chat.conversation(target);
-  useShortcuts(open);
-  usePush();
-  useWindowEvent("popstate", closeOverlays);
-  useWindowEvent("beforeunload", event => uploads.all.size > 0 && event.preventDefault());
+/** The list, and beside it what the path selects. The page and the element share it. `top` stands above the list. */
+export function Shell({ top, alert }: { top?: ComponentChildren; alert?: Alert }) {
+  const { chat } = useSession();
+  const { layout, address } = useSurface();
+  const route = useRoute();
+  const { screen, target, code } = route;
+  const open = conversationAt(chat, route);
   return (
-    <main class={screen ? "shell shows-pane" : "shell"}>
-      <h1 class="offscreen">Parley</h1>
+    <div class={`shell layout-${layout}${screen ? " shows-pane" : ""}`}>
       <ConnectionBar />
-      <Sidebar open={open} />
-      {open ? <OpenChat key={open.id} conversation={open} />
+      {layout !== "chat" && <Sidebar open={open}>{top}</Sidebar>}
+      {layout !== "list" && (open ? <OpenChat key={open.id} conversation={open} />
         : <Placeholder>
-          {screen ? <Join key={location.hash} id={target} code={code} /> : <Empty text={t("chooseChat")} />}
-        </Placeholder>}
-      <Announcer open={open} />
+          {screen ? <Join key={address.path()} id={target} code={code} /> : <Empty text={t("chooseChat")} />}
+        </Placeholder>)}
+      <Announcer open={open} alert={alert} />
       <Overlays />
-    </main>
+    </div>
   );
 }
 
@@ -58,10 +54,13 @@ function OpenChat({ conversation }: { conversation: Conversation }) {
 }
 
 function Placeholder({ children }: { children: ComponentChildren }) {
+  const { layout } = useSurface();
+  const { screen } = useRoute();
   return (
     <div class="pane placeholder">
       {children}
-      {children && route().screen && <button class="link" onClick={() => navigate("")}>{t("back")}</button>}
+      {children && screen && layout === "both"
+        && <button class="link" onClick={() => navigate("")}>{t("back")}</button>}
     </div>
   );
 }

@@ -41,6 +41,7 @@ const shortcuts: [TextKey, ...keys: string[]][] = [
   ["keyChats", "Alt+↑", "Alt+↓"],
   ["send", "Enter"],
   ["keyNewLine", "Shift+Enter"],
+  ["keyFormat", "Ctrl+B", "Ctrl+I", "Ctrl+E"],
   ["keyEditLast", "↑"],
   ["keyComplete", "@", ":"],
   ["keyToMessages", "Shift+Tab"],

@@ -2,13 +2,14 @@
 
 import { Chat, memory, ParleyError, type Credentials, type Options } from "../client.js";
 import { removeWorker } from "../push/browser.js";
+import { Push } from "../push/push.js";
 import { closeNotifications } from "../shell/notifications.js";
 import { errorCode, t } from "../texts/index.js";
 import { closeOverlays, toast } from "../ui/overlays.js";
 import { loadSealedModule } from "./keys.js";
 import { redraw } from "./redraw.js";
 import { navigate } from "./route.js";
-import { loadLimits, userOfJwt } from "./server.js";
+import { serverAt, userOfJwt } from "./server.js";
 import { Session } from "./session.js";
 import { storage } from "./storage.js";
 
@@ -16,13 +17,15 @@ import { storage } from "./storage.js";
 const needsSignIn = ["revoked", "logged_out", "locked", "login_first", "token_expired", "wrong_credentials"];
 
 class Account {
+  readonly server = serverAt(location.origin);
   session: Session | undefined;
+  /** It comes and goes with the session. */
+  push: Push | undefined;
   /** The error code that ended the last session. */
   endedBy = "";
   checksToken = false;
 
   start(): void {
-    void loadLimits();
     addEventListener("hashchange", () => void this.#takeToken());
     this.#resume();
     if (!this.session) // The page may have been closed in the middle of a logout.
@@ -49,7 +52,7 @@ class Account {
 
   async signOut(): Promise<void> {
     this.#forgetUser();
-    navigate("", "replaceState");
+    navigate("", true);
     await this.#end("")?.logout();
   }
 
@@ -60,7 +63,7 @@ class Account {
         throw error;
     });
     this.#forgetUser();
-    navigate("", "replaceState");
+    navigate("", true);
     this.#end("account_deleted");
     await chat.logout();
   }
@@ -76,7 +79,7 @@ class Account {
     const jwt = /^#jwt\/(.*)/.exec(location.hash)?.[1];
     if (jwt === undefined)
       return;
-    navigate(storage.get("returnTo"), "replaceState");
+    navigate(storage.get("returnTo"), true);
     storage.set("returnTo", "");
     this.checksToken = true;
     this.#resume(); // Another tab may have signed in.
@@ -95,7 +98,8 @@ class Account {
   }
 
   #begin(chat: Chat): void {
-    this.session = new Session(chat);
+    this.session = new Session(chat, storage.persistent);
+    this.push = new Push(chat);
     chat.on("state", ({ name, code = "" }) => {
       if (name !== "refused" || !needsSignIn.includes(code) || chat !== this.session?.chat)
         return;
@@ -113,9 +117,9 @@ class Account {
   #end(code: string): Chat | undefined {
     const chat = this.session?.chat;
     this.session?.uploads.cancelAll();
-    void this.session?.push.end();
+    void this.push?.end();
     closeNotifications();
-    this.session = undefined;
+    this.session = this.push = undefined;
     this.endedBy = code;
     closeOverlays();
     return chat;
@@ -129,7 +133,9 @@ class Account {
 }
 
 function open(options: Options): Chat {
-  return new Chat(location.origin, { ...options, erasable: true, label: deviceLabel(), sealing: loadSealedModule });
+  const { origin } = location;
+  const sealing = () => loadSealedModule(origin);
+  return new Chat(origin, { ...options, erasable: true, label: deviceLabel(), sealing });
 }
 
 /** As in "Firefox, Linux". The order matters: browsers name their ancestors, too. */

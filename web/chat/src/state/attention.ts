@@ -1,12 +1,4 @@
-import { redraw } from "./redraw.js";
-
 /** Whether the user is at the page. A window that is visible behind another one has no reader. */
 export function isAttended(): boolean {
   return !document.hidden && document.hasFocus();
-}
-
-export function redrawOnAttention(): void {
-  document.addEventListener("visibilitychange", redraw);
-  addEventListener("focus", redraw);
-  addEventListener("blur", redraw);
 }

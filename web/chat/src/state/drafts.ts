@@ -16,8 +16,8 @@ export class Drafts {
   readonly #unsaved = new Map<string, string>();
   #saved = new Map<string, string>();
 
-  constructor(user: string) {
-    if (!storage.persistent)
+  constructor(user: string, persistent: boolean) {
+    if (!persistent)
       return;
     this.#database = new Database(`parley-drafts ${user}`, [table], true);
     for (const [id, text] of storage.takeAll(`draft ${user} `)) // Release 0.2 kept them there.

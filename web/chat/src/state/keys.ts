@@ -7,10 +7,10 @@ import { redraw } from "./redraw.js";
 
 let failures = 0;
 
-/** A browser remembers that a module failed to load, unless the address differs. */
-export function loadSealedModule(): Promise<SealedModule> {
-  const address = `/parley-sealed.js#${failures}`;
-  return (import(address) as Promise<SealedModule>).catch(() => {
+/** Loads it from the node. A browser remembers that a module failed to load, unless the address differs. */
+export function loadSealedModule(url: string): Promise<SealedModule> {
+  const address = `${url}/parley-sealed.js#${failures}`;
+  return (import(/* @vite-ignore */ /* webpackIgnore: true */ address) as Promise<SealedModule>).catch(() => {
     ++failures;
     throw pageError("offline");
   });
@@ -25,8 +25,14 @@ export class Keys {
     chat.on("refused", ({ refused }) => refused?.code === "not_set_up" && this.#changed());
   }
 
+  async module(): Promise<SealedModule> {
+    if (!this.chat.sealing)
+      throw pageError("unsupported");
+    return await this.chat.sealing() as SealedModule;
+  }
+
   async sealing(): Promise<Sealing> {
-    const { Sealing } = await loadSealedModule();
+    const { Sealing } = await this.module();
     if (!this.#sealing) {
       this.#sealing = new Sealing(this.chat);
       this.#sealing.on("change", throttle(100, () => this.#changed()));

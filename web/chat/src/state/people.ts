@@ -1,5 +1,5 @@
 import type { Chat, Contact, Presence, Profile } from "../client.js";
-import { deletedName } from "../people/names.js";
+import { deletedName, handleOf, inPlainOrder } from "../people/names.js";
 import { t } from "../texts/index.js";
 import { inBackground } from "./background.js";
 import { redraw } from "./redraw.js";
@@ -8,6 +8,9 @@ import { redraw } from "./redraw.js";
 const profileLifeMs = 10 * 60_000;
 const profilesAtOnce = 20;
 const namesPerRequest = 256;
+
+/** Returns a name without case, accents, spaces and invisible characters. */
+const looks = (name: string) => name.normalize("NFKD").toLowerCase().replace(/[\p{M}\p{Cf}\s]/gu, "");
 
 /** Profiles, contacts and presence, by user name. */
 export class People {
@@ -18,6 +21,9 @@ export class People {
   readonly #profiles = new Map<string, Profile>();
   readonly #requestedAt = new Map<string, number>();
   readonly #wanted: string[] = [];
+  #hasContacts = false;
+  /** The names under which the user and the contacts appear, as `looks` gives them. */
+  #friendNames: Set<string> | undefined;
 
   constructor(private readonly chat: Chat) {
     chat.on("contact", contact => {
@@ -40,7 +46,13 @@ export class People {
   cachedName(name: string): string {
     if (name === deletedName)
       return t("deletedAccount");
-    return this.contacts.get(name)?.remark || this.#profiles.get(name)?.display_name || name;
+    const shown = this.contacts.get(name)?.remark || inPlainOrder(this.#cached(name)?.display_name ?? "") || name;
+    return this.#posesAsFriend(name, shown) ? `${shown} (${handleOf(name)})` : shown;
+  }
+
+  /** Whether the user is neither this one nor a contact. False until the contacts are loaded. */
+  isStranger(name: string): boolean {
+    return this.#hasContacts && name !== this.chat.user && this.contacts.get(name)?.state !== "contact";
   }
 
   /** Returns what is cached, and loads what is missing or old. */
@@ -50,7 +62,7 @@ export class People {
       if (this.#wanted.push(name) === 1)
         setTimeout(() => void this.#loadWanted());
     }
-    return this.#profiles.get(name);
+    return this.#cached(name);
   }
 
   async reloadProfile(name: string): Promise<void> {
@@ -79,6 +91,21 @@ export class People {
       .sort((a, b) => a.name.localeCompare(b.name));
   }
 
+  /** Confined users get the profiles of others only with pages of messages and members. */
+  #cached(name: string): Profile | undefined {
+    return this.#profiles.get(name) ?? this.chat.profiles.get(name);
+  }
+
+  /** Anybody can choose the display name of somebody else. */
+  #posesAsFriend(name: string, shown: string): boolean {
+    if (shown === name || !handleOf(name) || !this.isStranger(name))
+      return false;
+    this.#friendNames ??= new Set([this.chat.user, ...this.group("contact").map(contact => contact.name)]
+      .flatMap(friend => [friend, this.contacts.get(friend)?.remark, this.#cached(friend)?.display_name])
+      .map(text => looks(text ?? "")));
+    return this.#friendNames.has(looks(shown));
+  }
+
   async #refresh(): Promise<void> {
     this.#requestedAt.forEach((_, name) => this.#profiles.has(name) || this.#requestedAt.delete(name));
     const before = new Map(this.contacts);
@@ -88,7 +115,10 @@ export class People {
         loaded.set(contact.name, contact);
     const pushedMeanwhile = [...this.contacts].filter(([name, contact]) => before.get(name) !== contact);
     this.contacts = new Map([...loaded, ...pushedMeanwhile]);
+    this.#hasContacts = true;
     this.#changed();
+    for (const names = this.group("contact").map(contact => contact.name); names.length > 0;)
+      await this.chat.people(names.splice(0, namesPerRequest)).then(() => this.#changed(), () => undefined);
     // The node pushes presence once after the login, which may have been in another tab.
     for (const names = this.group("contact").map(contact => contact.name); names.length > 0;)
       (await this.chat.pages<Presence>("ask_presence", "presences", { names: names.splice(0, namesPerRequest) }))
@@ -115,6 +145,7 @@ export class People {
 
   #changed(): void {
     ++this.version;
+    this.#friendNames = undefined;
     redraw();
   }
 }

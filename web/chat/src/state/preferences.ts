@@ -1,3 +1,4 @@
+import { setLanguage } from "../texts/index.js";
 import { redraw } from "./redraw.js";
 import { storage } from "./storage.js";
 
@@ -12,5 +13,7 @@ export const preferences = {
 
 export function setPreference(name: keyof typeof preferences, value: string): void {
   storage.set(name, preferences[name] = value);
+  if (name === "language")
+    void setLanguage(value);
   redraw();
 }

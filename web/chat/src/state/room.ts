@@ -1,8 +1,8 @@
-import type { Chat, Conversation, Member, MembersPage, Role } from "../client.js";
-import { isMuted } from "./chat_list.js";
+import { isMuted, type Chat, type Conversation, type Member, type MembersPage, type Message, type Role } from "../client.js";
 import { redraw } from "./redraw.js";
 
-type Rules = Required<Pick<MembersPage, "quiet" | "access" | "keep" | "inviters" | "slow" | "newcomers" | "history">>;
+type Rules = Required<Pick<MembersPage,
+  "quiet" | "access" | "keep" | "inviters" | "slow" | "newcomers" | "history" | "members_mention_all">>;
 
 const ranks: Role[] = ["member", "admin", "owner"];
 
@@ -18,10 +18,15 @@ export class Room {
   asking: Member[] = [];
   banned: Member[] = [];
   invited: Member[] = [];
+  /** Oldest first. */
+  pins: Message[] = [];
+  /** The seconds after which the user's new messages disappear, also in a direct chat; 0 if they stay. */
+  disappearing = 0;
   /** Rises with each load. */
   version = 0;
   #wantsAll = false;
   #loads = 0;
+  #pinLoads = 0;
 
   constructor(readonly chat: Chat, readonly conversation: Conversation) {}
 
@@ -39,6 +44,10 @@ export class Room {
       && (!details.quiet || this.isAdmin);
   }
 
+  get mayMentionAll(): boolean {
+    return this.isAdmin || (this.details?.members_mention_all ?? false);
+  }
+
   get isOffered(): boolean {
     return this.details?.offered_to === this.chat.user;
   }
@@ -54,7 +63,7 @@ export class Room {
 
   async load(): Promise<void> {
     const load = ++this.#loads;
-    const details = await this.#page({ limit: 256 });
+    const details = await this.#page({ limit: 256, with: ["people"] });
     const members = details.next && this.#wantsAll ? await this.conversation.members() : details.members;
     const me = members.find(member => member.name === this.chat.user) ?? await this.#loadOwnRow();
     const asking = rankOf(me) > 0 ? await this.conversation.members("asking") : [];
@@ -63,6 +72,27 @@ export class Room {
     if (load !== this.#loads)
       return;
     Object.assign(this, { details, members, me, asking, banned, invited, version: load });
+    this.disappearing = details.disappearing ?? 0;
+    redraw();
+    await this.loadPins();
+  }
+
+  async loadPins(): Promise<void> {
+    const load = ++this.#pinLoads;
+    const pins = this.conversation.info?.kind === "live" ? [] : await this.conversation.pins();
+    if (load === this.#pinLoads)
+      this.pins = pins;
+    redraw();
+  }
+
+  /** The node does not tell a member of a mute, so the composer asks when the user begins to write. */
+  async checkMute(): Promise<void> {
+    if (this.me && isMuted(await this.#loadOwnRow()))
+      await this.load();
+  }
+
+  async loadDisappearing(): Promise<void> {
+    this.disappearing = await this.conversation.disappearing();
     redraw();
   }
 
@@ -92,7 +122,7 @@ export class Room {
     return (await this.#page({ page, limit: 1 })).members.find(member => member.name === this.chat.user);
   }
 
-  #page(fields: { limit: number; page?: string }): Promise<MembersPage> {
+  #page(fields: { limit: number; page?: string; with?: ["people"] }): Promise<MembersPage> {
     return this.chat.request<MembersPage>("members", { room: this.conversation.id, ...fields });
   }
 }

@@ -1,6 +1,7 @@
 // The requests that need no login.
 
 import { ParleyError, type ErrorCode } from "../client.js";
+import { isDerived } from "../people/names.js";
 import { redraw } from "./redraw.js";
 
 interface Limits {
@@ -10,10 +11,16 @@ interface Limits {
 }
 
 const retryMs = 2000;
-const derivedName = /^u-[a-z2-7]{26}$/;
+const servers = new Map<string, Limits & { loaded: boolean }>();
 
-/** What the node offers. */
-export const server: Limits & { loaded: boolean } = { loaded: false, features: [], max_text_bytes: 16 << 10 };
+/** Returns what the node offers, and loads that once. */
+export function serverAt(url: string): Limits & { loaded: boolean } {
+  if (!servers.has(url)) {
+    servers.set(url, { loaded: false, features: [], max_text_bytes: 16 << 10 });
+    void loadLimits(url);
+  }
+  return servers.get(url)!;
+}
 
 async function call(path: string, init?: RequestInit): Promise<Response> {
   const answer = await fetch(path, init).catch(() => {
@@ -25,12 +32,12 @@ async function call(path: string, init?: RequestInit): Promise<Response> {
   throw new ParleyError(code, title);
 }
 
-export async function loadLimits(): Promise<void> {
+async function loadLimits(url: string): Promise<void> {
   try {
-    Object.assign(server, await (await call("/v1/limits")).json(), { loaded: true });
+    Object.assign(serverAt(url), await (await call(`${url}/v1/limits`)).json(), { loaded: true });
     redraw();
   } catch {
-    setTimeout(() => void loadLimits(), retryMs);
+    setTimeout(() => void loadLimits(url), retryMs);
   }
 }
 
@@ -48,7 +55,7 @@ export async function register(name: string, password: string): Promise<void> {
 export async function userOfJwt(jwt: string): Promise<string> {
   const answer = await post("/v1/sessions", { jwt, temporary: true, label: "sign-in" });
   const { name, token } = await answer.json() as { name: string; token: string };
-  if (!derivedName.test(name))
+  if (!isDerived(name))
     await call("/v1/sessions/current", { method: "DELETE", headers: { Authorization: `Bearer ${name}~${token}` } });
   return name;
 }

@@ -1,5 +1,6 @@
 // Times, sizes and lists in the user's language. Times are microseconds since 1970.
 
+import type { Access } from "../client.js";
 import { locale, t, type TextKey } from "./index.js";
 
 const dateFormats = new Map<string, Intl.DateTimeFormat>(); // They are slow to create.
@@ -56,6 +57,16 @@ export function duration(seconds: number): string {
 /** For a list of choices: what 0 means, the usual times, and the current one, which another client may have set. */
 export function secondsOptions(zero: TextKey, usual: number[], current = 0): [number, string][] {
   return [...new Set([0, ...usual, current])].map(seconds => [seconds, seconds ? duration(seconds) : t(zero)]);
+}
+
+/** As in 0:07. */
+export function minutesAndSeconds(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  return `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, "0")}`;
+}
+
+export function accessOptions(): [Access, string][] {
+  return (["closed", "by_request", "open"] as const).map(access => [access, t(`access_${access}`)]);
 }
 
 export function listOf(items: string[]): string {

@@ -1,23 +1,38 @@
 // Looks texts up in the user's language. To add a language, translate en.ts and list the file here.
 
-import { preferences } from "../state/preferences.js";
+import { redraw } from "../state/redraw.js";
 import { en, type TextKey, type Texts } from "./en.js";
 import { pseudo, pseudoLocale } from "./pseudo.js";
-import { zh } from "./zh.js";
 
 export type { TextKey };
 
 type ErrorName = { [Key in TextKey]: Key extends `error_${infer Name}` ? Name : never }[TextKey];
 
-export const languages: Record<string, Texts> = { en, zh };
+export const languages: Record<string, { name: string; load: () => Promise<Texts> }> = {
+  en: { name: "English", load: () => Promise.resolve(en) },
+  zh: { name: "中文", load: async () => (await import("./zh.js")).zh },
+};
 
-const languageOf = (tag: string) => tag.split("-")[0]!;
+let current: { tag: string; texts: Texts } = { tag: "en", texts: en };
+let wanted = "";
 
-/** Keeps the browser's region where it fits the language, for the formats of dates. */
-export function locale(): string {
-  const chosen = preferences.language;
+export const languageOf = (tag: string): string => tag.split("-")[0]!;
+
+/**
+ * Loads a language, or the browser's if `chosen` is empty. It keeps the browser's region where that fits, for the
+ * formats of dates. If the texts cannot be loaded, the present ones stay.
+ */
+export async function setLanguage(chosen: string): Promise<void> {
   const fits = (tag: string) => chosen ? languageOf(tag) === chosen : languageOf(tag) in languages;
-  return navigator.languages.find(tag => /^[a-z\d-]+$/i.test(tag) && fits(tag)) ?? (chosen || "en");
+  const tag = wanted = navigator.languages.find(tag => /^[a-z\d-]+$/i.test(tag) && fits(tag)) ?? (chosen || "en");
+  const texts = await (languages[languageOf(tag)] ?? languages.en!).load().catch(() => undefined);
+  if (texts && tag === wanted)
+    current = { tag, texts };
+  redraw();
+}
+
+export function locale(): string {
+  return current.tag;
 }
 
 export function direction(): "ltr" | "rtl" {
@@ -26,8 +41,7 @@ export function direction(): "ltr" | "rtl" {
 
 /** Puts the values in the places {0}, {1} and so on. The first value selects the plural form. */
 export function t(key: TextKey, ...values: (string | number)[]): string {
-  const tag = locale();
-  const texts: Texts = languages[languageOf(tag)] ?? en;
+  const { tag, texts } = current;
   const entry = texts[key];
   const text = typeof entry === "string" ? entry
     : entry[new Intl.PluralRules(tag).select(Number(values[0]))] ?? entry.other;

@@ -1,6 +1,7 @@
 // A message as one line of text.
 
-import type { Happened, Message } from "../client.js";
+import type { FileRef, Happened, Message } from "../client.js";
+import { inPlainOrder } from "../people/names.js";
 import { dateAndTime, duration, listOf } from "./format.js";
 import { hasText, t } from "./index.js";
 
@@ -33,9 +34,19 @@ export function contentText(message: Message, nameOf: NameOf): string {
   if (message.unreadable)
     return t(`unreadable_${message.unreadable.why}`);
   const { text, file, location, attachments } = message;
-  if (attachments)
-    return [text, t("moreFiles", attachments.length)].filter(Boolean).join("\n");
-  return text ?? file?.name ?? (location ? location.label || t("location") : t("unknownMessage"));
+  if (attachments ?? file)
+    return text || describeFiles(attachments ?? [file!]);
+  return text ?? (location ? location.label || t("location") : t("message")); // An app's own kind.
+}
+
+export function isVoiceNote({ type, duration_ms }: FileRef): boolean {
+  return type.startsWith("audio/") && Boolean(duration_ms);
+}
+
+function describeFiles(files: FileRef[]): string {
+  if (files.length > 1)
+    return t(files.every(({ type }) => type.startsWith("image/")) ? "photoCount" : "fileCount", files.length);
+  return isVoiceNote(files[0]!) ? t("voiceNote") : inPlainOrder(files[0]!.name);
 }
 
 /** An entry of a room's log, with its end and the reason of a ban. */

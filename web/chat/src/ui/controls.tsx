@@ -96,7 +96,7 @@ const rowsAtOnce = 20;
 
 /** A list that renders its rows as the user scrolls. `loadMore` is given while the node has more items. */
 export function LongList<Item>({ items, row, loadMore }:
-  { items: Item[]; row: (item: Item) => ComponentChildren; loadMore?: false | (() => void) }) {
+  { items: readonly Item[]; row: (item: Item) => ComponentChildren; loadMore?: false | (() => void) }) {
   const [limit, setLimit] = useState(rowsAtOnce);
   const count = Math.min(limit, items.length);
   const extend = () => {

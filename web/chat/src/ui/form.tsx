@@ -63,6 +63,7 @@ interface FieldProps {
   required?: boolean;
   autofocus?: boolean;
   multiline?: boolean;
+  onInput?: (event: Event) => void;
 }
 
 export function Field({ label, hint, multiline, autocomplete = "off", ...rest }: FieldProps) {

@@ -23,3 +23,22 @@ export function useLoad<Value>(load: () => Promise<Value>, inputs: unknown[] = [
   }, [round, ...inputs]);
   return { ...result, reload: () => setRound({}) };
 }
+
+/** Returns the value once it has stayed the same for a while, as when the user pauses in typing. */
+export function useSettled<Value>(value: Value, ms = 250): Value {
+  const [settled, setSettled] = useState(value);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(value), ms);
+    return () => clearTimeout(timer);
+  }, [value]);
+  return settled;
+}
+
+/** Follows a view, or anything else that has `get` and `subscribe`. */
+export function useStore<Value>(
+  store: { get: () => Value; subscribe: (listener: (value: Value) => void) => () => void },
+): Value {
+  const [value, setValue] = useState(store.get);
+  useLayoutEffect(() => store.subscribe(setValue), [store]);
+  return value;
+}

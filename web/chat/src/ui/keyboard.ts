@@ -1,3 +1,8 @@
+/** Whether the keyboard is on the screen. There Enter begins a line, and the focus brings the keyboard up. */
+export function isTouchScreen(): boolean {
+  return matchMedia("(pointer: coarse)").matches;
+}
+
 /** Whether the key belongs to an input method. Safari ends the composition first, and sends the code 229. */
 export function isComposing(event: KeyboardEvent): boolean {
   return event.isComposing || event.keyCode === 229;
@@ -12,8 +17,8 @@ export function moveFocus(event: KeyboardEvent, selector: string, sideways = fal
   if (event.altKey || isComposing(event))
     return;
   const items = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>(selector)];
-  const at = items.findIndex(item => item.contains(document.activeElement));
-  const right = document.dir === "rtl" ? -1 : 1;
+  const at = items.findIndex(item => item.contains(event.target as Element));
+  const right = getComputedStyle(event.target as Element).direction === "rtl" ? -1 : 1;
   const places: Record<string, number | undefined> = {
     ArrowDown: at + 1, ArrowUp: at - 1,
     ...!isTyping(event) && { Home: 0, End: items.length - 1 },

@@ -1,4 +1,4 @@
-import { h } from "preact";
+import { h, type ComponentChildren } from "preact";
 import { useLayoutEffect } from "preact/hooks";
 
 import { duration } from "../texts/format.js";
@@ -6,7 +6,8 @@ import { t } from "../texts/index.js";
 import { useModal } from "./dialog.js";
 import { Icon, type IconName } from "./icon.js";
 import { moveFocus } from "./keyboard.js";
-import { openOverlay } from "./overlays.js";
+import { openOverlay, Toast, useClose } from "./overlays.js";
+import { activeSurface } from "./surface.js";
 
 /** Items without an icon stand side by side at the top. False ones are left out. */
 export type MenuItem = false | [icon: IconName | undefined, label: string, action: () => void];
@@ -30,16 +31,27 @@ export function pointOf(event: Event): Point {
 }
 
 export function openMenu(at: Point, items: MenuItem[]): void {
-  const isOpen = document.querySelector(".menu"); // Android sends a contextmenu event during a long press.
+  const isOpen = activeSurface()?.root.querySelector(".menu"); // Android sends a contextmenu event during a long press.
   if (!isOpen && items.some(Boolean))
-    openOverlay(() => <Menu at={at} items={items} />);
+    openSubmenu(at, items);
+}
+
+/** Takes the place of the menu whose item was chosen. */
+export function openSubmenu(at: Point, items: MenuItem[]): void {
+  openOverlay(() => <Menu at={at} items={items} />);
+}
+
+/** Offers values, and marks the current one. */
+export function openChoice<Value>(at: Point, label: string, options: [Value, string][], current: Value,
+  choose: (value: Value) => void): void {
+  openOverlay(() => <Choice at={at} label={label} options={options} current={current} choose={choose} />);
 }
 
 /** Asks for how long to mute. */
 export function openMuteMenu(at: Point, mute: (until: number | "forever") => void): void {
   const items = [1, 8, 24, 7 * 24].map((hours): MenuItem =>
     ["clock", duration(hours * 3600), () => mute((Date.now() + hours * 3_600_000) * 1000)]);
-  openOverlay(() => <Menu at={at} items={[...items, ["mute", t("untilUnmuted"), () => mute("forever")]]} />);
+  openSubmenu(at, [...items, ["mute", t("untilUnmuted"), () => mute("forever")]]);
 }
 
 /** The props that open a menu by right click, the menu key and a long press, for which iOS has no event. */
@@ -54,7 +66,10 @@ export function contextMenu(open: (at: Point) => void) {
     onPointerDown: (event: PointerEvent) => {
       if (event.pointerType !== "touch")
         return;
-      const timer = setTimeout(() => open(pointOf(event)), longPressMs);
+      const timer = setTimeout(() => {
+        ignoreEndOfPress();
+        open(pointOf(event));
+      }, longPressMs);
       const press = new AbortController();
       press.signal.onabort = () => clearTimeout(timer);
       for (const name of ["pointerup", "pointercancel"])
@@ -63,22 +78,70 @@ export function contextMenu(open: (at: Point) => void) {
   };
 }
 
-function Menu({ at, items }: { at: Point; items: MenuItem[] }) {
+/** Lifting the finger makes a click, which would choose the item that has appeared under it. */
+function ignoreEndOfPress(): void {
+  const press = new AbortController();
+  const options = { capture: true, signal: press.signal };
+  addEventListener("click", event => {
+    event.preventDefault();
+    event.stopPropagation();
+    press.abort();
+  }, options);
+  for (const name of ["pointerdown", "keydown"])
+    addEventListener(name, () => press.abort(), options);
+}
+
+/** A small dialog beside the control that has opened it. With `above` it ends at the point. */
+export function Popover({ at, above, kind, label, children }:
+  { at: Point; above?: boolean; kind: string; label: string; children: ComponentChildren }) {
   const modal = useModal();
   useLayoutEffect(() => {
     const { style, offsetWidth, offsetHeight } = modal.ref.current!;
+    const top = above ? at.y - offsetHeight : at.y;
     style.left = `${Math.max(margin, Math.min(at.x, innerWidth - offsetWidth - margin))}px`;
-    style.top = `${Math.max(margin, Math.min(at.y, innerHeight - offsetHeight - margin))}px`;
-  }, []);
+    style.top = `${Math.max(margin, Math.min(top, innerHeight - offsetHeight - margin))}px`;
+  });
   return (
-    <dialog {...modal} class="menu" aria-label={t("actions")} onContextMenu={event => event.preventDefault()}>
+    <dialog {...modal} class={`popover ${kind}`} aria-label={label}
+      onContextMenu={event => kind === "menu" && event.preventDefault()}>
+      {children}
+      <Toast />
+    </dialog>
+  );
+}
+
+function Menu({ at, items }: { at: Point; items: MenuItem[] }) {
+  const close = useClose();
+  return (
+    <Popover at={at} kind="menu" label={t("actions")}>
       <div role="menu" onKeyDown={event => moveFocus(event, "button", true)}>
         {items.filter(item => item !== false).map(([icon, label, action]) =>
           <button key={label} role="menuitem" class={!icon ? "quick" : destructive.includes(icon) ? "warning" : ""}
-            onClick={() => { modal.onClose(); action(); }}>
+            onClick={() => { close(); action(); }}>
             {icon && <Icon name={icon} />}{label}
           </button>)}
       </div>
-    </dialog>
+    </Popover>
+  );
+}
+
+function Choice<Value>({ at, label, options, current, choose }:
+  { at: Point; label: string; options: [Value, string][]; current: Value; choose: (value: Value) => void }) {
+  const close = useClose();
+  return (
+    <Popover at={at} kind="menu" label={label}>
+      <small>{label}</small>
+      <div role="menu" onKeyDown={event => moveFocus(event, "button")}>
+        {options.map(([value, text]) =>
+          <button key={text} role="menuitemradio" aria-checked={value === current}
+            onClick={() => {
+              close();
+              if (value !== current)
+                choose(value);
+            }}>
+            <Icon name="check" />{text}
+          </button>)}
+      </div>
+    </Popover>
   );
 }

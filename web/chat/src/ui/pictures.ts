@@ -1,36 +1,74 @@
 // Measures and scales pictures in the page, because nodes do not decode them.
 
-import type { FileRef } from "../client.js";
+import type { Attachment } from "../client.js";
 import { pageError } from "../texts/index.js";
 
 /** A PNG of 12 by 12 pixels has less than 1 KiB even if it does not compress. */
 const previewPixels = 12;
 const previewBytes = 1024;
+/** Twice the width of a picture in a bubble. */
+const thumbnailPixels = 640;
+const thumbnailBytes = 256 << 10;
+/** A picture of this size is its own thumbnail. */
+const unscaledBytes = 64 << 10;
+/** Some browsers load no film that the user has not started. */
+const filmPatienceMs = 10_000;
 const avatarPixels = 256;
 
 export function isPicture({ type }: { type: string }): boolean {
   return /^image\/(png|jpeg|gif|webp|avif)$/.test(type);
 }
 
-function paint(side: number, type: string, draw: (context: OffscreenCanvasRenderingContext2D) => void): Promise<Blob> {
-  const canvas = new OffscreenCanvas(side, side);
+function paint(width: number, height: number, type: string,
+  draw: (context: OffscreenCanvasRenderingContext2D) => void): Promise<Blob> {
+  const canvas = new OffscreenCanvas(width, height);
   const context = canvas.getContext("2d")!;
   context.imageSmoothingQuality = "high";
   draw(context);
-  return canvas.convertToBlob({ type, quality: 0.9 });
+  return canvas.convertToBlob({ type, quality: 0.85 });
 }
 
-/** Empty for a file that is no picture. */
-export async function measurePicture(file: Blob): Promise<Pick<FileRef, "width" | "height" | "preview">> {
-  const bitmap = isPicture(file) && await createImageBitmap(file).catch(() => undefined);
+/** Returns the size, the preview and the thumbnail of a picture or a film, and nothing for other files. */
+export async function describeMedia(file: Blob): Promise<Omit<Attachment, "file">> {
+  const isFilm = file.type.startsWith("video/");
+  const bitmap = (isFilm || isPicture(file))
+    && await (isFilm ? firstFrame(file) : createImageBitmap(file)).catch(() => undefined);
   if (!bitmap)
     return {};
   const { width, height } = bitmap;
-  const tiny = await paint(previewPixels, "image/png",
-    context => context.drawImage(bitmap, 0, 0, previewPixels, previewPixels));
+  const scaled = (across: number, down: number, type: string) =>
+    paint(across, down, type, context => context.drawImage(bitmap, 0, 0, across, down));
+  const tiny = await scaled(previewPixels, previewPixels, "image/png");
+  const scale = Math.min(1, thumbnailPixels / Math.max(width, height));
+  const sides = [Math.ceil(width * scale), Math.ceil(height * scale)] as const;
+  let thumbnail = await scaled(...sides, "image/webp");
+  if (thumbnail.size > thumbnailBytes) // Safari writes a PNG in place of WebP.
+    thumbnail = await scaled(...sides, "image/jpeg");
   bitmap.close();
-  const digits = Array.from(new Uint8Array(await tiny.arrayBuffer()), byte => byte.toString(16).padStart(2, "0"));
-  return { width, height, ...tiny.size <= previewBytes && { preview: digits.join("") } };
+  const moves = file.type === "image/gif";
+  const helps = thumbnail.size <= thumbnailBytes && (isFilm || (!moves && file.size > unscaledBytes));
+  return {
+    width, height, ...helps && { thumbnail },
+    ...tiny.size <= previewBytes && { preview: toHex(new Uint8Array(await tiny.arrayBuffer())) },
+  };
+}
+
+async function firstFrame(film: Blob): Promise<ImageBitmap> {
+  const video = Object.assign(document.createElement("video"), { muted: true, preload: "auto" });
+  try {
+    await new Promise((onseeked, onerror) => {
+      Object.assign(video, { onseeked, onerror, src: URL.createObjectURL(film) });
+      video.onloadeddata = () => video.currentTime = 0.01;
+      setTimeout(onerror, filmPatienceMs);
+    });
+    return await createImageBitmap(video);
+  } finally {
+    URL.revokeObjectURL(video.src);
+  }
+}
+
+export function toHex(bytes: Iterable<number>): string {
+  return Array.from(bytes, byte => byte.toString(16).padStart(2, "0")).join("");
 }
 
 /** Browsers detect the real format from the bytes. */
@@ -45,7 +83,7 @@ export async function cropAvatar(file: Blob): Promise<Blob> {
   });
   const { width, height } = bitmap;
   const side = Math.min(width, height);
-  return paint(avatarPixels, "image/jpeg", context => {
+  return paint(avatarPixels, avatarPixels, "image/jpeg", context => {
     context.fillStyle = "white";
     context.fillRect(0, 0, avatarPixels, avatarPixels);
     context.drawImage(bitmap, (width - side) / 2, (height - side) / 2, side, side, 0, 0, avatarPixels, avatarPixels);

@@ -22,7 +22,7 @@ const [browser, shop] = await Promise.all([openBrowser(), start((...given) => {
 })]);
 
 const button = (page: Page, name: string) => page.getByRole("button", { name });
-const lines = (page: Page) => page.getByRole("listitem").allTextContents();
+const lines = (page: Page) => page.locator(".message .text").allTextContents();
 const orders = (page: Page) => page.locator("nav button").allTextContents();
 const post = (page: Page, path: string) => page.request.post(shop.url + path);
 const picture = async (page: Page, name: string) =>
@@ -49,7 +49,7 @@ async function signIn(login: string): Promise<Page> {
 }
 
 async function write(page: Page, text: string): Promise<void> {
-  await page.getByLabel("Message").fill(text);
+  await page.getByRole("textbox", { name: "Message" }).fill(text);
   await page.keyboard.press("Enter");
 }
 
@@ -73,23 +73,25 @@ suite("the shop", () => Promise.all([browser.close(), shop.stop()]), () => {
   it("takes an order from the sign-in past the assistant to support", async () => {
     const ada = await signIn("ada");
     await button(ada, "Red helmet, delivered").click();
-    await becomes(() => lines(ada), ["Ada: Does it come in red?", "Sam (support): It does."]);
+    await becomes(() => lines(ada), ["Does it come in red?", "It does."]);
+    await ada.locator(".author", { hasText: "Sam" }).waitFor();
 
     await button(ada, "Buy a blue bike").click();
     await becomes(() => orders(ada), ["Blue bike, paid", "Red helmet, delivered"]);
+    await ada.getByRole("heading", { name: "Blue bike" }).waitFor();
     await write(ada, "When?");
     const first = await asked("When?");
     first.write("On");
-    await becomes(() => lines(ada), ["Ada: When?", "assistant: On"]);
+    await becomes(() => lines(ada), ["When?", "On"]);
     first.end(" Monday.");
     await becomes(() => stored(ada), ["When?", "On Monday."]);
     await write(ada, "Why so late?");
     const second = await asked("Why so late?");
     second.write("The history of the bicycle");
-    await ada.getByText("The history").waitFor();
+    await ada.locator(".growing", { hasText: "The history" }).waitFor();
     await picture(ada, "growing");
-    await button(ada, "Stop the answer").click();
-    await ada.getByText("(stopped)").waitFor();
+    await button(ada, "Stop").click();
+    await ada.locator(".meta", { hasText: "interrupted" }).waitFor();
     second.write(" begins");
 
     // The events come again, as after a crash of the worker.
@@ -98,22 +100,21 @@ suite("the shop", () => Promise.all([browser.close(), shop.stop()]), () => {
     (await asked("Why so late?")).end("Because.");
     await write(ada, "Thanks.");
     (await asked("Thanks.")).end("You are welcome.");
-    const before = ["Ada: When?", "assistant: On Monday.", "Ada: Why so late?",
-      "assistant: The history of the bicycle (stopped)", "Ada: Thanks.", "assistant: You are welcome."];
+    const before = ["When?", "On Monday.", "Why so late?", "The history of the bicycle", "Thanks.", "You are welcome."];
     await becomes(async () => [(await stored(ada)).length, await lines(ada)], [before.length, before]);
 
     const sam = await signIn("sam");
     await becomes(() => orders(sam), ["Red helmet, delivered"]);
     await button(ada, "Talk to a person").click();
     await button(sam, "Blue bike").click();
-    await becomes(() => lines(sam), [...before, "Sam (support) has joined."]);
+    await becomes(() => lines(sam), before);
     await button(ada, "Talk to a person").waitFor({ state: "hidden" });
     await write(sam, "It leaves today.");
-    await ada.getByText("Sam (support): It leaves today.").waitFor();
+    await ada.locator(".message", { hasText: "It leaves today." }).waitFor();
     await picture(sam, "support");
     await button(sam, "Ship").click();
-    await becomes(async () => [(await orders(ada))[0], (await lines(ada)).at(-1)],
-      ["Blue bike, shipped", "shop: Your order has shipped."]);
+    await ada.getByText("Parcel P-17 is on its way.").waitFor();
+    await becomes(async () => (await orders(ada))[0], "Blue bike, shipped");
     await picture(ada, "shipped");
     assert.deepEqual(calls, []);
   });

@@ -1,18 +1,19 @@
 import { useEffect, useState } from "preact/hooks";
 
-import type { FileRef } from "../client.js";
+import type { FileRef, Thumbnail } from "../client.js";
 import { useSession } from "../state/session.js";
 import { reworded } from "../texts/index.js";
 
 /**
- * The address of a sealed file's plain bytes, once they are `wanted`. A blob runs as this page, so `chat.download`
- * gives it no type that a browser would run, such as HTML or SVG. A failure is tried again when `wanted` rises.
+ * Returns the address of a file's plain bytes. A sealed file is decrypted once it is `wanted`, and a failure is tried
+ * again when `wanted` rises. A blob runs as this page, so `chat.download` gives it no type that a browser would run,
+ * such as HTML or SVG.
  */
-export function useDecrypted(file: FileRef, wanted: number): { url?: string; error?: unknown } {
+export function useSource(file: FileRef | Thumbnail | undefined, wanted: number): { url?: string; error?: unknown } {
   const { chat, online } = useSession();
   const [result, setResult] = useState<{ url?: string; error?: unknown }>({});
   useEffect(() => {
-    if (!wanted || !file.url || result.url)
+    if (!wanted || !file?.key || !file.url || result.url)
       return;
     const controller = new AbortController();
     const { signal } = controller;
@@ -21,7 +22,7 @@ export function useDecrypted(file: FileRef, wanted: number): { url?: string; err
       blob => signal.aborted || setResult({ url: URL.createObjectURL(blob) }),
       (error: unknown) => signal.aborted || setResult({ error }));
     return () => controller.abort();
-  }, [wanted, !file.url, online]);
+  }, [wanted, !file?.url, online]);
   useEffect(() => () => URL.revokeObjectURL(result.url ?? ""), [result.url]);
-  return result;
+  return file?.key ? result : { url: file?.url && chat.link(file.url) };
 }

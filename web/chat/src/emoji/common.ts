@@ -1,4 +1,4 @@
-// The most used emoji under their common short names. The system's picker has all others.
+// The most used emoji under their common short names. They need no download.
 
 const table = `
 +1 👍 -1 👎 heart ❤️ joy 😂 tada 🎉 pray 🙏 fire 🔥 eyes 👀 smile 😄 grinning 😀 grin 😁 laughing 😆
@@ -15,17 +15,4 @@ trophy 🏆 soccer ⚽ dart 🎯 music 🎵 rocket 🚀 car 🚗 bike 🚲 train
 phone 📱 computer 💻 camera 📷 bulb 💡 book 📖 memo 📝 calendar 📅 chart 📈 pushpin 📌 lock 🔒 key 🔑 wrench 🔧
 money 💰 bell 🔔 hourglass ⌛ check ✅ x ❌ warning ⚠️ question ❓ exclamation ❗ thumbsup 👍 thumbsdown 👎`;
 
-export const emojiByName = new Map([...table.matchAll(/(\S+) (\S+)/g)].map(([, name, emoji]) => [name!, emoji!]));
-
-/** Each emoji once. Names that begin with the filter come first. */
-export function findEmoji(filter: string): [name: string, emoji: string][] {
-  const part = filter.toLowerCase().replace(/[:\s]/g, "");
-  const seen = new Set<string>();
-  return [...emojiByName].filter(([name, emoji]) => name.includes(part) && !seen.has(emoji) && seen.add(emoji))
-    .sort(([a], [b]) => a.indexOf(part) - b.indexOf(part));
-}
-
-/** Replaces :name: outside of code. */
-export function replaceEmojiNames(text: string): string {
-  return text.replace(/`[^`]*`|(?<![\w/]):([\w+-]+):(?!\w)/g, (all, name: string) => emojiByName.get(name) ?? all);
-}
+export const commonEmoji = new Map([...table.matchAll(/(\S+) (\S+)/g)].map(([, name, emoji]) => [name!, emoji!]));

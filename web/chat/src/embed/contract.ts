@@ -1,0 +1,4 @@
+import type { Said } from "../../../client/src/index.js";
+
+/** Draws a message of an app's own kind into `box`. It may return a function that is called when the box goes. */
+export type DrawMessage = (message: Said, box: HTMLElement) => void | (() => void);

@@ -1,0 +1,149 @@
+import css from "parley-styles";
+import { h, render } from "preact";
+
+import type { Chat } from "../../../client/src/index.js";
+import { redraw } from "../state/redraw.js";
+import { conversationAt, routeOf } from "../state/route.js";
+import { languageOf, languages, setLanguage } from "../texts/index.js";
+import { Surface } from "../ui/surface.js";
+import type { DrawMessage } from "./contract.js";
+import { logIn } from "./login.js";
+import { Root } from "./root.js";
+
+/** A constructed sheet passes the page's Content-Security-Policy. Sizes must not depend on the page's root font. */
+const styles = new CSSStyleSheet();
+styles.replaceSync(css.replace(/([\d.]+)rem\b/g, "calc($1 * var(--parley-font-size, 16px))"));
+
+/** The web chat inside another page. It touches neither the page's title, nor its address, nor its keys. */
+export class ParleyChatElement extends HTMLElement {
+  static readonly observedAttributes = ["url", "user", "token-url", "conversation", "layout"];
+
+  readonly #surface: Surface;
+  readonly #shadow = this.attachShadow({ mode: "open" });
+  #path = "";
+  #given: Chat | undefined;
+  /** The chat that the element has connected itself, and must close. */
+  #own: Chat | undefined;
+  #failure = "";
+  #login = 0;
+  #attached: AbortController | undefined;
+
+  constructor() {
+    super();
+    this.#shadow.adoptedStyleSheets = [styles];
+    this.#surface = new Surface(this.#shadow, { path: () => this.#path, go: path => this.#go(path) });
+    // A page may have set properties before the element was defined. They hide the setters.
+    for (const name of ["chat", "kinds"] as const)
+      if (Object.hasOwn(this, name)) {
+        const value = this[name];
+        Reflect.deleteProperty(this, name);
+        Object.assign(this, { [name]: value });
+      }
+  }
+
+  /** The connection. A page that has one sets it, and needs no `token-url` then. */
+  get chat(): Chat | undefined {
+    return this.#given ?? this.#own;
+  }
+
+  set chat(chat: Chat | undefined) {
+    if (chat === this.#given)
+      return;
+    this.#given = chat;
+    this.#connect();
+  }
+
+  /** By `kind`, the functions that draw the app's own messages. */
+  get kinds(): Record<string, DrawMessage> {
+    return this.#surface.kinds;
+  }
+
+  set kinds(kinds: Record<string, DrawMessage> | undefined) {
+    this.#surface.kinds = kinds ?? {};
+    ++this.#surface.kindsVersion;
+    redraw();
+  }
+
+  connectedCallback(): void {
+    const { signal } = this.#attached = new AbortController();
+    this.#surface.attach(signal);
+    const observer = new IntersectionObserver(entries => {
+      this.#surface.inView = entries.at(-1)!.isIntersecting;
+      redraw();
+    }, { threshold: 0.2 });
+    observer.observe(this);
+    signal.onabort = () => observer.disconnect();
+    const language = languageOf(document.documentElement.lang);
+    void setLanguage(language in languages ? language : "");
+    this.#connect();
+  }
+
+  disconnectedCallback(): void {
+    this.#attached?.abort();
+    this.#attached = undefined;
+    this.#connect();
+  }
+
+  attributeChangedCallback(name: string, before: string | null, value: string | null): void {
+    if (before === value)
+      return;
+    if (name !== "conversation" && name !== "layout")
+      return this.#connect();
+    const [conversation, layout] = [this.getAttribute("conversation"), this.getAttribute("layout")];
+    this.#surface.layout = layout === "both" || layout === "list" || layout === "chat" ? layout
+      : conversation ? "chat" : "both";
+    this.#path = conversation ? `#chat/${conversation}` : "";
+    redraw();
+  }
+
+  /** An element with one conversation stays in it, and leaves others to the page. */
+  #go(path: string): void {
+    const [from, to] = [this.#path, path].map(each => conversationAt(this.chat!, routeOf(each)));
+    if (this.#surface.layout !== "chat" || to === from)
+      this.#path = path;
+    if (to && (to !== from || this.#surface.layout === "list"))
+      this.#emit("parley-open", to);
+  }
+
+  /** Ends what the element had, and begins anew if it is in a page. Attributes that change together count once. */
+  #connect(): void {
+    const login = ++this.#login;
+    void this.#own?.close();
+    this.#own = undefined;
+    this.#failure = "";
+    this.#surface.layers = [];
+    queueMicrotask(() => {
+      if (login !== this.#login)
+        return;
+      this.#render();
+      if (this.#attached && !this.#given && this.hasAttribute("token-url"))
+        void this.#logIn(login);
+    });
+  }
+
+  async #logIn(login: number): Promise<void> {
+    const url = (this.getAttribute("url") ?? new URL(import.meta.url).origin).replace(/\/$/, "");
+    try {
+      const chat = await logIn(url, this.getAttribute("token-url")!, this.getAttribute("user"));
+      if (login !== this.#login)
+        return void chat.close();
+      this.#own = chat;
+      this.#emit("parley-ready", chat);
+    } catch (error) {
+      if (login !== this.#login)
+        return;
+      this.#failure = error instanceof Error ? error.message : String(error);
+      this.#emit("parley-error", error);
+    }
+    this.#render();
+  }
+
+  #render(): void {
+    const props = { surface: this.#surface, chat: this.chat, failure: this.#failure, retry: () => this.#connect() };
+    render(this.#attached && h(Root, props), this.#shadow);
+  }
+
+  #emit(name: string, detail: unknown): void {
+    this.dispatchEvent(new CustomEvent(name, { detail, bubbles: true }));
+  }
+}

@@ -1,0 +1,3 @@
+import "../shell/shell.js";
+
+export { RoomDetails } from "../room/details.js";

@@ -1,0 +1,3 @@
+import "../shell/shell.js";
+
+export { Viewer } from "../message/viewer.js";

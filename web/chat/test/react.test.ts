@@ -1,0 +1,67 @@
+// The manual's example of the React components, built from the library's package.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { test } from "node:test";
+
+import { openBrowser } from "../../test/browser.js";
+import { bundle, serve } from "../../test/site.js";
+import { suite } from "../../test/suite.js";
+import { jwtOf, startJwtNode, User } from "../../test/users.js";
+import { becomes, timeout } from "../../test/wait.js";
+
+const folder = mkdtempSync(join(tmpdir(), "parley-react-"));
+process.once("exit", () => rmSync(folder, { recursive: true }));
+mkdirSync(join(folder, "node_modules"));
+for (const name of ["react", "react-dom"])
+  symlinkSync(resolve("node_modules", name), join(folder, "node_modules", name));
+symlinkSync(resolve("client"), join(folder, "node_modules/parley-chat"));
+execFileSync(process.execPath, ["client/pack/main.mjs"]);
+
+const [node, browser] = await Promise.all([startJwtNode(), openBrowser()]);
+
+suite("the React components", () => Promise.all([browser.close(), node.remove()]), () => {
+  test("show the list, a chat and an app's own message over one connection", async () => {
+    const [ada, bob] = await Promise.all([User.create(node, "ada"), User.create(node, "bob")]);
+    const [, example] = /```tsx\n([^]*?)```/.exec(readFileSync("../docs/build/element.md", "utf8"))!;
+    writeFileSync(join(folder, "main.tsx"), `import { StrictMode, useState } from "react";
+      import { createRoot } from "react-dom/client";
+      import { connect } from "parley-chat";
+      const chat = connect("${node.url}", { user: "ada", login: () => ({ jwt: "${jwtOf("ada")}" }) });
+      const root = { render: app => createRoot(document.querySelector("main")).render(<StrictMode>{app}</StrictMode>) };
+      ${example}`);
+    const site = await serve({
+      "/": '<!doctype html><main></main><script type="module" src="/main.js"></script>',
+      "/main.js": bundle(join(folder, "main.tsx"), "--jsx=automatic"),
+    });
+    const page = await browser.newPage({ viewport: { width: 900, height: 1100 } });
+    const faults: string[] = [];
+    let sockets = 0;
+    page.on("pageerror", error => faults.push(error.message)).on("websocket", () => ++sockets);
+    page.on("console", line => line.type() === "error" && faults.push(line.text())).setDefaultTimeout(timeout);
+    await page.goto(site);
+    await page.getByText("No chats yet").waitFor();
+
+    await bob.http("POST", "conversations/@ada/messages", { kind: "offer", data: { price: 80 } });
+    await page.locator(".row", { hasText: "bob" }).click();
+    await page.locator("parley-chat > [slot] > b", { hasText: "80 €" }).waitFor();
+    await page.locator(".row[aria-current=true]").waitFor();
+    await page.locator("textarea").fill("agreed");
+    await page.keyboard.press("Enter");
+    await becomes(async () => (await bob.textsWith(ada)).at(-1), "agreed");
+    assert.deepEqual([faults, sockets], [[], 1]);
+  });
+
+  test("render on a server", () => {
+    writeFileSync(join(folder, "server.mjs"), `import { createElement as h } from "react";
+      import { renderToString } from "react-dom/server";
+      import { ChatProvider } from "parley-chat/react";
+      import { ChatView } from "parley-chat/react-ui";
+      console.log(renderToString(h(ChatProvider, { chat: {} }, h(ChatView, { conversation: "@bob" }))));`);
+    assert.equal(execFileSync(process.execPath, [join(folder, "server.mjs")], { encoding: "utf8" }),
+      '<parley-chat conversation="@bob"></parley-chat>\n');
+  });
+});
