@@ -1,8 +1,8 @@
-# Puts the files that build.sh makes into the program: the web chat, its element and the JavaScript
-# library.
+# Puts the files that build.sh makes into the program: the web chat, its element, the dashboard
+# and the JavaScript library.
 find_program(ESBUILD esbuild REQUIRED)
 file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS chat/src/* chat/worker/* chat/*.css chat/*.html
-  chat/*.json chat/icon.png client/src/*.ts vendor/*.js)
+  chat/*.json chat/icon.png client/src/*.ts dashboard/src/* dashboard/*.css dashboard/*.html vendor/*.js)
 set(TABLE ${CMAKE_CURRENT_BINARY_DIR}/pages.inc)
 add_custom_command(OUTPUT ${TABLE}
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build.sh ${ESBUILD} ${CMAKE_CURRENT_BINARY_DIR}

@@ -41,6 +41,16 @@ chat() {
   } >"$site/index.html"
 }
 
+dashboard() {
+  mkdir "$sites/dashboard"
+  script=$(bundle dashboard/src/main.tsx --format=esm --tsconfig=dashboard/tsconfig.json)
+  style=$(bundle dashboard/style.css)
+  {
+    cat dashboard/index.html
+    printf '<style>%s</style>\n<body>\n<script type="module">%s</script>\n' "$style" "$script"
+  } >"$sites/dashboard/index.html"
+}
+
 type_of() {
   case $1 in
     *.html) echo text/html ;;
@@ -56,6 +66,7 @@ type_of() {
 rm -rf "$sites"
 library
 chat
+dashboard
 cd "$sites"
 number=0
 find . -type f | cut -c 3- | LC_ALL=C sort | while read -r file; do

@@ -7,7 +7,7 @@ namespace parley {
 
 /// A file that web/build.sh has made, and that is part of the program.
 struct embedded_file {
-  std::string_view site; ///< "chat" or "library".
+  std::string_view site; ///< "chat", "dashboard" or "library".
   std::string_view path; ///< As in a URL: "/index.html".
   std::string_view type;
   std::string_view plain;

@@ -1,11 +1,13 @@
 #include "node/http/http_endpoint.hpp"
 
 #include "actors/core/web/url.hpp"
+#include "actors/core/web/web_page.hpp"
 #include "actors/core/web/web_rules.hpp"
 #include "node/http/http_server.hpp"
 #include "node/listening_socket.hpp"
 #include "schema/address.hpp"
 #include "schema/json/request.hpp"
+#include "web/pages.hpp"
 
 #include <caf/io/network/native_socket.hpp>
 
@@ -21,6 +23,7 @@ namespace parley {
 namespace {
 
 constexpr std::string_view orders_path = "/v1/";
+constexpr std::string_view dashboard_path = "/dashboard";
 
 core::http_answer in_plain_text(unsigned status, const std::string& line) {
   return {status, {{"Content-Type", "text/plain; charset=utf-8"}}, line + "\n"};
@@ -62,6 +65,13 @@ bool is_own_host(const http_endpoint::sources& from, const core::http_request& x
   return from.certificate() != nullptr || (host && core::is_loopback_host(host->host));
 }
 
+/// The page holds no secret, and gets nothing without a session.
+core::http_answer show_dashboard(const core::http_request& x) {
+  static const auto file = find_embedded("dashboard", "/index.html");
+  static const core::web_page page{file.plain, file.packed, dashboard_path};
+  return page.answer(x, {});
+}
+
 /// Throws wire::bad_json.
 core::http_answer route(const http_endpoint::sources& from, const core::http_request& x,
                         const std::string& peer) {
@@ -70,6 +80,8 @@ core::http_answer route(const http_endpoint::sources& from, const core::http_req
   if (path.starts_with(orders_path))
     return from.order({method, path.substr(orders_path.size()), query_of(x), bearer_key(x), x.body,
                        peer, is_own_host(from, x)});
+  if (method == "GET" && path == dashboard_path)
+    return show_dashboard(x);
   if (method == "GET" && path == "/metrics")
     return {200, {{"Content-Type", "text/plain; version=0.0.4; charset=utf-8"}}, from.metrics()};
   if (method == "GET" && path == "/healthz")
@@ -77,8 +89,8 @@ core::http_answer route(const http_endpoint::sources& from, const core::http_req
   if (method == "GET" && path == "/readyz")
     return ok_unless(from.not_ready(query_of(x).contains("all")));
   return core::http_answer::problem(404, name_of(ec::unsupported),
-                                    "this port has GET /metrics, /healthz and /readyz, and the "
-                                    "operator's paths under /v1/");
+                                    "this port has GET /metrics, /healthz, /readyz and "
+                                    "/dashboard, and the operator's paths under /v1/");
 }
 
 } // namespace

@@ -16,6 +16,8 @@ export class Node {
   port = 0;
   /** For `parleyctl --connect`. */
   admin = "";
+  /** Variables for the next start. */
+  environment: Record<string, string> = {};
   private process: ChildProcess | undefined;
 
   constructor(readonly options: string[] = []) {
@@ -27,10 +29,11 @@ export class Node {
   }
 
   async start(): Promise<this> {
+    const monitoring = this.options.includes("--http-listen") ? [] : ["--http-listen", "none"];
     const { stdout } = this.process = spawn(program("parleyd"), [
       "--data-dir", this.dataDir, "--listen", `127.0.0.1:${this.port}`,
-      "--admin-listen", "127.0.0.1:0", "--http-listen", "none", ...this.options,
-    ], { stdio: ["ignore", "pipe", "ignore"] });
+      "--admin-listen", "127.0.0.1:0", ...monitoring, ...this.options,
+    ], { stdio: ["ignore", "pipe", "ignore"], env: { ...process.env, ...this.environment } });
     const ports = new Map<string | undefined, number>();
     for await (const line of createInterface(stdout)) {
       const [, what, port] = /(\w+) on .*127\.0\.0\.1:(\d+)/.exec(line) ?? [];
@@ -45,8 +48,12 @@ export class Node {
   }
 
   /** Returns the output. */
-  async parleyctl(...command: string[]): Promise<string> {
-    const options = ["--node", this.admin, "--key-file", `${this.dataDir}/admin.key`, "--timeout", "120"];
+  parleyctl(...command: string[]): Promise<string> {
+    return this.parleyctlWith(`${this.dataDir}/admin.key`, ...command);
+  }
+
+  async parleyctlWith(keyFile: string, ...command: string[]): Promise<string> {
+    const options = ["--node", this.admin, "--key-file", keyFile, "--timeout", "120"];
     return (await promisify(execFile)(program("parleyctl"), [...options, ...command])).stdout;
   }
 

@@ -46,8 +46,8 @@ http_answer web_file::answer(const http_request& to) const {
   return result;
 }
 
-web_page::web_page(std::string_view plain, std::string_view packed)
-    : file_("text/html", plain, packed),
+web_page::web_page(std::string_view plain, std::string_view packed, std::string_view path)
+    : path_(path), file_("text/html", plain, packed),
       script_(name_part(plain, "<script type=\"module\">", "</script>")),
       style_(name_part(plain, "<style>", "</style>")) {
   // nop
@@ -65,7 +65,7 @@ http_answer web_page::answer(const http_request& to, const std::vector<std::stri
                                "default-src 'none'; connect-src 'self'; img-src 'self'");
     return result;
   }
-  if (to.path() != "/")
+  if (to.path() != path_)
     return http_answer::problem(404, "unsupported", "the web chat of this node has no such file");
   auto result = file_.answer(to);
   result.fields.emplace_back("Content-Security-Policy", policy(nodes));

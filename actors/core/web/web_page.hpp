@@ -31,7 +31,7 @@ private:
 /// A page in one file, with its script and its style inside.
 class web_page {
 public:
-  web_page(std::string_view plain, std::string_view packed);
+  web_page(std::string_view plain, std::string_view packed, std::string_view path = "/");
 
   /// Adds a file that browsers take only from a path of its own, such as a service worker.
   void add(std::string_view path, web_file file);
@@ -43,6 +43,7 @@ public:
 private:
   std::string policy(const std::vector<std::string>& nodes) const;
 
+  std::string_view path_;
   web_file file_;
   std::string script_;
   std::string style_;

@@ -2,45 +2,25 @@
 
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { createServer, type AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 
+import { startCluster } from "../../../test/cluster.js";
 import type { Node } from "../../../test/node.js";
-import { jwtOf, startJwtNode } from "../../../test/users.js";
-import { eventually, until } from "../../../test/wait.js";
+import { jwtOf } from "../../../test/users.js";
+import { eventually } from "../../../test/wait.js";
 import { backoff, delay, ignore } from "../../src/util/basics.js";
 import { Connection } from "../../src/wire/connection.js";
 import { interrupted } from "../../src/wire/errors.js";
 import { openSocket } from "../../src/wire/node_socket.js";
 import type { Login, Service } from "./service.js";
 
-async function freePorts(count: number): Promise<number[]> {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, "127.0.0.1"));
-  await Promise.all(servers.map(x => once(x, "listening")));
-  const ports = servers.map(x => (x.address() as AddressInfo).port);
-  await Promise.all(servers.map(x => once(x.close(), "close")));
-  return ports;
-}
-
 export class Cluster implements Service {
-  #folder = mkdtempSync(join(tmpdir(), "parley-schedules-"));
   #nodes: Node[] = [];
   #connections = new Set<Connection>();
   /** Counts connections, which go to each node in turn. */
   #turn = 0;
 
   async start(): Promise<this> {
-    const key = join(this.#folder, "cluster.key");
-    writeFileSync(key, randomBytes(32).toString("hex"), { mode: 0o600 });
-    const all = (await freePorts(3)).map((port, i) => `${i + 1}=127.0.0.1:${port}`).join();
-    this.#nodes = await Promise.all(["1", "2", "3"].map(number =>
-      startJwtNode("--sealed", "--node", number, "--nodes", all, "--cluster-key", key)));
-    for (const { url } of this.#nodes)
-      await until(async () =>
-        (await (await fetch(`${url}/v1/limits`)).json() as { features: string[] }).features.includes("sealed"));
+    this.#nodes = await startCluster("sealed", "--sealed");
     return this;
   }
 
@@ -99,7 +79,6 @@ export class Cluster implements Service {
   async remove(): Promise<void> {
     this.disconnect();
     await Promise.all(this.#nodes.map(node => node.remove()));
-    rmSync(this.#folder, { recursive: true });
   }
 
   #connect(onClose: () => void): Connection {

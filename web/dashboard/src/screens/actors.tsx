@@ -1,0 +1,77 @@
+import { Fragment, h } from "preact";
+import { useState } from "preact/hooks";
+
+import type { Facts } from "../answers.js";
+import { call, url } from "../api.js";
+import { bytes, count, duration } from "../format.js";
+import { useAnswer } from "../loading.js";
+import { hrefOf, hrefWith, queryOf, type Route } from "../route.js";
+import { Action } from "../ui/action.js";
+import { FactsView, inWords } from "../ui/facts.js";
+import { Heading, Query, Show, Trouble } from "../ui/parts.js";
+import { Table } from "../ui/table.js";
+
+const measures = {
+  waiting: count, open: count, handled: count, rate: count, age: duration, idle: duration, memory: bytes,
+};
+
+type Actor = Record<keyof typeof measures, number> & { actor: string; kind: string; of: string; node?: number };
+
+interface Listed { actors: Actor[]; actors_count?: number; node?: number; silent_nodes?: number[] }
+
+function hrefOfActor(x: Actor, node: number): string | undefined {
+  return {
+    inbox: x.of && hrefOf("users", x.of),
+    room: hrefOf("rooms", x.of),
+    session: hrefOf("actors", `sessions/${x.actor}`),
+    shard: hrefOf("actors", `shards/${x.of}`, { at: String(node) }),
+    journal: hrefOf("actors", "journal", { at: String(node) }),
+  }[x.kind];
+}
+
+export function Actors(route: Route) {
+  return /^(sessions\/\d+|shards\/\d+|journal)$/.test(route.item) ? <OneActor {...route} /> : <AllActors {...route} />;
+}
+
+function AllActors({ query: { kind, of, sort = "rate" } }: Route) {
+  const [paused, setPaused] = useState<Listed>();
+  const live = useAnswer<Listed>(`actors${queryOf({ at: "all", merged: "true", kind, of, sort })}`, !paused);
+  const table = ({ actors, actors_count, node, silent_nodes }: Listed) => <>
+    <Trouble text={silent_nodes && `The actors of node ${silent_nodes.join(", ")} are missing: it does not answer.`} />
+    <Table label="Actors" rows={actors} empty="No actor fits." columns={[
+      { title: "Node", cell: x => x.node ?? node },
+      { title: "Kind", cell: x => x.kind },
+      { title: "Of", cell: x => {
+        const href = hrefOfActor(x, x.node ?? node!);
+        return href ? <a href={href}>{x.of || x.kind}</a> : x.of;
+      } },
+      ...Object.entries(measures).map(([name, format]) => ({
+        title: inWords(name), cell: (x: Actor) => format(x[name as "rate"]), number: true,
+        sortAt: hrefWith({ sort: name }), sorted: name === sort,
+      })),
+    ]} />
+    <small>{actors.length} of {count(actors_count ?? actors.length)} actors</small>
+  </>;
+  return <>
+    <Heading title="Actors">
+      <button class="button" onClick={() => setPaused(paused ? undefined : live.value)}>
+        {paused ? "Go on" : "Pause"}
+      </button>
+    </Heading>
+    <div onSubmit={() => setPaused(undefined)}>
+      <Query button="Filter" fields={[["kind", "Kind", "session, inbox, room"], ["of", "Of", "A name or an id"]]} />
+    </div>
+    <Show of={paused ? { value: paused } : live}>{table}</Show>
+  </>;
+}
+
+function OneActor({ item, query: { at } }: Route) {
+  const [kind, number] = item.split("/") as [string, string?];
+  return <>
+    <Heading title={inWords(`${kind.replace(/s$/, "")} ${number ?? ""}${at ? ` at node ${at}` : ""}`)}>
+      {kind === "sessions" && <Action label="Disconnect" text="The client connects again by itself."
+        words={() => ["kick", "session", number!]} run={() => call(url`POST sessions/${number!}/kick`)} />}
+    </Heading>
+    <Show of={useAnswer<Facts>(item + queryOf({ at }))}>{facts => <FactsView facts={facts} />}</Show>
+  </>;
+}

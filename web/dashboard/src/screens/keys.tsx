@@ -1,0 +1,72 @@
+import { Fragment, h } from "preact";
+
+import { call, url } from "../api.js";
+import { ago, moment } from "../format.js";
+import { useAnswer } from "../loading.js";
+import { queryOf, type Route } from "../route.js";
+import { Action, useMayAct } from "../ui/action.js";
+import { Heading, NextPage, Section, Show, UserLink } from "../ui/parts.js";
+import { Table } from "../ui/table.js";
+
+interface ApiKey { key: string; service: string; scopes: string; created: number; last_used: number }
+interface Operator { name: string; role: string; created: number }
+
+const once = "The key is shown only this once.";
+const scopesIn = (text: string) => text.split(/[\s,]+/).filter(Boolean);
+
+export function Keys({ query: { after } }: Route) {
+  return <><Heading title="Keys" /><ApiKeys after={after} /><Operators /></>;
+}
+
+function ApiKeys({ after }: { after?: string }) {
+  const found = useAnswer<{ keys: ApiKey[]; next?: string }>(`keys${queryOf({ after })}`);
+  const mayAct = useMayAct();
+  const add = <Action label="Add an API key" text="It replaces a key of the same service and name." afterwards={once}
+    fields={{
+      service: { label: "Service" },
+      name: { label: "Name" },
+      scopes: { label: "Scopes", hint: "send rooms users act read import webhooks" },
+    }}
+    words={x => ["key", "add", x.service, x.name, ...scopesIn(x.scopes).flatMap(scope => ["--scope", scope])]}
+    run={x => call(url`POST users/@${x.service}/keys`, { name: x.name, scopes: scopesIn(x.scopes) })} />;
+  return (
+    <Section title="API keys" tools={add}>
+      <Show of={found}>{({ keys, next }) => <>
+        <Table label="API keys" rows={keys} columns={[
+          { title: "Service", cell: x => <UserLink name={x.service} /> },
+          { title: "Name", cell: x => x.key },
+          { title: "Scopes", cell: x => x.scopes },
+          { title: "Created", cell: x => moment(x.created) },
+          { title: "Last used", cell: x => ago(x.last_used) },
+          mayAct && { title: "Actions", cell: x => <Action label="Remove" phrase={x.key}
+            text="Programs with this key are refused from then on." words={() => ["key", "remove", x.service, x.key]}
+            run={() => call(url`DELETE users/@${x.service}/keys/${x.key}`)} /> },
+        ]} />
+        <NextPage after={next} />
+      </>}</Show>
+    </Section>
+  );
+}
+
+function Operators() {
+  const found = useAnswer<{ operators: Operator[] }>("operators");
+  const mayAct = useMayAct();
+  const add = <Action label="Add an operator" text="The key opens every node." afterwards={once}
+    fields={{ name: { label: "Name" }, role: { label: "Role", hint: "viewer, moderator or admin" } }}
+    words={x => ["operator", "add", x.name, "--role", x.role]}
+    run={x => call("POST operators", { name: x.name, role: x.role })} />;
+  return (
+    <Section title="Operators" tools={add}>
+      <Show of={found}>{({ operators }) =>
+        <Table label="Operators" rows={operators} columns={[
+          { title: "Name", cell: x => x.name },
+          { title: "Role", cell: x => x.role },
+          { title: "Created", cell: x => moment(x.created) },
+          mayAct && { title: "Actions", cell: x => <Action label="Remove" phrase={x.name}
+            text="The key stops working, also in open dashboards." words={() => ["operator", "remove", x.name]}
+            run={() => call(url`DELETE operators/${x.name}`)} /> },
+        ]} />}
+      </Show>
+    </Section>
+  );
+}
