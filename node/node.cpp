@@ -149,8 +149,8 @@ status node::open(node_options options) {
     if (auto made = make_trial_certificate(options); !made.ok())
       return made;
   admin_tls_ = options.admin_tls;
-  read_settings();
   spawn_all(options);
+  read_settings();
   if (auto read = renew_certificates(); !read.ok())
     return read;
   if (cluster_)

@@ -102,11 +102,13 @@ status node::count_start(const node_options& options) {
   return disk_->write(batch, store::space::reserve); // Or a full disk could not even be read.
 }
 
-/// Shards give this node the settings while it leads one. Any replica has them too.
+/// Shards give this node the settings while it leads one. Any replica has them too, but
+/// after a crash its rows are old until it has a leader, and might have a key that was removed.
 void node::read_settings() {
   for (uint8_t i = 0; i < shard_count; ++i) {
     std::optional<std::string> row;
-    if (read_row(*disk_, keys::webhooks({i}), row).ok() && row)
+    auto is_current = !cluster_ || dir_->groups[i].leader != 0;
+    if (is_current && read_row(*disk_, keys::webhooks({i}), row).ok() && row)
       return dir_->webhooks.offer(decode_webhooks(*row));
   }
 }

@@ -19,7 +19,7 @@ void admin_query_state::list_on() {
   auto next = listed_->next_query();
   if (!next)
     return answer(listed_->page());
-  load rows{map_group, 0, {*next}};
+  load rows{.group = map_group, .queries = {*next}, .latest = true};
   auto reader = dir_->reader_of(rows, {});
   detail::send_home(self, reader, std::move(rows));
 }

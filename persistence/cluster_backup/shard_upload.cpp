@@ -67,7 +67,8 @@ private:
     auto is_cut = false;
     auto range = *std::exchange(rest, std::nullopt);
     auto read = from_.rows.scan(range, [&](std::string_view at, std::string_view value) {
-      if (is_cut) {
+      auto is_settings = at == settings_.bytes();
+      if (is_cut || (is_settings && !entries.empty())) {
         rest = key_range{key::from(at), range.to};
         return false;
       }
@@ -79,7 +80,7 @@ private:
       entries.back().put(key::from(at), frame{value});
       entry_bytes += size;
       bytes += size;
-      is_cut = ends_piece(at, size) || bytes >= limits::backup_piece_bytes_max;
+      is_cut = is_settings || ends_piece(at, size) || bytes >= limits::backup_piece_bytes_max;
       return true;
     });
     if (!read.ok() || entries.empty())
@@ -129,7 +130,8 @@ private:
   backup_target& to_;
   shard_backup& out_;
   std::string folder_;
-  std::vector<std::string> stored_; ///< The shard's objects in the target, sorted.
+  key settings_ = keys::webhooks(shard_); ///< Each backup changes this row, so it is a piece alone.
+  std::vector<std::string> stored_;       ///< The shard's objects in the target, sorted.
   shard_index index_;
 };
 

@@ -190,7 +190,8 @@ bool shared_files::delete_bytes(const std::set<std::string>& names,
       continue;
     auto places = [&x, &node] { return testing::places_of(x.name + ":", node.directory); };
     auto had = !places().empty();
-    auto done = node.files.erase(x.ref.hash_bytes());
+    core::file_replicator_actions for_bucket;
+    auto done = node.files.erase(x.ref.hash_bytes(), for_bucket);
     if (done.code == ec::retry)
       return false;
     auto in_case = cases_of(x, node.disk) != 0;

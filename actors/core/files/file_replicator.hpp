@@ -97,7 +97,7 @@ public:
 
   /// Deletes a banned file without the grace. `unchanged`: a case names it, and it stays. `retry`:
   /// it is in use, or a shard is missing, for a moment. A success may have a warning as its text.
-  status erase(std::string_view hash);
+  status erase(std::string_view hash, file_replicator_actions& out);
 
   /// Checks a part of a complete upload, and compares a page of rows with the disk.
   void check_some(moment now, file_replicator_actions& out);

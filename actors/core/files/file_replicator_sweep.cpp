@@ -88,7 +88,7 @@ void file_replicator::sweep() {
   for (auto& hash : unwanted)
     files_.remove(hash);
   for (auto& hash : banned)
-    (void)erase(hash); // Or at the next round.
+    (void)erase(hash, *out_); // Or at the next round.
   if (has_bucket())
     wanted.clear(); // The disk need not have them.
   for (auto& [hash, x] : wanted)
@@ -115,7 +115,8 @@ bool file_replicator::is_long_banned(std::string_view hash, shard_id in) const {
   return since && now_.trusted() >= *since + time{limits::banned_file_grace}.count();
 }
 
-status file_replicator::erase(std::string_view hash) {
+status file_replicator::erase(std::string_view hash, file_replicator_actions& out) {
+  out_ = &out;
   auto file = file_ref::of(hash, 0);
   if (!file)
     return {ec::malformed, "that is no SHA-256"};

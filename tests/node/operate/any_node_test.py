@@ -50,7 +50,7 @@ class ThreeNodes(unittest.TestCase):
             self.assertEqual(ctl(node, "doze", "user", "audited", key=key).returncode, 0)
 
         def lines():
-            each = self.nodes[0].operate("GET", "audit?at=all&containing=audited").json["nodes"]
+            each = self.nodes[0].operate("GET", "audit?at=all&containing=admin-doze").json["nodes"]
             return sorted((x["lines"] for x in each), key=len)
         wait_for(lambda: len(lines()[-1]) == 3)
         self.assertEqual(lines()[:2], [[], []])
@@ -92,14 +92,21 @@ class ThreeNodes(unittest.TestCase):
         self.assertEqual(own["kinds"]["shard"], 64)
 
     def test_a_trace_has_the_steps_of_all_nodes(self):
-        room = self.room()
-        leader = self.nodes[0].ctl("cluster", "status")["groups"][int(room[:2], 16) >> 2]["leader"]
-        other = leader % 3 + 1
-        self.nodes[other - 1].ctl("trace", "room", room)
-        seq = send(self.nodes[other - 1], self.ada, room, text="followed")
+        groups = self.nodes[0].ctl("cluster", "status")["groups"]
+        bob, = self.nodes[0].operate("GET", "users?containing=bob").json["users"]
+
+        def leader_of(hex_id):
+            return groups[int(hex_id[:2], 16) >> 2]["leader"]
+        room = wait_for(lambda: leader_of(x := self.room()) != leader_of(bob["id"]) and x)
+        stream = self.enterContext(Stream(self.nodes[0]))
+        stream.ask("login", name="bob", token=self.bob.partition("~")[2])
+        stream.frame(lambda x: x.get("message", {}).get("conversation") == room)
+        self.nodes[0].ctl("trace", "room", room)
+        seq = send(self.nodes[0], self.ada, room, text="followed")
+        stream.pushed("followed")
         for node in self.nodes:
             way = node.ctl("trace", "message", room, str(seq))["way"]
-            self.assertLessEqual({leader, other}, {x["node"] for x in way})
+            self.assertEqual({leader_of(room), leader_of(bob["id"])}, {x["node"] for x in way})
             self.assertEqual([x["at"] for x in way], sorted(x["at"] for x in way))
         self.nodes[0].ctl("trace", "off")
 
@@ -123,14 +130,16 @@ class ThreeNodes(unittest.TestCase):
         for node in self.nodes:
             self.assertEqual(node.operate("GET", "cluster", key=bearer).status, 401)
 
-    def test_a_named_key_works_at_a_node_that_has_lost_its_majority(self):
-        key = self.operator("lone", "admin")
-        for node in self.nodes:
-            node.kill()
+    def test_without_a_majority_a_named_key_works_until_a_restart(self):
+        key, lone = self.operator("lone", "admin"), self.nodes[0]
         for node in self.nodes[1:]:
+            node.kill()
             self.addCleanup(node.start)
-        self.nodes[0].start()
-        self.assertEqual(ctl(self.nodes[0], "cluster", "status", key=key).returncode, 0)
+        self.assertEqual(ctl(lone, "cluster", "status", key=key).returncode, 0)
+        lone.kill()
+        lone.start()
+        self.assertIn("wrong admin key", ctl(lone, "cluster", "status", key=key).stderr)
+        self.assertEqual(ctl(lone, "cluster", "status").returncode, 0)
 
     def test_only_a_terminal_is_asked_before_what_cannot_be_undone(self):
         node, room = self.nodes[0], self.room()

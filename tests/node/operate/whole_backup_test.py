@@ -121,7 +121,7 @@ class OneNode(Case):
         second = self.create()
         self.assertGreater(first["uploaded"], len(content))
         self.assertGreater(second["bytes"], len(content))
-        self.assertLess(second["uploaded"], 20_000)
+        self.assertLess(second["uploaded"], len(content) // 50)
         listed = self.offline("backup", "list", self.target)["backups"]
         self.assertEqual([x["time"] for x in listed], [second["time"], first["time"]])
         name = sorted(os.listdir(self.target / "backups"))[1]

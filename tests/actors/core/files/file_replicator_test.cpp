@@ -538,7 +538,8 @@ BOOST_AUTO_TEST_CASE(a_banned_file_has_a_short_grace_once_nothing_names_it) {
   auto file = ref_of(text);
   put_all(text);
   write_row(file, 1);
-  BOOST_TEST((at(1).file_replicator->erase(file.hash_bytes()).code == ec::forbidden));
+  core::file_replicator_actions for_bucket;
+  BOOST_TEST((at(1).file_replicator->erase(file.hash_bytes(), for_bucket).code == ec::forbidden));
   auto ban_since = [&](uint64_t time) {
     effect ban;
     for (uint8_t i = 0; i < shard_count; ++i)
@@ -548,12 +549,12 @@ BOOST_AUTO_TEST_CASE(a_banned_file_has_a_short_grace_once_nothing_names_it) {
     sweep();
   };
   ban_since(1);
-  BOOST_TEST((at(1).file_replicator->erase(file.hash_bytes()).code == ec::unchanged));
+  BOOST_TEST((at(1).file_replicator->erase(file.hash_bytes(), for_bucket).code == ec::unchanged));
   BOOST_TEST(at(1).files->has(file));
   write_row(file, 0);
   ban_since(static_cast<uint64_t>(now.wall));
   BOOST_TEST(at(1).files->has(file));
-  BOOST_REQUIRE(at(1).file_replicator->erase(file.hash_bytes()).ok());
+  BOOST_REQUIRE(at(1).file_replicator->erase(file.hash_bytes(), for_bucket).ok());
   sweep();
   BOOST_TEST((!at(1).files->has(file) && at(2).files->has(file))); // It is not fetched back.
   ban_since(1);
