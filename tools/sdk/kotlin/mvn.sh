@@ -2,6 +2,6 @@
 # Runs Maven for this library, and prints only what goes wrong.
 set -eu
 cd "$(dirname "$0")"
-# No run is long enough for the optimising compiler to pay.
+# The runs are short, and may share few cores with other tests.
 export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djansi.noreset=true ${MAVEN_OPTS:-}"
 exec mvn --quiet --batch-mode --strict-checksums "$@"

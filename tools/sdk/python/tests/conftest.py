@@ -8,5 +8,4 @@ from nodes import Node
 def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Node]:
     started = Node(tmp_path_factory.mktemp("node"))
     yield started
-    started.backend.close()
     started.kill()

@@ -17,24 +17,21 @@ PATIENCE = 120  # Only a test that has failed waits so many seconds.
 
 
 class Node:
-    """Keeps its port and its data when it is killed and started again."""
-
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, *options: str) -> None:
         self._folder = folder
         self._programs = Path(os.environ["PARLEY_BIN"])
-        self._ports = {"clients": "0"}
-        self.start()
+        self._ports: dict[str, str] = {}
+        self._start(options)
         self.url = f"http://127.0.0.1:{self._ports['clients']}"
         scopes = [f"--scope={x}" for x in ("send", "rooms", "read", "users", "act")]
         self.key: str = self.parleyctl("key", "add", "shop", "test", *scopes)["key"]
         self.backend = Backend(self.url, self.key)
 
-    def start(self) -> None:
+    def _start(self, options: tuple[str, ...]) -> None:
         self._process = subprocess.Popen(
             [self._programs / "parleyd", "--data-dir", self._folder, "--http-listen", "none",
-             "--listen", f"127.0.0.1:{self._ports['clients']}", "--admin-listen", "127.0.0.1:0"],
+             "--listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:0", *options],
             stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
-        self._ports = {}
         for line in self._process.stdout or []:
             self._ports.update(re.findall(r"(\w+) on .*127\.0\.0\.1:(\d+)", line))
             if self._ports.keys() >= {"clients", "parleyctl"}:
@@ -42,6 +39,7 @@ class Node:
         raise RuntimeError("parleyd did not start")
 
     def kill(self) -> None:
+        self.backend.close()
         self._process.kill()
         self._process.communicate()
 

@@ -1,15 +1,28 @@
 """The parts of the API that the conformance suite does not reach."""
 
 import asyncio
+import ssl
 import stat
 from collections.abc import AsyncIterator
 from pathlib import Path
 from typing import Any
 
+import httpx
 import pytest
 from nodes import Node, run, until
 
-from parley_chat import ClosedError, Password, RefusedError, StoreError, _limits, connect, models
+from parley_chat import (
+    AsyncBackend,
+    ClosedError,
+    Password,
+    RefusedError,
+    State,
+    StoreError,
+    Token,
+    _limits,
+    connect,
+    models,
+)
 
 
 def texts(messages: list[models.Message]) -> list[str | None]:
@@ -148,6 +161,46 @@ def test_a_view_shows_own_changes_and_widens(node: Node) -> None:
             assert texts(view.items) == ["a", "b", "C"]
             assert [getattr(x, "reactions", None) for x in view.items if x.seq == a] == [{"+1": 1}]
     run(scene())
+
+
+def test_the_api_renews_a_short_token_that_was_ended(node: Node) -> None:
+    name, other = node.user()
+    issued: list[str] = []
+
+    async def login(device: str) -> Token:
+        issued.append(node.backend.issue_token(f"@{name}", device=device).token)
+        return Token(issued[-1])
+
+    async def scene() -> None:
+        async with (connect(node.url, name, login, store=None) as chat,
+                    AsyncBackend(node.url, f"{name}~{other.token}") as elsewhere):
+            await chat.api.get_own_profile()
+            await elsewhere.log_out()
+            while len(issued) < 2:  # HTTP takes the old token for some seconds.
+                await chat.api.get_own_profile()
+                await asyncio.sleep(0.1)
+    run(scene())
+
+
+def test_tls_needs_a_trusted_certificate(tmp_path: Path) -> None:
+    node = Node(tmp_path, "--tls-self-signed")
+    url = node.url.replace("http", "https")
+    trust = ssl.create_default_context(cafile=tmp_path / "tls.cert")
+
+    async def scene() -> None:
+        async with AsyncBackend(url, node.key, client=httpx.AsyncClient(verify=trust)) as backend:
+            token = Token((await backend.import_account("@ada")).token or "")
+        states: asyncio.Queue[State] = asyncio.Queue()
+        async with connect(url, "ada", token, store=None, on_state=states.put_nowait):
+            assert (await states.get()).name == "connecting"
+            assert "certificate verify failed" in str((await states.get()).error)
+        async with connect(url, "ada", token, store=None, ssl=trust) as chat:
+            sent = await chat.send("@ada", "hi")
+            assert texts((await chat.api.list_messages(sent.conversation)).messages) == ["hi"]
+    try:
+        run(scene())
+    finally:
+        node.kill()
 
 
 def test_a_store_is_private_and_reports_a_changed_byte(node: Node, tmp_path: Path) -> None:

@@ -18,6 +18,7 @@ import httpx
 from . import _limits as limits
 from . import _logout
 from ._backend import AsyncBackend
+from ._device_api import DeviceApi
 from ._errors import ClosedError, ParleyError
 from ._growing import GrowingText, Reader, Writer
 from ._http import checked_url
@@ -99,7 +100,8 @@ class Chat:
                 raise RuntimeError("another loop reads the messages of this chat")
             has_expired = self._session.has_passed(expiry_of(record))
             yield tombstone(record, expired=True) if has_expired else record
-            self._inbox.handled(record)
+            if not self._tasks.error:  # A logout has emptied the store for good.
+                self._inbox.handled(record)
             await self._tasks.run(self._store.commit())
 
     def on_frame(self, listener: Callable[[ServerFrame], object]) -> Callable[[], None]:
@@ -174,9 +176,9 @@ class Chat:
 
     @property
     def api(self) -> AsyncBackend:
-        """The HTTP routes with this device's token, which it has after its first login."""
-        me = self._session.identity
-        self._api = self._api or self._backend(lambda: f"{me.user}~{me.token}")
+        """The HTTP routes with this device's token. They wait for the first login."""
+        self._api = self._api or DeviceApi(self._options.url, self._client(), self._session,
+                                           self._tasks)
         return self._api
 
     async def request(self, name: str, fields: Mapping[str, object] | None = None) -> ServerFrame:
@@ -203,9 +205,11 @@ class Chat:
         if self._api:
             await self._api.close()
 
-    def _backend(self, key: str | Callable[[], str]) -> AsyncBackend:
-        client = httpx.AsyncClient(timeout=limits.HTTP_TIMEOUT, verify=self._options.ssl or True)
-        return AsyncBackend(self._options.url, key, client=client)
+    def _client(self) -> httpx.AsyncClient:
+        return httpx.AsyncClient(timeout=limits.HTTP_TIMEOUT, verify=self._options.ssl or True)
+
+    def _backend(self, key: str) -> AsyncBackend:
+        return AsyncBackend(self._options.url, key, client=self._client())
 
     async def _revise(self, to: str, seq: int, change: str, fields: Mapping[str, object]) -> Sent:
         return await (await self._enqueue(

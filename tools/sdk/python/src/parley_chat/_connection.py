@@ -76,6 +76,9 @@ class Connection:
         self._is_doubted = True
         self._probed.notify()
 
+    def drop(self) -> None:
+        self._socket.transport.abort()
+
     async def serve(self) -> NoReturn:
         """Raises the error that has ended the connection."""
         tasks = [asyncio.create_task(x) for x in (self._read(), self._write(), self._watch())]
@@ -86,7 +89,7 @@ class Connection:
             raise interrupted(f"the connection broke: {cause}") from cause
         finally:
             self._is_closed = True
-            self._socket.transport.abort()
+            self.drop()
             for task in tasks:
                 task.cancel()
             for answer in self._answers.values():

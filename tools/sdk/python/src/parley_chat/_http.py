@@ -6,7 +6,7 @@ import functools
 import itertools
 import time
 import uuid
-from collections.abc import AsyncIterable, Callable, Iterable, Mapping
+from collections.abc import AsyncIterable, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Self
 from urllib.parse import quote
@@ -30,10 +30,14 @@ class Call:
     body: Mapping[str, object] | None = None
     content: bytes | Iterable[bytes] | AsyncIterable[bytes] | None = None
 
+    @property
+    def can_repeat_content(self) -> bool:
+        return isinstance(self.content, bytes | None)
+
     def pause_after(self, error: ParleyError, attempt: int) -> float:
         """Returns the seconds until the next attempt, or raises the error if there is none."""
         is_safe = self.method == "GET" or "Idempotency-Key" in self.header
-        if (is_safe and isinstance(self.content, bytes | None) and error.retryable
+        if (is_safe and self.can_repeat_content and error.retryable
                 and attempt < limits.HTTP_ATTEMPTS and error.retry_after <= limits.LONGEST_WAIT):
             return error.retry_after + limits.backoff(attempt)
         raise error
@@ -85,7 +89,7 @@ def checked_url(url: str) -> str:
 
 
 class _Base:
-    def __init__(self, url: str, key: str | Callable[[], str]) -> None:
+    def __init__(self, url: str, key: str) -> None:
         self._url = checked_url(url)
         self._key = key
         self._user: str | None = None
@@ -97,9 +101,8 @@ class _Base:
         return other
 
     def _request(self, client: httpx.Client | httpx.AsyncClient, call: Call) -> httpx.Request:
-        key = self._key if isinstance(self._key, str) else self._key()
         headers = {**call.header, "Parley-As": self._user,
-                   "Authorization": f"Bearer {key}" if key else None}
+                   "Authorization": f"Bearer {self._key}" if self._key else None}
         if "Idempotency-Key" in headers:
             headers["Idempotency-Key"] = headers["Idempotency-Key"] or str(uuid.uuid4())
         for name, value in headers.items():
@@ -117,8 +120,7 @@ class _Base:
 
 
 class Transport(_Base):
-    def __init__(self, url: str, key: str | Callable[[], str] = "", *,
-                 client: httpx.Client | None = None) -> None:
+    def __init__(self, url: str, key: str = "", *, client: httpx.Client | None = None) -> None:
         super().__init__(url, key)
         self._client = client or httpx.Client(timeout=limits.HTTP_TIMEOUT)
 
@@ -144,7 +146,7 @@ class Transport(_Base):
 
 
 class AsyncTransport(_Base):
-    def __init__(self, url: str, key: str | Callable[[], str] = "", *,
+    def __init__(self, url: str, key: str = "", *,
                  client: httpx.AsyncClient | None = None) -> None:
         super().__init__(url, key)
         self._client = client or httpx.AsyncClient(timeout=limits.HTTP_TIMEOUT)

@@ -121,6 +121,17 @@ class Session:
             await self._logged_in.wait()
         return self.online
 
+    async def key(self, refused: str = "") -> str:
+        """Returns the key for HTTP. Only a new login shows whether a short token was ended."""
+        me = self.identity
+        if refused == f"{me.user}~{me.token}":
+            if self.online:
+                self.online.drop()
+            await self._logged_in.wait()
+        while not me.token:
+            await self._logged_in.wait()
+        return f"{me.user}~{me.token}"
+
     async def request(self, name: str, fields: Fields) -> models.ServerFrame:
         return await (await self.connection()).request(name, fields)
 

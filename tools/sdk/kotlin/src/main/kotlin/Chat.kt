@@ -57,7 +57,7 @@ class Chat private constructor(
     private val session = Session(url.trimEnd('/'), user, options, rows, login)
     private val inbox = Inbox(session, rows)
     private val outbox = Outbox(session, rows, tasks, inbox::fill)
-    private val http = Http(url.toHttpUrl(), options.client ?: defaultClient, { "$user~${session.me.token}" })
+    private val http = Http(url.toHttpUrl(), options.client ?: defaultClient, { tasks.call { session.key(it) } })
     private val revoker = Logout(rows, http)
     private val received = MutableSharedFlow<ServerFrame>(0, MAX_UNREAD_FRAMES, BufferOverflow.DROP_OLDEST)
     private val reader = Mutex()
@@ -79,7 +79,7 @@ class Chat private constructor(
 
     val state: StateFlow<State> = session.state.asStateFlow()
 
-    /** The HTTP routes with this device's token, which it has after its first login. */
+    /** The HTTP routes with this device's token. They wait for the first login. */
     val api: Backend = Backend(http)
 
     // -- receiving ---------------------------------------------------------------------------------------------------

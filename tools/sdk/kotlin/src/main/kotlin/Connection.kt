@@ -90,6 +90,8 @@ internal class Connection(client: OkHttpClient, url: String, private val onFrame
         probed.fire()
     }
 
+    fun drop() = socket.cancel()
+
     /** Runs [logIn] beside the connection, and throws the error that has ended it. */
     suspend fun serve(logIn: suspend () -> Unit): Nothing = try {
         coroutineScope {

@@ -36,8 +36,17 @@ internal val defaultClient: OkHttpClient by lazy {
     OkHttpClient.Builder().dispatcher(dispatcher).readTimeout(HTTP_TIMEOUT, TimeUnit.MILLISECONDS).build()
 }
 
-/** Carries out the generated calls: authenticates, repeats what is safe, and throws refusals. */
-internal data class Http(val url: HttpUrl, val client: OkHttpClient, val key: () -> String, val user: String? = null) {
+/**
+ * Carries out the generated calls: authenticates, repeats what is safe, and throws refusals.
+ *
+ * [key] gets null, or a key that the node has refused. If it returns another one then, the call is repeated.
+ */
+internal data class Http(
+    val url: HttpUrl,
+    val client: OkHttpClient,
+    val key: suspend (refused: String?) -> String,
+    val user: String? = null,
+) {
     suspend fun call(
         method: String,
         template: String,
@@ -50,10 +59,21 @@ internal data class Http(val url: HttpUrl, val client: OkHttpClient, val key: ()
         val content = (body ?: ByteArray(0).toRequestBody()).let { if (isSafe) it else OneShot(it) }
         val request = Request.Builder().url(urlOf(template, path, query)).headers(headersOf(header))
             .method(method, content.takeIf { method != "GET" }).build()
+        val first = key(null)
+        return try {
+            sendRepeatedly(request, first, isSafe)
+        } catch (e: RefusedException) {
+            if (e.code !in setOf("token_expired", "wrong_credentials") || body?.isOneShot() == true) throw e
+            sendRepeatedly(request, key(first).takeIf { it != first } ?: throw e, isSafe)
+        }
+    }
+
+    private suspend fun sendRepeatedly(request: Request, key: String, isSafe: Boolean): ByteArray {
+        val signed = request.newBuilder().apply { if (key.isNotEmpty()) header("Authorization", "Bearer $key") }.build()
         var attempts = 0
         while (true) {
             try {
-                return send(request)
+                return send(signed)
             } catch (e: ParleyException) {
                 if (!isSafe || !e.isRetryable || ++attempts == HTTP_ATTEMPTS || e.retryAfterMs > LONGEST_WAIT) throw e
                 delay(e.retryAfterMs + backoff(attempts))
@@ -78,7 +98,6 @@ internal data class Http(val url: HttpUrl, val client: OkHttpClient, val key: ()
             require(text.none(Char::isISOControl)) { "$name must have no control characters" }
             addUnsafeNonAscii(name, text)
         }
-        key().takeIf { it.isNotEmpty() }?.let { add("Authorization", "Bearer $it") }
     }.build()
 
     private suspend fun send(request: Request): ByteArray = suspendCancellableCoroutine { waiting ->

@@ -18,7 +18,7 @@ internal class Identity(
     val user: String,
     /** Logins repeat it, so that they get the same device. */
     val word: String,
-    @Volatile var token: String = "",
+    var token: String = "",
     /** The application has given the token, which may be a short one. */
     var isLent: Boolean = false,
     var deployment: String = "",
@@ -74,6 +74,16 @@ internal class Session(
 
     suspend fun awaitOnline(): Connection {
         while (true) online?.let { return it } ?: loggedIn.await()
+    }
+
+    /** Returns the key for HTTP. Only a new login shows whether a short token was ended. */
+    suspend fun key(refused: String?): String {
+        if (me.isLent && refused == "$user~${me.token}") {
+            online?.drop()
+            loggedIn.await()
+        }
+        while (me.token.isEmpty()) loggedIn.await()
+        return "$user~${me.token}"
     }
 
     suspend fun request(name: String, fields: Fields): ServerFrame = awaitOnline().request(name, fields)

@@ -2,6 +2,7 @@ package parley.chat
 
 import kotlinx.coroutines.async
 import kotlinx.coroutines.awaitCancellation
+import kotlinx.coroutines.delay
 import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.flow.map
@@ -15,9 +16,11 @@ import org.junit.jupiter.api.assertThrows
 import org.junit.jupiter.api.io.TempDir
 import parley.chat.model.ContentMessage
 import parley.chat.model.ErrorCode
+import parley.chat.model.IssueTokenBody
 import parley.chat.model.Message
 import parley.chat.model.SendMessageBody
 import java.io.File
+import java.util.concurrent.atomic.AtomicInteger
 
 /** The parts of the API that the conformance suite does not reach. */
 class ChatTest {
@@ -97,6 +100,21 @@ class ChatTest {
             assertThrows<ClosedException> { chat.messages.first() }
             assertTrue(chat.view("@bob").toList().isEmpty())
             assertEquals(State.Phase.REFUSED, chat.state.value.phase)
+        }
+    }
+
+    @Test
+    fun `the api renews a short token that was ended`() = scene {
+        val issued = AtomicInteger()
+        Chat.connect(Node.url, ada.name, NoStore()) { device ->
+            Token(Node.backend.issueToken(ada.to, IssueTokenBody(device = device)).token).also { issued.addAndGet(1) }
+        }.use { chat ->
+            chat.api.getOwnProfile()
+            Backend(Node.url, "${ada.name}~${ada.token.secret}").logOut()
+            while (issued.get() < 2) { // HTTP takes the old token for some seconds.
+                chat.api.getOwnProfile()
+                delay(100)
+            }
         }
     }
 
