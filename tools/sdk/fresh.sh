@@ -36,7 +36,7 @@ python_sends() {
 commit=$(git -C "$root" rev-parse HEAD)
 expect "Python from the checkout" 1 "$(python_sends checkout "$root/tools/sdk/python")"
 expect "Python from a git URL" 2 \
-  "$(python_sends git "parley-chat @ git+file://$root@$commit#subdirectory=tools/sdk/python")"
+  "$(python_sends git "git+file://$root@$commit#subdirectory=tools/sdk/python")"
 
 git -C "$root" archive "$commit" tools/sdk/kotlin | tar -x
 tools/sdk/kotlin/mvn.sh install -Dmaven.test.skip
