@@ -13,6 +13,8 @@ import type { Commands, Delivery, Line, Place, Row } from "./protocol.js";
 
 export const addressOf = (to: string | { name: string }): string => typeof to === "string" ? to : `@${to.name}`;
 
+export const allStored = (calls: Call<Place>[]): Promise<Place[]> => Promise.all(calls.map(call => call.done));
+
 export class Client {
   /** The store lies alone in it. */
   folder = mkdtempSync(join(tmpdir(), "parley-store-"));
@@ -115,13 +117,13 @@ export class Client {
     return this.begin(to, text).done;
   }
 
-  /** Resolves when the messages are in the store, with the promises of their outcomes. */
-  async queue(to: string | User, ...texts: string[]): Promise<Promise<Place>[]> {
+  /** Resolves when the messages are in the store. */
+  async queue(to: string | User, ...texts: string[]): Promise<Call<Place>[]> {
     const calls = texts.map(text => this.begin(to, text));
     for (const { queued, done } of calls)
       if (!await queued)
         assert.fail(`"queued" is missing before ${JSON.stringify(await done)}`);
-    return calls.map(call => call.done);
+    return calls;
   }
 
   /** Waits until these are all texts that the application has got. */

@@ -9,7 +9,8 @@ const readme = "conformance/README.md";
 
 const lineOf = (cells: string[]) => `| ${cells.join(" | ")} |\n`;
 
-const heading = lineOf(["library", ...Object.values(features)]) + "|---".repeat(Object.keys(features).length + 1) + "|\n";
+const columns = ["library", ...Object.values(features)];
+const heading = `${lineOf(columns)}${"|---".repeat(columns.length)}|\n`;
 
 export const rowOf = (adapter: Adapter): string =>
   lineOf([adapter.name, ...Object.keys(features).map(x => adapter.features.includes(x as Feature) ? "yes" : "no")]);

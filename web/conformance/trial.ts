@@ -14,8 +14,10 @@ import type { Delivery, Place } from "./protocol.js";
 const keyOf = ({ conversation, seq }: Place) => `${conversation} ${seq}`;
 
 class Player {
-  /** The texts that were queued, by the address to which they went. */
+  /** The texts that were sent, by the address to which they went. */
   readonly written = new Map<string, string[]>();
+  /** The chat ended before these were queued, so the store may have them or not. */
+  readonly inDoubt = new Set<string>();
   /** At each kill: how many messages had been delivered, and those of them that may come again. */
   readonly #kills = new Map<number, string[]>();
 
@@ -27,14 +29,14 @@ class Player {
     return to.startsWith("@") ? chatOf(this.client.name, to) : to;
   }
 
-  /** Resolves when the message is queued, with the promise of its outcome. A chat that is refused may queue nothing. */
-  async queue(to: string, text: string): Promise<[Promise<Place>]> {
+  /** Resolves when one attempt is queued. */
+  async queue(to: string, text: string): Promise<void> {
     for (let attempt = 1; ; ++attempt) {
-      const { queued, done } = this.client.begin(to, `${text}.${attempt}`);
-      if (await queued) {
-        this.written.get(to)!.push(`${text}.${attempt}`);
-        return [done];
-      }
+      const numbered = `${text}.${attempt}`;
+      this.written.get(to)!.push(numbered);
+      if (await this.client.begin(to, numbered).queued)
+        return;
+      this.inDoubt.add(numbered);
       assert.ok(attempt < 10, `${this.client.name} does not queue ${text}`);
       await this.client.online();
     }
@@ -46,7 +48,7 @@ class Player {
     await client.kill();
     const acknowledged = new Map<unknown, number>();
     for (const { conversation, seq } of client.proxy.frames("> ack").flatMap(x => x.value.cursors!))
-      acknowledged.set(conversation, Math.max(acknowledged.get(conversation) ?? 0, seq!));
+      acknowledged.set(conversation, Math.max(acknowledged.get(conversation) ?? 0, seq));
     const last = new Map(client.received.map(x => [x.conversation, x]));
     this.#kills.set(client.received.length, client.received
       .filter(x => x.seq > (acknowledged.get(x.conversation) ?? 0) || last.get(x.conversation) === x).map(keyOf));
@@ -67,7 +69,7 @@ class Player {
   sends(): Observation[] {
     const { proxy } = this.client;
     const sends = new Map(proxy.frames("> send").map(({ link, id, value: { to, counter, text } }) =>
-      [`${link} ${id}`, { conversation: this.idOf(to!), counter: `${counter}`, text }]));
+      [`${link} ${id}`, { conversation: this.idOf(to), counter: `${counter}`, text }]));
     return [
       ...[...sends.values()].map(send => ({ what: "invoked" as const, ...send })),
       ...proxy.frames("< sent").map(({ link, id, value: { seq } }) =>
@@ -99,7 +101,9 @@ export class MixedTrial {
     await forAll(player => this.#drain(player));
     const verdict = judge(await forAll(player => this.#witness(player, seq + 1)));
     const repeats = players.reduce((sum, x) => sum + x.client.received.length - x.deliveries().length, 0);
-    return `${Object.entries(this.#counts).map(x => x.join(" ")).join(", ")}, repeats after kills ${repeats}; ${verdict}`;
+    const inDoubt = players.reduce((sum, x) => sum + x.inDoubt.size, 0);
+    const counts = { ...this.#counts, "sends in doubt": inDoubt, "repeats after kills": repeats };
+    return `${Object.entries(counts).map(x => x.join(" ")).join(", ")}; ${verdict}`;
   }
 
   async #write(player: Player): Promise<void> {
@@ -134,16 +138,16 @@ export class MixedTrial {
     }
   }
 
-  /** Waits until the node has as many messages of the player as were queued. Then they must be those, in order. */
-  async #drain({ client, written }: Player): Promise<void> {
+  /** Waits until the node has the last message to each address. Then it must have all, once and in order. */
+  async #drain({ client, written, inDoubt }: Player): Promise<void> {
     for (const [to, texts] of written) {
       const stored = await eventually(async () => {
         await client.online();
         const own = texts[0] ? (await client.user.history(to)).filter(x => x.sender === client.name && x.text) : [];
-        assert.ok(own.length >= texts.length, `${own.length} of ${texts.length} are stored\n${client.describe()}`);
-        return own;
+        assert.equal(own.at(-1)?.text, texts.at(-1), `${texts.at(-1)} is not the last one\n${client.describe()}`);
+        return own.map(x => x.text);
       });
-      assert.deepEqual(stored.map(x => x.text), texts);
+      assert.deepEqual(stored, texts.filter(text => !inDoubt.has(text) || stored.includes(text)));
     }
   }
 

@@ -94,7 +94,8 @@ function methodOf(route: Route): string {
 
 export const backendCalls = (path: string): string => [
   heading(path),
-  'import { path, Transport, type CallOptions, type KeyedOptions, type RangeOptions, type Upload } from "./transport.js";',
+  'import { path, Transport } from "./transport.js";',
+  'import type { CallOptions, KeyedOptions, RangeOptions, Upload } from "./transport.js";',
   'import type * as api from "./types.js";\n',
   "/** Has a method for each route of docs/reference/routes.md. */",
   `export class Backend extends Transport {\n${read(path).routes.map(methodOf).join("\n")}}\n`,

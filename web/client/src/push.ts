@@ -25,7 +25,7 @@ export async function enablePush(chat: Chat, registration: Registration, options
   const { apps } = await chat.pushState();
   const app = apps.find(({ name, provider }) => provider === "web" && name === (options.app ?? name));
   if (!app)
-    throw new ParleyError("unsupported", `the node has no app for Web Push${options.app ? ` called ${options.app}` : ""}`);
+    throw new ParleyError("unsupported", `the node has no Web Push app${options.app ? ` called ${options.app}` : ""}`);
   const { pushManager } = registration;
   let subscription = await pushManager.getSubscription();
   if (!subscription || keyOf(subscription) !== app.public_key) {

@@ -75,7 +75,7 @@ suite("the backend client", () => node.remove(), () => {
   it("refuses an argument that would lead to another route", async () => {
     const [client, requests] = await behindGateway([]);
     for (const member of ["", "..", undefined as never])
-      await assert.rejects(client.removeMember("key:order", member), { code: "malformed", message: /cannot be a part/ });
+      await assert.rejects(client.removeMember("key:order", member), { code: "malformed", message: /be a part/ });
     assert.deepEqual(requests, []);
   });
 

@@ -48,7 +48,8 @@ suite("a journal", () => rmSync(folder, { recursive: true }), () => {
   it("in a file has these bytes, which only its owner may read", async () => {
     const path = newPath();
     await visit(fileStore(path), row("a", "1"), ["size", "me", 7], row("a"));
-    assert.equal(readFileSync(path, "utf8"), 'parley-chat store 1\ndc64eb94 [["keys","a","1"]]\n65db9c1b [["keys","a"]]\n');
+    assert.equal(readFileSync(path, "utf8"),
+      'parley-chat store 1\ndc64eb94 [["keys","a","1"]]\n65db9c1b [["keys","a"]]\n');
     assert.equal(statSync(path).mode & 0o777, 0o600);
     assert.deepEqual(await visit(fileStore(path)), []);
   });

@@ -14,7 +14,8 @@ import { serve } from "./serve.js";
 /** A double of AsyncStorage, with a file for each item. */
 const storageIn = (folder: string): AsyncStorage => ({
   getItem: key => readFile(join(folder, key), "utf8").catch(() => null),
-  setItem: (key, value) => writeFile(join(folder, "new"), value).then(() => rename(join(folder, "new"), join(folder, key))),
+  setItem: (key, value) =>
+    writeFile(join(folder, "new"), value).then(() => rename(join(folder, "new"), join(folder, key))),
   removeItem: key => rm(join(folder, key), { force: true }),
 });
 

@@ -6,7 +6,7 @@ import type { FrameProxy } from "../frame_proxy.js";
 import { createRoom, write, type Scenario, type Stage } from "../scenario.js";
 
 const acknowledged = (proxy: FrameProxy, seq: number, nth = 1) =>
-  proxy.seen("> ack", nth, ({ value }) => value.cursors!.some(x => x.seq! >= seq));
+  proxy.seen("> ack", nth, ({ value }) => value.cursors!.some(x => x.seq >= seq));
 
 /** Lets bob write "1", and waits until ada has delivered and acknowledged it. Returns the conversation. */
 async function begin({ ada, proxy, bob }: Stage): Promise<string> {
@@ -96,7 +96,7 @@ export const receiving: Scenario[] = [{
     const pushes = proxy.frames("< message");
     for (const { link, time, value } of proxy.frames("> ack")) {
       pushes.filter(x => x.time <= time).forEach(x => pushed.set(x.link, x.value.seq));
-      assert.deepEqual(value.cursors!.filter(x => x.seq! > (pushed.get(link) ?? 0)), []);
+      assert.deepEqual(value.cursors!.filter(x => x.seq > (pushed.get(link) ?? 0)), []);
     }
   },
 }, {
@@ -182,7 +182,7 @@ export const receiving: Scenario[] = [{
     await ada.gets("1", "2", "3");
     await ada.reconnects();
     const { resume } = proxy.frames("> login").at(-1)!.value;
-    assert.ok(resume?.some(x => x.conversation === conversation && x.seq! >= 2), `resume is ${JSON.stringify(resume)}`);
+    assert.ok(resume?.some(x => x.conversation === conversation && x.seq >= 2), `resume is ${JSON.stringify(resume)}`);
   },
 }, {
   rule: "R12", claim: "a device that was logged out gets what it has missed, also in a new conversation",

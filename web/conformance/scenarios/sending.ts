@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 
 import { becomes } from "../../test/wait.js";
+import { allStored } from "../client.js";
 import type { Frame } from "../frame_proxy.js";
 import { refusal, write, type Scenario } from "../scenario.js";
 
@@ -54,8 +55,8 @@ export const sending: Scenario[] = [{
       return true;
     });
     proxy.down = false;
-    await assert.rejects(refused!, { code: "bad_text" });
-    await Promise.all(others);
+    await assert.rejects(refused!.done, { code: "bad_text" });
+    await allStored(others);
     assert.deepEqual(await bob.textsWith(ada), ["lost", "third", "fourth"]);
   },
 }, {
@@ -68,7 +69,7 @@ export const sending: Scenario[] = [{
     const sent = [await anew.queue(bob, "1"), await anew.queue(conversation, "2"), await anew.queue(bob, "3")];
     anew.proxy.takeNext("> send", frame => frame.answer("error", refusal("retry", 100)));
     anew.proxy.down = false;
-    await Promise.all(sent.flat());
+    await allStored(sent.flat());
     assert.deepEqual(await bob.textsWith(ada), ["0", "1", "2", "3"]);
   },
 }, {
@@ -90,7 +91,7 @@ export const sending: Scenario[] = [{
         open.delete(frame.id);
         frame.pass();
       }, 50));
-    await Promise.all(await ada.queue(bob, ..."abcdefghijkl"));
+    await allStored(await ada.queue(bob, ..."abcdefghijkl"));
     await Promise.all([..."abcdef"].map(() => ada.call("request", { name: "history", fields: { conversation } })));
     assert.ok(most.requests <= 4 && most.pages <= 2, `at most ${JSON.stringify(most)} were unanswered`);
   },
@@ -98,7 +99,7 @@ export const sending: Scenario[] = [{
   rule: "S7", claim: "a message is repeated after the pause that the error names",
   async run({ ada, proxy, bob }) {
     proxy.takeNext("> send", frame => frame.answer("error", refusal("too_fast", 400)));
-    await Promise.all(await ada.queue(bob, "1", "2"));
+    await allStored(await ada.queue(bob, "1", "2"));
     const [first, second] = proxy.frames("> send").filter(x => x.value.text === "1");
     assert.ok(second!.time - first!.time >= 390, `it was repeated after ${second!.time - first!.time} ms`);
     assert.deepEqual(await bob.textsWith(ada), ["1", "2"]);
@@ -108,8 +109,8 @@ export const sending: Scenario[] = [{
   async run({ ada, proxy, bob }) {
     proxy.takeNext("> send", frame => frame.answer("error", refusal("too_fast", 3_600_000)));
     const [first, second] = await ada.queue(bob, "1", "2");
-    await assert.rejects(first!, { code: "too_fast" });
-    await second;
+    await assert.rejects(first!.done, { code: "too_fast" });
+    await second!.done;
     assert.deepEqual(await bob.textsWith(ada), ["2"]);
   },
 }, {

@@ -1,6 +1,7 @@
 // Generated from openapi.json by `npm run generate`. Do not edit.
 
-import { path, Transport, type CallOptions, type KeyedOptions, type RangeOptions, type Upload } from "./transport.js";
+import { path, Transport } from "./transport.js";
+import type { CallOptions, KeyedOptions, RangeOptions, Upload } from "./transport.js";
 import type * as api from "./types.js";
 
 /** Has a method for each route of docs/reference/routes.md. */
