@@ -191,12 +191,13 @@ class Chat:
 
     async def logout(self) -> None:
         """Ends the chat and empties the store. If the node is away, the next chat revokes."""
+        patience = limits.HTTP_TIMEOUT if self._session.online else limits.LOGOUT_TIMEOUT
         self._tasks.end(ClosedError("logged_out", "the device has logged out"))
         await self._tasks.join()
         _logout.forget(self._store, self._session.identity)
         await self._store.commit()
         with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(limits.LOGOUT_TIMEOUT):
+            async with asyncio.timeout(patience):
                 await _logout.revoke(self._store, self._backend)
 
     async def _close(self) -> None:

@@ -5,7 +5,7 @@ import random
 MAX_SILENCE = 30
 PING_TIMEOUT = 15
 PING_TIMEOUT_ON_WAKE = 3
-LOGOUT_TIMEOUT = 5
+LOGOUT_TIMEOUT = 5  # A device without a connection tries to revoke its token for so long.
 MAX_REQUEST_BYTES = 192 << 10  # A node closes the connection at a larger one.
 MAX_FIELD_DEPTH = 14  # The node's refusal of deeper JSON does not name the request.
 PAGE_CREDIT = 65 << 10  # A request for a page, with the room for its answer.
