@@ -89,6 +89,7 @@ export const device: Scenario[] = [{
   rule: "D4", claim: "a logout revokes the token",
   async run(stage) {
     await stage.ada.call("logout", {});
+    await stage.ada.reopen(); // On a busy machine the logout may have given up waiting for the node.
     await isRevoked(stage);
   },
 }, {

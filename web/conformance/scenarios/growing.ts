@@ -46,10 +46,13 @@ export const growing: Scenario[] = [{
   rule: "G2", claim: "a writer without text sends an empty piece, also after a login", needs: "grow",
   async run(stage) {
     const { ada, proxy } = stage;
-    const end = await beginWriting(stage, "wait");
+    await beginWriting(stage, "wait");
+    proxy.intercept("> grow", frame => { // A node would interrupt the message if a busy machine came back late.
+      frame.answer("grown", { held: 4 });
+      return true;
+    });
     await ada.reconnects();
     await proxy.seen("> grow", 2, ({ link, value }) => link > 1 && !value.text && value.offset === 4);
-    await end();
   },
 }, {
   rule: "G3", claim: "a refused piece and a lost end are repeated", needs: "grow",

@@ -46,6 +46,20 @@ export const receiving: Scenario[] = [{
     await ada.gets("1", "3", "4");
   },
 }, {
+  rule: "R1", claim: "a message whose handling ends after a refusal does not come again", needs: "stall",
+  async run({ ada, proxy, bob }) {
+    await ada.call("stall", { on: true });
+    await write(bob, ada, "1");
+    await acknowledged(proxy, 1);
+    await ada.roundTrip();
+    await ada.user.revokeDevices();
+    await becomes(() => ada.state?.name, "refused");
+    await ada.call("stall", { on: false });
+    await ada.online();
+    await write(bob, ada, "2");
+    await ada.gets("1", "2");
+  },
+}, {
   rule: "R2", claim: "a gap is read from history, and what history lacks is skipped",
   async run(stage) {
     const { ada, proxy, bob } = stage;
