@@ -533,7 +533,10 @@ export type SetDisappearingBody = {
 export type SetPushBody = {
   /** The name that the operator has given to the credentials. */
   app: string;
-  /** Of APNs in hexadecimal digits, or of FCM. A request has exactly one of `token`, `fid` and `subscription`. */
+  /**
+   * The token of APNs in hexadecimal digits, or that of FCM. A request has exactly one of `token`, `fid` and
+   * `subscription`.
+   */
   token?: string;
   /** A Firebase installation id. */
   fid?: string;

@@ -1126,11 +1126,11 @@ export type EventMessage = {
    * were recalled.
    */
   seconds?: number;
-  /** Of `pinned` and `unpinned`: the seq of the message. */
+  /** The seq of the message in `pinned` and `unpinned`. */
   target?: number;
   /** The kind in English words, for people. */
   event: string;
-  /** Of `appointed`, `inviters_changed` and `mention_all_changed`. */
+  /** The role in `appointed`, `inviters_changed` and `mention_all_changed`. */
   role?: Role;
   /** Of `access_changed`. */
   access_kind?: Access;
@@ -2379,7 +2379,7 @@ export type PullRequest = {
 export type PushApp = {
   name: string;
   provider: PushProvider;
-  /** Of Web Push: the `application_server_key` of a subscription, in base64 for URLs. */
+  /** The `application_server_key` of a Web Push subscription, in base64 for URLs. */
   public_key?: string;
   /** This device has a token for it. */
   registered: boolean;
@@ -2397,7 +2397,7 @@ export type PushState = {
   quiet_hours?: QuietHours;
 };
 
-/** What `to_j_s_o_n` of a browser's push subscription gives. */
+/** A browser's push subscription, in the JSON that the browser makes of it. */
 export type PushSubscriptionInput = {
   endpoint: string;
   keys: PushSubscriptionKeysInput;
@@ -2411,7 +2411,7 @@ export type PushSubscriptionKeysInput = {
   auth: string;
 };
 
-/** What notifications say in place of a text, in the user's language. Each has up to 64 bytes. */
+/** The words that notifications show in place of a text, in the user's language. Each has up to 64 bytes. */
 export type PushWordsInput = {
   /** By default "New message". */
   message?: string;
@@ -2999,11 +2999,11 @@ export type RoomData = {
    * were recalled.
    */
   seconds?: number;
-  /** Of `pinned` and `unpinned`: the seq of the message. */
+  /** The seq of the message in `pinned` and `unpinned`. */
   target?: number;
   /** The kind in English words, for people. */
   event: string;
-  /** Of `appointed`, `inviters_changed` and `mention_all_changed`. */
+  /** The role in `appointed`, `inviters_changed` and `mention_all_changed`. */
   role?: Role;
   /** Of `access_changed`. */
   access_kind?: Access;
@@ -3056,11 +3056,11 @@ export type RoomLogData = {
    * were recalled.
    */
   seconds?: number;
-  /** Of `pinned` and `unpinned`: the seq of the message. */
+  /** The seq of the message in `pinned` and `unpinned`. */
   target?: number;
   /** The kind in English words, for people. */
   event: string;
-  /** Of `appointed`, `inviters_changed` and `mention_all_changed`. */
+  /** The role in `appointed`, `inviters_changed` and `mention_all_changed`. */
   role?: Role;
   /** Of `access_changed`. */
   access_kind?: Access;
@@ -3388,7 +3388,10 @@ export type SetProfileRequest = {
 export type SetPushRequest = {
   /** The name that the operator has given to the credentials. */
   app?: string;
-  /** Of APNs in hexadecimal digits, or of FCM. A request has exactly one of `token`, `fid` and `subscription`. */
+  /**
+   * The token of APNs in hexadecimal digits, or that of FCM. A request has exactly one of `token`, `fid` and
+   * `subscription`.
+   */
   token?: string;
   /** A Firebase installation id. */
   fid?: string;

@@ -457,8 +457,8 @@ class Routes(Transport):
         """Gives the node the push token of this device.
 
         :param app: The name that the operator has given to the credentials.
-        :param token: Of APNs in hexadecimal digits, or of FCM. A request has exactly one of
-        `token`, `fid` and `subscription`.
+        :param token: The token of APNs in hexadecimal digits, or that of FCM. A request has
+        exactly one of `token`, `fid` and `subscription`.
         :param fid: A Firebase installation id.
         :param voip: The token is one of PushKit. It gets only rings, and the device keeps its
         other token.
@@ -2979,8 +2979,8 @@ class AsyncRoutes(AsyncTransport):
         """Gives the node the push token of this device.
 
         :param app: The name that the operator has given to the credentials.
-        :param token: Of APNs in hexadecimal digits, or of FCM. A request has exactly one of
-        `token`, `fid` and `subscription`.
+        :param token: The token of APNs in hexadecimal digits, or that of FCM. A request has
+        exactly one of `token`, `fid` and `subscription`.
         :param fid: A Firebase installation id.
         :param voip: The token is one of PushKit. It gets only rings, and the device keeps its
         other token.

@@ -857,9 +857,9 @@ class EventMessage(Model):
     """The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of
     `banned`: how far back messages were recalled."""
     target: int | None = None
-    """Of `pinned` and `unpinned`: the seq of the message."""
+    """The seq of the message in `pinned` and `unpinned`."""
     role: Role | None = None
-    """Of `appointed`, `inviters_changed` and `mention_all_changed`."""
+    """The role in `appointed`, `inviters_changed` and `mention_all_changed`."""
     access_kind: Access | None = None
     """Of `access_changed`."""
     access: str | None = None
@@ -1930,7 +1930,7 @@ class PushApp(Model):
     registered: bool
     """This device has a token for it."""
     public_key: str | None = None
-    """Of Web Push: the `application_server_key` of a subscription, in base64 for URLs."""
+    """The `application_server_key` of a Web Push subscription, in base64 for URLs."""
 
 
 class PushState(Model):
@@ -1941,7 +1941,7 @@ class PushState(Model):
 
 
 class PushSubscriptionInput(Model):
-    """What `to_j_s_o_n` of a browser's push subscription gives."""
+    """A browser's push subscription, in the JSON that the browser makes of it."""
 
     endpoint: str
     keys: PushSubscriptionKeysInput
@@ -1957,8 +1957,8 @@ class PushSubscriptionKeysInput(Model):
 
 
 class PushWordsInput(Model):
-    """What notifications say in place of a text, in the user's language. Each has up to 64
-    bytes."""
+    """The words that notifications show in place of a text, in the user's language. Each has up
+    to 64 bytes."""
 
     message: str | None = None
     """By default 'New message'."""
@@ -2425,9 +2425,9 @@ class RoomData(Model):
     """The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of
     `banned`: how far back messages were recalled."""
     target: int | None = None
-    """Of `pinned` and `unpinned`: the seq of the message."""
+    """The seq of the message in `pinned` and `unpinned`."""
     role: Role | None = None
-    """Of `appointed`, `inviters_changed` and `mention_all_changed`."""
+    """The role in `appointed`, `inviters_changed` and `mention_all_changed`."""
     access_kind: Access | None = None
     """Of `access_changed`."""
     access: str | None = None
@@ -2484,9 +2484,9 @@ class RoomLogData(Model):
     """The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of
     `banned`: how far back messages were recalled."""
     target: int | None = None
-    """Of `pinned` and `unpinned`: the seq of the message."""
+    """The seq of the message in `pinned` and `unpinned`."""
     role: Role | None = None
-    """Of `appointed`, `inviters_changed` and `mention_all_changed`."""
+    """The role in `appointed`, `inviters_changed` and `mention_all_changed`."""
     access_kind: Access | None = None
     """Of `access_changed`."""
     access: str | None = None
@@ -2764,8 +2764,8 @@ class SetPushBody(Model):
     app: str
     """The name that the operator has given to the credentials."""
     token: str | None = None
-    """Of APNs in hexadecimal digits, or of FCM. A request has exactly one of `token`, `fid` and
-    `subscription`."""
+    """The token of APNs in hexadecimal digits, or that of FCM. A request has exactly one of
+    `token`, `fid` and `subscription`."""
     fid: str | None = None
     """A Firebase installation id."""
     subscription: PushSubscriptionInput | None = None

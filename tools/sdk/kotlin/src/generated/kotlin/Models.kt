@@ -1215,9 +1215,9 @@ data class EventMessage(
      * back messages were recalled.
      */
     val seconds: Long? = null,
-    /** Of `pinned` and `unpinned`: the seq of the message. */
+    /** The seq of the message in `pinned` and `unpinned`. */
     val target: Long? = null,
-    /** Of `appointed`, `inviters_changed` and `mention_all_changed`. See [Role]. */
+    /** The role in `appointed`, `inviters_changed` and `mention_all_changed`. See [Role]. */
     val role: String? = null,
     /** Of `access_changed`. See [Access]. */
     @SerialName("access_kind") val accessKind: String? = null,
@@ -2312,7 +2312,7 @@ data class PushApp(
     val provider: String,
     /** This device has a token for it. */
     val registered: Boolean,
-    /** Of Web Push: the `application_server_key` of a subscription, in base64 for URLs. */
+    /** The `application_server_key` of a Web Push subscription, in base64 for URLs. */
     @SerialName("public_key") val publicKey: String? = null,
 )
 
@@ -2323,7 +2323,7 @@ data class PushState(
     @SerialName("quiet_hours") val quietHours: QuietHours? = null,
 )
 
-/** What `to_j_s_o_n` of a browser's push subscription gives. */
+/** A browser's push subscription, in the JSON that the browser makes of it. */
 @Serializable
 data class PushSubscriptionInput @JvmOverloads constructor(
     var endpoint: String,
@@ -2339,7 +2339,7 @@ data class PushSubscriptionKeysInput(
     var auth: String,
 )
 
-/** What notifications say in place of a text, in the user's language. Each has up to 64 bytes. */
+/** The words that notifications show in place of a text, in the user's language. Each has up to 64 bytes. */
 @Serializable
 data class PushWordsInput @JvmOverloads constructor(
     /** By default "New message". */
@@ -2837,9 +2837,9 @@ data class RoomData(
      * back messages were recalled.
      */
     val seconds: Long? = null,
-    /** Of `pinned` and `unpinned`: the seq of the message. */
+    /** The seq of the message in `pinned` and `unpinned`. */
     val target: Long? = null,
-    /** Of `appointed`, `inviters_changed` and `mention_all_changed`. See [Role]. */
+    /** The role in `appointed`, `inviters_changed` and `mention_all_changed`. See [Role]. */
     val role: String? = null,
     /** Of `access_changed`. See [Access]. */
     @SerialName("access_kind") val accessKind: String? = null,
@@ -2898,9 +2898,9 @@ data class RoomLogData(
      * back messages were recalled.
      */
     val seconds: Long? = null,
-    /** Of `pinned` and `unpinned`: the seq of the message. */
+    /** The seq of the message in `pinned` and `unpinned`. */
     val target: Long? = null,
-    /** Of `appointed`, `inviters_changed` and `mention_all_changed`. See [Role]. */
+    /** The role in `appointed`, `inviters_changed` and `mention_all_changed`. See [Role]. */
     val role: String? = null,
     /** Of `access_changed`. See [Access]. */
     @SerialName("access_kind") val accessKind: String? = null,
@@ -3184,7 +3184,10 @@ data class SetDisappearingBody(
 data class SetPushBody @JvmOverloads constructor(
     /** The name that the operator has given to the credentials. */
     var app: String,
-    /** Of APNs in hexadecimal digits, or of FCM. A request has exactly one of `token`, `fid` and `subscription`. */
+    /**
+     * The token of APNs in hexadecimal digits, or that of FCM. A request has exactly one of `token`, `fid` and
+     * `subscription`.
+     */
     var token: String? = null,
     /** A Firebase installation id. */
     var fid: String? = null,
