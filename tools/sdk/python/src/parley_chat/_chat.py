@@ -96,11 +96,12 @@ class Chat:
         me = self._reader = object()
         while True:
             record = await self._tasks.run(self._inbox.peek())
-            if self._reader is not me:
+            if self._reader not in (me, None):
                 raise RuntimeError("another loop reads the messages of this chat")
             has_expired = self._session.has_passed(expiry_of(record))
             yield tombstone(record, expired=True) if has_expired else record
-            if not self._tasks.error:  # A logout has emptied the store for good.
+            # After a refusal by the node, closing the store writes this. A logout has emptied it.
+            if self._reader:
                 self._inbox.handled(record)
             await self._tasks.run(self._store.commit())
 
@@ -192,6 +193,7 @@ class Chat:
     async def logout(self) -> None:
         """Ends the chat and empties the store. If the node is away, the next chat revokes."""
         patience = limits.HTTP_TIMEOUT if self._session.online else limits.LOGOUT_TIMEOUT
+        self._reader = None
         self._tasks.end(ClosedError("logged_out", "the device has logged out"))
         await self._tasks.join()
         _logout.forget(self._store, self._session.identity)

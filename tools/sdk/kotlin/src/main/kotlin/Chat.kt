@@ -96,10 +96,7 @@ class Chat private constructor(
             while (true) {
                 val record = tasks.call { inbox.peek() }
                 emit(tasks.call { if (session.hasPassed(record.expiry)) record.erased(expired = true) else record })
-                tasks.call {
-                    inbox.handled(record)
-                    rows.commit()
-                }
+                markHandled(record)
             }
         } finally {
             reader.unlock()
@@ -264,6 +261,16 @@ class Chat private constructor(
         outcome.await()
     } finally {
         outcome.cancel()
+    }
+
+    /** Also works when the node has refused the chat meanwhile, until the store is closed. */
+    private suspend fun markHandled(record: Message) = withContext(tasks.dispatcher + NonCancellable) {
+        ending.withLock {
+            if (!isClosed) {
+                inbox.handled(record)
+                rows.commit()
+            }
+        }
     }
 
     /** The calls that needed a failed write have thrown its error. */
