@@ -134,7 +134,11 @@ class Chat private constructor(
     @JvmSynthetic
     suspend fun send(to: String, text: String): Sent = send(to, SendMessageBody(text = text))
 
-    /** Returns when the store has the message, also while offline. The result is that of [send]. */
+    /**
+     * Returns when the store has the message, also while offline. The result is that of [send].
+     *
+     * After a [ClosedException] the store may have it all the same, and the next chat then sends it.
+     */
     @JvmSynthetic
     suspend fun enqueue(to: String, content: SendMessageBody): Deferred<Sent> =
         add("send", to, fieldsOf(content) + ("to" to to))
