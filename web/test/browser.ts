@@ -19,6 +19,7 @@ function openFirefox(): Promise<Browser> {
     executablePath: execSync("command -v firefox-esr || command -v firefox", { encoding: "utf8" }).trim(),
     // Tests need this machine only.
     firefoxUserPrefs: { "network.dns.disabled": true },
+    env: { ...process.env, MOZ_REMOTE_SETTINGS_DEVTOOLS: "1" }, // Lets Playwright turn off the download of settings.
   });
 }
 

@@ -6,7 +6,7 @@ import type { Browser, BrowserContextOptions } from "playwright-core";
 
 import { connect, type Chat, type Options } from "../../client/src/node.js";
 import * as sealed from "../../client/src/sealed.js";
-import { openBrowser } from "../../test/browser.js";
+import { inFirefox, openBrowser } from "../../test/browser.js";
 import { Node } from "../../test/node.js";
 import { defer } from "../../test/suite.js";
 import { until } from "../../test/wait.js";
@@ -49,7 +49,7 @@ export class Fixture {
   async visit(options: BrowserContextOptions = {}, url = this.node.url): Promise<Visitor> {
     const context = await this.browser.newContext({
       viewport: { width: 1100, height: 700 }, locale: "en-GB", reducedMotion: "reduce",
-      permissions: ["clipboard-read", "clipboard-write"], ...options,
+      permissions: inFirefox ? undefined : ["clipboard-read", "clipboard-write"], ...options,
     });
     const visitor = await Visitor.open(context, url);
     defer(async () => {

@@ -58,7 +58,7 @@ export class Visitor {
   }
 
   checkbox(key: TextKey): Locator {
-    return this.top.getByRole("checkbox", { name: this.text(key) });
+    return this.top.getByRole("checkbox", { name: new RegExp(`^${this.text(key)}`) });
   }
 
   message(text: string | RegExp): Locator {

@@ -8,6 +8,8 @@ import { t } from "../texts/index.js";
 import { summary } from "../texts/summary.js";
 
 const charactersBefore = 40;
+/** A longer text keeps its Markdown, which could take long to read. */
+const maxParsed = 1000;
 
 export function wordsOf(text: string): string[] {
   return text.match(/[\p{L}\p{N}\p{M}]+/gu) ?? [];
@@ -27,7 +29,7 @@ export function MessageHit({ message, title, words = [], open, children }:
             <strong>{title && title !== author ? t("authorInRoom", author, title) : author}</strong>
             <time>{shortTime(message.time)}</time>
           </div>
-          <Marked text={withoutMarkup(text, text.length)} words={words} />
+          <Marked text={text.length > maxParsed ? text : withoutMarkup(text, maxParsed)} words={words} />
           {children}
         </div>
       </button>

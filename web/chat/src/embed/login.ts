@@ -2,6 +2,7 @@
 
 import { connect, signIn, type Chat, type Credentials } from "../client.js";
 import { loadSealedModule } from "../state/keys.js";
+import { errorCode } from "../texts/index.js";
 
 /** Asks the app's backend, with the page's cookies. It answers `{ name, token }`, `{ jwt }`, or a JWT as text. */
 async function fetchToken(tokenUrl: string, device: string | undefined): Promise<Credentials> {
@@ -25,5 +26,9 @@ export async function logIn(url: string, tokenUrl: string, user: string | null):
     login: ({ device }: { device?: string }) => fetchToken(tokenUrl, device),
     sealing: () => loadSealedModule(url),
   };
-  return user ? connect(url, { ...options, user }) : signIn(url, options);
+  return user ? connect(url, { ...options, user }) : signIn(url, options).catch((error: unknown) => {
+    // A browser does not tell a page whether a node is down or has refused its origin.
+    throw errorCode(error) !== "offline" ? error
+      : new Error(`${url} cannot be reached, or runs without --web-origin ${location.origin}`, { cause: error });
+  });
 }

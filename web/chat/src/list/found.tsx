@@ -15,6 +15,7 @@ import { t } from "../texts/index.js";
 import { Empty, LongList, More } from "../ui/controls.js";
 import { ErrorLine } from "../ui/form.js";
 import { useLoad, useSettled } from "../ui/hooks.js";
+import { useSurface } from "../ui/surface.js";
 
 const chatsAtOnce = 6;
 const hitsPerRound = 30;
@@ -26,7 +27,8 @@ export function Found({ text, chats }: { text: string; chats: readonly Conversat
   const settled = useSettled(text);
   const people = usePeopleSuggestions(text).filter(name => !chats.some(row => row.peer === name));
   const { value: listed = [] } = useLoad(() => searcher.rooms(chat, settled), [settled]);
-  const rooms = listed.filter(({ room }) => !chats.some(row => row.id === room));
+  const canJoin = useSurface().layout === "both"; // A list alone has no room for that screen.
+  const rooms = listed.filter(({ room }) => canJoin && !chats.some(row => row.id === room));
   const { hits, error, searching, more } = useMessageSearch(settled);
   const messages = useUnexpired(hits).filter(message => !session.people.isBlocked(message.sender));
   const isEmpty = chats.length + people.length + rooms.length + messages.length === 0;

@@ -11,6 +11,8 @@ import { isLiteral, parse, withoutMarkup, type Token, type Tokens } from "./mark
 const maxDepth = 12;
 /** A longer text is folded. */
 const [maxLines, maxCharacters] = [60, 5000];
+/** More than a folded text shows. Some texts take the lexer a time that grows with the square of their length. */
+const foldedCharacters = 2000;
 const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 const overrides = /[\u202d\u202e]/g;
 
@@ -28,7 +30,8 @@ export function RichText({ text, mentions = [], tabIndex, whole }: Props) {
   const { people } = useSession();
   const [unfolded, setUnfolded] = useState(whole);
   const folded = !unfolded && (text.length > maxCharacters || text.split("\n", maxLines + 1).length > maxLines);
-  const tokens = useMemo(() => parse(text.replace(overrides, "")), [text]);
+  const shown = folded ? text.slice(0, foldedCharacters) : text;
+  const tokens = useMemo(() => parse(shown.replace(overrides, "")), [shown]);
 
   const words = (raw: string) => raw.split(/(?<![\w/])@([\w.-]*\w)/).map((part, at) => at % 2 === 0 ? part
     : mentions.includes(part.toLowerCase()) ? <b>@{isDerived(part) ? people.nameOf(part) : part}</b> : `@${part}`);
