@@ -22,11 +22,13 @@ const elementOptions = {
 /** @type {Record<string, Entry>} */
 export const entries = {
   ".": { source: "client/src/index.ts", node: "client/src/node.ts" },
+  "./backend": { source: "client/src/backend.ts" },
   "./capnp": { source: "client/src/capnp.ts", node: "client/src/capnp_node.ts" },
   "./element": { source: "chat/src/element.ts", esmOnly: true, options: elementOptions },
   "./growing": { source: "client/src/growing.ts" },
   "./list": { source: "client/src/list.ts" },
   "./native": { source: "client/src/native.ts" },
+  "./push": { source: "client/src/push.ts" },
   "./react": { source: "client/src/react.ts", options: { banner: { js: '"use client";' } } },
   "./react-ui": {
     source: "chat/src/react_ui.ts", esmOnly: true,

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 
 import { becomes } from "../../test/wait.js";
+import { allStored } from "../client.js";
 import type { Frame } from "../frame_proxy.js";
 import { refusal, write, type Scenario } from "../scenario.js";
 
@@ -10,7 +11,9 @@ export const sending: Scenario[] = [{
     const answers = proxy.hold("< sent");
     await ada.queue(bob, "left");
     await answers.count(1);
-    await ada.goOffline();
+    await ada.kill();
+    proxy.down = true;
+    await ada.open();
     await ada.queue(bob, "waited");
     await ada.kill();
     answers.drop();
@@ -52,8 +55,8 @@ export const sending: Scenario[] = [{
       return true;
     });
     proxy.down = false;
-    await assert.rejects(refused!, { code: "bad_text" });
-    await Promise.all(others);
+    await assert.rejects(refused!.done, { code: "bad_text" });
+    await allStored(others);
     assert.deepEqual(await bob.textsWith(ada), ["lost", "third", "fourth"]);
   },
 }, {
@@ -66,7 +69,7 @@ export const sending: Scenario[] = [{
     const sent = [await anew.queue(bob, "1"), await anew.queue(conversation, "2"), await anew.queue(bob, "3")];
     anew.proxy.takeNext("> send", frame => frame.answer("error", refusal("retry", 100)));
     anew.proxy.down = false;
-    await Promise.all(sent.flat());
+    await allStored(sent.flat());
     assert.deepEqual(await bob.textsWith(ada), ["0", "1", "2", "3"]);
   },
 }, {
@@ -83,12 +86,12 @@ export const sending: Scenario[] = [{
         most.pages = Math.max(most.pages, [...open.values()].filter(x => x === "> history").length);
         return false;
       });
-    for (const kind of ["< sent", "< history"] as const) // Late answers let the requests pile up.
+    for (const kind of ["< sent", "< history", "< error"] as const) // Late answers let the requests pile up.
       proxy.intercept(kind, frame => !!setTimeout(() => {
         open.delete(frame.id);
         frame.pass();
       }, 50));
-    await Promise.all(await ada.queue(bob, ..."abcdefghijkl"));
+    await allStored(await ada.queue(bob, ..."abcdefghijkl"));
     await Promise.all([..."abcdef"].map(() => ada.call("request", { name: "history", fields: { conversation } })));
     assert.ok(most.requests <= 4 && most.pages <= 2, `at most ${JSON.stringify(most)} were unanswered`);
   },
@@ -96,7 +99,7 @@ export const sending: Scenario[] = [{
   rule: "S7", claim: "a message is repeated after the pause that the error names",
   async run({ ada, proxy, bob }) {
     proxy.takeNext("> send", frame => frame.answer("error", refusal("too_fast", 400)));
-    await Promise.all(await ada.queue(bob, "1", "2"));
+    await allStored(await ada.queue(bob, "1", "2"));
     const [first, second] = proxy.frames("> send").filter(x => x.value.text === "1");
     assert.ok(second!.time - first!.time >= 390, `it was repeated after ${second!.time - first!.time} ms`);
     assert.deepEqual(await bob.textsWith(ada), ["1", "2"]);
@@ -106,8 +109,8 @@ export const sending: Scenario[] = [{
   async run({ ada, proxy, bob }) {
     proxy.takeNext("> send", frame => frame.answer("error", refusal("too_fast", 3_600_000)));
     const [first, second] = await ada.queue(bob, "1", "2");
-    await assert.rejects(first!, { code: "too_fast" });
-    await second;
+    await assert.rejects(first!.done, { code: "too_fast" });
+    await second!.done;
     assert.deepEqual(await bob.textsWith(ada), ["2"]);
   },
 }, {
