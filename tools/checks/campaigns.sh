@@ -4,7 +4,7 @@
 # can be repeated:
 #
 #   FIRST=20261220 tools/checks/campaigns.sh     the seeds of that day
-#   tools/checks/campaigns.sh fuzzers            one group; also nodes, clusters, processes, sdks
+#   tools/checks/campaigns.sh fuzzers            one group; also nodes, clusters, processes, sdks, firefox
 set -eu
 cd "$(dirname "$0")/../.."
 export PARLEY_FIRST_SEED="${FIRST:-$(date +%Y%m%d)}"
@@ -69,6 +69,14 @@ processes() {
   tools/bench/webhooks.py kills --kills $kills
 }
 
+firefox() {
+  tools/install-packages firefox-esr
+  for test in two_people text files rich finding element; do
+    echo "campaign: the web chat's $test in Firefox"
+    PARLEY_BROWSER=firefox web/test/run.sh chat/test/$test.test.ts
+  done
+}
+
 sdks() {
   libraries=javascript,native,python,kotlin
   tools/sdk/python/install.sh
@@ -99,7 +107,8 @@ fuzzers() {
 }
 
 case ${1-} in
-  nodes | clusters | processes | sdks | fuzzers) "$1" ;;
-  '') echo clusters processes nodes sdks fuzzers | xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
+  nodes | clusters | processes | sdks | firefox | fuzzers) "$1" ;;
+  '') echo clusters processes nodes sdks firefox fuzzers |
+    xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
   *) echo "there are no campaigns called $1" >&2 && exit 2 ;;
 esac

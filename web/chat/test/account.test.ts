@@ -185,7 +185,8 @@ suite("the account", fixture.stop, () => {
     const backend = await addBackend(node, "app", "users");
     const { name } = await backend<{ name: string }>("PUT", "users/id:auth0%7C64f1", { display_name: "Lin" });
     const visitor = await fixture.visit({}, `${node.url}/#jwt/${jwtOf("auth0|64f1")}`);
-    await visitor.sees(".sidebar", `@${name}`);
+    await visitor.sees(".sidebar .bar", /^Lin$/);
+    assert.equal(await visitor.page.evaluate(() => localStorage.getItem("parley-user")), name);
     await visitor.page.goto(`${node.url}/#jwt/${jwtOf("auth0|other")}`);
     await visitor.sees(".toast", visitor.text("otherAccount"));
     await visitor.page.reload();

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import type { Conversation, Said } from "../../client/src/index.js";
+import { inFirefox } from "../../test/browser.js";
 import { suite } from "../../test/suite.js";
 import { becomes, eventually, until } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
@@ -54,7 +55,7 @@ suite("files", fixture.stop, () => {
     const photo = await paintPicture(ada.page, "first.jpg", 3);
     await ada.sendFiles([photo]);
     const { file } = await lastWithFiles(toAda);
-    assert.ok(file!.thumbnail!.size < file!.size / 4);
+    assert.ok(file?.thumbnail && file.thumbnail.size < file.size / 4, JSON.stringify(file));
     await becomes(() => widthOf(ada, ".picture img"), 640);
     const second = await toAda.sendFile(blobOf(await paintPicture(ada.page, "second.png")));
     await ada.page.getByRole("button", { name: "second.png" }).waitFor();
@@ -103,12 +104,14 @@ suite("files", fixture.stop, () => {
     await ada.click("send");
     const { seq, file } = await lastWithFiles(toAda);
     assert.ok(seq === 2 && file!.type.startsWith("audio/") && file!.duration_ms! >= 500, JSON.stringify(file));
-    assert.match(file!.waveform!, /^(?=.*ff)[\da-f]{96}$/);
     await becomes(() => streams.evaluate(all => all.map(stream => stream.active)), [false, false]);
     await ada.sees(".row", "Voice message");
-    await ada.sees(".own:not(.waiting) .voice-note");
-    await ada.click("play");
-    await until(() => ada.page.locator("audio").evaluate((audio: HTMLAudioElement) => audio.played.length > 0));
+    if (!inFirefox) { // It neither analyses nor plays sound on a machine without loudspeakers.
+      assert.match(file!.waveform!, /^(?=.*ff)[\da-f]{96}$/);
+      await ada.sees(".own:not(.waiting) .voice-note");
+      await ada.click("play");
+      await until(() => ada.page.locator("audio").evaluate((audio: HTMLAudioElement) => audio.played.length > 0));
+    }
 
     await ada.page.evaluate(() => void (navigator.mediaDevices.getUserMedia = () => Promise.reject(new Error())));
     await ada.click("record");

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { named } from "../../client/test/support/files.js";
-import { tablesWith } from "../../test/browser.js";
+import { inFirefox, tablesWith } from "../../test/browser.js";
 import { suite } from "../../test/suite.js";
 import { becomes, until } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
@@ -126,7 +126,9 @@ suite("richer messages", fixture.stop, () => {
     await stranger.sees(".sign-in .notice", "You are invited");
   });
 
-  test("events have lines, an edit keeps the files, and what expires leaves all tabs", async () => {
+  test("events have lines, an edit keeps the files, and what expires leaves all tabs", {
+    skip: inFirefox && "it looks into storage buckets",
+  }, async () => {
     const { ada, bob } = await fixture.pair();
     const room = await bob.createRoom("Rich", [ada.name]);
     const own = (await fixture.client(ada.name)).conversation(room.id);

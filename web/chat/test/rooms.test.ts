@@ -73,7 +73,7 @@ suite("rooms", fixture.stop, () => {
     assert.deepEqual(await ada.page.locator(".event").allTextContents(), [
       "ada created the room", "ada added eve", "ada added bob", "ada removed eve", "ada made bob admin",
       "ada removed bob", "ada renamed the room to “Chess”",
-      "ada announced: On Fridays", "ada allowed only admins to write", "ada changed who can join: By invitation",
+      "ada announced: On Fridays", "ada allowed only admins to write", "ada changed who can join: Invite-only",
       "ada changed how long messages are kept: 30 days", "ada dissolved the room",
     ]);
   });

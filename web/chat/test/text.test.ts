@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import type { Said } from "../../client/src/index.js";
+import { inFirefox } from "../../test/browser.js";
 import { suite } from "../../test/suite.js";
 import { becomes } from "../../test/wait.js";
 import { zh } from "../src/texts/zh.js";
@@ -80,6 +81,8 @@ suite("texts", fixture.stop, () => {
     await ada.click("showMore");
     await becomes(async () => (await long.boundingBox())!.height > 30_000, true);
 
+    if (inFirefox) // Playwright's screenshots add a style there, which the page's policy forbids.
+      return;
     await ada.write("the row above");
     const above = ada.message("the row above");
     await above.locator(".state-delivered, .state-read").waitFor();

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 
 import type { BrowserContext, Locator, Page } from "playwright-core";
 
+import { inFirefox } from "../../test/browser.js";
 import { eventually, timeout } from "../../test/wait.js";
 import { en, type TextKey, type Texts } from "../src/texts/en.js";
 
@@ -164,8 +165,21 @@ export class Visitor {
   }
 
   async pickFiles(button: TextKey, files: TestFile[]): Promise<void> {
+    if (inFirefox)
+      return this.pickFilesWithoutChooser(button, files);
     const [chooser] = await Promise.all([this.page.waitForEvent("filechooser"), this.click(button)]);
     await chooser.setFiles(files);
+  }
+
+  /** Playwright gets no event for Firefox's chooser. */
+  private async pickFilesWithoutChooser(button: TextKey, files: TestFile[]): Promise<void> {
+    await this.page.evaluate(() => {
+      HTMLInputElement.prototype.click = function () {
+        document.head.append(this);
+      };
+    });
+    await this.click(button);
+    await this.page.locator("head > input").last().setInputFiles(files);
   }
 
   async sendFiles(files: TestFile[], caption = ""): Promise<void> {

@@ -11,6 +11,7 @@ import { useSession, type Task } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { summary } from "../texts/summary.js";
 import { Icon, IconButton } from "../ui/icon.js";
+import { isTouchScreen } from "../ui/keyboard.js";
 import { contextMenu, pointOf, type Point } from "../ui/menu.js";
 import { HoverBar, openMessageMenu } from "./actions.js";
 import { Bubble, Refusal, stateText } from "./bubble.js";
@@ -101,7 +102,8 @@ function Row({ room, message, quoted, grouped, marked, focused, isTabStop, inThr
   const label = `${t("authorAndText", own ? t("you") : nameOf(sender), text)}, ${stateText(message)}`;
   return (
     <li {...stop} {...contextMenu(openMenu)} onKeyDown={onKeyDown}
-      onPointerEnter={event => setHovered(event.pointerType === "mouse")} onPointerLeave={() => setHovered(false)}
+      onPointerEnter={event => setHovered(event.pointerType === "mouse" && !isTouchScreen())}
+      onPointerLeave={() => setHovered(false)}
       class={["message", ...Object.entries(flags).flatMap(([name, isSet]) => isSet ? name : [])].join(" ")}
       aria-label={said && said.kind ? undefined : label}>
       {!grouped && !own && !conversation.peer && <Author user={sender} tabIndex={tabIndex} />}

@@ -23,7 +23,8 @@ export async function withoutMetadata(file: File): Promise<File> {
     return file;
   const bytes = new Uint8Array(await file.arrayBuffer());
   try {
-    return new File(strip(bytes), file.name, { type: file.type });
+    // Firefox fails to decode a JPEG from a file of several parts.
+    return new File([await new Blob(strip(bytes)).arrayBuffer()], file.name, { type: file.type });
   } catch {
     throw pageError("damaged_photo");
   }
