@@ -6,6 +6,7 @@ import { test } from "node:test";
 import axe from "axe-core";
 import type { Page } from "playwright-core";
 
+import type { Chat } from "../../client/src/index.js";
 import { openBrowser } from "../../test/browser.js";
 import { serve } from "../../test/site.js";
 import { defer, suite } from "../../test/suite.js";
@@ -110,7 +111,8 @@ suite("the element", () => Promise.all([browser.close(), node.remove()]), () => 
     await page.locator(".message .text", { hasText: "无法" }).waitFor();
     assert.equal(await page.locator(".offer").evaluate(x => getComputedStyle(x).color), "rgb(0, 100, 0)");
     await page.locator(".unread-line").waitFor();
-    const unread = () => page.evaluate(() => document.querySelector("parley-chat")!.chat!.with("store").unread);
+    const chat = await page.locator("parley-chat").evaluateHandle((x: HTMLElement & { chat: Chat }) => x.chat);
+    const unread = () => chat.evaluate(own => own.with("store").unread);
     assert.equal(await unread(), 2);
     await page.getByText("80 €").scrollIntoViewIfNeeded();
     await becomes(unread, 0);
@@ -120,7 +122,6 @@ suite("the element", () => Promise.all([browser.close(), node.remove()]), () => 
     await shop.http("DELETE", `conversations/@kim/messages/${seq}`);
     await becomes(() => page.title(), "gone");
     assert.equal(await page.locator(".offer").count(), 0);
-    const chat = await page.evaluateHandle(() => document.querySelector("parley-chat")!.chat!);
     await page.locator("parley-chat").evaluate(element => element.remove());
     await becomes(() => chat.evaluate(({ state }) => state.code), "closed");
   });
@@ -130,7 +131,7 @@ suite("the element", () => Promise.all([browser.close(), node.remove()]), () => 
     const page = await open(`${head()}${script}<parley-chat token-url="/token/late"></parley-chat>`, files);
     await page.getByText("token-url /token/late answered neither").waitFor();
     await page.locator("parley-chat").evaluate((element, jwt) => {
-      const { fetch } = window;
+      const fetch = window.fetch.bind(window);
       window.fetch = (url, init) =>
         url instanceof URL ? Promise.resolve(new Response(`{"jwt":"${jwt}"}`)) : fetch(url, init);
       element.addEventListener("parley-ready", () => document.title = "ready");

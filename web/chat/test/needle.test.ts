@@ -163,8 +163,8 @@ suite("the needle", fixture.stop, () => {
     await ada.openChat("bob2");
     await ada.sees(".message", "hello");
 
-    await ada.setHidden(true); // A hidden tab leaves the lead to a visible one.
-    await Promise.all([released.waitForEvent("websocket"),
+    // A hidden tab leaves the lead to a visible one.
+    await Promise.all([released.waitForEvent("websocket"), ada.setHidden(true),
       released.evaluate(() => document.dispatchEvent(new Event("visibilitychange", { bubbles: true })))]);
     await ada.write(`text ${needle}`);
     await ada.sendFiles([note(needle)]);

@@ -63,7 +63,8 @@ export class Visitor {
   }
 
   message(text: string | RegExp): Locator {
-    return this.page.locator(".conversation .message", { has: this.page.locator(".text, .file, .gone", { hasText: text }) });
+    const has = this.page.locator(".text, .file, .gone", { hasText: text });
+    return this.page.locator(".conversation .message", { has });
   }
 
   row(title: string): Locator {

@@ -60,13 +60,12 @@ function flatten(tokens: MarkedToken[], withCode: boolean): string {
       return token.raw;
     switch (token.type) {
       case "codespan": return withCode ? token.text : " ";
-      case "code": return withCode ? `${token.text} ` : " ";
+      case "code": return withCode ? `${token.text}\n` : " ";
       case "link": return withCode ? inner(token.tokens) : " ";
       case "escape": return token.text;
-      case "list":
-        return token.items.map(item => `${item.raw.trim().split(/\s/)[0]} ${inner(item.tokens)} `).join("");
+      case "list": return token.items.map(item => `${inner(item.tokens)}\n`).join("");
       case "table": return [...token.header, ...token.rows.flat()].map(cell => `${inner(cell.tokens)} `).join("");
-      case "paragraph": case "heading": case "blockquote": return `${inner(token.tokens)} `;
+      case "paragraph": case "heading": case "blockquote": return `${inner(token.tokens)}\n`;
       default: return "tokens" in token && token.tokens ? inner(token.tokens) : token.raw;
     }
   }).join("");
@@ -74,7 +73,8 @@ function flatten(tokens: MarkedToken[], withCode: boolean): string {
 
 /** Returns the beginning of a text as one line, for previews. */
 export function withoutMarkup(text: string, length: number): string {
-  return flatten(parse(text.slice(0, 2 * length)), true).replace(/\s+/g, " ").trim().slice(0, length);
+  return flatten(parse(text.slice(0, 2 * length)), true).trim()
+    .replace(/\s+/g, gap => gap.includes("\n") ? " · " : " ").slice(0, length);
 }
 
 /** Returns the words of a text that are neither code nor links. */

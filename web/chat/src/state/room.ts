@@ -1,4 +1,6 @@
-import { isMuted, type Chat, type Conversation, type Member, type MembersPage, type Message, type Role } from "../client.js";
+import {
+  isMuted, type Chat, type Conversation, type Member, type MembersPage, type Message, type Role,
+} from "../client.js";
 import { redraw } from "./redraw.js";
 
 type Rules = Required<Pick<MembersPage,

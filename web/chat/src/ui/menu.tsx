@@ -98,8 +98,9 @@ export function Popover({ at, above, kind, label, children }:
   useLayoutEffect(() => {
     const { style, offsetWidth, offsetHeight } = modal.ref.current!;
     const top = above ? at.y - offsetHeight : at.y;
-    style.left = `${Math.max(margin, Math.min(at.x, innerWidth - offsetWidth - margin))}px`;
-    style.top = `${Math.max(margin, Math.min(top, innerHeight - offsetHeight - margin))}px`;
+    // It stays in the window also when a phone turns or shows its keyboard.
+    style.left = `clamp(${margin}px, ${at.x}px, 100% - ${offsetWidth + margin}px)`;
+    style.top = `clamp(${margin}px, ${top}px, 100% - ${offsetHeight + margin}px)`;
   });
   return (
     <dialog {...modal} class={`popover ${kind}`} aria-label={label}
