@@ -16,7 +16,7 @@
 const elementOptions = {
   outfile: undefined, outdir: "client/dist", chunkNames: "element/[name]-[hash]", splitting: true, charset: "utf8",
   tsconfig: "chat/tsconfig.json", alias: { "parley-styles": "./client/dist/element/styles.css" },
-  loader: { ".css": "text" },
+  loader: { ".css": "text" }, banner: { js: "/*! Contains Preact (c) Jason Miller, MIT licence. */" },
 };
 
 /** @type {Record<string, Entry>} */
