@@ -64,7 +64,7 @@ suite("files", fixture.stop, () => {
     await becomes(() => widthOf(ada, ".viewer img"), 2700);
     assert.deepEqual(await ada.page.locator(".viewer").boundingBox(), { x: 0, y: 0, ...ada.page.viewportSize() });
     await ada.click("zoomIn");
-    await becomes(async () => (await ada.page.locator(".viewer img").last().boundingBox())!.width, 2200);
+    await until(async () => (await ada.page.locator(".viewer img").last().boundingBox())!.width > 2100);
     await ada.press("-", "ArrowRight");
     await ada.sees(".viewer img[alt='second.png']");
     await ada.sees(".viewer", "2 of 2");

@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
+import { inFirefox } from "../../test/browser.js";
 import { suite } from "../../test/suite.js";
 import { becomes } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
@@ -57,8 +58,10 @@ suite("two people", fixture.stop, () => {
     const plan = { name: "plan.bin", mimeType: "application/octet-stream", buffer: randomBytes(1_500_000) };
     await ada.sendFiles([plan]);
     await ada.sendFiles([await paintPicture(ada.page)]);
-    const [download] = await Promise.all([bob.page.waitForEvent("download"), bob.page.click(".file")]);
-    assert.ok(readFileSync(await download.path()).equals(plan.buffer));
+    if (!inFirefox) { // Playwright does not get its downloads.
+      const [download] = await Promise.all([bob.page.waitForEvent("download"), bob.page.click(".file")]);
+      assert.ok(readFileSync(await download.path()).equals(plan.buffer));
+    }
     for (const { page } of [ada, bob])
       await becomes(() => page.locator(".picture img").evaluate((img: HTMLImageElement) => img.naturalWidth), 900);
     await becomes(() => bob.page.title(), "(3) Parley"); // A hidden tab reads nothing.

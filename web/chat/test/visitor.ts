@@ -27,7 +27,11 @@ export class Visitor {
     context.setDefaultTimeout(timeout);
     const visitor = new Visitor(await context.newPage());
     const { page, faults } = visitor;
-    page.on("pageerror", error => faults.push(error.stack ?? error.message));
+    // Firefox reports a WebSocket that fails as an error of the page, and gives the focus to one window only.
+    page.on("pageerror", ({ message, stack }) =>
+      /establish a connection/.test(message) || faults.push(stack ?? message));
+    if (inFirefox)
+      await context.addInitScript(() => void (document.hasFocus = () => true));
     page.on("console", line => /Content.Security.Policy/i.test(line.text()) && faults.push(line.text()));
     page.on("request", request => new URL(request.url()).origin === new URL(url).origin || faults.push(request.url()));
     await page.goto(url);
