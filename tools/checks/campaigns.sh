@@ -5,7 +5,7 @@
 #
 #   FIRST=20261220 tools/checks/campaigns.sh     the seeds of that day
 #   tools/checks/campaigns.sh fuzzers            one group; also nodes, clusters, processes, sdks,
-#                                                operating
+#                                                firefox, operating
 set -eu
 cd "$(dirname "$0")/../.."
 export PARLEY_FIRST_SEED="${FIRST:-$(date +%Y%m%d)}"
@@ -70,6 +70,14 @@ processes() {
   tools/bench/webhooks.py kills --kills $kills
 }
 
+firefox() {
+  tools/install-packages firefox-esr
+  for test in two_people text files rich finding element; do
+    echo "campaign: the web chat's $test in Firefox"
+    PARLEY_BROWSER=firefox web/test/run.sh chat/test/$test.test.ts
+  done
+}
+
 sdks() {
   libraries=javascript,native,python,kotlin
   tools/sdk/python/install.sh
@@ -100,8 +108,9 @@ fuzzers() {
 }
 
 case ${1-} in
-  nodes | clusters | processes | sdks | fuzzers) "$1" ;;
+  nodes | clusters | processes | sdks | firefox | fuzzers) "$1" ;;
   operating) tools/checks/operating.sh ;;
-  '') echo clusters processes nodes sdks fuzzers operating | xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
+  '') echo clusters processes nodes sdks firefox fuzzers operating |
+    xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
   *) echo "there are no campaigns called $1" >&2 && exit 2 ;;
 esac

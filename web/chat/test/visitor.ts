@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 
 import type { BrowserContext, Locator, Page } from "playwright-core";
 
+import { inFirefox } from "../../test/browser.js";
 import { eventually, timeout } from "../../test/wait.js";
 import { en, type TextKey, type Texts } from "../src/texts/en.js";
 
@@ -26,7 +27,11 @@ export class Visitor {
     context.setDefaultTimeout(timeout);
     const visitor = new Visitor(await context.newPage());
     const { page, faults } = visitor;
-    page.on("pageerror", error => faults.push(error.stack ?? error.message));
+    // Firefox reports a WebSocket that fails as an error of the page, and gives the focus to one window only.
+    page.on("pageerror", ({ message, stack }) =>
+      /establish a connection/.test(message) || faults.push(stack ?? message));
+    if (inFirefox)
+      await context.addInitScript(() => void (document.hasFocus = () => true));
     page.on("console", line => /Content.Security.Policy/i.test(line.text()) && faults.push(line.text()));
     page.on("request", request => new URL(request.url()).origin === new URL(url).origin || faults.push(request.url()));
     await page.goto(url);
@@ -58,11 +63,12 @@ export class Visitor {
   }
 
   checkbox(key: TextKey): Locator {
-    return this.top.getByRole("checkbox", { name: this.text(key) });
+    return this.top.getByRole("checkbox", { name: new RegExp(`^${this.text(key)}`) });
   }
 
   message(text: string | RegExp): Locator {
-    return this.page.locator(".conversation .message", { has: this.page.locator(".text, .file, .gone", { hasText: text }) });
+    const has = this.page.locator(".text, .file, .gone", { hasText: text });
+    return this.page.locator(".conversation .message", { has });
   }
 
   row(title: string): Locator {
@@ -164,8 +170,21 @@ export class Visitor {
   }
 
   async pickFiles(button: TextKey, files: TestFile[]): Promise<void> {
+    if (inFirefox)
+      return this.pickFilesWithoutChooser(button, files);
     const [chooser] = await Promise.all([this.page.waitForEvent("filechooser"), this.click(button)]);
     await chooser.setFiles(files);
+  }
+
+  /** Playwright gets no event for Firefox's chooser. */
+  private async pickFilesWithoutChooser(button: TextKey, files: TestFile[]): Promise<void> {
+    await this.page.evaluate(() => {
+      HTMLInputElement.prototype.click = function () {
+        document.head.append(this);
+      };
+    });
+    await this.click(button);
+    await this.page.locator("head > input").last().setInputFiles(files);
   }
 
   async sendFiles(files: TestFile[], caption = ""): Promise<void> {
