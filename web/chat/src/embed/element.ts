@@ -12,7 +12,7 @@ import { Root } from "./root.js";
 
 /** A constructed sheet passes the page's Content-Security-Policy. Sizes must not depend on the page's root font. */
 const styles = new CSSStyleSheet();
-styles.replaceSync(css.replace(/([\d.]+)rem\b/g, "calc($1 * var(--parley-font-size, 16px))"));
+styles.replaceSync(css.replace(/(-?[\d.]+)rem\b/g, "calc($1 * var(--parley-font-size, 16px))"));
 
 /** The web chat inside another page. It touches neither the page's title, nor its address, nor its keys. */
 export class ParleyChatElement extends HTMLElement {
