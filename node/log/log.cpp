@@ -74,7 +74,7 @@ status open_log(const node_options& how) {
     if (!how.log_file.empty())
       sinks.push_back(file = std::make_shared<log_file>(how.log_file.string(),
                                                         limits::log_file_bytes, limits::log_files));
-    lines = new log_queue{"parleyd", std::move(sinks), limits::log_lines};
+    lines = new log_queue{"parleyd", sinks, limits::log_lines};
     lines->logger()->set_formatter(formatter_of(how));
     lines->logger()->set_error_handler([](const std::string&) { ++not_written; });
     lines->logger()->flush_on(spdlog::level::err);

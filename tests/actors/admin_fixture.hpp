@@ -16,6 +16,7 @@ struct endpoint_fixture : client_fixture {
 
   endpoint_fixture() {
     endpoint->dir = dir;
+    dir->operators = endpoint;
     endpoint->set_keys({make_token(), make_token(), make_token()});
     endpoint->version = "1.2.3";
     endpoint->starts = 1;

@@ -301,7 +301,7 @@ BOOST_AUTO_TEST_CASE(an_older_node_and_a_stranger_are_told_in_one_line) {
   std::ofstream{key} << "abcd\n";
   other_server server;
   auto ask = [&](const std::string& bytes) {
-    child_process asking{{PARLEYCTL, "--node", server.endpoint, "--key-file", key, "status"}};
+    child_process asking{{PARLEYCTL, "--node", server.endpoint, "--key-file", key, "compact"}};
     server.serve(bytes);
     auto status = asking.wait();
     return finished{status, asking.out(), asking.err()};

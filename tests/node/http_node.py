@@ -5,13 +5,13 @@ import os
 import re
 import secrets
 import signal
-import socket
 import subprocess
 import tempfile
 import time
 from typing import Any, NamedTuple
 
 import api_document
+from ports import free_port
 
 BIN = os.environ["PARLEY_BIN"]
 PARLEYD = os.path.join(BIN, "parleyd")
@@ -151,11 +151,7 @@ class Cluster:
         key = f"{self.place.name}/cluster.key"
         with open(key, "w", encoding="utf-8") as file:
             file.write(secrets.token_hex(32))
-        sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(size)]
-        all_of_them = ",".join(f"{i}=127.0.0.1:{x.getsockname()[1]}"
-                               for i, x in enumerate(sockets, 1))
-        for x in sockets:
-            x.close()
+        all_of_them = ",".join(f"{i}=127.0.0.1:{free_port()}" for i in range(1, size + 1))
         self.nodes = [Node("--node", str(i), "--nodes", all_of_them, "--cluster-key", key,
                            "--user-rate", "0", *options) for i in range(1, size + 1)]
         for node in self.nodes:

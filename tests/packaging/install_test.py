@@ -14,7 +14,7 @@ PROGRAMS = {"parley": 1, "parley-swarm": 1, "parleyctl": 8, "parleyd": 8}
 
 
 def options_of(program: str) -> list[str]:
-    found = re.findall(r"^  (--[a-z-]+)", output_of(BIN / program, "--help"), re.MULTILINE)
+    found = re.findall(r"^  (--[a-z0-9-]+)", output_of(BIN / program, "--help"), re.MULTILINE)
     assert found
     return found
 

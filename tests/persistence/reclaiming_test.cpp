@@ -99,10 +99,10 @@ BOOST_AUTO_TEST_CASE(no_row_goes_while_a_backup_reads_a_snapshot) {
   at.add_messages(room, 1, 3);
   at.add_messages(room, 4, 5);
   auto moment = at.rows->snapshot();
-  at.reclaim(room, 4);
+  at.reclaim(room, 6);
   BOOST_TEST((at.left(room) == seqs{1, 4}));
   moment.reset();
-  at.reclaim(room, 4);
+  at.reclaim(room, 6);
   BOOST_TEST((at.left(room) == seqs{4}));
 }
 

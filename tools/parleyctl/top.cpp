@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <cstdio>
 #include <sstream>
 
@@ -20,7 +21,7 @@ namespace {
 constexpr auto stage_figure = "parley_stage_duration_seconds";
 
 std::string with_commas(double x) {
-  auto digits = std::to_string(static_cast<uint64_t>(x + 0.5));
+  auto digits = std::to_string(std::llround(x));
   for (auto at = static_cast<int>(digits.size()) - 3; at > 0; at -= 3)
     digits.insert(static_cast<size_t>(at), 1, ',');
   return digits;

@@ -43,9 +43,10 @@ void listed_rows::add(const std::vector<row>& found) {
 }
 
 bool listed_rows::matches(std::string_view text) const {
-  auto folded = [](unsigned char c) { return std::tolower(c); };
-  return asked_.containing.empty()
-         || !std::ranges::search(text, asked_.containing, {}, folded, folded).empty();
+  auto same = [](unsigned char a, unsigned char b) { return std::tolower(a) == std::tolower(b); };
+  auto& part = asked_.containing;
+  return part.empty()
+         || std::search(text.begin(), text.end(), part.begin(), part.end(), same) != text.end();
 }
 
 void listed_rows::add_account(user_id id, std::string_view row) {

@@ -260,7 +260,7 @@ struct holding : three {
     (*hosts[node].core.*order)(id, ++tickets, now, out);
     carry_out(node, std::move(out));
     deliver();
-    return hosts[node].loads.at(tickets);
+    return hosts[node].loads[tickets];
   }
 };
 
@@ -293,8 +293,11 @@ BOOST_FIXTURE_TEST_CASE(a_hold_is_not_confirmed_if_another_node_has_led_meanwhil
   run(std::chrono::seconds{10});
   write();
   hosts[holder].dead = false;
-  now = frozen_at; // The old leader's clock has stood still.
+  std::swap(now, frozen_at); // The old leader's clock has stood still.
   BOOST_TEST(!ask(&replica::release, holder, 1));
+  now = frozen_at;
+  run(std::chrono::seconds{1});
+  BOOST_TEST(!hosts[holder].loads.at(tickets));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_cursor_gets_an_entry_of_its_own_after_a_second, lazy_append) {
