@@ -33,7 +33,9 @@ status load_piece(const stored_backup& from, shard_id shard, const std::string& 
   uint64_t bytes = 0;
   for (auto& entry : piece.entries) {
     auto change = decode_effects(entry);
-    auto is_of_shard = [shard](const row& x) { return keys::group_of(x.key) == group_id{shard}; };
+    auto is_of_shard = [shard](const row& x) {
+      return keys::group_of(x.key) == group_id{shard.value};
+    };
     if (!change || !std::ranges::all_of(change->rows, is_of_shard))
       return from.target.objects().damaged(backup_target::folder_of(shard) + name);
     batch.push_back(*std::move(change));

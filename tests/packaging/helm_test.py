@@ -43,8 +43,10 @@ class Chart(unittest.TestCase):
         container, = pod["containers"]
         env = {x["name"]: x.get("value") for x in container["env"]}
         self.assertTrue(env["PARLEY_NODES"].endswith(", 5=chat-5.chat-nodes:7713"))
-        self.assertEqual((env["PARLEY_FILE_CACHE"], env["PARLEY_RESTORE"]), ("2000000", '/a "b": c'))
-        self.assertEqual([x["secret"]["secretName"] for x in pod["volumes"]], ["parley-nodes", "s3"])
+        self.assertEqual((env["PARLEY_FILE_CACHE"], env["PARLEY_RESTORE"]),
+                         ("2000000", '/a "b": c'))
+        self.assertEqual([x["secret"]["secretName"] for x in pod["volumes"]],
+                         ["parley-nodes", "s3"])
         self.assertGreater(container["startupProbe"]["failureThreshold"], 300)
         known = re.findall(r"PARLEY_\w+", (ROOT / "docs/reference/options.md").read_text())
         self.assertLessEqual(set(env), set(known))

@@ -136,7 +136,7 @@ suite("the dashboard of one node", end, () => {
       { method: "POST", headers, body: JSON.stringify({ text: "paid" }) })).ok;
     assert.equal(await send(), true);
     await operator.act("Remove", { Type: "till" }, operator.row("API keys", "till"));
-    assert.equal(await send(), false);
+    await eventually(async () => assert.equal(await send(), false));
     await operator.act("Add an operator", { Name: "vera", Role: "viewer" });
     await operator.row("Operators", "vera").waitFor();
   });

@@ -26,8 +26,10 @@ export const rules: Record<string, Rule> = {
     return left < 2 * dayUs && `the disk is full in ${duration(left)} at this rate`;
   },
   ParleyAnswersSlowly: x =>
-    (quantile(x.recent, "answer", 0.99) ?? 0) > secondUs && "one request in a hundred takes more than a second",
-  ParleyOverloaded: x => perSecond(x.recent, /refused_total (overloaded|no_credit)/) > 1 && "requests are refused for overload",
+    (quantile(x.recent, "answer", 0.99) ?? 0) > secondUs
+    && "one request in a hundred takes more than a second",
+  ParleyOverloaded: x => perSecond(x.recent, /refused_total (overloaded|no_credit)/) > 1
+    && "requests are refused for overload",
   ParleyFewFilesLeft: x => (total(x.figures.process_open_fds) > 0.9 * total(x.figures.process_max_fds)
     || x.gauge("connections") > 0.9 * x.gauge("connections_max")) && "few files or connections are left",
   ParleyBackupOld: x => x.now - x.gauge("backup_last_timestamp_seconds") * secondUs > 2 * dayUs

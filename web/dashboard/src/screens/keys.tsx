@@ -39,7 +39,8 @@ function ApiKeys({ after }: { after?: string }) {
           { title: "Created", cell: x => moment(x.created) },
           { title: "Last used", cell: x => ago(x.last_used) },
           mayAct && { title: "Actions", cell: x => <Action label="Remove" phrase={x.key}
-            text="Programs with this key are refused from then on." words={() => ["key", "remove", x.service, x.key]}
+            text="Programs with this key are refused within five seconds."
+            words={() => ["key", "remove", x.service, x.key]}
             run={() => call(url`DELETE users/@${x.service}/keys/${x.key}`)} /> },
         ]} />
         <NextPage after={next} />
