@@ -43,6 +43,11 @@ void swallow(const frame& x) {
     BOOST_REQUIRE(!admin::encode(*y).empty());
 }
 
+template <class Body, class Message>
+Message sample_of(const std::vector<Message>& all) {
+  return *std::ranges::find_if(all, [](auto& x) { return std::holds_alternative<Body>(x.body); });
+}
+
 } // namespace
 
 BOOST_AUTO_TEST_CASE(there_is_a_sample_of_every_body) {
@@ -111,12 +116,12 @@ BOOST_AUTO_TEST_CASE(a_status_keeps_every_field) {
 }
 
 BOOST_AUTO_TEST_CASE(a_backup_keeps_every_field) {
-  auto asked = admin::encode(admin_requests().back());
+  auto asked = admin::encode(sample_of<admin::make_backup>(admin_requests()));
   auto x = std::get<admin::make_backup>(admin::decode_request(asked).value().body);
   BOOST_TEST(x.directory == "/backups");
   BOOST_TEST(x.rate == 11u);
   BOOST_TEST(x.keep == 12u);
-  auto answered = admin::encode(admin_replies().back());
+  auto answered = admin::encode(sample_of<admin::backup_status>(admin_replies()));
   auto y = std::get<admin::backup_status>(admin::decode_reply(answered).value().body);
   BOOST_TEST((y.is == admin::backup_status::state::failed));
   BOOST_TEST(y.count == 8u);

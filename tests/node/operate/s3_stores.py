@@ -185,21 +185,26 @@ class Seaweed(Store):
         self.ports = {f"{x}.port{y}": free_port() for x in ("master", "volume", "filer", "s3")
                       for y in ("", ".grpc")} | {"s3.port": self.port, "s3.port.iceberg": 0}
         self.process = None
+        self.log = pathlib.Path(self.place.name, "log")
 
     def start(self):
         users = pathlib.Path(self.place.name, "users.json")
         users.write_text(json.dumps({"identities": [{
             "name": "tests", "credentials": [{"accessKey": KEY_ID, "secretKey": SECRET}],
             "actions": ["Admin", "Read", "Write", "List"]}]}))
+        log = self.log.open("ab")
         self.process = subprocess.Popen(
             [os.environ["PARLEY_WEED"], "server", "-dir=.", "-ip=127.0.0.1", "-ip.bind=127.0.0.1",
              "-master.telemetry=false", "-master.volumeSizeLimitMB=1024", "-volume.max=32", "-s3",
              "-s3.ip.bind=127.0.0.1", f"-s3.config={users}",
              *(f"-{name}={port}" for name, port in self.ports.items())],
-            cwd=self.place.name, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+            cwd=self.place.name, stdout=subprocess.DEVNULL, stderr=log)
+        log.close()
         wait_for(self.takes_objects)
 
     def takes_objects(self):
+        if self.process.poll() is not None:
+            raise AssertionError(f"SeaweedFS has ended: {self.log.read_text()[-1000:]}")
         try:
             self.call("PUT", f"/{BUCKET}")
             return self.call("PUT", f"/{BUCKET}/probe", b"x" * 5000)[0] == 200
