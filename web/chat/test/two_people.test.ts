@@ -107,6 +107,7 @@ suite("two people", fixture.stop, () => {
     await bob.changeContact(ada.name, "request");
     await ada.click("accept");
     await ada.sees("header", "online");
+    await ada.button("sendMessage").waitFor(); // The row has become that of a contact, and moves no more.
     await ada.click("actionsFor", bob.user);
     await ada.choose("remark");
     await ada.field("remarkFor", bob.user).fill("Bobby");
