@@ -66,7 +66,7 @@ export const typingLasts = 6000;
 // -- the backend client ---------------------------------------------------------------------------
 
 export const backendRetries = 3;
-/** Of one attempt with JSON. A feed may wait 30 s for events. */
+/** The time limit of one attempt with JSON. A feed may wait 30 s for events. */
 export const backendTimeout = 60_000;
 
 // -- messages that grow ---------------------------------------------------------------------------

@@ -2,17 +2,12 @@
 
 import { ParleyError, type Chat, type PushState, type PushTarget } from "./index.js";
 import { ignore } from "./util/basics.js";
+import { keyOf } from "./util/push_key.js";
 
 /** `app` is the name of a push app of the node; by default its first one for Web Push. */
 export type WebPushOptions = Partial<Pick<PushTarget, "app" | "words" | "hide_text">>;
 
 type Registration = Pick<ServiceWorkerRegistration, "pushManager">;
-
-/** In base64 for URLs. */
-function keyOf({ options }: PushSubscription): string {
-  const bytes = new Uint8Array(options.applicationServerKey ?? new ArrayBuffer(0));
-  return btoa(String.fromCharCode(...bytes)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-}
 
 const unsubscribe = async ({ pushManager }: Registration) => (await pushManager.getSubscription())?.unsubscribe();
 

@@ -1,5 +1,6 @@
 // The browser's side of push: the service worker, its subscription, its notifications and the badge.
 
+import { keyOf } from "../../../client/src/util/push_key.js";
 import { alone, type WorkerNews } from "../../worker/contract.js";
 import { pageError } from "../texts/index.js";
 
@@ -41,12 +42,6 @@ export async function subscribe(key: string, anew: boolean): Promise<PushSubscri
   } catch {
     throw pageError("push_failed");
   }
-}
-
-/** In base64 for URLs. */
-function keyOf({ options }: PushSubscription): string {
-  const bytes = new Uint8Array(options.applicationServerKey ?? new ArrayBuffer(0));
-  return btoa(String.fromCharCode(...bytes)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
 export async function shownNotifications(): Promise<Notification[]> {
