@@ -20,6 +20,7 @@
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "schema/text/utc.hpp"
 #include "web/pages.hpp"
 
 #include <caf/scoped_actor.hpp>
@@ -328,7 +329,7 @@ void node::look_after() {
   if (steady < expire_audit_at_)
     return;
   expire_audit_at_ = steady + limits::audit_expire_every;
-  auto wall = duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
+  auto wall = wall_clock();
   auto trusted = system_clock::time_point{microseconds{wall - dir_->clock.leap(wall, steady)}};
   expire_audit_logs(trusted - audit_for_);
 }

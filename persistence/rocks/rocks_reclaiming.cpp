@@ -4,12 +4,12 @@
 #include "persistence/rocks/rocks_tuning.hpp"
 #include "schema/keys.hpp"
 #include "schema/record.hpp"
+#include "schema/text/utc.hpp"
 
 #include <rocksdb/compaction_filter.h>
 #include <rocksdb/db.h>
 #include <rocksdb/listener.h>
 
-#include <chrono>
 #include <condition_variable>
 #include <mutex>
 #include <stop_token>
@@ -27,7 +27,7 @@ namespace {
 class filter final : public rocksdb::CompactionFilter {
 public:
   filter(rocksdb::DB& db, rocksdb::ColumnFamilyHandle& family)
-      : db_(db), family_(family), today_(today()) {
+      : db_(db), family_(family), today_(day_of(wall_clock())) {
     // nop
   }
 
@@ -49,11 +49,6 @@ public:
   }
 
 private:
-  static day_t today() {
-    using namespace std::chrono;
-    return day_of(duration_cast<microseconds>(system_clock::now().time_since_epoch()).count());
-  }
-
   /// Whether it is of something that its conversation let go, in part at least.
   bool may_go(std::string_view key) const {
     auto at = keys::place_of(key);
