@@ -17,7 +17,6 @@ def page(types: Types) -> str:
               for name, x in union["discriminator"]["mapping"].items()}
     rows = [[code(name), types.phrase(x["properties"]["data"]), x["description"]]
             for name, x in events.items()]
-    data = types_in(types.document, list(events.values()))
     hook = types_in(types.document, types.document["webhooks"]["beforeSend"])
     # All events have the same fields. Only `type` and `data` differ.
     first = next(iter(events.values()))["properties"]
@@ -30,7 +29,6 @@ def page(types: Types) -> str:
         "## The batch", *sections(types, {"WebhookBatch", "WebhookBatchType"}),
         "### WebhookEvent", union["description"],
         markdown.table(["field", "type", "meaning"], fields),
-        "## The data of events", *sections(types, data),
         "## The before-send hook", *sections(types, hook))
 
 

@@ -64,7 +64,7 @@ class Types:
         if meanings := schema.get("x-enumDescriptions"):
             return markdown.table(["value", "meaning"],
                                   [[code(x), meanings.get(x, "")] for x in schema["enum"]])
-        if schema.get("type") == "object":
+        if "properties" in schema:
             return self.fields(schema)
         pattern = f" that matches {code(schema['pattern'])}" if "pattern" in schema else ""
         return f"JSON: {self.phrase(schema)}{pattern}."

@@ -54,7 +54,7 @@ def page() -> str:
             rows.append(["<br>".join(f"{code(name)} = {values[name]}" for name in names),
                          " ".join([comment_text(comment), *remarks])])
             shown += len(names)
-        blocks += [f"## {title.capitalize()}", markdown.table(["limit", "meaning"], rows)]
+        blocks += [f"## {title[0].upper()}{title[1:]}", markdown.table(["limit", "meaning"], rows)]
     if shown != header.count("constexpr "):
         sys.exit(f"{HEADER}: each constant must begin a line with `inline constexpr`, in a section")
     return markdown.page("Limits", HEADER, INTRODUCTION, *blocks)
