@@ -12,6 +12,10 @@ if(PARLEY_WERROR)
 endif()
 # To a compilation of several sources their unnamed namespaces look like a header's.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+# Newer GCCs warn of the alternatives that a moved std::variant does not hold, depending on inlining.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+  add_compile_options(-Wno-maybe-uninitialized)
+endif()
 
 # GCC collects its garbage only beyond 1 GiB.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
