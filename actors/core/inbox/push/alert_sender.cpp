@@ -164,6 +164,8 @@ void alert_sender::send(attempt x, const wire::message* shown, std::string_view 
   send(x.device, std::move(request), [this, x](const push_result& result) { end(x, result); });
 }
 
+/// The job leaves when the book is durable. Otherwise a crash could make the inbox forget a
+/// notification that a device shows, and nothing would withdraw it.
 void alert_sender::send(device_id device, push_job job,
                         std::function<void(const push_result&)> then) {
   job.user = state_.id;
@@ -177,7 +179,8 @@ void alert_sender::send(device_id device, push_job job,
         tokens_.remove(token);
       then(result);
     };
-  state_.out->pushes.push_back(std::move(job));
+  io_.commit(
+    {}, [this, job = std::move(job)]() mutable { state_.out->pushes.push_back(std::move(job)); });
 }
 
 void alert_sender::take(const push_result& x) {

@@ -120,6 +120,15 @@ BOOST_AUTO_TEST_CASE(a_note_is_confirmed_before_the_provider_answers_and_a_read_
   BOOST_TEST(rows_of('J') + rows_of('Y') + rows_of('T') == 0u);
 }
 
+BOOST_AUTO_TEST_CASE(a_notification_leaves_only_when_a_later_life_could_withdraw_it) {
+  holds_commits = true;
+  bob_writes("lunch?");
+  BOOST_TEST(jobs.empty());
+  holds_commits = false;
+  step(committed{held, ec::none});
+  BOOST_TEST(answer().seq == 1u);
+}
+
 BOOST_AUTO_TEST_CASE(only_a_plain_text_is_shown_and_only_if_app_and_device_allow_it) {
   bob_writes("secret", {.expires = now.wall + 1});
   BOOST_TEST(answer().text == "Bob B.: New message");
