@@ -31,6 +31,7 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <tuple>
 #include <utility>
 
 namespace parley {
@@ -96,7 +97,7 @@ status node::start(const node_options& options, std::unique_ptr<node>& out) {
   if (opened.ok())
     out = std::move(made);
   else
-    (void)made.release(); // See main(): ~actor_system may wait for ever.
+    std::ignore = made.release(); // See main(): ~actor_system may wait for ever.
   return opened;
 }
 
