@@ -117,8 +117,8 @@ class Converter:
 
         # A chat in which a bot has written becomes a room.
         is_direct = kind == "dms" and 1 <= len(members) <= 2 and authors <= set(members)
-        head = ({"type": "direct", "users": [f"id:{members[0]}", f"id:{members[-1]}"]} if is_direct
-                else self.room(about, kind, members))
+        head: Object = ({"type": "direct", "users": [f"id:{members[0]}", f"id:{members[-1]}"]}
+                        if is_direct else self.room(about, kind, members))
         if times := [x for x in (about.get("created"), *(y["ts"] for y in messages[:1])) if x]:
             head["time"] = min(times, key=Decimal)
         yield head
