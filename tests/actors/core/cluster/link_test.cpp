@@ -118,11 +118,17 @@ BOOST_AUTO_TEST_CASE(a_frame_of_an_older_link_is_ignored) {
   BOOST_TEST(!got.renewed);
 }
 
-BOOST_AUTO_TEST_CASE(a_gap_within_a_link_is_noticed) {
-  here.say(mail(1));
-  here.take(now, false); // Lost.
-  here.say(mail(2));
-  BOOST_TEST(pass(here, there).renewed);
+BOOST_AUTO_TEST_CASE(both_sides_learn_of_a_gap_within_a_link_or_at_its_beginning) {
+  for (auto is_new_link : {false, true}) {
+    if (is_new_link)
+      here.connected(now);
+    here.say(mail(1));
+    here.take(now, false); // Lost.
+    here.say(mail(2));
+    BOOST_TEST(pass(here, there).renewed);
+    BOOST_TEST(pass(there, here).renewed);
+    BOOST_TEST((!pass(here, there, true).renewed && !pass(there, here, true).renewed));
+  }
 }
 
 BOOST_AUTO_TEST_CASE(a_later_life_of_a_node_has_newer_links) {
