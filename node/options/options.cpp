@@ -421,7 +421,7 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   cli::refuse_octal_numbers(app);
   try {
     if (auto standard = standard_config(of_system); !standard.empty())
-      config->default_str(standard)->required();
+      config->default_str(standard)->required()->force_callback(); // Or CLI11 2.4 ignores it.
     app.parse(argc, argv);
     read_environment(app);
     if (!out.sign_in_url.empty() && !out.issuer.is_given())
