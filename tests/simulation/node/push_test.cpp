@@ -60,6 +60,7 @@ public:
       act(people[below(people.size())], people[below(people.size())]);
       pass(below(3) == 0 ? 1ms * below(4000) : 1ms * below(20));
     }
+    recall_what_is_shown(people[0], people[below(people.size())]);
     node_.no_more_faults();
     providers_fail_ = false;
     pass(2 * limits::outbox_repeat_max + limits::push_retry_max + 2min);
@@ -127,8 +128,12 @@ private:
     phones_[token] = {who, step_};
   }
 
+  conversation_id conversation_of(const std::string& who, const std::string& other) const {
+    return who == other ? room_ : direct_conversation(user_of(who), user_of(other));
+  }
+
   void act(const std::string& who, const std::string& other) {
-    auto in = who == other ? room_ : direct_conversation(user_of(who), user_of(other));
+    auto in = conversation_of(who, other);
     auto change = [&](wire::change_conversation x) {
       ask(who, x);
       changed_[{who, in}] = step_;
@@ -177,6 +182,14 @@ private:
         && std::holds_alternative<wire::sent>(
           ask(who, wire::revise{in, step_, 0, {own->first, wire::revision_kind::recall}})))
       own->second.is_recalled = true;
+  }
+
+  /// Chance alone seldom ends a life with a deleted message on a phone.
+  void recall_what_is_shown(const std::string& who, const std::string& other) {
+    auto in = conversation_of(who, other);
+    write(who, other, in);
+    pass(1ms * below(8000));
+    recall(who, in);
   }
 
   // -- at rest ----------------------------------------------------------------------------------
