@@ -82,7 +82,8 @@ public:
                      std::unique_ptr<rocksdb::BlockAccessCipherStream>* result) override {
     std::string_view header{prefix.data(), prefix.size()};
     auto of = disk_cipher::nonce_in(header);
-    if (!of && header.find_first_not_of('\0') != header.npos)
+    auto is_torn = header.size() < disk_cipher::header_bytes;
+    if (!of && !is_torn && header.find_first_not_of('\0') != header.npos)
       return rocksdb::Status::Corruption(name, "is not encrypted");
     if (!of) // It had no byte yet when the power went; what there is, is noise.
       of = disk_cipher::nonce_in(disk_cipher::new_header());
@@ -119,9 +120,9 @@ public:
     auto asked = FileSystemWrapper::GetFileSize(name, options, size, debug);
     if (!asked.ok() || *size >= disk_cipher::header_bytes)
       return asked;
-    if (*size != 0)
-      return rocksdb::IOStatus::Corruption(std::filesystem::path{name}.filename().string()
-                                           + " is cut off");
+    // The header of a log is not synced before its first record, so a power cut may tear it.
+    if (std::filesystem::path file{name}; *size != 0 && file.extension() != ".log")
+      return rocksdb::IOStatus::Corruption(file.filename().string() + " is cut off");
     *size = disk_cipher::header_bytes; // The power went before it had a byte.
     return asked;
   }

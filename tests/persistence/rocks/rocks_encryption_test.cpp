@@ -91,4 +91,15 @@ BOOST_AUTO_TEST_CASE(a_file_that_is_cut_off_is_an_error_and_an_empty_one_is_empt
   BOOST_TEST(size == 0u);
 }
 
+BOOST_AUTO_TEST_CASE(a_log_with_a_torn_header_is_empty) {
+  path = dir.path() / "000026.log";
+  for (auto kept : {size_t{5}, disk_cipher::header_used_bytes, disk_cipher::header_bytes - 1}) {
+    write("");
+    std::filesystem::resize_file(path, kept);
+    std::string found = "anything";
+    BOOST_TEST(read(found).ToString() == "OK");
+    BOOST_TEST(found == "");
+  }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
