@@ -158,7 +158,7 @@ class Requests(unittest.TestCase):
 
     def managed_room(self, *members: User, **settings: Any) -> str:
         body = {"title": "order", "members": [x.name for x in members], **settings}
-        return self.does(self.key, f"PUT rooms/key:{unique('room')}", body, 201)["room"]
+        return self.does(self.key, f"PUT rooms/key:{unique('room')}", body)["room"]
 
     def owned_room(self, *members: User) -> str:
         """The service `shop` owns it."""
