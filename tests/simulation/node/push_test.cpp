@@ -47,7 +47,7 @@ public:
                            below(2) == 0 ? wire::client_body{login} : wire::quiet_login{login});
     }
     node_.push_with({{{.name = "ios", .text = true}}, static_cast<uint32_t>(below(2) * 3000)},
-                    [this](const push_job& x, auto answer) { provide(x, answer); });
+                    [this](const push_job& x, const auto& answer) { provide(x, answer); });
     providers_fail_ = what.lose != 0;
   }
 
