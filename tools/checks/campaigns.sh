@@ -52,7 +52,9 @@ processes() {
     echo "campaign: promises over $way"
     tools/bench/promises.sh 10 100 5 $way
   done
-  PARLEY_LONG=yes ctest --test-dir build --output-on-failure -R '^library_test$'
+  echo "campaign: library_test, which compiles the library anew"
+  PARLEY_LONG=yes PARLEY_BIN=$PWD/build/bin PYTHONPATH=tests/node \
+    /usr/bin/python3 tests/packaging/library_test.py
   for test in full_list_test agents_cluster_test; do
     echo "campaign: $test at its full size"
     PARLEY_LONG=yes PARLEY_BIN=build/bin PYTHONPATH=tests/node \
