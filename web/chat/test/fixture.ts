@@ -13,7 +13,7 @@ import { until } from "../../test/wait.js";
 import { password, Visitor } from "./visitor.js";
 
 export class Fixture {
-  private readonly names = new Set<string>();
+  private readonly accounts = new Map<string, Promise<void>>();
   private pairs = 0;
 
   private constructor(readonly node: Node, readonly browser: Browser) {}
@@ -109,10 +109,13 @@ export class Fixture {
     await this.node.parleyctl(...command);
   }
 
-  private async register(name: string): Promise<void> {
-    if (this.names.has(name))
-      return;
-    this.names.add(name);
+  private register(name: string): Promise<void> {
+    if (!this.accounts.has(name))
+      this.accounts.set(name, this.createAccount(name));
+    return this.accounts.get(name)!;
+  }
+
+  private async createAccount(name: string): Promise<void> {
     const answer = await fetch(`${this.node.url}/v1/users`,
       { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ name, password }) });
     assert.ok(answer.ok, await answer.text());
