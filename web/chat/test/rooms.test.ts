@@ -25,6 +25,34 @@ suite("rooms", fixture.stop, () => {
     assert.deepEqual(await events(), before);
   });
 
+  test("a menu that opens before the room has loaded gets its items, and keeps the focus", async () => {
+    const [uma, phone] = await Promise.all([fixture.signedIn("uma"), fixture.client("uma")]);
+    const room = await phone.createRoom("Slow", []);
+    let answerMembers = () => {};
+    const mayAnswer = new Promise<void>(resolve => answerMembers = resolve);
+    await uma.page.routeWebSocket(/stream/, socket => {
+      const server = socket.connectToServer();
+      socket.onMessage(async frames => {
+        if (frames.includes('"members"'))
+          await mayAnswer;
+        server.send(frames);
+      });
+    });
+    await uma.page.reload();
+    await uma.row("Slow").click();
+    await uma.click("chatOptions");
+    await uma.sees(".menu :focus", uma.text("threads"));
+    await uma.seesNo(".menu", uma.text("encryptChat"));
+    answerMembers();
+    await uma.sees(".menu", uma.text("encryptChat"));
+    await uma.sees(".menu", uma.text("disappearing"));
+
+    await uma.page.getByRole("menuitem", { name: uma.text("pin"), exact: true }).focus();
+    await room.change({ pinned: true });
+    await uma.sees(".menu", uma.text("unpin"));
+    await uma.sees(".menu :focus");
+  });
+
   test("an owner manages members and rules, and dissolves the room by typing its title", async () => {
     const [ada, eve] = await Promise.all([fixture.signedIn("ada"), fixture.client("eve"), fixture.client("bob")]);
     const act = (name: string, key: TextKey) => ada.click("actionsFor", name).then(() => ada.choose(key));

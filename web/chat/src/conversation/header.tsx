@@ -1,7 +1,8 @@
 import { Fragment, h } from "preact";
 import { useEffect } from "preact/hooks";
 
-import { openChatMenu } from "../list/chat_menu.js";
+import type { Conversation } from "../client.js";
+import { chatItems } from "../list/chat_menu.js";
 import { ChatAvatar } from "../people/avatar.js";
 import { describePresence, opensCard } from "../people/card.js";
 import { deletedName, handleOf } from "../people/names.js";
@@ -12,7 +13,7 @@ import { useSession } from "../state/session.js";
 import { duration, secondsOptions } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Icon, IconButton } from "../ui/icon.js";
-import { openChoice, pointOf, type Point } from "../ui/menu.js";
+import { openChoice, openMenu, pointOf, type Point } from "../ui/menu.js";
 import { openPart } from "../ui/on_demand.js";
 import { attempt } from "../ui/overlays.js";
 import { useSurface } from "../ui/surface.js";
@@ -23,6 +24,8 @@ export type Panel = "search" | "encryption" | "pins" | "threads";
 
 const [hour, day] = [3600, 86_400];
 
+const isStored = ({ info }: Conversation): boolean => info !== undefined && info.kind !== "live";
+
 export function Header({ room, writable, panel, toggle }:
   { room: Room; writable: boolean; panel: Panel | undefined; toggle: (panel: Panel) => void }) {
   const session = useSession();
@@ -32,7 +35,6 @@ export function Header({ room, writable, panel, toggle }:
   const name = peer !== deletedName && peer;
   useEffect(() => name ? session.people.watch(name) : undefined, [name]);
   const isLive = info?.kind === "live";
-  const isStored = info !== undefined && !isLive;
   const isMember = !peer && !info?.last_seq;
   const facts = [
     ...peer ? [handleOf(peer), describePresence(session.people.presence.get(peer))]
@@ -41,12 +43,14 @@ export function Header({ room, writable, panel, toggle }:
   ];
   const openDetails = () => openPart(import("../parts/room.js"), ({ RoomDetails }) => <RoomDetails room={room} />);
   const chooseTimer = (at: Point) => openChoice(at, t(peer ? "disappearingOwn" : "disappearingAll"),
-    secondsOptions("off", [hour, day, 7 * day, 30 * day], disappearing), disappearing,
+    secondsOptions("off", [hour, day, 7 * day, 30 * day], room.disappearing), room.disappearing,
     seconds => attempt(conversation.setDisappearing(seconds).then(() => room.loadDisappearing())));
-  const openOptions = (at: Point) => openChatMenu(at, session, conversation, [
-    isStored && ["thread", t("threads"), () => toggle("threads")],
-    isStored && writable && (Boolean(peer) || room.isAdmin) && ["timer", t("disappearing"), () => chooseTimer(at)],
+  const openOptions = (at: Point) => openMenu(at, () => [
+    isStored(conversation) && ["thread", t("threads"), () => toggle("threads")],
+    isStored(conversation) && writable && (Boolean(peer) || room.isAdmin)
+      && ["timer", t("disappearing"), () => chooseTimer(at)],
     writable && maySeal(room) && panel !== "encryption" && ["lock", t("encryptChat"), () => toggle("encryption")],
+    ...chatItems(at, session, conversation),
   ]);
   return <>
     <header class="bar">
@@ -60,7 +64,7 @@ export function Header({ room, writable, panel, toggle }:
         {name && <button aria-label={t("profileOf", session.titleOf(conversation))} onClick={opensCard(name)} />}
       </div>
       {host && <slot name="actions" />}
-      {session.server.features.includes("search") && isStored && !sealed && <IconButton icon="search"
+      {session.server.features.includes("search") && isStored(conversation) && !sealed && <IconButton icon="search"
         label={t("search")} aria-expanded={panel === "search"} onClick={() => toggle("search")} />}
       {sealed && <IconButton icon="lock" label={t("encrypted")} aria-expanded={panel === "encryption"}
         onClick={() => toggle("encryption")} />}

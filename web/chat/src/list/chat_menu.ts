@@ -4,7 +4,7 @@ import { reportItem } from "../people/report.js";
 import { conversationAt, navigate, routeOf } from "../state/route.js";
 import type { Session } from "../state/session.js";
 import { t } from "../texts/index.js";
-import { openChoice, openMenu, openMuteMenu, type MenuItem, type Point } from "../ui/menu.js";
+import { openChoice, openMuteMenu, type MenuItem, type Point } from "../ui/menu.js";
 import { attempt } from "../ui/overlays.js";
 import { activeSurface } from "../ui/surface.js";
 
@@ -17,7 +17,7 @@ export function markUnread({ chat }: Session, conversation: Conversation, from: 
   attempt(conversation.change({ unread_from: from }));
 }
 
-export function openChatMenu(at: Point, session: Session, conversation: Conversation, first: MenuItem[] = []): void {
+export function chatItems(at: Point, session: Session, conversation: Conversation): MenuItem[] {
   const { info, peer } = conversation;
   const change = (what: Parameters<Conversation["change"]>[0]) => attempt(conversation.change(what));
   const hasList = activeSurface()?.layout !== "chat";
@@ -32,6 +32,6 @@ export function openChatMenu(at: Point, session: Session, conversation: Conversa
     hasList && [info.hidden ? "eye" : "hide", t(info.hidden ? "unhideChat" : "hideChat"),
       () => change({ hidden: !info.hidden })],
   ];
-  openMenu(at, [...first, ...items, ...peer ? contactItems(session, peer)
-    : [reportItem("reportRoom", (reason, text) => conversation.report(reason, { text }), conversation.sealed)]]);
+  return [...items, ...peer ? contactItems(session, peer)
+    : [reportItem("reportRoom", (reason, text) => conversation.report(reason, { text }), conversation.sealed)]];
 }

@@ -9,8 +9,8 @@ import { shortTime } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { summary } from "../texts/summary.js";
 import { Icon } from "../ui/icon.js";
-import { contextMenu } from "../ui/menu.js";
-import { openChatMenu } from "./chat_menu.js";
+import { contextMenu, openMenu } from "../ui/menu.js";
+import { chatItems } from "./chat_menu.js";
 
 const previewLength = 120;
 
@@ -23,7 +23,7 @@ export function ChatRow({ conversation, isOpen, isTabStop }:
   return (
     <li>
       <a class="row" href={chatPath(conversation)} aria-current={isOpen} tabIndex={isTabStop ? 0 : -1}
-        {...contextMenu(at => openChatMenu(at, session, conversation))}>
+        {...contextMenu(at => openMenu(at, () => chatItems(at, session, conversation)))}>
         <ChatAvatar conversation={conversation} />
         <div class="lines">
           <div>

@@ -58,17 +58,21 @@ export function HoverBar(subject: Subject) {
 }
 
 export function openMessageMenu(at: Point, subject: Subject): void {
+  const selected = getSelection()?.toString() ?? "";
+  openMenu(at, () => commonItems(at, subject, selected));
+}
+
+function commonItems(at: Point, subject: Subject, selected: string): MenuItem[] {
   const { session, room, message, inThread, begin } = subject;
   const { conversation } = room;
   const { seq, text } = message;
   const own = message.sender === session.chat.user;
   const stored = seq > 0; // Nothing can refer to a waiting or live message.
   const writable = stored && begin !== undefined;
-  const selected = getSelection()?.toString() ?? "";
   const react = reactTo(subject);
   const isPinned = room.pins.some(pin => pin.seq === seq);
-  const rarer = rarerItems(subject);
-  openMenu(at, [
+  const rarer = () => rarerItems(subject);
+  return [
     ...quickReactions.map((emoji): MenuItem => writable && [undefined, emoji, () => react(emoji)]),
     writable && ["reply", t("reply"), () => begin({ kind: "reply", message })],
     writable && !inThread && ["thread", t("replyInThread"), () => openThread(conversation, message.thread ?? seq)],
@@ -82,8 +86,8 @@ export function openMessageMenu(at: Point, subject: Subject): void {
       () => attempt(isPinned ? conversation.unpin(seq) : conversation.pin(seq))],
     stored && (own || room.isAdmin) && ["trash", t("recall"),
       () => confirmAction({ title: t("recall"), text: t("recallWarning"), action: () => conversation.recall(seq) })],
-    rarer.some(Boolean) && ["more", t("more"), () => openSubmenu(at, rarer)],
-  ]);
+    rarer().some(Boolean) && ["more", t("more"), () => openSubmenu(at, rarer)],
+  ];
 }
 
 function rarerItems({ session, room, message }: Subject): MenuItem[] {

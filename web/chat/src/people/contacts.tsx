@@ -43,7 +43,7 @@ function ContactRow({ contact: { name, state, greeting, blocked } }: { contact: 
       {state === "contact" && !blocked
         && <IconButton icon="chat" label={t("sendMessage")} onClick={() => writeTo(chat, name)} />}
       <IconButton icon="more" label={t("actionsFor", name)}
-        onClick={event => openMenu(pointOf(event), contactItems(session, name))} />
+        onClick={event => openMenu(pointOf(event), () => contactItems(session, name))} />
     </PersonRow>
   );
 }

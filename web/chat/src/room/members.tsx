@@ -13,7 +13,7 @@ import { Button, LongList, matches, SearchBox } from "../ui/controls.js";
 import { confirmAction } from "../ui/dialog.js";
 import { Form } from "../ui/form.js";
 import { IconButton } from "../ui/icon.js";
-import { openMenu, openMuteMenu, pointOf, type Point } from "../ui/menu.js";
+import { openMenu, openMuteMenu, pointOf, type MenuItem, type Point } from "../ui/menu.js";
 import { attempt } from "../ui/overlays.js";
 import { openBan } from "./bans.js";
 
@@ -49,10 +49,14 @@ export function Members({ room }: { room: Room }) {
 }
 
 function openMemberMenu(at: Point, session: Session, room: Room, member: Member): void {
+  openMenu(at, () => memberItems(at, session, room, room.members.find(({ name }) => name === member.name) ?? member));
+}
+
+function memberItems(at: Point, session: Session, room: Room, member: Member): MenuItem[] {
   const { name } = member;
   const outranks = rankOf(room.me) > rankOf(member);
   const isAdmin = member.role === "admin";
-  openMenu(at, [
+  return [
     opensChats() && ["chat", t("sendMessage"), () => writeTo(session.chat, name)],
     ...contactItems(session, name),
     room.isOwner && ["shield", t(isAdmin ? "dismissAdmin" : "makeAdmin"),
@@ -64,7 +68,7 @@ function openMemberMenu(at: Point, session: Session, room: Room, member: Member)
       : ["mute", t("muteMember"), () => openMuteMenu(at, until => change(room, name, { muted_until: until }))]),
     outranks && ["leave", t("kick"), () => attempt(room.conversation.kick([name]))],
     outranks && ["ban", t("ban"), () => openBan(room, [name])],
-  ]);
+  ];
 }
 
 export function Requests({ room }: { room: Room }) {

@@ -1,5 +1,5 @@
 import { h, type ComponentChildren } from "preact";
-import { useLayoutEffect } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 
 import { duration } from "../texts/format.js";
 import { t } from "../texts/index.js";
@@ -11,6 +11,9 @@ import { activeSurface } from "./surface.js";
 
 /** Items without an icon stand side by side at the top. False ones are left out. */
 export type MenuItem = false | [icon: IconName | undefined, label: string, action: () => void];
+
+/** Returns a menu's items. Each draw calls it, so an open menu follows rights and settings that arrive later. */
+export type MenuItems = () => MenuItem[];
 
 export interface Point {
   x: number;
@@ -30,15 +33,15 @@ export function pointOf(event: Event): Point {
   return { x: left, y: bottom };
 }
 
-export function openMenu(at: Point, items: MenuItem[]): void {
+export function openMenu(at: Point, items: MenuItems): void {
   const isOpen = activeSurface()?.root.querySelector(".menu"); // Android sends a contextmenu event during a long press.
-  if (!isOpen && items.some(Boolean))
+  if (!isOpen && items().some(Boolean))
     openSubmenu(at, items);
 }
 
 /** Takes the place of the menu whose item was chosen. */
-export function openSubmenu(at: Point, items: MenuItem[]): void {
-  openOverlay(() => <Menu at={at} items={items} />);
+export function openSubmenu(at: Point, items: MenuItems): void {
+  openOverlay(() => <Menu at={at} items={items()} />);
 }
 
 /** Offers values, and marks the current one. */
@@ -51,7 +54,7 @@ export function openChoice<Value>(at: Point, label: string, options: [Value, str
 export function openMuteMenu(at: Point, mute: (until: number | "forever") => void): void {
   const items = [1, 8, 24, 7 * 24].map((hours): MenuItem =>
     ["clock", duration(hours * 3600), () => mute((Date.now() + hours * 3_600_000) * 1000)]);
-  openSubmenu(at, [...items, ["mute", t("untilUnmuted"), () => mute("forever")]]);
+  openSubmenu(at, () => [...items, ["mute", t("untilUnmuted"), () => mute("forever")]]);
 }
 
 /** The props that open a menu by right click, the menu key and a long press, for which iOS has no event. */
@@ -113,9 +116,14 @@ export function Popover({ at, above, kind, label, children }:
 
 function Menu({ at, items }: { at: Point; items: MenuItem[] }) {
   const close = useClose();
+  const list = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (document.activeElement === document.body) // The item that had the focus is gone.
+      list.current!.querySelector("button")?.focus();
+  });
   return (
     <Popover at={at} kind="menu" label={t("actions")}>
-      <div role="menu" onKeyDown={event => moveFocus(event, "button", true)}>
+      <div ref={list} role="menu" onKeyDown={event => moveFocus(event, "button", true)}>
         {items.filter(item => item !== false).map(([icon, label, action]) =>
           <button key={label} role="menuitem" class={!icon ? "quick" : destructive.includes(icon) ? "warning" : ""}
             onClick={() => { close(); action(); }}>
