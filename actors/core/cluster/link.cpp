@@ -246,8 +246,8 @@ link::arrival link::hear(peer_frame&& x, time now) {
   arrival result;
   if (x.cluster != self_.cluster || x.link < heard_link_)
     return result; // Of another cluster, or overtaken by a newer link.
-  auto has_gap = x.number != (x.link == heard_link_ ? heard_number_ + 1 : 1);
-  if (x.link != heard_link_ || has_gap) {
+  auto is_incomplete = x.number != (x.link == heard_link_ ? heard_number_ + 1 : 1);
+  if (x.link != heard_link_ || is_incomplete) {
     result.renewed = true;
     heard_link_ = x.link;
     taken_ = taken_told_ = 0;
@@ -260,11 +260,11 @@ link::arrival link::hear(peer_frame&& x, time now) {
     if (auto mails = decode_mails(x.mails.bytes()))
       result.mails = *std::move(mails);
     else
-      result.renewed = has_gap = true; // What it was is lost.
+      result.renewed = is_incomplete = true;
   }
-  // The sender does not know of a gap. A new link tells it, so that its sessions, which the
+  // The sender does not know what was lost. A new link tells it, so that its sessions, which the
   // inboxes here now drop, announce themselves again.
-  lost_ = lost_ || has_gap;
+  lost_ = lost_ || is_incomplete;
   return result;
 }
 

@@ -131,6 +131,15 @@ BOOST_AUTO_TEST_CASE(both_sides_learn_of_a_gap_within_a_link_or_at_its_beginning
   }
 }
 
+BOOST_AUTO_TEST_CASE(both_sides_learn_of_mail_that_does_not_decode) {
+  here.say(mail(1));
+  auto sent = *decode_peer_frame(here.take(now, false).at(0).bytes());
+  sent.mails = frame{std::string(8, '\xff')};
+  BOOST_TEST(there.hear(std::move(sent), now).renewed);
+  BOOST_TEST(pass(there, here).renewed);
+  BOOST_TEST((!pass(here, there, true).renewed && !pass(there, here, true).renewed));
+}
+
 BOOST_AUTO_TEST_CASE(a_later_life_of_a_node_has_newer_links) {
   core::link reborn{{cluster, {1}, 2, 1}, {2}};
   for (int i = 0; i < 100; ++i)
