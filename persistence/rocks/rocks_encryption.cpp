@@ -85,7 +85,7 @@ public:
     auto is_torn = header.size() < disk_cipher::header_bytes;
     if (!of && !is_torn && header.find_first_not_of('\0') != header.npos)
       return rocksdb::Status::Corruption(name, "is not encrypted");
-    if (!of) // It had no byte yet when the power went; what there is, is noise.
+    if (!of) // The power went before the header was whole, so the file has no content.
       of = disk_cipher::nonce_in(disk_cipher::new_header());
     *result = std::make_unique<file_stream>(cipher_, *of);
     return {};
@@ -123,7 +123,7 @@ public:
     // The header of a log is not synced before its first record, so a power cut may tear it.
     if (std::filesystem::path file{name}; *size != 0 && file.extension() != ".log")
       return rocksdb::IOStatus::Corruption(file.filename().string() + " is cut off");
-    *size = disk_cipher::header_bytes; // The power went before it had a byte.
+    *size = disk_cipher::header_bytes; // The file is empty.
     return asked;
   }
 };

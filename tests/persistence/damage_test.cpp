@@ -2,6 +2,7 @@
 #include "persistence/raft/rows.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "tests/persistence/rows.hpp"
+#include "tests/support/deadline.hpp"
 #include "tests/support/read_row.hpp"
 
 #include <boost/test/data/monomorphic.hpp>
@@ -278,6 +279,24 @@ BOOST_AUTO_TEST_CASE(the_last_record_of_a_log_is_missed_when_another_log_follows
     auto opened = open();
     BOOST_REQUIRE_MESSAGE(names(opened, first), "byte -" << back << ": " << opened.text);
     flip(first, size - back, bits);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(an_encrypted_log_that_is_cut_to_its_header_is_missed_when_another_follows) {
+  options.cipher = some_cipher();
+  BOOST_REQUIRE(open().ok());
+  write_rows(1, 40);
+  auto first = only(".log");
+  rows->flush({1});
+  wait_until("a second log begins", [&] { return only(".log") != first; });
+  write_rows(41, rows_in_all);
+  remember();
+  BOOST_REQUIRE_EQUAL(files(".log").size(), 2u);
+  for (auto kept : {size_t{0}, size_t{5}, disk_cipher::header_bytes - 1}) {
+    begin_again();
+    fs::resize_file(first, kept);
+    auto opened = open();
+    BOOST_TEST(explains(opened), kept << " bytes: " << opened.text);
   }
 }
 
