@@ -420,8 +420,9 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     ->type_name("FILE");
   cli::refuse_octal_numbers(app);
   try {
+    // CLI11 2.4 reads a default file only if its callback is forced.
     if (auto standard = standard_config(of_system); !standard.empty())
-      config->default_str(standard)->required()->force_callback(); // Or CLI11 2.4 ignores it.
+      config->default_str(standard)->required()->force_callback();
     app.parse(argc, argv);
     read_environment(app);
     if (!out.sign_in_url.empty() && !out.issuer.is_given())
