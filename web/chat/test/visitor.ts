@@ -10,6 +10,17 @@ import { en, type TextKey, type Texts } from "../src/texts/en.js";
 
 export const password = "correct horse";
 
+/** Each request on the WebSocket leaves so much later, as on a slow connection. */
+const delayMs = Number(process.env.PARLEY_DELAY_MS ?? 0);
+
+function delayRequests(ms: number): void {
+  window.WebSocket = class extends WebSocket {
+    override send(data: string): void {
+      setTimeout(() => this.readyState === this.OPEN && super.send(data), ms);
+    }
+  };
+}
+
 export interface TestFile {
   name: string;
   mimeType: string;
@@ -32,6 +43,8 @@ export class Visitor {
       /establish a connection/.test(message) || faults.push(stack ?? message));
     if (inFirefox)
       await context.addInitScript(() => void (document.hasFocus = () => true));
+    if (delayMs > 0)
+      await context.addInitScript(delayRequests, delayMs);
     page.on("console", line => /Content.Security.Policy/i.test(line.text()) && faults.push(line.text()));
     page.on("request", request => new URL(request.url()).origin === new URL(url).origin || faults.push(request.url()));
     await page.goto(url);
