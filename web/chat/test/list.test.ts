@@ -43,10 +43,11 @@ suite("the list", fixture.stop, () => {
   test("a chat that is marked as unread opens at the mark, and loses it then", async () => {
     const { ada, bob, toAda } = await fixture.pair();
     await toAda.send("remember this");
-    await ada.act("remember", "markUnread");
-    await ada.sees(".row .badge");
-    await ada.seesNo(".timeline");
     const own = await fixture.client(ada.name);
+    await becomes(async () => (await own.list())[0]!.info!.read, 2);
+    await ada.act("remember", "markUnread");
+    await ada.sees(".row .badge.dot");
+    await ada.seesNo(".timeline");
     await becomes(async () => (await own.list())[0]!.info!.unread_from, 2);
     await ada.openChat(bob.user);
     await ada.sees(".unread-line + .message", "remember this");
@@ -54,6 +55,29 @@ suite("the list", fixture.stop, () => {
     await ada.row(bob.user).click({ button: "right" });
     await ada.choose("markUnread");
     await ada.sees(".badge.dot");
+  });
+
+  test("a read that is still due does not remove the mark as unread", async () => {
+    const { ada, toAda } = await fixture.pair();
+    const asked: string[] = [];
+    await ada.page.routeWebSocket(/stream/, socket => {
+      const server = socket.connectToServer();
+      socket.onMessage(text => { // No read is answered, so one is due after each draw.
+        const requests = [JSON.parse(String(text)) as object].flat();
+        asked.push(...requests.flatMap(Object.keys).filter(name => ["read", "change_conversation"].includes(name)));
+        const others = requests.filter(request => !("read" in request));
+        if (others.length > 0)
+          server.send(JSON.stringify(others));
+      });
+    });
+    await ada.page.reload();
+    await toAda.send("remember this");
+    await ada.sees(".row .badge");
+    await ada.act("remember", "markUnread");
+    await ada.seesNo(".timeline");
+    await ada.page.evaluate(() => new Promise(resolve => setTimeout(resolve, 200))); // The read's timer fires first.
+    await until(() => asked.includes("change_conversation"));
+    assert.equal(asked.at(-1), "change_conversation");
   });
 
   test("a draft of release 0.2 moves out of localStorage", async () => {

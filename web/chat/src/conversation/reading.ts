@@ -1,6 +1,6 @@
 // Moves the read cursor over the messages that were on the screen.
 
-import { useMemo, useState } from "preact/hooks";
+import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 
 import type { Conversation, Shown } from "../client.js";
 import { inBackground, throttle } from "../state/background.js";
@@ -22,9 +22,14 @@ export function useReading(conversation: Conversation) {
   const [isPastGap, setPastGap] = useState(false);
   const cursor = () => seen.cursorFrom(conversation.info?.read ?? 0);
   const markRead = useMemo(() => throttle(150, () => {
-    if (session.online && conversation.unread > 0)
+    // A read that fires after the user has marked the chat as unread would remove the mark.
+    if (session.online && conversation.unread > 0 && surface.closedAsUnread !== conversation)
       inBackground(conversation.read(cursor()));
   }), []);
+  useLayoutEffect(() => {
+    if (surface.closedAsUnread === conversation)
+      surface.closedAsUnread = undefined;
+  }, []);
 
   return {
     /** The seq up to which the user has read, which the node may not have yet. */

@@ -12,8 +12,11 @@ const levels: Notify[] = ["all", "mentions", "none"];
 
 /** Opening a chat removes the mark, so this closes it. */
 export function markUnread({ chat }: Session, conversation: Conversation, from: number): void {
-  if (conversationAt(chat, routeOf(activeSurface()!.address.path())) === conversation)
+  const surface = activeSurface()!;
+  if (conversationAt(chat, routeOf(surface.address.path())) === conversation) {
+    surface.closedAsUnread = conversation;
     navigate("");
+  }
   attempt(conversation.change({ unread_from: from }));
 }
 

@@ -1,6 +1,7 @@
 import { createContext, type ComponentChild } from "preact";
 import { useContext } from "preact/hooks";
 
+import type { Conversation } from "../client.js";
 import type { DrawMessage } from "../embed/contract.js";
 import { isAttended } from "../state/attention.js";
 import { redraw } from "../state/redraw.js";
@@ -25,6 +26,8 @@ export class Surface {
   layers: { id: number; render: () => ComponentChild }[] = [];
   notice = "";
   noticeTimer = 0;
+  /** The chat that the user has closed by marking it as unread, until it opens again. */
+  closedAsUnread: Conversation | undefined;
   #hasUser = false;
 
   constructor(readonly root: Document | ShadowRoot, readonly address: Address) {}
