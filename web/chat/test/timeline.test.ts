@@ -188,4 +188,43 @@ suite("the timeline", fixture.stop, () => {
     await ada.setFocused(true);
     await becomes(() => readBy(ada, toAda), 3);
   });
+
+  test("a scroll to the top during a reconnect still loads older messages", async () => {
+    const [ada, phone, bob] = await Promise.all([fixture.visit(), fixture.client("ada"), fixture.client("bob")]);
+    await bob.with("ada").send("hello");
+    await times(pageRows + 10, number => bob.with("ada").send(`line ${number}`));
+    await phone.with("bob").send("read it all");
+    let reconnect = () => Promise.resolve();
+    let mayRead = Promise.resolve();
+    let reads = 0;
+    await ada.page.routeWebSocket(/stream/, socket => {
+      const server = socket.connectToServer();
+      reconnect = () => socket.close();
+      socket.onMessage(async requests => {
+        if (requests.includes('"history"')) {
+          ++reads;
+          await mayRead;
+        }
+        server.send(requests);
+      });
+    });
+    await ada.page.reload();
+    await ada.signIn("ada");
+    await ada.openChat("bob");
+    await becomes(async () => (await rowsOf(ada)).all.length, pageRows);
+
+    let answerReads = () => {};
+    mayRead = new Promise(resolve => answerReads = resolve);
+    reads = 0;
+    await reconnect();
+    await until(() => reads > 0);
+    await ada.page.locator(".timeline .scroller").evaluate(async box => {
+      for (const top of [box.scrollTop - 20, 0]) {
+        box.scrollTop = top;
+        await new Promise(resolve => box.addEventListener("scroll", resolve, { once: true }));
+      }
+    });
+    answerReads();
+    await ada.message("hello").waitFor();
+  });
 });

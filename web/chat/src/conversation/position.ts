@@ -140,15 +140,23 @@ export function usePosition(conversation: Conversation, { view, all, messages, s
   useEffect(look);
 
   const loading = useRef(false);
+  const mayLack = useRef(false); // A scroll during a load may reach an edge that the load has not looked at.
   const loadAtEdges = async () => {
-    if (loading.current || !isStill())
+    if (!isStill())
+      return;
+    mayLack.current = true;
+    if (loading.current)
       return;
     loading.current = true;
     const loadPage = async () =>
       (keeper.isNearTop && await view.older()) || (keeper.isNearBottom && await view.newer());
-    // A page may have nothing to show, as when it holds only reactions.
-    while (box.current && await loadPage().catch(() => false))
-      await new Promise(requestAnimationFrame);
+    while (box.current && mayLack.current) {
+      mayLack.current = false;
+      if (await loadPage().catch(() => false)) {
+        mayLack.current = true; // A page may have nothing to show, as when it holds only reactions.
+        await new Promise(requestAnimationFrame);
+      }
+    }
     loading.current = false;
   };
   useEffect(() => void loadAtEdges(), [arrival, session.online]);
