@@ -15,7 +15,7 @@ suite("messages", fixture.stop, () => {
     const room = await bob.createRoom("Elsewhere", [ada.name]);
     await ada.act("hello", "reply");
     await ada.write("see <i>`a+b`</i> (https://example.org/a_(b)).");
-    await ada.sees(".quote", "hello");
+    await ada.sees(".own:not(.waiting) .quote", "hello");
     await ada.sees(".text code", "a+b");
     await ada.sees(".text", "<i>");
     assert.equal(await ada.page.getAttribute(".text a", "href"), "https://example.org/a_(b)");

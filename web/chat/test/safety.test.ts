@@ -189,8 +189,10 @@ suite("safety", fixture.stop, () => {
     await ada.sees(".event", "who can invite: The owner");
     await ada.click("closeEntrance");
     await ada.button("closeEntrance").waitFor({ state: "hidden" });
-    const { newcomers, inviters, access } = await bob.request("members", { room: room.id });
-    assert.deepEqual([newcomers, inviters, access], [600, "owner", "closed"]);
+    await becomes(async () => {
+      const { newcomers, inviters, access } = await bob.request("members", { room: room.id });
+      return [newcomers, inviters, access];
+    }, [600, "owner", "closed"]);
   });
 
   test("the chat with a deleted account has no name and takes no messages, also after a reload", async () => {
