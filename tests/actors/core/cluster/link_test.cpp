@@ -135,7 +135,8 @@ BOOST_AUTO_TEST_CASE(both_sides_learn_of_mail_that_does_not_decode) {
   here.say(mail(1));
   auto sent = *decode_peer_frame(here.take(now, false).at(0).bytes());
   sent.mails = frame{std::string(8, '\xff')};
-  BOOST_TEST(there.hear(std::move(sent), now).renewed);
+  auto heard = there.hear(std::move(sent), now);
+  BOOST_TEST(heard.renewed);
   BOOST_TEST(pass(there, here).renewed);
   BOOST_TEST((!pass(here, there, true).renewed && !pass(there, here, true).renewed));
 }
