@@ -10,7 +10,7 @@ import { en, type TextKey, type Texts } from "../src/texts/en.js";
 
 export const password = "correct horse";
 
-/** Each request on the WebSocket leaves so much later, as on a slow connection. */
+/** The delay of each request on the WebSocket, to imitate a slow connection. */
 const delayMs = Number(process.env.PARLEY_DELAY_MS ?? 0);
 
 function delayRequests(ms: number): void {

@@ -140,20 +140,20 @@ export function usePosition(conversation: Conversation, { view, all, messages, s
   useEffect(look);
 
   const loading = useRef(false);
-  const mayLack = useRef(false); // A scroll during a load may reach an edge that the load has not looked at.
+  const mustCheckEdges = useRef(false); // A scroll during a load may reach an edge that the load has passed over.
   const loadAtEdges = async () => {
     if (!isStill())
       return;
-    mayLack.current = true;
+    mustCheckEdges.current = true;
     if (loading.current)
       return;
     loading.current = true;
     const loadPage = async () =>
       (keeper.isNearTop && await view.older()) || (keeper.isNearBottom && await view.newer());
-    while (box.current && mayLack.current) {
-      mayLack.current = false;
+    while (box.current && mustCheckEdges.current) {
+      mustCheckEdges.current = false;
       if (await loadPage().catch(() => false)) {
-        mayLack.current = true; // A page may have nothing to show, as when it holds only reactions.
+        mustCheckEdges.current = true; // A page may have nothing to show, as when it holds only reactions.
         await new Promise(requestAnimationFrame);
       }
     }
