@@ -14,6 +14,7 @@ import { test } from "node:test";
 import type { Page } from "playwright-core";
 
 import type { Chat, Conversation } from "../../client/src/index.js";
+import { tablesWith } from "../../test/browser.js";
 import { lacksRelease, releasedBundle } from "../../test/release.js";
 import { suite } from "../../test/suite.js";
 import { becomes, until } from "../../test/wait.js";
@@ -135,13 +136,17 @@ suite("the needle", fixture.stop, () => {
     await toAda.send({ location: { latitude: 1, longitude: 2, label: `place ${needle}` } });
     await ada.sees(".message", `place ${needle}`);
     await ada.box.pressSequentially(`draft @${needle}`);
-    await ada.field("searchAll").fill(needle);
 
     await fixture.node.kill("SIGTERM");
+    // An open page sends the search's text as soon as it has a node. The next page must not know that text.
+    await ada.field("searchAll").fill(needle);
     await ada.write(`offline ${needle}`);
     await ada.sees(".waiting");
+    // IndexedDB has the sealed outbox in the table "size".
+    await until(async () => (await tablesWith(ada.page, `offline ${needle}`)).includes("size"));
+    await ada.page.goto("about:blank");
     await fixture.node.start();
-    await ada.page.reload();
+    await ada.page.goto(fixture.node.url);
     await becomes(() => toAda.last?.text, `offline ${needle}`);
     const pixels = photo.buffer.subarray(1000, 1032);
     assert.ok(![...traffic, ...filesIn(fixture.node.dataDir)].some(x => x.includes(pixels)));
