@@ -50,8 +50,8 @@ add_library(parley_core STATIC
   core/inbox/erasing/unlisted_limit.cpp
   core/inbox/people/user_contacts.cpp
   core/inbox/webhook_book.cpp
-  core/inbox/webhook_changes.cpp
-  core/inbox/push/app_changes.cpp
+  core/settings/webhook_changes.cpp
+  core/settings/push_changes.cpp
   core/mail/batches.cpp
   core/mail/before_send.cpp
   core/mail/mail.cpp
@@ -159,7 +159,7 @@ add_library(parley_core STATIC
   core/inbox/push/token_check.cpp
   core/inbox/push/token_owners.cpp
   core/cluster/file_watch.cpp
-  core/inbox/operations_changes.cpp
+  core/settings/operations_changes.cpp
   core/timeline/listed_rows.cpp)
 target_include_directories(parley_core PRIVATE ${CMAKE_BINARY_DIR})
 target_link_libraries(parley_core PUBLIC parley_schema tsl::robin_map PRIVATE parley_framing parley_json parley_sealing CapnProto::capnp PkgConfig::ICU)

@@ -1,7 +1,7 @@
 #include "actors/core/cluster/membership.hpp"
 #include "actors/log.hpp"
 #include "node/node.hpp"
-#include "persistence/cluster_backup/cluster_restore.hpp"
+#include "persistence/backup/cluster/cluster_restore.hpp"
 #include "persistence/data_key.hpp"
 #include "persistence/objects/file_bucket.hpp"
 #include "schema/text/utc.hpp"

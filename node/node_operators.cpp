@@ -8,7 +8,7 @@
 #include "node/log/audit_log.hpp"
 #include "node/log/log.hpp"
 #include "node/node.hpp"
-#include "persistence/backup/backup_record.hpp"
+#include "persistence/backup/node/backup_record.hpp"
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
 

@@ -1,7 +1,7 @@
 #include "actors/log.hpp"
 #include "node/log/audit_log.hpp"
 #include "node/node.hpp"
-#include "persistence/backup/backup_record.hpp"
+#include "persistence/backup/node/backup_record.hpp"
 #include "persistence/data_key.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "persistence/secrets.hpp"

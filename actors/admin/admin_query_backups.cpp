@@ -1,6 +1,6 @@
 #include "actors/admin/admin_query.hpp"
 #include "actors/carry.hpp"
-#include "actors/core/inbox/operations_changes.hpp"
+#include "actors/core/settings/operations_changes.hpp"
 
 #include <utility>
 

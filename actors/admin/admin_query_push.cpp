@@ -1,6 +1,6 @@
 #include "actors/admin/admin_query.hpp"
-#include "actors/core/inbox/push/app_changes.hpp"
 #include "actors/core/push/credentials.hpp"
+#include "actors/core/settings/push_changes.hpp"
 
 #include <utility>
 

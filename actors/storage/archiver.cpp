@@ -2,8 +2,8 @@
 
 #include "actors/directory.hpp"
 #include "actors/log.hpp"
-#include "persistence/backup/backup_places.hpp"
-#include "persistence/backup/backup_record.hpp"
+#include "persistence/backup/node/backup_places.hpp"
+#include "persistence/backup/node/backup_record.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "schema/limits.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "actors/backup_board.hpp"
 #include "actors/contracts.hpp"
-#include "persistence/backup/backup_writer.hpp"
+#include "persistence/backup/node/backup_writer.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
@@ -13,7 +13,7 @@
 
 namespace parley {
 
-/// Makes backups of this node while it works: persistence/backup/backup_writer.hpp does, this
+/// Makes backups of this node while it works: persistence/backup/node/backup_writer.hpp does, this
 /// paces. Also merges files when an operator wants it, between two steps.
 ///
 ///   make_backup -> step -> pause -> step ... -> made, or failed -> board, log

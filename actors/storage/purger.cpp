@@ -2,8 +2,8 @@
 
 #include "actors/carry.hpp"
 #include "actors/log.hpp"
-#include "persistence/backup/backup_places.hpp"
-#include "persistence/backup/backup_record.hpp"
+#include "persistence/backup/node/backup_places.hpp"
+#include "persistence/backup/node/backup_record.hpp"
 #include "persistence/raft/rows.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "node/backup/backup_share.hpp"
 
 #include "node/backup/backup_pace.hpp"
-#include "persistence/cluster_backup/shard_upload.hpp"
+#include "persistence/backup/cluster/shard_upload.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
 

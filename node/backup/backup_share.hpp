@@ -1,6 +1,6 @@
 #pragma once
 
-#include "persistence/backup/backup_writer.hpp"
+#include "persistence/backup/node/backup_writer.hpp"
 #include "persistence/objects/file_bucket.hpp"
 #include "schema/admin.hpp"
 

@@ -4,7 +4,7 @@
 #include "node/ask_node.hpp"
 #include "node/backup/backup_pace.hpp"
 #include "node/backup/backup_schedule.hpp"
-#include "persistence/cluster_backup/cluster_restore.hpp"
+#include "persistence/backup/cluster/cluster_restore.hpp"
 #include "persistence/secrets.hpp"
 #include "schema/text/utc.hpp"
 

@@ -3,7 +3,7 @@
 #include "actors/admin_endpoint.hpp"
 #include "node/backup/backup_rounds.hpp"
 #include "node/backup/backup_share.hpp"
-#include "persistence/cluster_backup/backup_target.hpp"
+#include "persistence/backup/cluster/backup_target.hpp"
 
 #include <atomic>
 #include <memory>

@@ -1,6 +1,6 @@
 #include "persistence/objects/file_bucket.hpp"
 
-#include "persistence/backup/needed_files.hpp"
+#include "persistence/backup/node/needed_files.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 

@@ -39,7 +39,7 @@ parley_test(NAME inbox_test
           core/inbox/delivery/receipt_queue_test.cpp core/inbox/erasing/held_copies_test.cpp
           core/inbox/inbox_catch_up_test.cpp core/inbox/inbox_erasing_test.cpp
           core/inbox/inbox_push_test.cpp core/inbox/push/quiet_hours_test.cpp
-          core/inbox/push/app_changes_test.cpp
+          core/settings/push_changes_test.cpp
   LIBS parley_core parley_persistence)
 
 parley_test(NAME core_test

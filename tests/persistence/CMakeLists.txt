@@ -1,5 +1,5 @@
 parley_test(NAME persistence_store_test SOURCES store_test.cpp LIBS parley_persistence)
-parley_test(NAME persistence_backup_test SOURCES backup_test.cpp backup_damage_test.cpp LIBS parley_persistence)
+parley_test(NAME persistence_backup_test SOURCES backup/node/backup_test.cpp backup/node/backup_damage_test.cpp LIBS parley_persistence)
 parley_test(NAME persistence_store_check_test
   SOURCES store_check_test.cpp LIBS parley_persistence)
 parley_test(NAME persistence_disk_cipher_test
@@ -42,4 +42,4 @@ parley_test(NAME persistence_flush_pace_test SOURCES flush_pace_test.cpp)
 parley_test(NAME persistence_rocks_wal_cache_test
   SOURCES rocks/rocks_wal_cache_test.cpp LIBS parley_persistence RocksDB::rocksdb)
 parley_test(NAME persistence_objects_test
-  SOURCES cluster_backup/backup_target_test.cpp objects/file_bucket_test.cpp LIBS parley_objects)
+  SOURCES backup/cluster/backup_target_test.cpp objects/file_bucket_test.cpp LIBS parley_objects)

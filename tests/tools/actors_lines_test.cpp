@@ -1,4 +1,4 @@
-#include "tools/parleyctl/render_facts.hpp"
+#include "tools/parleyctl/render/render_facts.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -74,7 +74,7 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"actors/core/net/(tls|trial_certificate)\.cpp", {"openssl"}),
     (r"actors/core/web/http_(answer|reader)\.cpp", {"boost"}),
     (r"actors/core/web/credentials\.cpp", {"openssl"}),  # Base64.
-    (r"tools/parleyctl/(check_web|health)\.cpp", {"httplib"}),
+    (r"tools/parleyctl/commands/(check_web|health)\.cpp", {"httplib"}),
     (r"actors/webhooks/http_client_transfer\.cpp", {"curl"}),
     (r"actors/push/push_client_channel\.cpp", {"curl"}),
     (r"persistence/objects/s3_request\.cpp", {"curl"}),

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "tools/parleyctl/options.hpp"
-#include "tools/parleyctl/render.hpp"
+#include "tools/parleyctl/render/render.hpp"
 
 #include <nlohmann/json.hpp>
 

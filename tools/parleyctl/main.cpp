@@ -1,5 +1,5 @@
 #include "tools/parleyctl/console.hpp"
-#include "tools/parleyctl/show_answer.hpp"
+#include "tools/parleyctl/render/show_answer.hpp"
 
 #include <csignal>
 

@@ -2,7 +2,7 @@
 
 #include "schema/limits.hpp"
 #include "tools/parleyctl/console.hpp"
-#include "tools/parleyctl/render_facts.hpp"
+#include "tools/parleyctl/render/render_facts.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,6 +1,6 @@
 #include "actors/core/files/bucket_work.hpp"
 
-#include "persistence/backup/needed_files.hpp"
+#include "persistence/backup/node/needed_files.hpp"
 #include "schema/identity.hpp"
 #include "schema/webhook.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "persistence/backup/needed_files.hpp"
+#include "persistence/backup/node/needed_files.hpp"
 #include "persistence/files/file_store.hpp"
 #include "schema/peer/file_report.hpp"
 

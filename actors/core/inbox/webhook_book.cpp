@@ -1,8 +1,8 @@
 #include "actors/core/inbox/webhook_book.hpp"
 
-#include "actors/core/inbox/operations_changes.hpp"
-#include "actors/core/inbox/push/app_changes.hpp"
-#include "actors/core/inbox/webhook_changes.hpp"
+#include "actors/core/settings/operations_changes.hpp"
+#include "actors/core/settings/push_changes.hpp"
+#include "actors/core/settings/webhook_changes.hpp"
 #include "schema/limits.hpp"
 
 #include <algorithm>

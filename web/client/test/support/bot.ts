@@ -4,7 +4,7 @@ import type { Chat, OpenSocket, Socket } from "../../src/index.js";
 import { getOrAdd } from "../../src/util/basics.js";
 import { directId } from "../../src/wire/ids.js";
 
-/** An event for the judge (tests/node/judge.cpp). */
+/** An event for the judge (tests/node/clients/judge.cpp). */
 export interface Observation {
   what: "invoked" | "acknowledged" | "delivered" | "reads" | "counted";
   conversation: string;

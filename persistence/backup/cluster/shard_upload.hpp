@@ -1,0 +1,32 @@
+#pragma once
+
+#include "persistence/backup/cluster/backup_target.hpp"
+#include "persistence/objects/file_parts.hpp"
+#include "persistence/store.hpp"
+
+#include <functional>
+
+namespace parley {
+
+/// The rows and files that a node uploads.
+struct upload_source {
+  const row_view& rows;
+
+  /// Opens a file of a shard. The reader returns `unknown_file` if it is not to be had.
+  std::function<part_reader(shard_id, const file_ref&)> open_file;
+
+  /// Is told of the bytes that were read, and of those that were uploaded. It may pause, and an
+  /// error from it ends the upload.
+  std::function<status(uint64_t read, uint64_t uploaded)> pace;
+
+  bool allow_missing_files = false;
+};
+
+/// Reads all rows of a shard, and uploads the pieces and files that the target lacks.
+///
+/// A row ends its piece if the hash of its key says so. Thus a change of one row changes one piece,
+/// and moves no other piece's bounds.
+status upload_shard(const upload_source& from, shard_id shard, backup_target& to,
+                    shard_backup& out);
+
+} // namespace parley

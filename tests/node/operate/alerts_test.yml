@@ -1,0 +1,71 @@
+# For `promtool test rules`: a node on which each alert rings once.
+rule_files: [../../../docs/monitoring/alerts.yml]
+evaluation_interval: 1m
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="parley", instance="a"}', values: '1 0x200'}
+      - {series: 'parley_ready{instance="a"}', values: '1 0x200'}
+      - {series: 'parley_store_writable{instance="a"}', values: '1 0x200'}
+      - {series: 'parley_store_errors_total{instance="a"}', values: '0+1x200'}
+      - {series: 'parley_store_free_bytes{instance="a"}', values: '200000-100x200'}
+      - {series: 'parley_stage_duration_seconds_bucket{instance="a", stage="answer", le="1"}', values: '0x200'}
+      - {series: 'parley_stage_duration_seconds_bucket{instance="a", stage="answer", le="2"}', values: '0+60x200'}
+      - {series: 'parley_stage_duration_seconds_bucket{instance="a", stage="answer", le="+Inf"}', values: '0+60x200'}
+      - {series: 'parley_requests_refused_total{instance="a", reason="overloaded"}', values: '0+120x200'}
+      - {series: 'parley_connections{instance="a"}', values: '95x200'}
+      - {series: 'parley_connections_max{instance="a"}', values: '100x200'}
+      - {series: 'parley_certificate_expires_timestamp_seconds{instance="a", of="clients"}', values: '864000x200'}
+      - {series: 'parley_groups_without_leader{instance="a"}', values: '0 2x200'}
+      - {series: 'parley_files_missing{instance="a"}', values: '0 900x200'}
+      - {series: 'parley_files_lost{instance="a"}', values: '0 1x200'}
+      - {series: 'parley_build_info{instance="a", version="1"}', values: '1x200'}
+      - {series: 'parley_backup_verify_failed{instance="a"}', values: '0 1x200'}
+      - {series: 'parley_files_bucket_failures_total{instance="a"}', values: '0+1x200'}
+      - {series: 'parley_webhook_oldest_seconds{instance="a"}', values: '0+60x200'}
+      - {series: 'parley_webhook_events_total{instance="a", outcome="refused"}', values: '0+1x200'}
+      - {series: 'parley_webhook_events_total{instance="a", outcome="lost"}', values: '0+1x200'}
+      - {series: 'parley_before_send_total{instance="a", outcome="failed_open"}', values: '0+1x200'}
+      - {series: 'parley_push_lanes_paused{instance="a", app="ios"}', values: '0 1x200'}
+      - {series: 'parley_push_oldest_seconds{instance="a"}', values: '0+60x200'}
+      - {series: 'parley_push_results_total{instance="a", app="ios", outcome="refused"}', values: '0+2x200'}
+      - {series: 'parley_push_results_total{instance="a", app="ios", outcome="sent"}', values: '0+1x200'}
+      - {series: 'parley_push_results_total{instance="a", app="web", outcome="refused"}', values: '0+1x200'}
+      - {series: 'parley_push_results_total{instance="a", app="web", outcome="sent"}', values: '0+2x200'}
+    promql_expr_test:
+      - {eval_time: 0m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3h
+        exp_samples:
+          - {labels: '{alertname="ParleyNodeDown"}', value: 1}
+          - {labels: '{alertname="ParleyNotReady"}', value: 1}
+          - {labels: '{alertname="ParleyCannotWrite"}', value: 1}
+          - {labels: '{alertname="ParleyDiskFails"}', value: 1}
+          - {labels: '{alertname="ParleyDiskFillsUp"}', value: 1}
+          - {labels: '{alertname="ParleyAnswersSlowly"}', value: 1}
+          - {labels: '{alertname="ParleyOverloaded"}', value: 1}
+          - {labels: '{alertname="ParleyFewFilesLeft"}', value: 1}
+          - {labels: '{alertname="ParleyCertificateEnds"}', value: 1}
+          - {labels: '{alertname="ParleyWithoutLeader"}', value: 1}
+          - {labels: '{alertname="ParleyFilesMissing"}', value: 1}
+          - {labels: '{alertname="ParleyFilesLost"}', value: 1}
+          - {labels: '{alertname="ParleyBackupOld"}', value: 1}
+          - {labels: '{alertname="ParleyBackupNotVerified"}', value: 1}
+          - {labels: '{alertname="ParleyBucketFails"}', value: 1}
+          - {labels: '{alertname="ParleyWebhookBehind"}', value: 1}
+          - {labels: '{alertname="ParleyWebhookRefuses"}', value: 1}
+          - {labels: '{alertname="ParleyWebhookEventsLost"}', value: 1}
+          - {labels: '{alertname="ParleyBeforeSendFails"}', value: 1}
+          - {labels: '{alertname="ParleyPushPaused"}', value: 1}
+          - {labels: '{alertname="ParleyPushWaiting"}', value: 1}
+          - {labels: '{alertname="ParleyPushRefused"}', value: 1}
+  - interval: 4m
+    input_series:
+      - {series: 'parley_build_info{instance="a", version="1"}', values: '1x800'}
+      - {series: 'parley_backup_last_timestamp_seconds{instance="a"}', values: '3600x800'}
+    promql_expr_test:
+      - {eval_time: 2d, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 51h
+        exp_samples:
+          - {labels: '{alertname="ParleyBackupOld"}', value: 1}

@@ -1,0 +1,145 @@
+#include "tools/parleyctl/commands/check_web.hpp"
+
+#include "tools/parleyctl/console.hpp"
+
+#include <CLI/CLI.hpp>
+#include <httplib.h>
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace parley::ctl {
+
+namespace {
+
+/// One thing that a browser needs.
+struct finding {
+  std::string_view what;
+  std::string missing; ///< And what to do about it; empty: all is well.
+};
+
+/// What a node, or something before it, answered.
+struct probe_result {
+  int status = 0; ///< 0: nothing.
+  std::string text;
+};
+
+class visitor {
+public:
+  visitor(std::string url, double patience) : url_(std::move(url)), client_(url_) {
+    auto seconds = static_cast<time_t>(patience) + 1;
+    client_.set_connection_timeout(seconds);
+    client_.set_read_timeout(seconds);
+    client_.set_write_timeout(seconds);
+  }
+
+  std::vector<finding> look() {
+    auto first = get({});
+    std::vector<finding> result{{"reached", reached(first)}};
+    if (!result.front().missing.empty())
+      return result;
+    result.push_back({"pages", foreign(get({{"Origin", url_}}))});
+    result.push_back({"WebSocket", upgraded()});
+    result.push_back({"uploads", uploaded()});
+    return result;
+  }
+
+private:
+  probe_result get(const httplib::Headers& fields) {
+    return said(client_.Get("/v1/limits", fields));
+  }
+
+  static probe_result said(const httplib::Result& x) {
+    if (x)
+      return {x->status, x->body};
+    if (x.error() == httplib::Error::SSLServerVerification)
+      return {0, "its certificate is not for this name, or of nobody whom this machine trusts"};
+    return {0, "nobody answers: " + httplib::to_string(x.error())};
+  }
+
+  static std::string reached(const probe_result& x) {
+    if (x.status == 0)
+      return x.text;
+    if (x.text.find("--trusted-proxy") != std::string::npos)
+      return "start the node with --trusted-proxy and the address of the proxy";
+    if (x.status == 421)
+      return "the node takes this name for another host: start it with --trusted-proxy";
+    if (x.status != 200 || x.text.find("parleyd") == std::string::npos)
+      return "no Parley node answers here, but something with status " + std::to_string(x.status);
+    return {};
+  }
+
+  static std::string foreign(const probe_result& x) {
+    if (x.status == 200)
+      return {};
+    return "the node takes its own pages for foreign ones: the proxy must pass Host (nginx: "
+           "proxy_set_header Host $host;)";
+  }
+
+  std::string upgraded() {
+    int status = 0;
+    client_.Get(
+      "/v1/stream",
+      {{"Upgrade", "websocket"},
+       {"Connection", "Upgrade"},
+       {"Sec-WebSocket-Version", "13"},
+       {"Sec-WebSocket-Key", "dGhlIHNhbXBsZSBub25jZQ=="}},
+      [&status](const httplib::Response& x) {
+        status = x.status;
+        return false; // What follows is no HTTP any more.
+      },
+      [](const char*, size_t) { return false; });
+    if (status == 101)
+      return {};
+    return "the proxy must pass Upgrade (nginx: proxy_http_version 1.1; proxy_set_header Upgrade "
+           "$http_upgrade; proxy_set_header Connection $connection_upgrade;)";
+  }
+
+  /// Larger than what proxies let pass unless they are told. Without a token it is refused, but by
+  /// the node.
+  std::string uploaded() {
+    constexpr size_t bytes = 2 << 20;
+    auto x = said(client_.Put("/v1/files", std::string(bytes, 'x'), "application/octet-stream"));
+    if (x.status == 0) // Refused and closed while the body was written: send its first byte only.
+      x = said(client_.Put("/v1/files", {{"Content-Length", std::to_string(bytes)}}, "x", ""));
+    if (x.status == 401)
+      return {};
+    if (x.status == 413)
+      return "the proxy refuses large files (nginx: client_max_body_size 0;)";
+    return x.status == 0 ? x.text : "status " + std::to_string(x.status);
+  }
+
+  std::string url_;
+  httplib::Client client_;
+};
+
+int run(const options& how, const std::string& url) {
+  auto found = visitor{url, how.timeout}.look();
+  auto well = true;
+  auto json = nlohmann::json::array();
+  std::string lines;
+  for (auto& x : found) {
+    well = well && x.missing.empty();
+    json.push_back({{"what", x.what}, {"ok", x.missing.empty()}, {"missing", x.missing}});
+    lines += std::string{x.what} + ": " + (x.missing.empty() ? "ok" : x.missing) + "\n";
+  }
+  auto printed = how.json ? print(json) : print(lines);
+  return well ? printed : failed;
+}
+
+} // namespace
+
+void add_check_web(CLI::App& to, options& out) {
+  auto url = std::make_shared<std::string>();
+  auto command = to.add_subcommand(
+    "check-web", "Looks at a node as browsers do, and names what its proxy lacks");
+  command->fallthrough();
+  command->add_option("URL", *url, "As in https://chat.example.org")->required();
+  command->callback(
+    [url, &out] { out.job = [url](const options& how) { return run(how, *url); }; });
+}
+
+} // namespace parley::ctl

@@ -1,0 +1,210 @@
+#include "tools/parleyctl/commands/cluster_backup_commands.hpp"
+
+#include "persistence/backup/cluster/cluster_restore.hpp"
+#include "persistence/data_directory.hpp"
+#include "persistence/rocks/rocks_store.hpp"
+#include "schema/json/admin.hpp"
+#include "schema/text/utc.hpp"
+#include "tools/parleyctl/commands/data_key_option.hpp"
+#include "tools/parleyctl/console.hpp"
+#include "tools/parleyctl/patient_connection.hpp"
+#include "tools/parleyctl/render/render_facts.hpp"
+
+#include <cstdlib>
+#include <utility>
+
+#include <sys/stat.h>
+
+namespace parley::ctl {
+
+namespace {
+
+void or_fail(const status& x) {
+  if (!x.ok())
+    throw command_failed{failed, x.text};
+}
+
+std::string target_in(const backup_words& words) {
+  if (words.directory.empty() || is_s3(words.directory))
+    return words.directory;
+  return std::filesystem::absolute(words.directory).lexically_normal().string();
+}
+
+backup_plan plan_in(const backup_words& words) {
+  return {target_in(words), words.every, words.keep, words.rate << 20, words.allow_missing_files};
+}
+
+int show_facts(const options& how, const facts& x) {
+  return how.json ? print(facts_json(x)) : print(facts_lines(x, width()));
+}
+
+fact row_of(const made_backup& x) {
+  return {"time",
+          fact::moment{x.time},
+          {{"bytes", fact::bytes{x.bytes}},
+           {"uploaded", fact::bytes{x.uploaded}},
+           {"files", x.files},
+           {"missing-files", x.missing_files}}};
+}
+
+/// Prints "the backup of TIME in TARGET VERB: SIZES".
+int show_backup(const options& how, const made_backup& x, const std::string& verb) {
+  auto row = row_of(x);
+  row.facts.insert(row.facts.begin(), {{"time", fact::moment{x.time}}, {"target", x.target}});
+  if (how.json)
+    return print(facts_json(row.facts));
+  return print("the backup of " + in_utc(x.time) + " in " + x.target + " " + verb + ": "
+               + in_bytes(x.bytes) + " with " + std::to_string(x.files) + " files of users"
+               + (x.missing_files == 0 ? "" : "; it lacks " + std::to_string(x.missing_files))
+               + "\n");
+}
+
+int run_on_node(const options& how, admin::cluster_backup::verb what, const backup_words& words) {
+  auto ended =
+    follow_backup(how, admin::cluster_backup{what, plan_in(words)}, admin::cluster_backup{});
+  if (how.json)
+    return print(reply_json(ended));
+  made_backup made{ended.directory, ended.time,  ended.bytes,
+                   ended.copied,    ended.files, ended.missing_files};
+  return show_backup(how, made,
+                     ended.verifies ? "restores"
+                                    : "is made, with " + in_bytes(made.uploaded) + " uploaded");
+}
+
+std::unique_ptr<backup_target> open_target(const backup_words& words) {
+  object_place place{target_in(words), words.s3, {}};
+  or_fail(read_key(words.backup_key, place.key));
+  std::unique_ptr<backup_target> result;
+  or_fail(backup_target::open(place, {}, result));
+  return result;
+}
+
+stored_backup choose_backup(backup_target& in, const backup_words& words) {
+  if (words.number != 0)
+    throw command_failed{bad_usage, "cluster backups have no numbers: give --before"};
+  stored_backup result{in, {}};
+  or_fail(in.read_newest(words.before, result.manifest));
+  return result;
+}
+
+restore_progress shown_on(progress_line& line, const stored_backup& x) {
+  return [&line, all = x.manifest.total(&shard_backup::bytes),
+          so_far = uint64_t{0}](uint64_t bytes) mutable {
+    line.show(so_far += bytes, all);
+    return status{};
+  };
+}
+
+status restore_into(const std::filesystem::path& dir, const stored_backup& from,
+                    const std::string& data_key) {
+  rocks_options options;
+  std::unique_ptr<store> rows;
+  std::unique_ptr<file_store> files;
+  auto done = unlock_data_directory(dir, data_key, options.cipher);
+  if (done.ok())
+    done = open_rocks_store(dir, options, rows);
+  if (done.ok())
+    done = file_store::open(dir, options.reserve_bytes, options.cipher, files);
+  auto take_file = [&files](shard_id, const file_ref& file, const part_reader& read) {
+    return files->has(file) ? status{} : write_to_disk(*files, file, read);
+  };
+  progress_line line{"restore"};
+  if (done.ok())
+    done = restore_shards(from, shard_set{}.set(), *rows, dir, take_file, shown_on(line, from));
+  auto ending = end_of_restore();
+  return done.ok() ? rows->write({&ending, 1}) : done;
+}
+
+std::vector<std::filesystem::path> contents_of(const std::filesystem::path& dir) {
+  std::vector<std::filesystem::path> result;
+  std::error_code ignored;
+  for (auto& x : std::filesystem::directory_iterator{dir, ignored})
+    if (x.path().filename() != "lost+found")
+      result.push_back(x.path());
+  return result;
+}
+
+} // namespace
+
+bool names_cluster_backups(const backup_words& words) {
+  std::error_code ignored;
+  std::filesystem::path dir{words.directory};
+  return words.cluster || dir.empty() || is_s3(words.directory)
+         || (std::filesystem::is_directory(dir / "backups", ignored)
+             && std::filesystem::is_directory(dir / "shards", ignored));
+}
+
+int create_cluster_backup(const options& how, const backup_words& words) {
+  return run_on_node(how, admin::cluster_backup::verb::create, words);
+}
+
+int schedule_cluster_backups(const options& how, const backup_words& words) {
+  if (words.off != words.directory.empty() || words.off != (words.every == 0))
+    return fail(bad_usage, "give a TARGET and --every, or only --off");
+  change_operations change{.what = change_operations::verb::schedule,
+                           .plan = words.off ? backup_plan{} : plan_in(words)};
+  return show_facts(how,
+                    patient_connection{how}.ask(admin::give_command{admin::every_shard{}, change}));
+}
+
+int list_cluster_backups(const options& how, const backup_words& words) {
+  if (words.directory.empty())
+    return show_facts(how, patient_connection{how}.ask(admin::ask_backups{}));
+  auto target = open_target(words);
+  std::vector<std::string> names;
+  or_fail(target->list(names));
+  facts rows;
+  for (auto at = names.rbegin(); at != names.rend(); ++at) {
+    backup_manifest manifest;
+    or_fail(target->read(*at, manifest));
+    rows.push_back(row_of(summary_of(manifest, {})));
+  }
+  return show_facts(how, {{"backups", fact::list{names.size()}, std::move(rows)}});
+}
+
+int verify_cluster_backup(const options& how, const backup_words& words) {
+  if (words.directory.empty() && words.before != 0)
+    return fail(bad_usage, "--before needs a TARGET: a node verifies the newest backup");
+  if (words.directory.empty())
+    return run_on_node(how, admin::cluster_backup::verb::verify, words);
+  auto target = open_target(words);
+  auto backup = choose_backup(*target, words);
+  auto scratch = (words.scratch.empty() ? "/var/tmp" : words.scratch) + "/parley-verify-XXXXXX";
+  if (::mkdtemp(scratch.data()) == nullptr)
+    return fail(failed, "cannot make " + scratch + ": " + std::strerror(errno) + " (--scratch)");
+  {
+    progress_line line{"verify"};
+    auto whole = verify_backup(backup, scratch + "/shard", shown_on(line, backup));
+    std::error_code ignored;
+    std::filesystem::remove_all(scratch, ignored);
+    or_fail(whole);
+  }
+  auto made = summary_of(backup.manifest, target_in(words));
+  if (made.missing_files != 0 && !words.allow_missing_files)
+    return fail(failed, "the backup of " + in_utc(made.time) + " lacks "
+                          + std::to_string(made.missing_files)
+                          + " files of users. The rest can be restored; make a new backup, or give"
+                            " --allow-missing-files");
+  return show_backup(how, made, "restores");
+}
+
+int restore_cluster_backup(const options& how, const backup_words& words) {
+  ::umask(077); // A node's data is nobody else's.
+  std::string data_key;
+  or_fail(read_key(words.data_key, data_key));
+  auto target = open_target(words);
+  auto backup = choose_backup(*target, words);
+  if (auto there = contents_of(words.to); !there.empty())
+    return fail(failed, words.to + " is not empty (" + there.front().filename().string()
+                          + "); give an empty directory");
+  if (auto restored = restore_into(words.to, backup, data_key); !restored.ok()) {
+    std::error_code ignored;
+    for (auto& x : contents_of(words.to))
+      std::filesystem::remove_all(x, ignored);
+    return fail(failed, restored.text);
+  }
+  return show_backup(how, summary_of(backup.manifest, target_in(words)),
+                     "is restored into " + words.to);
+}
+
+} // namespace parley::ctl

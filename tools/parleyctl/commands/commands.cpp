@@ -1,0 +1,379 @@
+#include "tools/parleyctl/commands/commands.hpp"
+
+#include "schema/admin/admin_words.hpp"
+#include "schema/id_text.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits.hpp"
+#include "tools/client/secret_file.hpp"
+#include "tools/parleyctl/arguments.hpp"
+#include "tools/parleyctl/ask.hpp"
+#include "tools/parleyctl/names.hpp"
+#include "tools/parleyctl/render/render_facts.hpp"
+#include "tools/parleyctl/top/top.hpp"
+
+#include <charconv>
+
+namespace parley::ctl {
+
+namespace {
+
+/// In words what is wrong with it; nothing if it is well.
+std::string read_node(const std::string& text, join_node& out) {
+  auto node = parse_node(text);
+  if (!node)
+    return text + " is no NUMBER=HOST:PORT[/ZONE]";
+  out = {node->id, node->at, node->zone};
+  return {};
+}
+
+std::string check_name(const std::string& text) {
+  return normalize_name(text) ? "" : text + ": " + std::string{text_of(ec::bad_name)};
+}
+
+/// A number, or a client message id.
+std::optional<inspect_message> read_message(std::string_view text) {
+  inspect_message result;
+  auto number = text;
+  if (auto slash = text.find('/'); slash != text.npos) {
+    if (!from_hex(text.substr(0, slash), result.device))
+      return std::nullopt;
+    number = text.substr(slash + 1);
+  }
+  auto& to = result.device ? result.counter : result.seq;
+  auto end = number.data() + number.size();
+  auto [at, error] = std::from_chars(number.data(), end, to);
+  return at == end && error == std::errc{} && to != 0 ? std::optional{result} : std::nullopt;
+}
+
+std::string check_message(const std::string& text) {
+  return read_message(text) ? "" : text + " is neither a number nor DEVICE/COUNTER";
+}
+
+std::string check_device(const std::string& text) {
+  return parse_hex<device_id>(text) ? "" : text + " is no id of 16 digits";
+}
+
+CLI::Option* add_number(CLI::App& to, const char* name, uint64_t& out, uint64_t least,
+                        uint64_t most, const char* help) {
+  return to.add_option(name, out, help)->required()->check(CLI::Range(least, most));
+}
+
+std::string addressee_in(const options& how) {
+  return admin::in_words(std::get<admin::give_command>(how.question).to);
+}
+
+std::string warn_of_closing_account(const options& how) {
+  return "This closes the account of " + addressee_in(how)
+         + " for good. Nobody can log in as it, and the name stays taken.";
+}
+
+std::string warn_of_closing_room(const options& how) {
+  return "This dissolves " + addressee_in(how) + " for good. Nobody can write there again.";
+}
+
+/// Returns an empty text if the service has no key of that name.
+std::string warn_of_replacing_key(const options& how) {
+  auto& order = std::get<admin::give_command>(how.question);
+  auto name = normalize_name(std::get<add_key>(order.what).name).value_or("");
+  std::string key;
+  if (!read_admin_key(how, key).ok())
+    return {};
+  auto service = admin_connection{how, key}.ask(admin::give_command{order.to, inspect_state{}});
+  auto found = std::get_if<facts>(&service.body);
+  auto keys = found != nullptr ? find_fact(*found, "keys") : nullptr;
+  auto has_name = [&name](const fact& x) { return in_words(x.value) == name; };
+  if (keys == nullptr || std::ranges::none_of(keys->facts, has_name))
+    return {};
+  return "This replaces the key " + name + " of " + addressee_in(how)
+         + ". Programs with the old one are refused from then on.";
+}
+
+std::string warn_of_removing_node(const options& how) {
+  auto& change = std::get<admin::change_cluster>(how.question).what;
+  auto replaced = std::get_if<replace_node>(&change);
+  auto node = replaced != nullptr ? replaced->node : std::get<leave_node>(change).node;
+  return "This moves the replicas of node " + std::to_string(node.value)
+         + " away, and then removes it for good. Its number is never let in again.";
+}
+
+} // namespace
+
+commands::commands(CLI::App& app, options& out) : out_(out) {
+  add(app, "status", "How the node is, and the others of its cluster",
+      [this] { ask_all_nodes(admin::ask_status{}); });
+  add_actors(app);
+  add_inspect(app);
+  add_trace(app);
+  add_orders(app);
+  add(app, "drain", "Sends clients elsewhere and takes no new ones; the node stays up",
+      [this] { out_.question = admin::start_drain{}; });
+  add_keys(app);
+  add_renew(app);
+  add_cluster(app);
+}
+
+template <class Then>
+CLI::App* commands::add(CLI::App& to, const char* name, const char* help, Then then) {
+  return to.add_subcommand(name, help)->fallthrough()->callback(then);
+}
+
+/// What `what` gives becomes of the user that is named.
+template <class Then>
+CLI::App* commands::add_to_user(CLI::App& to, const char* name, const char* help, Then what) {
+  auto added = add(to, name, help, [this, what] {
+    out_.question = admin::give_command{*read_user(said_.name), what()};
+  });
+  added->add_option("USER", said_.name, "A name, or id:ID as `actors` shows it")
+    ->required()
+    ->check(check_user);
+  return added;
+}
+
+CLI::App* commands::group(CLI::App& to, const char* name, const char* help) {
+  auto added = to.add_subcommand(name, help)->fallthrough();
+  added->require_subcommand(1);
+  return added;
+}
+
+void commands::ask_all_nodes(admin::request_body what) {
+  out_.question = std::move(what);
+  out_.for_all_nodes = true;
+}
+
+void commands::add_conversation(CLI::App& to) {
+  to.add_option("CONVERSATION", said_.id, "Its id, or NAME,NAME for a direct chat")
+    ->required()
+    ->check(check_conversation);
+}
+
+conversation_id commands::conversation() const {
+  return *read_conversation(said_.id);
+}
+
+// -- looking --------------------------------------------------------------------------
+
+void commands::add_actors(CLI::App& app) {
+  auto question = [this](double seconds) {
+    auto& names = admin::worker_order_names;
+    auto sort = std::find(names.begin(), names.end(), said_.sort) - names.begin();
+    out_.question =
+      admin::list_workers{said_.kind, said_.name, static_cast<admin::worker_order>(sort),
+                          said_.limit, static_cast<uint32_t>(seconds * 1000)};
+  };
+  auto list = add(app, "actors", "Who is at work, and how much",
+                  [this, question] { question(said_.list_over); });
+  auto top =
+    add(app, "top", "The same, with rates and latencies, again and again", [this, question] {
+      question(said_.top_over);
+      out_.job = run_top;
+      out_.for_all_nodes = !out_.json; // Scripts add the rates of the nodes up themselves.
+    });
+  for (auto to : {list, top}) {
+    to->add_option("--kind", said_.kind, "Only these, as session, room, inbox, shard, journal");
+    to->add_option("--of", said_.name, "Only those of this user, or whose id begins with it");
+    to->add_option("--sort", said_.sort, "The most of this first")
+      ->check(CLI::IsMember(std::vector<std::string>{admin::worker_order_names.begin(),
+                                                     admin::worker_order_names.end()}))
+      ->capture_default_str();
+    to->add_option("--limit", said_.limit, "How many are shown")
+      ->check(CLI::Range(1u, limits::workers_shown))
+      ->capture_default_str();
+    to->add_option("--every", to == list ? said_.list_over : said_.top_over,
+                   "Seconds in which messages are counted")
+      ->check(CLI::Range(0.1, 10.0))
+      ->capture_default_str();
+  }
+  top->add_option("--rounds", out_.rounds, "Ends after so many; 0: when it is told to")
+    ->capture_default_str();
+}
+
+void commands::add_inspect(CLI::App& app) {
+  auto inspect = group(app, "inspect", "What one of them knows");
+  auto look_at = [this](auto whom) { out_.question = admin::give_command{whom, inspect_state{}}; };
+  add_to_user(*inspect, "user", "Account, devices online, and what each of them lacks",
+              [] { return inspect_state{}; });
+  auto device = add_to_user(*inspect, "device", "One of a user's", [this] {
+    out_.only = said_.device;
+    return inspect_state{};
+  });
+  device->add_option("DEVICE", said_.device, "As `inspect user` shows it")
+    ->required()
+    ->check(check_device);
+  auto session = add(*inspect, "session", "A connection of a client",
+                     [this, look_at] { look_at(session_id{said_.number}); });
+  add_number(*session, "SESSION", said_.number, 1, UINT64_MAX, "As `inspect user` shows it");
+  for (auto name : {"room", "conversation"})
+    add_conversation(*add(*inspect, name, "A room or a direct chat",
+                          [this, look_at] { look_at(conversation()); }));
+  auto shard = add(*inspect, "shard", "A slice of the id space",
+                   [this, look_at] { look_at(shard_id{static_cast<uint8_t>(said_.number)}); });
+  add_number(*shard, "SHARD", said_.number, 0, shard_count - 1, "0 to 63");
+  add(*inspect, "journal", "Who writes everything", [look_at] { look_at(admin::the_journal{}); });
+  auto peer = add(*inspect, "peer", "The link to another node of the cluster",
+                  [this, look_at] { look_at(node_id{said_.number}); });
+  add_number(*peer, "NODE", said_.number, 1, 65535, "Its number");
+}
+
+void commands::add_trace(CLI::App& app) {
+  auto trace = group(app, "trace", "The way of messages through the nodes");
+  auto message = add(*trace, "message", "Who has it, and where it was if it was followed", [this] {
+    out_.question = admin::ask_way{conversation(), *read_message(said_.other)};
+  });
+  add_conversation(*message);
+  message
+    ->add_option("MESSAGE", said_.other, "Its number there, or DEVICE/COUNTER as its sender has it")
+    ->required()
+    ->check(check_message);
+  auto follow = [this](trace_rule rule) {
+    rule.every = said_.every;
+    rule.until = now() + static_cast<time_us>(said_.followed) * 1'000'000;
+    ask_all_nodes(admin::follow{std::move(rule)});
+  };
+  auto room = add(*trace, "room", "Follows messages in a room or a direct chat from now on",
+                  [this, follow] { follow({conversation()}); });
+  add_conversation(*room);
+  auto user = add(*trace, "user", "Follows what a user sends from now on",
+                  [this, follow] { follow({said_.name}); });
+  user->add_option("NAME", said_.name, "Of a user")->required()->check(check_name);
+  for (auto to : {room, user}) {
+    to->add_option("--every", said_.every, "Only one in so many messages")
+      ->check(CLI::Range(1u, 1'000'000u))
+      ->capture_default_str();
+    add_time(*to, "--for", said_.followed, "Ends by itself after this time, by default 10m");
+  }
+  add(*trace, "off", "Follows nothing any more",
+      [this] { ask_all_nodes(admin::stop_following{}); });
+}
+
+// -- changing -------------------------------------------------------------------------
+
+void commands::add_orders(CLI::App& app) {
+  auto kicks = group(app, "kick", "Disconnects; who is kicked may come back");
+  auto user = add_to_user(*kicks, "user", "All devices of a user, or one", [this] {
+    return disconnect_devices{parse_hex<device_id>(said_.device).value_or(device_id{})};
+  });
+  user->add_option("--device", said_.device, "Only this one")->check(check_device);
+  auto session = add(*kicks, "session", "One connection", [this] {
+    out_.question = admin::give_command{session_id{said_.number}, disconnect_devices{}};
+  });
+  add_number(*session, "SESSION", said_.number, 1, UINT64_MAX, "As `inspect user` shows it");
+
+  auto lock = add_to_user(app, "lock", "Disconnects a user and lets nobody log in as them", [this] {
+    auto ends = now() + static_cast<time_us>(said_.locked) * 1'000'000;
+    return lock_account{said_.locked == 0 ? lock_account::for_good : ends};
+  });
+  add_time(*lock, "--for", said_.locked, "Only for this time, as in 2h or 30d");
+  add_to_user(app, "unlock", "Takes that back", [] { return lock_account{}; });
+  ask_first(add_to_user(app, "close-account", "Ends an account for good: the name stays taken",
+                        [] { return close_for_good{}; }),
+            out_, warn_of_closing_account);
+  auto reset =
+    add_to_user(app, "reset-password", "Gives a user another one and logs all devices out",
+                [this] { return new_password(); });
+  reset
+    ->add_option("--password-file", said_.password_file,
+                 "Its first line; without it one is made and printed")
+    ->type_name("FILE")
+    ->check(CLI::ExistingFile);
+  add_conversation(
+    *ask_first(add(app, "close-room", "Dissolves a room: it can be read, and nothing more",
+                   [this] { out_.question = admin::give_command{conversation(), dissolve{}}; }),
+               out_, warn_of_closing_room));
+
+  add(app, "log", "How much the node logs, from now on", [this] {
+    out_.question = admin::change_log{said_.other};
+  })->add_option("LEVEL", said_.other, "debug, info, warn, error or off; without: shows it");
+  add(app, "compact", "Merges all files of the store, so that what was let go is gone from disk",
+      [this] { out_.question = admin::compact{}; });
+  auto dozes = group(app, "doze", "Lets go of what can be read from disk again");
+  add_to_user(*dozes, "user", "An inbox without devices", [] { return passivate{}; });
+  add_conversation(*add(*dozes, "room", "A room or a direct chat", [this] {
+    out_.question = admin::give_command{conversation(), passivate{}};
+  }));
+}
+
+reset_password commands::new_password() {
+  constexpr size_t letters = 20; // 80 bits.
+  if (said_.password_file.empty())
+    return {out_.password = to_hex(make_token()).substr(0, letters)};
+  auto given = client::first_line_of(said_.password_file);
+  if (!given)
+    throw CLI::ValidationError{"--password-file",
+                               said_.password_file.string() + " has no first line"};
+  return {*std::move(given)};
+}
+
+void commands::add_keys(CLI::App& app) {
+  auto keys = group(app, "key", "API keys, for backends that use HTTP");
+  auto add_key_option = [this](CLI::App& to) {
+    to.add_option("KEY", said_.other, "Its name, which tells it from others of the service")
+      ->required()
+      ->check(check_name);
+  };
+  auto made = add_to_user(*keys, "add", "Makes one, and shows it this once", [this] {
+    scopes all = scope::none;
+    for (auto& x : said_.scopes)
+      all |= static_cast<scopes>(
+        1 << (std::find(scope::names.begin(), scope::names.end(), x) - scope::names.begin()));
+    return add_key{{}, said_.other, all};
+  });
+  add_key_option(*ask_first(made, out_, warn_of_replacing_key));
+  made
+    ->add_option("--scope", said_.scopes,
+                 "What it allows: " + CLI::detail::join(scope::names, ", "))
+    ->required()
+    ->check(CLI::IsMember(std::vector<std::string>{scope::names.begin(), scope::names.end()}));
+  add_key_option(*add_to_user(*keys, "remove", "From now on it opens nothing any more",
+                              [this] { return remove_key{said_.other}; }));
+}
+
+void commands::add_renew(CLI::App& app) {
+  auto renew = group(app, "renew", "Keys");
+  add(*renew, "certificate",
+      "Reads the certificates for clients and operators again, as SIGHUP does",
+      [this] { out_.question = admin::renew{admin::renewed::certificate}; });
+  add(*renew, "key", "Makes other keys for the admin door; the old ones open nothing any more",
+      [this] { out_.question = admin::renew{admin::renewed::admin_key}; });
+}
+
+// -- the cluster ------------------------------------------------------------------------
+
+void commands::add_cluster(CLI::App& app) {
+  auto cluster = group(app, "cluster", "What concerns all nodes");
+  add(*cluster, "status", "Who is in it, who holds and leads how much, as the node knows it",
+      [this] { out_.question = admin::ask_cluster{}; });
+  auto change = [this](cluster_change what) {
+    out_.question = admin::change_cluster{std::move(what)};
+  };
+  auto join = add(*cluster, "join", "Lets a node in, or says where it listens now",
+                  [this, change] { change(node_); });
+  add_node(*join);
+  auto leave = add(*cluster, "leave", "Empties a node, then removes it for good",
+                   [this, change] { change(leave_node{{said_.number}}); });
+  ask_first(leave, out_, warn_of_removing_node);
+  add_number(*leave, "NODE", said_.number, 1, 65535, "Number of a node");
+  auto replace = add(*cluster, "replace", "Puts one node in the place of another",
+                     [this, change] { change(replace_node{{said_.number}, node_}); });
+  ask_first(replace, out_, warn_of_removing_node);
+  add_number(*replace, "OLD", said_.number, 1, 65535, "Number of a node");
+  add_node(*replace);
+  auto move =
+    add(*cluster, "move", "Moves one replica; shard 64 is the cluster map", [this, change] {
+      change(move_replica{{static_cast<uint8_t>(said_.number)}, {said_.from}, {said_.to}});
+    });
+  add_number(*move, "SHARD", said_.number, 0, 64, "0 to 64");
+  add_number(*move, "FROM", said_.from, 1, 65535, "Number of a node");
+  add_number(*move, "TO", said_.to, 1, 65535, "Number of a node");
+  add(*cluster, "rebalance", "Spreads all replicas as if all nodes had come at once",
+      [change] { change(rebalance{}); });
+}
+
+void commands::add_node(CLI::App& to) {
+  auto read = [this](const std::string& text) { return read_node(text, node_); };
+  to.add_option("NODE", said_.other, "Its number, where it listens for nodes, its zone")
+    ->type_name("NUMBER=HOST:PORT[/ZONE]")
+    ->required()
+    ->check(read);
+}
+
+} // namespace parley::ctl

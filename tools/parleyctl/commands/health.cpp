@@ -1,0 +1,54 @@
+#include "tools/parleyctl/commands/health.hpp"
+
+#include "tools/parleyctl/console.hpp"
+#include "tools/text/printable.hpp"
+
+#include <httplib.h>
+
+namespace parley::ctl {
+
+namespace {
+
+struct probe {
+  std::string at = "127.0.0.1:7712";
+  bool ready = false;
+  bool all = false;
+
+  int run(const options& how) const {
+    auto node = parse_address(at);
+    if (!node)
+      return fail(bad_usage, "--http: " + at + " is no HOST:PORT");
+    auto host = node->host.find(':') == std::string::npos ? node->host : "[" + node->host + "]";
+    httplib::Client client{(how.trust ? "https://" : "http://") + host + ":"
+                           + std::to_string(node->port)};
+    if (!how.authority.empty())
+      client.set_ca_cert_path(how.authority.c_str());
+    std::chrono::duration<double> patience{how.timeout};
+    client.set_connection_timeout(patience);
+    client.set_read_timeout(patience);
+    auto answer = client.Get(all ? "/readyz?all" : ready ? "/readyz" : "/healthz");
+    if (!answer)
+      return fail(no_answer, at + " does not answer");
+    if (answer->status != 200)
+      return fail(failed, text::printable(answer->body.substr(0, answer->body.find('\n'))));
+    std::string state = ready || all ? "ready" : "healthy";
+    return how.json ? print(nlohmann::json{{state, true}}) : print(state + "\n");
+  }
+};
+
+} // namespace
+
+void add_health(CLI::App& to, options& out) {
+  auto what = std::make_shared<probe>();
+  auto command = to.add_subcommand("health", "Whether the node works; needs no key");
+  command->add_flag("--ready", what->ready, "Whether it serves clients, too");
+  command->add_flag("--all", what->all, "Whether it is ready, and all shards have leaders");
+  command->add_option("--http", what->at, "Its address for monitoring")
+    ->type_name("HOST:PORT")
+    ->envname("PARLEY_HTTP_LISTEN")
+    ->capture_default_str();
+  command->callback(
+    [what, &out] { out.job = [what](const options& how) { return what->run(how); }; });
+}
+
+} // namespace parley::ctl

@@ -1,0 +1,116 @@
+#include "tools/parleyctl/commands/operator_commands.hpp"
+
+#include "persistence/secrets.hpp"
+#include "tools/parleyctl/console.hpp"
+#include "tools/parleyctl/patient_connection.hpp"
+#include "tools/parleyctl/render/render_facts.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <memory>
+
+#include <spawn.h>
+#include <unistd.h>
+
+namespace parley::ctl {
+
+namespace {
+
+struct operator_words {
+  std::string name;
+  std::string role;
+  std::filesystem::path key_file;
+};
+
+admin::request_body change_operator(change_operations::verb what, const operator_words& words) {
+  auto& roles = operator_role_names;
+  auto role = words.role.empty() ? 0 : std::ranges::find(roles, words.role) - roles.begin();
+  return admin::give_command{
+    admin::every_shard{}, change_operations{what, {words.name, static_cast<operator_role>(role)}}};
+}
+
+int add_operator(const options& how, const operator_words& words) {
+  auto& file = words.key_file;
+  if (std::error_code ignored; std::filesystem::exists(file, ignored))
+    return fail(failed, file.string() + " exists; name a new file (--save)");
+  auto made =
+    patient_connection{how}.ask(change_operator(change_operations::verb::add_operator, words));
+  auto saved = file.empty() ? status{} : replace_private(file, text_in(made, "key") + "\n");
+  if (!file.empty() && saved.ok())
+    std::erase_if(made, [](const fact& x) { return x.name == "key"; });
+  auto printed = how.json ? print(facts_json(made)) : print(facts_lines(made));
+  return saved.ok() ? printed : fail(failed, saved.text + "; the key stands above");
+}
+
+// -- the dashboard ----------------------------------------------------------------------------
+
+bool has_desktop() {
+  return ::isatty(STDOUT_FILENO) != 0
+         && (std::getenv("DISPLAY") != nullptr || std::getenv("WAYLAND_DISPLAY") != nullptr);
+}
+
+void open_in_browser(std::string url) {
+  std::string program = "xdg-open";
+  std::array<char*, 3> words{program.data(), url.data(), nullptr};
+  pid_t unused = 0;
+  ::posix_spawnp(&unused, program.c_str(), nullptr, nullptr, words.data(), environ);
+}
+
+int open_dashboard(const options& how, bool only_prints) {
+  auto found = patient_connection{how}.ask(admin::open_dashboard{});
+  auto port = std::to_string(static_cast<unsigned>(number_in(found, "port")));
+  auto tls = find_fact(found, "tls");
+  auto has_tls = tls != nullptr && std::get<bool>(tls->value);
+  auto host =
+    how.node.host.find(':') == std::string::npos ? how.node.host : "[" + how.node.host + "]";
+  auto url =
+    (has_tls ? "https://" : "http://") + host + ":" + port + "/dashboard#" + text_in(found, "code");
+  if (how.json)
+    return print(nlohmann::json{{"url", url}});
+  if (!only_prints && has_desktop())
+    open_in_browser(url);
+  auto tunnel = "From another machine, first run there: ssh -L " + port + ":127.0.0.1:" + port
+                + " THIS-MACHINE\n";
+  return print(url + "\nThe link works once, within "
+               + std::to_string(limits::dashboard_code_for.count()) + " seconds.\n"
+               + (has_tls ? "" : tunnel));
+}
+
+} // namespace
+
+void add_operator_commands(CLI::App& to, options& out) {
+  auto words = std::make_shared<operator_words>();
+  auto group = to.add_subcommand("operator", "Named keys that open every node")->fallthrough();
+  group->require_subcommand(1);
+  auto add = [group](const char* name, const char* help, std::function<void()> then) {
+    return group->add_subcommand(name, help)->fallthrough()->callback(std::move(then));
+  };
+  auto made = add("add", "Makes a key, and shows it this once", [&out, words] {
+    out.job = [words](const options& how) { return add_operator(how, *words); };
+  });
+  made->add_option("NAME", words->name, "Stands in the audit log")->required();
+  made->add_option("--role", words->role, "A viewer looks, a moderator decides cases")
+    ->required()
+    ->check(CLI::IsMember(
+      std::vector<std::string>{operator_role_names.begin(), operator_role_names.end()}));
+  made->add_option("--save", words->key_file, "Writes the key into a new file, for --key-file")
+    ->type_name("FILE");
+  add("remove", "Ends a key, also in open connections and dashboards",
+      [&out, words] {
+        out.question = change_operator(change_operations::verb::remove_operator, *words);
+      })
+    ->add_option("NAME", words->name, "As `operator list` has it")
+    ->required();
+  add("list", "Shows all with their roles", [&out] { out.question = admin::ask_operators{}; });
+
+  auto only_prints = std::make_shared<bool>();
+  to.add_subcommand("dashboard", "Opens the dashboard in a browser, with the rights of this key")
+    ->fallthrough()
+    ->callback([&out, only_prints] {
+      out.job = [only_prints](const options& how) { return open_dashboard(how, *only_prints); };
+    })
+    ->add_flag("--print", *only_prints, "Only prints the link");
+}
+
+} // namespace parley::ctl

@@ -1,0 +1,220 @@
+#include "tools/parleyctl/commands/report_commands.hpp"
+
+#include "persistence/secrets.hpp"
+#include "schema/case_id.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits.hpp"
+#include "schema/sealed/file_cipher.hpp"
+#include "tools/parleyctl/arguments.hpp"
+#include "tools/parleyctl/console.hpp"
+#include "tools/parleyctl/patient_connection.hpp"
+#include "tools/parleyctl/render/render_erasure.hpp"
+#include "tools/parleyctl/render/render_facts.hpp"
+
+#include <functional>
+#include <memory>
+#include <utility>
+
+namespace parley::ctl {
+
+namespace {
+
+/// What stands behind the command.
+struct report_words {
+  std::string id;
+  std::string file;
+  std::string hash;
+  std::string reason;
+  std::string tell;
+  uint64_t version = 0;
+  uint64_t seconds = 0;
+  uint32_t limit = limits::cases_listed;
+  bool all = false;
+  bool yes = false;
+
+  case_id which() const {
+    return *parse_case(id);
+  }
+
+  time_us until() const {
+    return seconds == 0 ? 0 : now() + static_cast<time_us>(seconds) * 1'000'000;
+  }
+
+  admin::give_command order(decltype(command::what) what) const {
+    return {which().conversation, std::move(what), reason};
+  }
+
+  admin::give_command decision(record::case_decision x) const {
+    return order(decide_case{which().seq, version, x, until(), tell});
+  }
+};
+
+int print_case(const options& how, const facts& x) {
+  return how.json ? print(facts_json(x)) : print(facts_lines(x, width()));
+}
+
+int list_reports(const options& how, const report_words& x) {
+  auto found = patient_connection{how}.ask(
+    admin::give_command{admin::every_shard{}, list_cases{x.all, x.limit}, x.reason});
+  if (how.json)
+    return print(facts_json(found));
+  auto& cases = found.at(0);
+  auto more = std::get<fact::list>(cases.value).count - cases.facts.size();
+  if (cases.facts.empty())
+    return print(std::string{x.all ? "no cases\n" : "no open cases\n"});
+  return print(facts_table(cases.facts, width())
+               + (more == 0 ? "" : "and " + std::to_string(more) + " newer\n"));
+}
+
+int show_report(const options& how, const report_words& x) {
+  return print_case(how, patient_connection{how}.ask(x.order(show_case{x.which().seq})));
+}
+
+int dismiss_report(const options& how, const report_words& x) {
+  return print_case(how, patient_connection{how}.ask(x.decision(record::case_decision::dismissed)));
+}
+
+int lock_reported(const options& how, const report_words& x) {
+  return print_case(how, patient_connection{how}.ask(x.decision(record::case_decision::locked)));
+}
+
+int erase_reported(const options& how, const report_words& x) {
+  patient_connection node{how};
+  confirm("This erases the reported messages for good. The evidence stays.\n", x.yes);
+  auto decided = node.ask(x.decision(record::case_decision::erased));
+  node.wait_for({.about = {.conversation = x.which().conversation}});
+  if (!how.json)
+    return print(facts_lines(decided, width()) + hidden_line());
+  decided.push_back({"hidden", true});
+  return print(facts_json(decided));
+}
+
+int keep_report(const options& how, const report_words& x) {
+  return print_case(how, patient_connection{how}.ask(x.order(keep_case{x.which().seq, x.until()})));
+}
+
+int delete_report(const options& how, const report_words& x) {
+  patient_connection node{how};
+  confirm("This deletes the case and its evidence for good.\n", x.yes);
+  return print_case(how, node.ask(x.order(keep_case{x.which().seq, 0})));
+}
+
+/// Writes a new file, which only its owner can read.
+int write_new(const options& how, const report_words& x, const std::function<std::string()>& read) {
+  std::error_code ignored;
+  if (std::filesystem::exists(x.file, ignored))
+    return fail(failed, x.file + " exists already");
+  auto written = replace_private(std::filesystem::absolute(x.file), read());
+  if (!written.ok())
+    return fail(failed, written.text);
+  return print_case(how, {{"case", x.id}, {"file", x.file}});
+}
+
+int export_report(const options& how, const report_words& x) {
+  return write_new(how, x, [&] {
+    return to_line(facts_json(patient_connection{how}.ask(x.order(show_case{x.which().seq}))));
+  });
+}
+
+std::string stored_file(patient_connection& node, const report_words& x) {
+  std::string bytes;
+  for (;;) {
+    auto piece = node.ask(x.order(read_case_file{x.which().seq, *from_hex(x.hash), bytes.size()}));
+    auto more = from_hex(text_in(piece, "hex")).value_or("");
+    bytes += more;
+    if (more.empty() || std::cmp_equal(bytes.size(), std::get<int64_t>(piece.at(0).value)))
+      return bytes;
+  }
+}
+
+/// Returns the keys that the sealed records of a case give for a file.
+std::vector<std::string> keys_of_file(const facts& shown, std::string_view hash) {
+  std::vector<std::string> result;
+  for (auto& part : shown)
+    for (auto& record : part.facts)
+      if (auto key = from_hex(text_in(record.facts, "key"));
+          key && !key->empty() && from_hex(text_in(record.facts, "sha256")) == hash)
+        result.push_back(*key);
+  return result;
+}
+
+std::optional<std::string> decrypt_file(std::string_view key, std::string_view bytes) {
+  auto cipher = sealing::file_cipher::decrypting(key);
+  auto most = cipher.feed(bytes);
+  auto rest = most ? cipher.finish() : std::nullopt;
+  return rest ? std::optional{std::string{*most}.append(*rest)} : std::nullopt;
+}
+
+int export_file(const options& how, const report_words& x) {
+  patient_connection node{how};
+  auto bytes = stored_file(node, x);
+  auto keys = keys_of_file(node.ask(x.order(show_case{x.which().seq})), *from_hex(x.hash));
+  if (keys.empty())
+    return write_new(how, x, [&bytes] { return bytes; });
+  for (auto& key : keys)
+    if (auto plain = decrypt_file(key, bytes))
+      return write_new(how, x, [&plain] { return *plain; });
+  return fail(failed, "the key in the sealed message does not open this file");
+}
+
+std::string check_case(const std::string& text) {
+  return parse_case(text) ? "" : text + " is no CONVERSATION-SEQ as `reports` shows it";
+}
+
+} // namespace
+
+void add_report_commands(CLI::App& to, options& out) {
+  using runner = int (*)(const options&, const report_words&);
+  auto words = std::make_shared<report_words>();
+  auto add = [&](CLI::App& in, const char* name, const char* help, runner run) {
+    auto command = in.add_subcommand(name, help)->fallthrough()->callback([&out, words, run] {
+      out.job = [words, run](const options& how) { return run(how, *words); };
+    });
+    add_reason(*command, words->reason);
+    return command;
+  };
+  auto list = add(to, "reports", "The cases that wait for a decision, oldest first", list_reports);
+  list->add_flag("--all", words->all, "Also those that are decided");
+  list->add_option("--limit", words->limit, "How many are shown")
+    ->check(CLI::Range(1u, limits::cases_listed))
+    ->capture_default_str();
+
+  auto report = to.add_subcommand("report", "Shows, decides, keeps or exports a case");
+  report->fallthrough()->require_subcommand(1);
+  auto add_to_case = [&](const char* name, const char* help, runner run) {
+    auto command = add(*report, name, help, run);
+    command->add_option("CASE", words->id, "As `reports` shows it")->required()->check(check_case);
+    return command;
+  };
+  auto add_decision = [&](const char* name, const char* help, runner run) {
+    auto command = add_to_case(name, help, run);
+    command->add_option("--seen", words->version,
+                        "The version that you saw; without it only an open case is decided");
+    add_text(*command, "--tell", words->tell, limits::decision_text_bytes,
+             "Is sent to the reporters and, unless it is dismissed, to the author");
+    return command;
+  };
+  add_to_case("show", "With its reports and its evidence", show_report);
+  add_decision("dismiss", "Closes it; nothing else happens", dismiss_report);
+  add_decision("erase", "Takes the reported messages away from all clients", erase_reported)
+    ->add_flag("--yes", words->yes, "Goes on without asking");
+  add_time(*add_decision("lock", "Locks the author out", lock_reported), "--for", words->seconds,
+           "As in 2h; at most 30d")
+    ->required()
+    ->check(
+      CLI::Range(int64_t{1}, int64_t{std::chrono::seconds{limits::moderator_lock_max}.count()}));
+  add_time(*add_to_case("keep", "Sets when it is deleted, as for a court", keep_report), "--for",
+           words->seconds, "From now, as in 365d")
+    ->required();
+  add_to_case("delete", "Deletes it and its evidence now", delete_report)
+    ->add_flag("--yes", words->yes, "Goes on without asking");
+  add_to_case("export", "Writes it with its evidence in JSON; `file` gives the bytes of files",
+              export_report)
+    ->add_option("FILE", words->file, "A new one; only you can read it")
+    ->required();
+  auto file = add_to_case("file", "Writes a file that the evidence names", export_file);
+  file->add_option("SHA256", words->hash, "As `show` has it")->required()->check(check_sha256);
+  file->add_option("FILE", words->file, "A new one; only you can read it")->required();
+}
+
+} // namespace parley::ctl

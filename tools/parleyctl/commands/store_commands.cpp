@@ -1,0 +1,217 @@
+#include "tools/parleyctl/commands/store_commands.hpp"
+
+#include "persistence/backup/node/backup_record.hpp"
+#include "persistence/data_key.hpp"
+#include "persistence/files/file_store.hpp"
+#include "persistence/message_rows.hpp"
+#include "persistence/rocks/rocks_store.hpp"
+#include "persistence/store_check.hpp"
+#include "schema/codec.hpp"
+#include "schema/identity.hpp"
+#include "schema/record.hpp"
+#include "tools/parleyctl/commands/data_key_option.hpp"
+#include "tools/parleyctl/console.hpp"
+#include "tools/parleyctl/names.hpp"
+#include "tools/parleyctl/render/render.hpp"
+#include "tools/render/render.hpp"
+
+#include <cstdio>
+#include <limits>
+#include <memory>
+#include <utility>
+
+namespace parley::ctl {
+
+namespace {
+
+/// What stands behind the command.
+struct store_words {
+  std::string directory;
+  std::string data_key;
+  std::string conversation;
+  bool without_files = false;
+};
+
+/// The store of a node that is stopped, or of a backup.
+struct open_store {
+  std::unique_ptr<const row_view> rows;
+  std::unique_ptr<const file_store> files;       ///< Null: they are not looked for.
+  std::optional<record::node_identity> identity; ///< Of a node of a cluster.
+};
+
+status open(const store_words& words, open_store& out) {
+  std::string key;
+  if (auto read = read_key(words.data_key, key); !read.ok())
+    return read;
+  rocks_options options;
+  options.without_log = is_backup(words.directory);
+  if (auto unlocked = unlock_to_read(words.directory, key, options.cipher); !unlocked.ok())
+    return unlocked;
+  if (auto opened = open_to_read(words.directory, options, out.rows); !opened.ok())
+    return opened;
+  if (!words.without_files)
+    out.files = file_store::look_into(words.directory, options.cipher);
+  std::optional<std::string> row;
+  auto read = read_row(*out.rows, keys::identity(), row);
+  out.identity = row ? record::decode<record::node_identity>(*row) : std::nullopt;
+  return read;
+}
+
+// -- all rows --------------------------------------------------------------------------------
+
+/// Calls `complain` for what should not be.
+store_counts read_all(const open_store& from, store_check::complaint complain) {
+  auto has_file = [&from](const file_ref& x) { return !from.files || from.files->has(x); };
+  store_check check{*from.rows, !from.identity, has_file, std::move(complain)};
+  progress_line line{"shards", [](uint64_t x) { return std::to_string(x); }};
+  check.read_node();
+  for (uint8_t i = 0; i < shard_count; ++i) {
+    check.read({i});
+    line.show(i + 1u, shard_count);
+  }
+  for (uint8_t i = 0; i < shard_count; ++i)
+    check.compare({i});
+  return check.counts();
+}
+
+nlohmann::json to_json(const open_store& from, const store_counts& x) {
+  nlohmann::json kinds;
+  for (auto& [kind, share] : x.kinds)
+    kinds[std::string{kind}] = {{"rows", share.rows}, {"bytes", share.bytes}};
+  return {{"node", from.identity ? from.identity->node.value : 1},
+          {"clustered", from.identity.has_value()},
+          {"users", x.users},
+          {"direct_chats", x.direct_chats},
+          {"rooms", x.rooms},
+          {"messages", x.messages},
+          {"kinds", kinds}};
+}
+
+std::string to_text(const open_store& from, const store_counts& x) {
+  char line[80];
+  std::string result;
+  auto add = [&](const char* format, auto... values) {
+    result.append(line, static_cast<size_t>(std::snprintf(line, sizeof line, format, values...)));
+  };
+  auto number = [](uint64_t y) { return static_cast<unsigned long long>(y); };
+  add("node      %llu, %s\n", number(from.identity ? from.identity->node.value : 1),
+      from.identity ? "of a cluster" : "on its own");
+  add("users     %llu\n", number(x.users));
+  add("chats     %llu direct, %llu rooms\n", number(x.direct_chats), number(x.rooms));
+  add("messages  %llu\n", number(x.messages));
+  result += "KIND        ROWS        SIZE\n";
+  for (auto& [kind, share] : x.kinds)
+    add("%c    %11llu %11s\n", kind, number(share.rows), in_bytes(share.bytes).c_str());
+  return result;
+}
+
+int stats(const options& how, const store_words& words) {
+  open_store from;
+  if (auto opened = open(words, from); !opened.ok())
+    return fail(failed, opened.text);
+  std::string wrong;
+  auto counts = read_all(from, [&wrong](const std::string& what) { wrong = what; });
+  if (!wrong.empty())
+    return fail(failed, wrong + " (store check has more)");
+  return how.json ? print(to_json(from, counts)) : print(to_text(from, counts));
+}
+
+int check(const options& how, const store_words& words) {
+  open_store from;
+  if (auto opened = open(words, from); !opened.ok())
+    return fail(failed, opened.text);
+  std::vector<std::string> wrong;
+  auto counts = read_all(from, [&wrong](const std::string& what) { wrong.push_back(what); });
+  if (how.json) {
+    auto result = to_json(from, counts);
+    result["wrong"] = wrong;
+    auto printed = print(result);
+    return wrong.empty() ? printed : failed;
+  }
+  for (auto& what : wrong)
+    (void)print(what + "\n");
+  if (!wrong.empty())
+    return fail(failed, words.directory + ": " + std::to_string(wrong.size())
+                          + " things are not as they should be");
+  return print(std::to_string(counts.messages) + " messages in "
+               + std::to_string(counts.direct_chats + counts.rooms)
+               + " conversations, all as it should be\n");
+}
+
+// -- one conversation --------------------------------------------------------------------------
+
+nlohmann::json to_json(conversation_id id, const record::conversation& x) {
+  return {{"type", "conversation"},        {"id", chat::to_text(id)},
+          {"kind", wire::name_of(x.kind)}, {"title", x.title},
+          {"created", x.created},          {"first", std::max<seq_t>(x.first, 1)}};
+}
+
+nlohmann::json to_json(const record::member& x) {
+  return {{"type", "member"},
+          {"name", x.name},
+          {"role", wire::name_of(x.role())},
+          {"joined", x.joined},
+          {"left", x.left},
+          {"read", x.truly.read},
+          {"delivered", x.truly.delivered}};
+}
+
+int dump(const options&, const store_words& words) {
+  auto id = read_conversation(words.conversation);
+  if (!id)
+    return fail(bad_usage, words.conversation + " is no id of a conversation and no NAME,NAME");
+  open_store from;
+  if (auto opened = open(words, from); !opened.ok())
+    return fail(failed, opened.text);
+  std::optional<std::string> row;
+  if (auto read = read_row(*from.rows, keys::conversation(*id), row); !read.ok())
+    return fail(failed, read.text);
+  auto known = row ? record::decode<record::conversation>(*row) : std::nullopt;
+  if (!known)
+    return fail(failed, words.directory + " has no conversation " + words.conversation);
+  auto printed = print(to_json(*id, *known));
+  auto members = from.rows->scan(keys::members(*id), [&](auto, std::string_view value) {
+    if (auto x = record::decode<record::member>(value))
+      printed = print(to_json(*x));
+    return printed == done;
+  });
+  if (!members.ok())
+    return fail(failed, members.text);
+  constexpr auto last = std::numeric_limits<seq_t>::max() - 1;
+  auto messages =
+    scan_messages(*from.rows, keys::messages(*id, 1, last), [&](auto, std::string_view bytes) {
+      auto stored = wire::decode_server(bytes);
+      if (auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr)
+        printed = print(wire::to_json(*message));
+      return printed == done;
+    });
+  return messages.ok() ? printed : fail(failed, messages.text);
+}
+
+} // namespace
+
+void add_store_commands(CLI::App& to, options& out) {
+  auto words = std::make_shared<store_words>();
+  auto store = to.add_subcommand("store", "Looks into the data of a node that is stopped");
+  store->fallthrough();
+  store->require_subcommand(1);
+  auto add = [&](const char* name, const char* help, auto run) {
+    auto command = store->add_subcommand(name, help)->fallthrough()->callback([&out, words, run] {
+      out.job = [words, run](const options& how) { return run(how, *words); };
+    });
+    command->add_option("DATA-DIR", words->directory, "Its directory, or a backup of it")
+      ->required();
+    add_data_key(*command, words->data_key);
+    return command;
+  };
+  for (auto command :
+       {add("stats", "Counts what there is, by kinds of rows (docs/internals/disk.md)", stats),
+        add("check", "Looks whether everything is there and fits together", check)})
+    command->add_flag("--without-files", words->without_files,
+                      "Does not look for users' files, which a node with --files has elsewhere");
+  add("dump", "Prints a conversation, one JSON object per line", dump)
+    ->add_option("CONVERSATION", words->conversation, "Its id, or NAME,NAME of a direct chat")
+    ->required();
+}
+
+} // namespace parley::ctl
