@@ -1,7 +1,7 @@
 #pragma once
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -20,7 +20,8 @@
 #include "actors/open_queries.hpp"
 #include "actors/peer_book.hpp"
 #include "actors/webhook_board.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 #include <array>

@@ -5,7 +5,7 @@
 #include "actors/core/web/web_commons.hpp"
 #include "actors/io/session_book.hpp"
 #include "actors/outgoing_queue.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
 
 namespace parley {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/core/telemetry/line_rates.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 #include "schema/text/logfmt.hpp"
 
 #include <spdlog/fmt/fmt.h>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 #include "schema/webhook.hpp"
 
 #include <array>

@@ -7,7 +7,7 @@
 #include "persistence/raft/rows.hpp"
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/raft.hpp"
 #include "schema/record.hpp"
 
 #include <caf/event_based_actor.hpp>

@@ -2,6 +2,7 @@
 
 #include "node/options/options.hpp"
 #include "persistence/rocks/rocks_metrics.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <algorithm>
 #include <array>

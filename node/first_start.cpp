@@ -2,6 +2,7 @@
 
 #include "actors/core/cluster/newcomer.hpp"
 #include "actors/end_process.hpp"
+#include "schema/limits/cluster.hpp"
 
 #include <caf/scoped_actor.hpp>
 

@@ -2,7 +2,7 @@
 
 #include "actors/log.hpp"
 #include "actors/webhooks/http_client.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 #include "schema/text/text_file.hpp"
 
 #include <algorithm>

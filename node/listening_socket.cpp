@@ -1,6 +1,6 @@
 #include "node/listening_socket.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <chrono>
 #include <memory>

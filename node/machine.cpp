@@ -1,6 +1,6 @@
 #include "node/machine.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/disk.hpp"
 
 #include <algorithm>
 #include <array>

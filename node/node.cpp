@@ -19,7 +19,9 @@
 #include "node/log/audit_log.hpp"
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/operators.hpp"
 #include "schema/text/utc.hpp"
 #include "web/pages.hpp"
 

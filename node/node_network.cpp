@@ -5,7 +5,7 @@
 #include "actors/log.hpp"
 #include "node/listening_socket.hpp"
 #include "node/machine.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
 
 #include <caf/io/middleman.hpp>
 

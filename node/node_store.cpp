@@ -6,7 +6,6 @@
 #include "persistence/rocks/rocks_store.hpp"
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
 #include "schema/record.hpp"
 #include "schema/text/utc.hpp"
 

@@ -1,6 +1,6 @@
 #include "node/readiness.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
 
 namespace parley {
 

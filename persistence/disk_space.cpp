@@ -1,6 +1,6 @@
 #include "persistence/disk_space.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/disk.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 #include "persistence/reclaiming.hpp"
 
 #include "schema/keys.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 #include "schema/rows/message_row.hpp"
 
 namespace parley {

@@ -2,7 +2,7 @@
 
 #include "persistence/open_file.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 #include "schema/text/text_file.hpp"
 
 #include <fcntl.h>

@@ -1,7 +1,7 @@
 #include "schema/app_ids.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
 
 namespace parley {
 

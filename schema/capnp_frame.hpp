@@ -1,7 +1,7 @@
 #pragma once
 
 #include "schema/frame.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <capnp/message.h>
 #include <capnp/serialize.h>

@@ -1,7 +1,8 @@
 #include "schema/identity.hpp"
 
 #include "schema/id_text.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <sodium.h>
 

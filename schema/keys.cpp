@@ -1,7 +1,8 @@
 #include "schema/keys.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/people.hpp"
 
 #include <algorithm>
 #include <string>

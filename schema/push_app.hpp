@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/limits.hpp"
+#include "schema/limits/push.hpp"
 #include "schema/wire.hpp"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 #include "schema/file_ref.hpp"
 #include "schema/frame.hpp"
 #include "schema/ids.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/safety.hpp"
 #include "schema/rows/push_rows.hpp"
 #include "schema/scopes.hpp"
 #include "schema/wire.hpp"

@@ -2,7 +2,7 @@
 
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 
 namespace parley {
 

@@ -8,6 +8,8 @@
 #include "schema/admin/admin_words.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/operators.hpp"
+#include "schema/limits/push.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,6 @@
 #include "actors/admin_endpoint.hpp"
 #include "actors/core/timeline/listed_rows.hpp"
 #include "schema/admin.hpp"
-#include "schema/limits.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>

@@ -1,6 +1,7 @@
 #include "actors/actor_info.hpp"
 #include "actors/admin/admin_query.hpp"
 #include "actors/carry.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,7 @@
 #include "actors/admin/admin_query.hpp"
 #include "actors/carry.hpp"
 #include "actors/core/settings/operations_changes.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <utility>
 

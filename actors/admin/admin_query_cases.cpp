@@ -1,6 +1,8 @@
 #include "actors/admin/admin_query.hpp"
 #include "actors/admin/shard_facts.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/operators.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,5 +1,6 @@
 #include "actors/admin/admin_query.hpp"
 #include "actors/admin/shard_facts.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <caf/send.hpp>
 

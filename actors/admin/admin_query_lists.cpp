@@ -1,5 +1,6 @@
 #include "actors/admin/admin_query.hpp"
 #include "actors/carry.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <utility>
 

@@ -2,6 +2,7 @@
 #include "actors/spawn.hpp"
 #include "schema/admin/admin_scope.hpp"
 #include "schema/admin/merged_facts.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <caf/send.hpp>
 

@@ -3,6 +3,8 @@
 #include "actors/core/webhooks/webhook_check.hpp"
 #include "actors/webhooks/http_client.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/operators.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <algorithm>
 #include <set>

@@ -3,6 +3,7 @@
 #include "actors/audit.hpp"
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <utility>
 #include <variant>

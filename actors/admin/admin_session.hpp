@@ -3,7 +3,7 @@
 #include "actors/admin_endpoint.hpp"
 #include "actors/core/net/frame_decoder.hpp"
 #include "schema/admin.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <caf/io/typed_broker.hpp>
 #include <caf/stateful_actor.hpp>

@@ -1,7 +1,7 @@
 #include "actors/chat/hasher.hpp"
 
 #include "actors/log.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 
 #include <sodium.h>
 

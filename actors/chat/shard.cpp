@@ -5,6 +5,7 @@
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
 #include "schema/id_text.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <algorithm>
 

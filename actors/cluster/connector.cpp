@@ -1,7 +1,7 @@
 #include "actors/cluster/connector.hpp"
 
 #include "actors/spawn.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/io/basp_broker.hpp>

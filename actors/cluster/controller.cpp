@@ -6,7 +6,7 @@
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
 #include "schema/admin.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/actor_system.hpp>

@@ -1,6 +1,6 @@
 #include "actors/cluster/fetcher.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>

@@ -7,7 +7,7 @@
 #include "actors/end_process.hpp"
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>

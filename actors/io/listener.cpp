@@ -2,7 +2,6 @@
 
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
-#include "schema/limits.hpp"
 
 namespace parley {
 

@@ -4,7 +4,9 @@
 #include "actors/log.hpp"
 #include "actors/threads/held_wakeups.hpp"
 #include "actors/threads/loop_runner.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
+#include "schema/limits/connections.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <caf/io/doorman.hpp>
 #include <caf/io/network/acceptor_impl.hpp>

@@ -4,7 +4,7 @@
 #include "actors/carry.hpp"
 #include "actors/io/multiplexer.hpp"
 #include "actors/threads/prefetch.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
 
 #include <algorithm>
 #include <utility>

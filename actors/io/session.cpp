@@ -7,7 +7,9 @@
 #include "actors/spawn.hpp"
 #include "actors/trace.hpp"
 #include "schema/client/request_name.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
+#include "schema/limits/http.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 

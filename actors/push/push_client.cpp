@@ -1,8 +1,8 @@
 #include "actors/push/push_client.hpp"
 
-#include "actors/core/push/push_limits.hpp"
 #include "actors/push/push_client_channel.hpp"
 #include "actors/webhooks/http_client_transfer.hpp"
+#include "schema/limits/push_providers.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,9 @@
 #include "actors/push/push_client_channel.hpp"
 
-#include "actors/core/push/push_limits.hpp"
 #include "actors/webhooks/http_client_transfer.hpp"
 #include "schema/authorities.hpp"
+#include "schema/limits/push.hpp"
+#include "schema/limits/push_providers.hpp"
 
 #include <curl/curl.h>
 

@@ -5,7 +5,7 @@
 #include "persistence/backup/node/backup_places.hpp"
 #include "persistence/backup/node/backup_record.hpp"
 #include "persistence/rocks/rocks_store.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/disk.hpp"
 
 #include <algorithm>
 #include <utility>

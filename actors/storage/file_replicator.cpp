@@ -3,7 +3,8 @@
 #include "actors/carry.hpp"
 #include "actors/log.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <caf/send.hpp>
 

@@ -3,7 +3,7 @@
 #include "actors/actor_info.hpp"
 #include "actors/threads/held_wakeups.hpp"
 #include "actors/trace.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>

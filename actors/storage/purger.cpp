@@ -5,6 +5,7 @@
 #include "persistence/backup/node/backup_places.hpp"
 #include "persistence/backup/node/backup_record.hpp"
 #include "persistence/raft/rows.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "actors/threads/loop_runner.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
 
 #include <caf/io/network/default_multiplexer.hpp>
 

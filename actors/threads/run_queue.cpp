@@ -2,7 +2,7 @@
 
 #include "actors/threads/held_wakeups.hpp"
 #include "actors/threads/prefetch.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
 
 #include <algorithm>
 #include <cerrno>

@@ -1,6 +1,7 @@
 #include "actors/webhooks/dispatcher.hpp"
 
 #include "actors/webhooks/carry_posts.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <sys/resource.h>
 #include <unistd.h>

@@ -1,7 +1,7 @@
 #include "actors/webhooks/http_client.hpp"
 
 #include "actors/webhooks/http_client_transfer.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <condition_variable>
 #include <mutex>

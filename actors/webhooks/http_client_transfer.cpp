@@ -1,7 +1,7 @@
 #include "actors/webhooks/http_client_transfer.hpp"
 
 #include "schema/authorities.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <curl/curl.h>
 

@@ -1,7 +1,7 @@
 #include "node/backup/backup_rounds.hpp"
 
 #include "persistence/objects/pause.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/disk.hpp"
 #include "schema/text/utc.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "node/backup/backup_schedule.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
 
 #include <algorithm>
 

@@ -3,7 +3,8 @@
 #include "node/backup/backup_pace.hpp"
 #include "persistence/backup/cluster/shard_upload.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
+#include "schema/limits/disk.hpp"
 
 #include <atomic>
 #include <optional>

@@ -6,6 +6,7 @@
 #include "node/backup/backup_schedule.hpp"
 #include "persistence/backup/cluster/cluster_restore.hpp"
 #include "persistence/secrets.hpp"
+#include "schema/limits/backups.hpp"
 #include "schema/text/utc.hpp"
 
 #include <utility>

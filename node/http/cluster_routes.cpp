@@ -1,7 +1,8 @@
 #include "node/http/cluster_routes.hpp"
 
 #include "node/http/route_table.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/disk.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <algorithm>
 #include <array>

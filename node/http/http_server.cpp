@@ -2,7 +2,8 @@
 
 #include "actors/core/web/http_reader.hpp"
 #include "schema/error.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
+#include "schema/limits/http.hpp"
 
 #include <caf/io/network/native_socket.hpp>
 

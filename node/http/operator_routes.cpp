@@ -6,7 +6,8 @@
 #include "schema/case_id.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/fields.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <sstream>
 #include <utility>

@@ -3,7 +3,6 @@
 #include "node/http/route_table.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
 
 #include <algorithm>
 #include <array>

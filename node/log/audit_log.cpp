@@ -5,7 +5,7 @@
 #include "node/log/log_file.hpp"
 #include "node/log/log_queue.hpp"
 #include "schema/id_text.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <array>
 #include <cstdlib>

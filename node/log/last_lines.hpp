@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <spdlog/sinks/ringbuffer_sink.h>
 

@@ -4,6 +4,7 @@
 #include "node/log/last_lines.hpp"
 #include "node/log/log_file.hpp"
 #include "node/log/log_queue.hpp"
+#include "schema/limits/operators.hpp"
 #include "schema/text/logfmt.hpp"
 
 #include <spdlog/details/periodic_worker.h>

@@ -7,6 +7,7 @@
 #include "node/options/options_file.hpp"
 #include "node/options/options_manual.hpp"
 #include "node/options/options_safety.hpp"
+#include "schema/limits/logins.hpp"
 #include "tools/cli/generate.hpp"
 #include "tools/cli/numbers.hpp"
 

@@ -7,7 +7,11 @@
 #include "node/options/options_issuer.hpp"
 #include "node/options/options_objects.hpp"
 #include "schema/ids.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
+#include "schema/limits/disk.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/operators.hpp"
+#include "schema/limits/safety.hpp"
 #include "tools/cli/version.hpp"
 
 #include <cstddef>

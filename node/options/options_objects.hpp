@@ -2,7 +2,7 @@
 
 #include "persistence/objects/object_store.hpp"
 #include "schema/ids.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
 
 #include <filesystem>
 #include <string>

@@ -1,6 +1,8 @@
 #include "node/options/options_safety.hpp"
 
 #include "schema/identity.hpp"
+#include "schema/limits/rooms.hpp"
+#include "schema/limits/safety.hpp"
 #include "schema/text/text_file.hpp"
 
 #include <map>

@@ -1,6 +1,6 @@
 #include "persistence/files/file_completion.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 
 #include <openssl/evp.h>
 

@@ -4,7 +4,7 @@
 #include "persistence/files/file_completion.hpp"
 #include "persistence/open_file.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 
 #include <algorithm>
 #include <utility>

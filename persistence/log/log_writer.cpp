@@ -1,6 +1,6 @@
 #include "persistence/log/log_writer.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/disk.hpp"
 
 #include <algorithm>
 #include <fcntl.h>

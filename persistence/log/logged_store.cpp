@@ -4,6 +4,7 @@
 #include "persistence/log/log_writer.hpp"
 #include "persistence/log/tail_queue.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/disk.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "persistence/log/tail_queue.hpp"
 
 #include "persistence/log/tail_view.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/disk.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 #include "persistence/disk_cipher.hpp"
 #include "persistence/files/file_completion.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 
 namespace parley {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "persistence/files/file_store.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
 
 #include <algorithm>
 #include <functional>

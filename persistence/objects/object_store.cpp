@@ -2,7 +2,7 @@
 
 #include "persistence/objects/directory_store.hpp"
 #include "persistence/objects/s3_store.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 #include "persistence/files/file_completion.hpp"
 #include "schema/authorities.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
 #include "schema/text/text_file.hpp"
 
 #include <curl/curl.h>

@@ -1,6 +1,6 @@
 #include "persistence/raft/configuration.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/raft.hpp"
 
 #include <algorithm>
 #include <cstring>

@@ -2,6 +2,7 @@
 
 #include "persistence/raft/configuration.hpp"
 #include "persistence/store.hpp"
+#include "schema/limits/raft.hpp"
 
 #include <algorithm>
 

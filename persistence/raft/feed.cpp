@@ -1,4 +1,5 @@
 #include "persistence/raft/feed.hpp"
+#include "schema/limits/raft.hpp"
 
 #include <algorithm>
 

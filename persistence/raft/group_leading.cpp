@@ -1,6 +1,7 @@
 #include "persistence/raft/group.hpp"
 
 #include "persistence/raft/configuration.hpp"
+#include "schema/limits/raft.hpp"
 
 #include <algorithm>
 #include <utility>

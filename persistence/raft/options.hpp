@@ -1,7 +1,7 @@
 #pragma once
 
 #include "persistence/raft/guards.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/raft.hpp"
 #include "schema/peer/raft_message.hpp"
 
 #include <chrono>

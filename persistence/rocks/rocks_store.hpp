@@ -1,7 +1,7 @@
 #pragma once
 
 #include "persistence/store.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/disk.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,6 +1,8 @@
 #include "schema/admin/admin_scope.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
+#include "schema/limits/push.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <type_traits>
 

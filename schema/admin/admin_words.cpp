@@ -3,6 +3,8 @@
 #include "schema/case_id.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/backups.hpp"
+#include "schema/limits/push.hpp"
 
 #include <array>
 #include <variant>

@@ -1,6 +1,6 @@
 #include "schema/admin/merged_facts.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <algorithm>
 #include <utility>

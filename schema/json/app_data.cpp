@@ -1,6 +1,6 @@
 #include "schema/json/app_data.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
 
 #include <nlohmann/json.hpp>
 

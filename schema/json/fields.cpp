@@ -3,7 +3,7 @@
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/times.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/http.hpp"
 
 #include <algorithm>
 #include <charconv>

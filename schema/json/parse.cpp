@@ -1,6 +1,6 @@
 #include "schema/identity.hpp"
 #include "schema/json/request.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/http.hpp"
 
 #include <charconv>
 #include <string>

@@ -5,7 +5,7 @@
 #include "schema/identity.hpp"
 #include "schema/json/client_side.hpp"
 #include "schema/json/words.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 #include <charconv>

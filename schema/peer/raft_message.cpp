@@ -1,6 +1,6 @@
 #include "schema/peer/raft_message.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/raft.hpp"
 #include "schema/peer.mapping.hpp"
 
 namespace parley::raft {

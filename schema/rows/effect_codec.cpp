@@ -1,7 +1,7 @@
 #include "schema/rows/effect_codec.hpp"
 
 #include "schema/capnp_frame.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/raft.hpp"
 #include "schema/peer.capnp.h"
 
 #include <lz4.h>

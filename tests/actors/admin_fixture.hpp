@@ -4,6 +4,7 @@
 
 #include "actors/admin/admin_session.hpp"
 #include "actors/io/listener.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,3 +1,4 @@
+#include "schema/limits/operators.hpp"
 #include "tests/actors/admin_fixture.hpp"
 
 using namespace parley;

@@ -1,3 +1,5 @@
+#include "schema/limits/operators.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/actors/admin_fixture.hpp"
 
 using namespace parley;

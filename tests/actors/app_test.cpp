@@ -1,3 +1,4 @@
+#include "schema/limits/connections.hpp"
 #include "tests/actors/town.hpp"
 
 // Tests the features of apps in which rooms, inboxes and sessions work together.

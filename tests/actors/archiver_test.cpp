@@ -2,6 +2,7 @@
 
 #include "persistence/rocks/rocks_store.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/files.hpp"
 #include "tests/actors/fixture.hpp"
 #include "tests/support/temp_dir.hpp"
 

@@ -1,4 +1,8 @@
 #include "actors/core/session/requests.hpp"
+#include "schema/limits/connections.hpp"
+#include "schema/limits/logins.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/actors/client_fixture.hpp"
 #include "tests/support/from_environment.hpp"
 

@@ -6,7 +6,8 @@
 #include "actors/io/session.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <map>
 #include <stdexcept>

@@ -1,3 +1,4 @@
+#include "schema/limits/rooms.hpp"
 #include "tests/actors/governed_town.hpp"
 
 BOOST_AUTO_TEST_SUITE(closed_account_test)

@@ -1,3 +1,5 @@
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rooms.hpp"
 #include "tests/actors/governed_town.hpp"
 
 // Erasing finds what was written before format 10, which has no notes of it.

@@ -1,6 +1,6 @@
 #include "actors/chat/hasher.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 
 #include <boost/test/unit_test.hpp>
 

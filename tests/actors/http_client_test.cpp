@@ -1,6 +1,6 @@
 #include "actors/webhooks/http_client.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 #include "schema/text/base64.hpp"
 #include "schema/webhook_signature.hpp"
 

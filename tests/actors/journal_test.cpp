@@ -1,6 +1,7 @@
 #include "tests/actors/fixture.hpp"
 
 #include "schema/identity.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <boost/test/unit_test.hpp>
 

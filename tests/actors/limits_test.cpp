@@ -1,3 +1,5 @@
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/rooms.hpp"
 #include "tests/actors/client_fixture.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,3 +1,4 @@
+#include "schema/limits/safety.hpp"
 #include "tests/actors/town.hpp"
 
 // What a user's settings and blocks spare them. who_learns_test.cpp has the side of the others.

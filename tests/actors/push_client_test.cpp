@@ -1,7 +1,8 @@
 #include "actors/push/push_client.hpp"
 
 #include "actors/core/net/trial_certificate.hpp"
-#include "actors/core/push/push_limits.hpp"
+#include "schema/limits/push.hpp"
+#include "schema/limits/push_providers.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <openssl/pem.h>

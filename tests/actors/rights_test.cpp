@@ -1,5 +1,7 @@
 #include "actors/core/room/permissions.hpp"
 #include "actors/core/session/requests.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/files.hpp"
 #include "tests/actors/client_fixture.hpp"
 
 #include <boost/test/unit_test.hpp>

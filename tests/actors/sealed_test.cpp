@@ -1,3 +1,4 @@
+#include "schema/limits/sealed.hpp"
 #include "tests/actors/governed_town.hpp"
 
 // Public keys, and the sealing of direct chats. core/room/room_sealed_test.cpp has the key log.

@@ -1,4 +1,5 @@
 #include "actors/carry.hpp"
+#include "schema/limits/logins.hpp"
 #include "tests/actors/client_fixture.hpp"
 
 #include <boost/test/unit_test.hpp>

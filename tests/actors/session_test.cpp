@@ -1,4 +1,8 @@
 #include "actors/carry.hpp"
+#include "schema/limits/connections.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/growing.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/actors/client_fixture.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -2,7 +2,10 @@
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/people.hpp"
+#include "schema/limits/rooms.hpp"
 #include "schema/rows/message_row.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -3,6 +3,7 @@
 #include "actors/webhooks/http_client.hpp"
 #include "actors/webhooks/screener.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/webhooks.hpp"
 #include "tests/actors/fixture.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,5 +1,5 @@
 #include "actors/core/session/jwt.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 #include "tests/fuzz/round_trip.hpp"
 
 #include <openssl/evp.h>

@@ -1,7 +1,7 @@
 #include "actors/core/web/web_connection.hpp"
 #include "actors/core/webhooks/question_text.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 #include "tests/fuzz/round_trip.hpp"
 
 #include <algorithm>

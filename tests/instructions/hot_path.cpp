@@ -1,3 +1,7 @@
+#include "schema/limits/connections.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/logins.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/instructions/same_thread.hpp"
 #include "tests/instructions/worlds.hpp"
 

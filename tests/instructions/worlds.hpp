@@ -7,6 +7,7 @@
 #include "actors/cluster/replica.hpp"
 #include "actors/core/cluster/membership.hpp"
 #include "persistence/rocks/rocks_store.hpp"
+#include "schema/limits/raft.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -1,4 +1,5 @@
 #include "actors/dashboard_sessions.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -3,6 +3,7 @@
 #include "persistence/memory_store.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/files.hpp"
 #include "schema/record.hpp"
 #include "schema/rows/message_row.hpp"
 

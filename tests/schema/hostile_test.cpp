@@ -1,5 +1,5 @@
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/schema/samples.hpp"
 #include "tests/support/flip_a_bit.hpp"
 

@@ -1,5 +1,6 @@
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/schema/hex.hpp"
 
 #include <boost/test/data/monomorphic.hpp>

@@ -1,6 +1,7 @@
 #include "tests/simulation/growth.hpp"
 
 #include "schema/identity.hpp"
+#include "schema/limits/growing.hpp"
 #include "tests/simulation/simulated_shard.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "tests/simulation/patient_client.hpp"
 
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 namespace parley::simulation {
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/files/file_replicator.hpp"
+#include "schema/limits/files.hpp"
 #include "tests/simulation/scene.hpp"
 #include "tests/simulation/simulated_shard.hpp"
 #include "tests/support/temp_dir.hpp"

@@ -4,6 +4,7 @@
 #include "actors/core/session/session.hpp"
 #include "actors/core/session/turnstile.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/simulation/server.hpp"
 #include "tests/simulation/simulated_shard.hpp"
 

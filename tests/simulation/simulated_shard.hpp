@@ -4,6 +4,7 @@
 #include "actors/core/room/room.hpp"
 #include "actors/core/shard/outbox_relay.hpp"
 #include "actors/core/shard/shard.hpp"
+#include "schema/limits/engine.hpp"
 #include "tests/simulation/trouble.hpp"
 
 #include <functional>

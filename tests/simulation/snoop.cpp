@@ -2,7 +2,7 @@
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 #include <utility>

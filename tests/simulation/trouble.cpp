@@ -2,6 +2,7 @@
 
 #include "schema/identity.hpp"
 #include "schema/keys.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <utility>
 

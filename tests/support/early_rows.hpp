@@ -1,6 +1,7 @@
 #pragma once
 
 #include "schema/codec.hpp"
+#include "schema/limits/messages.hpp"
 #include "schema/record.hpp"
 #include "schema/rows/effect.hpp"
 #include "schema/rows/message_row.hpp"

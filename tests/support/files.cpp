@@ -1,7 +1,7 @@
 #include "tests/support/files.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 
 #include <algorithm>
 #include <random>

@@ -1,7 +1,7 @@
 #include "tests/support/lying_proxy.hpp"
 
 #include "actors/core/net/frame_decoder.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <arpa/inet.h>
 #include <netinet/in.h>

@@ -1,7 +1,7 @@
 #include "tests/support/raw_client.hpp"
 
 #include "actors/core/net/frame_decoder.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <cerrno>

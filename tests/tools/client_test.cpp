@@ -1,6 +1,7 @@
 #include "tools/client/client.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/tools/scripted_node.hpp"
 
 #include <boost/test/unit_test.hpp>

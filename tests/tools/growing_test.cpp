@@ -1,7 +1,8 @@
 #include "tools/client/growing_reader.hpp"
 #include "tools/client/growing_writer.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/growing.hpp"
+#include "schema/limits/messages.hpp"
 
 #include <boost/test/unit_test.hpp>
 

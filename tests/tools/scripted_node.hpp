@@ -3,7 +3,7 @@
 #include "actors/core/net/frame_decoder.hpp"
 #include "schema/address.hpp"
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/support/deadline.hpp"
 
 #include <asio/io_context.hpp>

@@ -1,6 +1,6 @@
 #include <boost/test/unit_test.hpp>
 
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 #include "tools/client/send_queue.hpp"
 #include "tools/client/sends.hpp"
 

@@ -43,7 +43,7 @@ QUICK_MEMBERS = (10, 50, 200)
 
 
 def text_limit() -> int:
-    with open(os.path.join(ROOT, "schema", "limits.hpp")) as file:
+    with open(os.path.join(ROOT, "schema/limits/messages.hpp")) as file:
         known = re.search(r" text_bytes = (\d+) << (\d+);", file.read())
     assert known
     return int(known[1]) << int(known[2])

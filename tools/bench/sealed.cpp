@@ -3,8 +3,9 @@
 //
 //   build/bin/bench-sealed
 
+#include "schema/limits/sealed.hpp"
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/messages.hpp"
 #include "tools/client/sealed/mls/welcome.hpp"
 #include "tools/client/sealed/roster.hpp"
 

@@ -1,7 +1,7 @@
 #include "tools/client/client.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/safety.hpp"
 #include "tools/client/engine.hpp"
 
 namespace parley::client {

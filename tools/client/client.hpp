@@ -21,6 +21,7 @@
 // One device of one user. A program that greets bob and prints what it hears:
 //
 //   #include "tools/client/client.hpp"
+#include "schema/limits.hpp"
 //
 //   #include <iostream>
 //

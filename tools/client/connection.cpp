@@ -1,7 +1,8 @@
 #include "tools/client/connection.hpp"
 
 #include "actors/core/net/frame_decoder.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <asio/connect.hpp>
 #include <asio/ip/address.hpp>

@@ -2,7 +2,6 @@
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
 #include "tools/client/sends.hpp"
 
 #include <asio/post.hpp>

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
 #include "tools/client/client.hpp"
 #include "tools/client/connection.hpp"
 #include "tools/client/growing_reader.hpp"

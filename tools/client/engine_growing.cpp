@@ -1,6 +1,7 @@
 #include "tools/client/engine.hpp"
 
 #include "schema/identity.hpp"
+#include "schema/limits/growing.hpp"
 
 #include <algorithm>
 #include <utility>

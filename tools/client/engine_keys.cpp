@@ -1,6 +1,7 @@
 #include "tools/client/engine.hpp"
 
 #include "schema/codec.hpp"
+#include "schema/limits/requests.hpp"
 #include "tools/client/sealed/key_file.hpp"
 
 #include <utility>

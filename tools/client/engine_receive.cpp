@@ -1,7 +1,7 @@
 #include "tools/client/engine.hpp"
 
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 #include "tools/client/sealed/content.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "tools/client/engine.hpp"
 
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 // A login by password makes another device. The node does not recognise its repeats of what the
 // former one sent, so history has to show which of these messages were stored

@@ -1,7 +1,6 @@
 #include "tools/client/engine.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
 
 #include <utility>
 

@@ -1,6 +1,6 @@
 #include "tools/client/growing_reader.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/growing.hpp"
 
 #include <algorithm>
 #include <utility>

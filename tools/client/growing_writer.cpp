@@ -1,7 +1,8 @@
 #include "tools/client/growing_writer.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/growing.hpp"
+#include "schema/limits/messages.hpp"
 #include "tools/client/events.hpp"
 
 #include <algorithm>

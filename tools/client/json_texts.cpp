@@ -2,7 +2,7 @@
 
 #include "schema/codec.hpp"
 #include "schema/json/client_side.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/http.hpp"
 
 #include <utility>
 

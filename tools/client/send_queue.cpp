@@ -1,6 +1,6 @@
 #include "tools/client/send_queue.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,8 @@
 
 #include "schema/client/content.hpp"
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <asio/post.hpp>
 

@@ -1,6 +1,7 @@
 #include "tools/client/transfer.hpp"
 
 #include "schema/id_text.hpp"
+#include "schema/limits/files.hpp"
 #include "tools/client/engine.hpp"
 
 #include <utility>

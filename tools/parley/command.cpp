@@ -1,7 +1,7 @@
 #include "tools/parley/command.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/messages.hpp"
 
 #include <algorithm>
 #include <charconv>

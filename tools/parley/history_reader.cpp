@@ -1,7 +1,7 @@
 #include "tools/parley/history_reader.hpp"
 
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 

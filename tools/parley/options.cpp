@@ -2,7 +2,7 @@
 
 #include "schema/error.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/rooms.hpp"
 #include "tools/cli/generate.hpp"
 #include "tools/cli/numbers.hpp"
 

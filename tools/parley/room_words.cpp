@@ -2,7 +2,7 @@
 
 #include "schema/identity.hpp"
 #include "schema/json/words.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/safety.hpp"
 #include "tools/parley/command.hpp"
 #include "tools/parley/time_text.hpp"
 #include "tools/text/printable.hpp"

@@ -3,7 +3,7 @@
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/words.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/safety.hpp"
 #include "tools/parley/command.hpp"
 #include "tools/parley/time_text.hpp"
 

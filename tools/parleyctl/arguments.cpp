@@ -1,7 +1,9 @@
 #include "tools/parleyctl/arguments.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/operators.hpp"
+#include "schema/limits/rooms.hpp"
 #include "tools/parleyctl/names.hpp"
 
 #include <charconv>

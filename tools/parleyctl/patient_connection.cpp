@@ -1,6 +1,6 @@
 #include "tools/parleyctl/patient_connection.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
 

@@ -15,7 +15,7 @@ INTRODUCTION = """\
 These constants bound what clients, nodes and the engine may do. Some are only the defaults of \
 [options](options.md)."""
 
-RULER = re.compile(r"^// -- (.+?) -+\n", re.MULTILINE)
+TITLE = re.compile(r"^// The limits of (?:the )?(.+)\.$", re.MULTILINE)
 # The groups are a comment, and the constants directly below it.
 GROUP = re.compile(r"^((?:///.*\n)*)((?:inline constexpr [^;]+;.*\n)+)", re.MULTILINE)
 NAME = re.compile(r"inline constexpr [^={]*?(\w+)\s*[={]")
@@ -40,8 +40,8 @@ template <class T> void show(T x) {
 
 
 def page() -> str:
-    header = read(HEADER)
-    _, *sections = RULER.split(header)
+    header = read_parts()
+    _, *sections = TITLE.split(header)
     values = evaluate(NAME.findall(header))
     blocks = []
     shown = 0
@@ -56,8 +56,13 @@ def page() -> str:
             shown += len(names)
         blocks += [f"## {title[0].upper()}{title[1:]}", markdown.table(["limit", "meaning"], rows)]
     if shown != header.count("constexpr "):
-        sys.exit(f"{HEADER}: each constant must begin a line with `inline constexpr`, in a section")
+        sys.exit(f"{HEADER}: each constant must begin a line with `inline constexpr`")
     return markdown.page("Limits", HEADER, INTRODUCTION, *blocks)
+
+
+def read_parts() -> str:
+    """Returns the text of all headers that HEADER includes."""
+    return "".join(read(part) for part in re.findall(r'#include "(.+)"', read(HEADER)))
 
 
 def evaluate(names: list[str]) -> dict[str, str]:

@@ -1,7 +1,9 @@
 #include "tools/swarm/options.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rooms.hpp"
 #include "tools/cli/generate.hpp"
 #include "tools/cli/numbers.hpp"
 

@@ -1,3 +1,4 @@
+#include "schema/limits/rich.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "tools/swarm/questions.hpp"

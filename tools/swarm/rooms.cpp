@@ -1,6 +1,7 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/safety.hpp"
 #include "tools/swarm/population.hpp"
 #include "tools/swarm/questions.hpp"
 #include "tools/swarm/scenario.hpp"

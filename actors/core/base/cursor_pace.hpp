@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/core/base/stagger.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <chrono>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "schema/error.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 
 #include <string_view>
 

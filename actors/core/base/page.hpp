@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,7 +1,7 @@
 #include "actors/core/cluster/controller.hpp"
 
 #include "actors/core/cluster/admission.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "actors/core/cluster/file_watch.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 
 #include <utility>
 

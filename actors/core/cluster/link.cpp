@@ -1,6 +1,7 @@
 #include "actors/core/cluster/link.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 #include "actors/core/cluster/membership.hpp"
 
 #include "actors/core/cluster/placement.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/raft.hpp"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #include "actors/core/cluster/admission.hpp"
 #include "actors/core/cluster/membership.hpp"
 #include "schema/admin.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,8 @@
 #include "actors/core/cluster/replica.hpp"
 
 #include "persistence/raft/rows.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/raft.hpp"
 #include "schema/record.hpp"
 #include "schema/rows/effect_codec.hpp"
 

@@ -4,6 +4,7 @@
 #include "actors/core/mail/mail.hpp"
 #include "persistence/raft/group.hpp"
 #include "persistence/store.hpp"
+#include "schema/limits/cluster.hpp"
 #include "schema/peer/cluster_map.hpp"
 #include "schema/peer/peer_frame.hpp"
 #include "schema/peer/shard_copy.hpp"

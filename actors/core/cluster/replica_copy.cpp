@@ -1,6 +1,6 @@
 #include "actors/core/cluster/replica.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
 #include "schema/record.hpp"
 #include "schema/rows/effect_codec.hpp"
 

@@ -1,6 +1,6 @@
 #include "actors/core/cluster/replica.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
 
 #include <utility>
 

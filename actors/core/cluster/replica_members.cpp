@@ -1,6 +1,8 @@
 #include "actors/core/cluster/replica.hpp"
 
 #include "persistence/raft/configuration.hpp"
+#include "schema/limits/cluster.hpp"
+#include "schema/limits/raft.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "schema/file_ref.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,6 +1,6 @@
 #include "actors/core/files/file_census.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 
 #include <algorithm>
 #include <utility>

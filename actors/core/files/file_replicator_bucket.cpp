@@ -2,7 +2,8 @@
 
 #include "persistence/objects/file_parts.hpp"
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
+#include "schema/limits/files.hpp"
 
 #include <algorithm>
 #include <numeric>

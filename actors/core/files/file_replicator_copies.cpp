@@ -1,7 +1,8 @@
 #include "actors/core/files/file_replicator.hpp"
 
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
+#include "schema/limits/files.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "actors/core/files/file_replicator.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>

@@ -3,7 +3,10 @@
 #include "actors/core/base/ended_request.hpp"
 #include "actors/core/base/handlers.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/people.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 

@@ -3,7 +3,8 @@
 #include "actors/core/base/handlers.hpp"
 #include "actors/core/base/new_password.hpp"
 #include "schema/id_text.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/operators.hpp"
 
 // What operators ask of an inbox.
 

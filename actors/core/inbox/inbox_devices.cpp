@@ -1,7 +1,7 @@
 #include "actors/core/inbox/inbox.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,9 @@
 #include "actors/core/inbox/inbox_io.hpp"
 
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/raft.hpp"
 
 #include <span>
 

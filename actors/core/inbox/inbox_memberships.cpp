@@ -2,7 +2,7 @@
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,6 @@
 #include "actors/core/base/page.hpp"
 #include "actors/core/timeline/case_facts.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
-#include "schema/limits.hpp"
 
 #include <algorithm>
 #include <deque>

@@ -6,7 +6,8 @@
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <algorithm>
 #include <deque>

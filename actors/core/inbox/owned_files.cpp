@@ -3,7 +3,8 @@
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "schema/avatar.hpp"
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/files.hpp"
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 #include "actors/core/settings/operations_changes.hpp"
 #include "actors/core/settings/push_changes.hpp"
 #include "actors/core/settings/webhook_changes.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <algorithm>
 #include <memory>

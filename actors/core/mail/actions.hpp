@@ -3,6 +3,7 @@
 #include "actors/core/mail/mail.hpp"
 #include "actors/core/telemetry/meters.hpp"
 #include "actors/core/telemetry/tracer.hpp"
+#include "schema/limits/rich.hpp"
 
 #include <chrono>
 #include <utility>

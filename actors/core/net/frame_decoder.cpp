@@ -1,6 +1,6 @@
 #include "actors/core/net/frame_decoder.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <cstdint>
 #include <cstring>

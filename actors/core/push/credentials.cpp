@@ -1,9 +1,10 @@
 #include "actors/core/push/credentials.hpp"
 
 #include "actors/core/push/origin.hpp"
-#include "actors/core/push/push_limits.hpp"
 #include "actors/core/push/signing_key.hpp"
 #include "actors/core/web/network.hpp"
+#include "schema/limits/push.hpp"
+#include "schema/limits/push_providers.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,7 @@
 #include "actors/core/push/payload.hpp"
 #include "actors/core/push/protocol.hpp"
-#include "actors/core/push/push_limits.hpp"
+#include "schema/limits/push.hpp"
+#include "schema/limits/push_providers.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,5 @@
 #include "actors/core/push/lane.hpp"
+#include "schema/limits/push.hpp"
 
 namespace parley::core {
 

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "actors/core/mail/push_mail.hpp"
-#include "actors/core/push/push_limits.hpp"
 
 #include <chrono>
 #include <optional>

@@ -1,6 +1,8 @@
 #include "actors/core/push/notifier.hpp"
 
 #include "actors/core/push/origin.hpp"
+#include "schema/limits/push.hpp"
+#include "schema/limits/push_providers.hpp"
 
 #include <algorithm>
 #include <array>

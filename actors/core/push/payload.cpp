@@ -1,6 +1,7 @@
 #include "actors/core/push/payload.hpp"
 
 #include "schema/id_text.hpp"
+#include "schema/limits/push.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,7 @@
 #include "actors/core/push/returned_jobs.hpp"
 
-#include "actors/core/push/push_limits.hpp"
+#include "schema/limits/push.hpp"
+#include "schema/limits/push_providers.hpp"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #include "actors/core/push/origin.hpp"
 #include "actors/core/push/payload.hpp"
 #include "actors/core/push/protocol.hpp"
-#include "actors/core/push/push_limits.hpp"
 #include "actors/core/push/web_encryption.hpp"
+#include "schema/limits/push_providers.hpp"
 
 #include <map>
 

@@ -5,6 +5,7 @@
 #include "actors/core/room/moderation/moderation_log.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -4,6 +4,8 @@
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/moderation/forgetting.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,9 @@
 
 #include "actors/core/base/handlers.hpp"
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -6,7 +6,10 @@
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/operators.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,7 @@
 
 #include "actors/core/room/members/writing.hpp"
 #include "actors/core/timeline/retention.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <chrono>
 

@@ -8,6 +8,8 @@
 #include "actors/core/room/permissions.hpp"
 #include "actors/core/room/room_rules.hpp"
 #include "actors/core/timeline/directories.hpp"
+#include "schema/limits/rooms.hpp"
+#include "schema/limits/sealed.hpp"
 
 #include <optional>
 

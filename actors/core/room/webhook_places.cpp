@@ -4,6 +4,7 @@
 #include "actors/core/room/timeline/room_log.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/core/base/rate_limit.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
 
 #include <chrono>
 #include <cstddef>

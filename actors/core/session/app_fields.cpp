@@ -4,7 +4,8 @@
 #include "actors/core/session/rich_check.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/app_data.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/webhooks.hpp"
 
 namespace parley::core {
 

@@ -5,7 +5,9 @@
 #include "actors/core/session/rich_check.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <map>
 #include <set>

@@ -2,7 +2,9 @@
 
 #include "schema/app_ids.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/http.hpp"
+#include "schema/limits/logins.hpp"
 #include "schema/text/base64.hpp"
 
 #include <nlohmann/json.hpp>

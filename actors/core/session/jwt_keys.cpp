@@ -1,6 +1,6 @@
 #include "actors/core/session/jwt_keys.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 #include "schema/text/base64.hpp"
 
 #include <nlohmann/json.hpp>

@@ -1,6 +1,6 @@
 #include "actors/core/session/key_ring.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,7 @@
 
 #include "actors/core/session/request_route.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 
 namespace parley::core {
 

@@ -3,6 +3,7 @@
 #include "actors/core/session/request_route.hpp"
 #include "actors/core/session/requests.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/logins.hpp"
 
 #include <algorithm>
 

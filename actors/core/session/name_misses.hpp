@@ -1,7 +1,8 @@
 #pragma once
 
 #include "schema/ids.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 #include <atomic>

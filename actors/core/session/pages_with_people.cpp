@@ -3,7 +3,7 @@
 #include "actors/core/session/app_fields.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <set>

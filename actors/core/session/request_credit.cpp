@@ -1,7 +1,8 @@
 #include "actors/core/session/request_credit.hpp"
 
 #include "actors/core/session/requests.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 

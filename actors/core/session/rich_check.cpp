@@ -2,7 +2,8 @@
 
 #include "schema/client/content.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/rich.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,9 @@
 #include "actors/core/session/sealed_check.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/safety.hpp"
+#include "schema/limits/sealed.hpp"
 
 #include <algorithm>
 #include <string>

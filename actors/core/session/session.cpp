@@ -10,6 +10,8 @@
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/growing.hpp"
+#include "schema/limits/messages.hpp"
 
 #include <algorithm>
 #include <array>

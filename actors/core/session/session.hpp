@@ -9,7 +9,7 @@
 #include "actors/core/session/session_host.hpp"
 #include "actors/core/session/unfinished_messages.hpp"
 #include "schema/command.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <optional>
 #include <vector>

@@ -1,5 +1,7 @@
 #include "actors/core/session/session.hpp"
 #include "schema/id_text.hpp"
+#include "schema/limits/growing.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <array>

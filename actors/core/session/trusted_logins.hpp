@@ -2,7 +2,7 @@
 
 #include "actors/core/mail/mail.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 
 #include <chrono>
 #include <mutex>

@@ -1,7 +1,7 @@
 #include "actors/core/session/unfinished_messages.hpp"
 
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/growing.hpp"
 
 #include <utility>
 

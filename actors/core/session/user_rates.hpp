@@ -2,7 +2,7 @@
 
 #include "actors/core/base/rate_limit.hpp"
 #include "schema/ids.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
 
 #include <algorithm>
 #include <chrono>

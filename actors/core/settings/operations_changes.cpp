@@ -1,7 +1,9 @@
 #include "actors/core/settings/operations_changes.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
+#include "schema/limits/operators.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <algorithm>
 #include <utility>

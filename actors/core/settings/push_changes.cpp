@@ -1,6 +1,6 @@
 #include "actors/core/settings/push_changes.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/push.hpp"
 
 #include <algorithm>
 

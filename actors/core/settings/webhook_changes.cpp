@@ -2,7 +2,7 @@
 
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 #include "schema/text/base64.hpp"
 
 #include <algorithm>

@@ -1,7 +1,8 @@
 #include "actors/core/shard/contact_sweep.hpp"
 
 #include "actors/core/base/ended_request.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/people.hpp"
+#include "schema/limits/rooms.hpp"
 
 namespace parley::core {
 

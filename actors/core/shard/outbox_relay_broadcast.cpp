@@ -1,7 +1,8 @@
 #include "actors/core/shard/outbox_relay.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <algorithm>
 

@@ -1,5 +1,6 @@
 #include "actors/core/shard/outbox_relay.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 #include <memory>

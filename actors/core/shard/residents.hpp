@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/core/mail/actions.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <tsl/robin_map.h>
 

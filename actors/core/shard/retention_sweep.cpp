@@ -1,7 +1,7 @@
 #include "actors/core/shard/retention_sweep.hpp"
 
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/rooms.hpp"
 
 namespace parley::core {
 

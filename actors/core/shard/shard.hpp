@@ -9,7 +9,7 @@
 #include "actors/core/shard/timer_watch.hpp"
 #include "actors/core/shard/watchers.hpp"
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <algorithm>
 #include <type_traits>

@@ -1,6 +1,7 @@
 #include "actors/core/shard/sweep_pager.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <utility>
 

@@ -1,6 +1,7 @@
 #include "actors/core/shard/timer_watch.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/rich.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "actors/core/telemetry/tracer.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <algorithm>
 #include <array>

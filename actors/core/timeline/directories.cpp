@@ -2,7 +2,7 @@
 
 #include "actors/core/timeline/search_terms.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,8 @@
 #include "actors/core/timeline/listed_rows.hpp"
 
 #include "schema/id_text.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
+#include "schema/limits/operators.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>

@@ -1,7 +1,8 @@
 #include "actors/core/timeline/search_terms.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/messages.hpp"
 
 #include <unicode/normalizer2.h>
 #include <unicode/uchar.h>

@@ -1,6 +1,6 @@
 #include "actors/core/timeline/timer_rows.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/rich.hpp"
 
 #include <utility>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/limits.hpp"
+#include "schema/limits/rooms.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>

@@ -7,7 +7,8 @@
 #include "schema/identity.hpp"
 #include "schema/json/fields.hpp"
 #include "schema/json/json.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/http.hpp"
 
 #include <algorithm>
 #include <cstring>

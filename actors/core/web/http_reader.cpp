@@ -1,6 +1,6 @@
 #include "actors/core/web/http_reader.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/http.hpp"
 
 #include <boost/asio/buffer.hpp>
 #include <boost/beast/http/empty_body.hpp>

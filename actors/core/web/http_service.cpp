@@ -1,6 +1,9 @@
 #include "actors/core/web/http_service.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/http.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 

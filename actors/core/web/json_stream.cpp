@@ -5,7 +5,6 @@
 #include "schema/identity.hpp"
 #include "schema/json/fields.hpp"
 #include "schema/json/json.hpp"
-#include "schema/limits.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 #include "actors/core/web/api/file_links.hpp"
 #include "actors/core/web/web_commons.hpp"
 #include "schema/json/request.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/http.hpp"
 #include "schema/wire.hpp"
 
 #include <chrono>

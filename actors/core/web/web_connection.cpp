@@ -1,7 +1,7 @@
 #include "actors/core/web/web_connection.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/http.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #include "actors/core/webhooks/backlog.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "actors/core/webhooks/census.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "actors/core/webhooks/dispatcher.hpp"
 
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <algorithm>
 

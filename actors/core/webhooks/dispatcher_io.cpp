@@ -1,7 +1,7 @@
 #include "actors/core/webhooks/dispatcher_io.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 
 namespace parley::core {
 

@@ -2,7 +2,7 @@
 
 #include "actors/core/webhooks/event_data.hpp"
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <optional>
 

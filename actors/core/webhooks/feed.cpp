@@ -1,7 +1,6 @@
 #include "actors/core/webhooks/feed.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
 
 #include <algorithm>
 

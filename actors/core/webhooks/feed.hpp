@@ -4,6 +4,7 @@
 #include "actors/core/webhooks/event_reader.hpp"
 #include "actors/core/webhooks/event_rows.hpp"
 #include "actors/core/webhooks/receiver_state.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <deque>
 #include <map>

@@ -1,6 +1,6 @@
 #include "actors/core/webhooks/listeners.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 
 namespace parley::core {
 

@@ -1,6 +1,6 @@
 #include "actors/core/webhooks/post.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 #include "schema/webhook_signature.hpp"
 
 namespace parley::core {

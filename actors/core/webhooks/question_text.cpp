@@ -4,7 +4,7 @@
 #include "schema/identity.hpp"
 #include "schema/json/json.hpp"
 #include "schema/json/text.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 
 namespace parley::core {
 

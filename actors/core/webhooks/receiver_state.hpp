@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/core/webhooks/post.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,7 +1,7 @@
 #include "actors/core/webhooks/replay_walk.hpp"
 
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 
 namespace parley::core {
 

@@ -2,7 +2,7 @@
 
 #include "actors/core/mail/before_send.hpp"
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 
 namespace parley::core {
 

@@ -1,7 +1,9 @@
 #include "actors/core/webhooks/webhook_check.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <algorithm>
 

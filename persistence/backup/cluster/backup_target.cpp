@@ -1,7 +1,7 @@
 #include "persistence/backup/cluster/backup_target.hpp"
 
 #include "persistence/objects/file_parts.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
 #include "schema/record.hpp"
 #include "schema/text/utc.hpp"
 

@@ -7,6 +7,7 @@
 #include "persistence/secrets.hpp"
 #include "persistence/store_check.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/backups.hpp"
 #include "schema/record.hpp"
 #include "schema/rows/effect_codec.hpp"
 #include "schema/text/utc.hpp"

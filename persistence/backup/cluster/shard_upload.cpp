@@ -2,7 +2,8 @@
 
 #include "persistence/backup/node/needed_files.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
+#include "schema/limits/raft.hpp"
 #include "schema/rows/effect_codec.hpp"
 
 #include <algorithm>

@@ -6,7 +6,8 @@
 #include "persistence/rocks/rocks_store.hpp"
 #include "persistence/store.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/disk.hpp"
+#include "schema/limits/files.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>

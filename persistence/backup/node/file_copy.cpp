@@ -1,7 +1,7 @@
 #include "persistence/backup/node/file_copy.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 
 #include <algorithm>
 

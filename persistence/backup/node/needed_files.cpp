@@ -1,6 +1,6 @@
 #include "persistence/backup/node/needed_files.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 #include "schema/record.hpp"
 
 #include <string>

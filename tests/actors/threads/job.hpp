@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/threads/run_queue.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
 
 #include <caf/resumable.hpp>
 

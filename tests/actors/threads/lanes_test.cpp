@@ -1,4 +1,5 @@
 #include "actors/threads/run_queue.hpp"
+#include "schema/limits/connections.hpp"
 #include "tests/actors/threads/job.hpp"
 
 #include <caf/scoped_execution_unit.hpp>

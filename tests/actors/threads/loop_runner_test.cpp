@@ -1,4 +1,5 @@
 #include "actors/threads/loop_runner.hpp"
+#include "schema/limits/connections.hpp"
 #include "tests/actors/threads/job.hpp"
 #include "tests/actors/threads/system.hpp"
 

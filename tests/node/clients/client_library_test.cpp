@@ -2,7 +2,8 @@
 
 #include "actors/core/net/frame_decoder.hpp"
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/support/ctl.hpp"
 #include "tests/support/device.hpp"
 #include "tools/client/token_store.hpp"

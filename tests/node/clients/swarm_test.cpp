@@ -1,4 +1,3 @@
-#include "schema/limits.hpp"
 #include "tests/support/device.hpp"
 #include "tests/support/lying_proxy.hpp"
 #include "tests/support/swarm_process.hpp"

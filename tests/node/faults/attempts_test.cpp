@@ -1,5 +1,6 @@
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
+#include "schema/limits/logins.hpp"
 #include "tests/support/ctl.hpp"
 #include "tests/support/device.hpp"
 #include "tests/support/swarm_process.hpp"

@@ -1,4 +1,4 @@
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
 #include "tests/support/device.hpp"
 #include "tests/support/swarm_process.hpp"
 

@@ -1,4 +1,5 @@
-#include "schema/limits.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/support/ctl.hpp"
 #include "tests/support/device.hpp"
 

@@ -1,3 +1,5 @@
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/node/one_node.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,4 +1,5 @@
-#include "schema/limits.hpp"
+#include "schema/limits/people.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/support/cluster_process.hpp"
 #include "tests/support/device.hpp"
 

@@ -1,3 +1,4 @@
+#include "schema/limits/delivery.hpp"
 #include "tests/node/one_node.hpp"
 
 #include <boost/test/unit_test.hpp>

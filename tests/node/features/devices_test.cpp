@@ -1,4 +1,4 @@
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 #include "tests/support/cluster_process.hpp"
 #include "tests/support/device.hpp"
 #include "tests/support/signed_jwt.hpp"

@@ -1,5 +1,5 @@
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 #include "tests/support/files.hpp"
 #include "tests/support/mounts.hpp"
 

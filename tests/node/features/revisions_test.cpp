@@ -1,4 +1,6 @@
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/support/files.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,7 +1,7 @@
 #include "schema/admin.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 #include "tests/support/ctl.hpp"
 #include "tests/support/device.hpp"
 

@@ -1,4 +1,4 @@
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 #include "tests/support/ctl.hpp"
 #include "tests/support/device.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "persistence/disk_cipher.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 #include "tests/support/disk_search.hpp"
 #include "tests/support/temp_dir.hpp"
 

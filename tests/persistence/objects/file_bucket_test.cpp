@@ -2,6 +2,7 @@
 
 #include "persistence/memory_store.hpp"
 #include "persistence/objects/directory_store.hpp"
+#include "schema/limits/backups.hpp"
 #include "tests/persistence/rows.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,3 +1,4 @@
+#include "schema/limits/raft.hpp"
 #include "tests/persistence/raft/replica.hpp"
 
 using namespace parley;

@@ -1,6 +1,6 @@
 #include "schema/peer/raft_message.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/raft.hpp"
 #include "tests/schema/hex.hpp"
 #include "tests/support/flip_a_bit.hpp"
 

@@ -4,6 +4,7 @@
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/connections.hpp"
 #include "schema/record.hpp"
 #include "tests/support/early_rows.hpp"
 #include "tests/support/read_row.hpp"

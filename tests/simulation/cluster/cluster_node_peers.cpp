@@ -1,5 +1,6 @@
 #include "actors/core/cluster/admission.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/cluster.hpp"
 #include "schema/record.hpp"
 #include "tests/simulation/cluster/cluster_node.hpp"
 

@@ -1,3 +1,4 @@
+#include "schema/limits/rooms.hpp"
 #include "tests/simulation/cluster/cluster_node.hpp"
 #include "tests/simulation/cluster/cluster_world.hpp"
 

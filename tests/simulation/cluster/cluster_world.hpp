@@ -3,6 +3,7 @@
 #include "actors/core/cluster/membership.hpp"
 #include "actors/core/mail/actions.hpp"
 #include "persistence/raft/group.hpp"
+#include "schema/limits/raft.hpp"
 #include "schema/peer/peer_frame.hpp"
 #include "tests/simulation/agenda.hpp"
 #include "tests/simulation/device.hpp"

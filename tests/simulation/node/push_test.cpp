@@ -3,6 +3,8 @@
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/push.hpp"
 #include "tests/simulation/node/node_life.hpp"
 #include "tests/simulation/patient_client.hpp"
 

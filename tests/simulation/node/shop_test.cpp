@@ -2,6 +2,7 @@
 
 #include "tests/simulation/shop.hpp"
 
+#include "schema/limits/engine.hpp"
 #include "tests/simulation/node/node_life.hpp"
 
 #include <boost/test/unit_test.hpp>

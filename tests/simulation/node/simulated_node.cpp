@@ -3,7 +3,7 @@
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/connections.hpp"
 #include "tests/simulation/seed_engine.hpp"
 #include "tests/support/early_rows.hpp"
 #include "tests/support/read_row.hpp"

@@ -1,3 +1,4 @@
+#include "schema/limits/rooms.hpp"
 #include "tests/simulation/node/node_life.hpp"
 #include "tests/simulation/snoop.hpp"
 #include "tests/simulation/trouble.hpp"

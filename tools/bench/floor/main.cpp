@@ -1,3 +1,5 @@
+#include "schema/limits/disk.hpp"
+#include "schema/limits/requests.hpp"
 #include "tools/bench/floor/floor_chat.hpp"
 
 #include <algorithm>

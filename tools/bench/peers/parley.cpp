@@ -3,7 +3,7 @@
 #include "actors/core/net/frame_decoder.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 #include "tools/client/secret_file.hpp"
 
 #include <algorithm>

@@ -2,7 +2,12 @@
 
 #include "schema/identity.hpp"
 #include "schema/json/app_data.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rich.hpp"
+#include "schema/limits/sealed.hpp"
 
 #include <cmath>
 #include <utility>

@@ -1,7 +1,7 @@
 #include "tools/client/sealed/keyring.hpp"
 
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/safety.hpp"
 #include "tools/client/sealed/content.hpp"
 
 // The secrets of a report. A node copies as evidence each reported message with its edits, and the

@@ -2,7 +2,7 @@
 
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/sealed.hpp"
 
 // Identities, and who can read. The first identity that a device sees of a user is accepted. A
 // later one is announced, and accepted too unless the one before was verified.

@@ -2,7 +2,7 @@
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/sealed.hpp"
 #include "tools/client/sealed/limits.hpp"
 
 #include <utility>

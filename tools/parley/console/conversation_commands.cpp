@@ -1,4 +1,4 @@
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 #include "tools/parley/console/commands.hpp"
 #include "tools/render/render.hpp"
 

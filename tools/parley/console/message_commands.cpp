@@ -1,6 +1,6 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/rich.hpp"
 #include "tools/parley/console/commands.hpp"
 #include "tools/parley/sealed_words.hpp"
 #include "tools/render/render.hpp"

@@ -1,5 +1,5 @@
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 #include "tools/parley/console/commands.hpp"
 #include "tools/render/render.hpp"
 

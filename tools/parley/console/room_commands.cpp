@@ -1,4 +1,5 @@
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rooms.hpp"
 #include "tools/parley/console/commands.hpp"
 #include "tools/render/render.hpp"
 

@@ -1,5 +1,5 @@
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 #include "tools/parley/console/commands.hpp"
 #include "tools/parley/safety_words.hpp"
 #include "tools/parley/time_text.hpp"

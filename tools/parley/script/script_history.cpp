@@ -2,7 +2,6 @@
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
 #include "tools/parley/history_reader.hpp"
 #include "tools/parley/sealed_words.hpp"
 

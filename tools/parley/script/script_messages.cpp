@@ -1,7 +1,7 @@
 #include "tools/parley/script/script.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/messages.hpp"
 #include "schema/text/text_file.hpp"
 #include "tools/parley/sealed_words.hpp"
 

@@ -1,6 +1,6 @@
 #include "tools/parley/script/script.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 // Contacts, presence, profiles.
 

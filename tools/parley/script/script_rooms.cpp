@@ -1,6 +1,6 @@
 #include "tools/parley/script/script.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 #include "tools/parley/room_words.hpp"
 
 // Conversations and rooms.

@@ -2,7 +2,6 @@
 
 #include "persistence/backup/node/backup_reader.hpp"
 #include "schema/json/times.hpp"
-#include "schema/limits.hpp"
 #include "schema/text/utc.hpp"
 #include "tools/cli/s3_options.hpp"
 #include "tools/parleyctl/arguments.hpp"

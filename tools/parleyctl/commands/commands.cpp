@@ -3,7 +3,7 @@
 #include "schema/admin/admin_words.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 #include "tools/client/secret_file.hpp"
 #include "tools/parleyctl/arguments.hpp"
 #include "tools/parleyctl/ask.hpp"

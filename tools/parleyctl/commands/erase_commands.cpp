@@ -1,7 +1,7 @@
 #include "tools/parleyctl/commands/erase_commands.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 #include "tools/parleyctl/arguments.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/names.hpp"

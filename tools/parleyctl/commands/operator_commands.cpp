@@ -1,6 +1,7 @@
 #include "tools/parleyctl/commands/operator_commands.hpp"
 
 #include "persistence/secrets.hpp"
+#include "schema/limits/operators.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/patient_connection.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"

@@ -1,5 +1,6 @@
 #include "tools/parleyctl/commands/push_commands.hpp"
 
+#include "schema/limits/push.hpp"
 #include "tools/parleyctl/arguments.hpp"
 #include "tools/parleyctl/commands/push_key_files.hpp"
 #include "tools/parleyctl/console.hpp"

@@ -1,6 +1,6 @@
 #include "tools/parleyctl/commands/webhook_listener.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 #include "schema/text/base64.hpp"
 #include "schema/webhook_signature.hpp"
 #include "tools/parleyctl/console.hpp"

@@ -1,6 +1,7 @@
 #include "actors/core/inbox/delivery/conversation_heads.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -5,7 +5,8 @@
 #include "actors/core/inbox/delivery/mentions.hpp"
 #include "actors/core/timeline/tombstone.hpp"
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <deque>

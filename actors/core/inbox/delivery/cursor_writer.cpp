@@ -1,6 +1,6 @@
 #include "actors/core/inbox/delivery/cursor_writer.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/people.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,8 @@
 #include "actors/core/net/backoff.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <algorithm>
 

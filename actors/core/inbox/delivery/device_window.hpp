@@ -1,7 +1,7 @@
 #pragma once
 
 #include "schema/ids.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
 #include "schema/record.hpp"
 
 #include <optional>

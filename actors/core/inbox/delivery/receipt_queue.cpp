@@ -1,6 +1,7 @@
 #include "actors/core/inbox/delivery/receipt_queue.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 #include <utility>

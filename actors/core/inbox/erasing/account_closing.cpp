@@ -6,7 +6,8 @@
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -3,6 +3,7 @@
 #include "actors/core/base/page.hpp"
 #include "schema/avatar.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -1,7 +1,8 @@
 #include "actors/core/inbox/erasing/held_copies.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/safety.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <algorithm>
 #include <span>

@@ -1,6 +1,6 @@
 #include "actors/core/inbox/erasing/unlisted_limit.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
 
 #include <memory>
 #include <utility>

@@ -4,7 +4,7 @@
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 
 #include <algorithm>
 #include <tuple>

@@ -3,7 +3,8 @@
 #include "actors/core/inbox/people/app_users.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/logins.hpp"
 
 namespace parley::core {
 

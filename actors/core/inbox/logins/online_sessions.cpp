@@ -1,7 +1,7 @@
 #include "actors/core/inbox/logins/online_sessions.hpp"
 
 #include "actors/core/inbox/logins/online_times.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/people.hpp"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #include "actors/core/inbox/logins/short_tokens.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -2,7 +2,7 @@
 
 #include "schema/identity.hpp"
 #include "schema/keys.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 
 namespace parley::core {
 

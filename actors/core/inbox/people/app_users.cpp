@@ -5,7 +5,8 @@
 #include "schema/app_ids.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/app_data.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/logins.hpp"
 
 namespace parley::core {
 

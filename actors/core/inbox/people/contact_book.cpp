@@ -1,7 +1,8 @@
 #include "actors/core/inbox/people/contact_book.hpp"
 
 #include "actors/core/base/page.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/people.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,7 @@
 #include "actors/core/inbox/people/daily_limits.hpp"
 
 #include "schema/identity.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 

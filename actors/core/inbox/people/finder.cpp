@@ -3,7 +3,9 @@
 #include "actors/core/timeline/search_terms.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 #include <map>

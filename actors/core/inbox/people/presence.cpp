@@ -2,7 +2,9 @@
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/people.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <set>

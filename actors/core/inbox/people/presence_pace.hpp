@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/limits.hpp"
+#include "schema/limits/people.hpp"
 #include "schema/wire.hpp"
 
 #include <algorithm>

@@ -4,6 +4,8 @@
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 

@@ -6,6 +6,7 @@
 #include "schema/avatar.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/people.hpp"
 
 namespace parley::core {
 

@@ -2,7 +2,7 @@
 
 #include "actors/core/inbox/people/finder.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/sealed.hpp"
 
 #include <algorithm>
 #include <deque>

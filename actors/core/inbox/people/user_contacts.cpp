@@ -3,7 +3,7 @@
 #include "actors/core/base/farewell.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <algorithm>
 

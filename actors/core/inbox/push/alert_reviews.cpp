@@ -1,6 +1,8 @@
 #include "actors/core/inbox/push/alert_reviews.hpp"
 
 #include "actors/core/inbox/push/push_content.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/push.hpp"
 
 #include <algorithm>
 

@@ -2,6 +2,8 @@
 
 #include "actors/core/inbox/delivery/mentions.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/push.hpp"
 
 #include <algorithm>
 

@@ -8,6 +8,8 @@
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/push.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,7 @@
 #include "actors/core/inbox/push/push_content.hpp"
 
 #include "schema/identity.hpp"
+#include "schema/limits/push.hpp"
 
 namespace parley::core {
 

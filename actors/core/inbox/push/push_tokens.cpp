@@ -3,6 +3,7 @@
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "actors/core/inbox/push/quiet_hours.hpp"
 #include "actors/core/inbox/push/token_check.hpp"
+#include "schema/limits/push.hpp"
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 
 #include "actors/core/inbox/push/alert_reviews.hpp"
 #include "actors/core/inbox/push/alert_sender.hpp"
+#include "schema/limits/push.hpp"
 
 #include <algorithm>
 

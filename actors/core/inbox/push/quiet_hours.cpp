@@ -1,4 +1,5 @@
 #include "actors/core/inbox/push/quiet_hours.hpp"
+#include "schema/limits/push.hpp"
 
 #include <unicode/timezone.h>
 

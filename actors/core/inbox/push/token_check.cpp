@@ -2,6 +2,7 @@
 
 #include "schema/identity.hpp"
 #include "schema/keys.hpp"
+#include "schema/limits/push.hpp"
 #include "schema/text/base64.hpp"
 
 #include <algorithm>

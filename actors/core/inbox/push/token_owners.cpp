@@ -1,6 +1,7 @@
 #include "actors/core/inbox/push/token_owners.hpp"
 
 #include "actors/core/inbox/erasing/erasing.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <algorithm>
 

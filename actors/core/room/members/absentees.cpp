@@ -1,6 +1,8 @@
 #include "actors/core/room/members/absentees.hpp"
 
 #include "schema/identity.hpp"
+#include "schema/limits/rooms.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 #include <set>

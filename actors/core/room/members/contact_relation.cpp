@@ -1,7 +1,7 @@
 #include "actors/core/room/members/contact_relation.hpp"
 
 #include "actors/core/timeline/retention.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 #include <chrono>

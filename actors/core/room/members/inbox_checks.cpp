@@ -3,7 +3,11 @@
 #include "actors/core/net/backoff.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/raft.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 

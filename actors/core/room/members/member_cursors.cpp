@@ -1,6 +1,8 @@
 #include "actors/core/room/members/member_cursors.hpp"
 
 #include "schema/codec.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/raft.hpp"
 
 #include <algorithm>
 #include <utility>

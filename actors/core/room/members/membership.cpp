@@ -1,6 +1,9 @@
 #include "actors/core/room/members/membership.hpp"
 
 #include "actors/core/timeline/visibility.hpp"
+#include "schema/limits/rooms.hpp"
+#include "schema/limits/safety.hpp"
+#include "schema/limits/sealed.hpp"
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 
 #include "actors/core/room/timeline/file_names.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/messages.hpp"
 
 namespace parley::core {
 

@@ -3,6 +3,7 @@
 #include "actors/core/room/timeline/file_names.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/safety.hpp"
 #include "schema/sealed/body.hpp"
 
 #include <algorithm>

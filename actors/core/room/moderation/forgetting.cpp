@@ -5,6 +5,8 @@
 #include "actors/core/room/members/direct_chat.hpp"
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/timeline/present.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rooms.hpp"
 #include "schema/rows/message_row.hpp"
 
 #include <set>

@@ -2,6 +2,8 @@
 
 #include "actors/core/base/page.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/safety.hpp"
 
 namespace parley::core {
 

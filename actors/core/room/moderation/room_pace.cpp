@@ -1,4 +1,5 @@
 #include "actors/core/room/moderation/room_pace.hpp"
+#include "schema/limits/rich.hpp"
 
 namespace parley::core {
 

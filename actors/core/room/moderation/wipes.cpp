@@ -4,6 +4,8 @@
 #include "actors/core/room/timeline/file_names.hpp"
 #include "actors/core/room/timeline/find_place.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include "actors/core/room/members/membership.hpp"
 #include "schema/json/app_data.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
 
 namespace parley::core {
 

@@ -2,7 +2,7 @@
 
 #include "actors/core/timeline/shown_rows.hpp"
 #include "actors/core/timeline/visibility.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
 
 namespace parley::core {
 

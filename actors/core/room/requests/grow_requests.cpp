@@ -2,6 +2,7 @@
 
 #include "schema/client/body_digest.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/growing.hpp"
 
 #include <algorithm>
 

@@ -5,6 +5,9 @@
 #include "actors/core/timeline/present.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rich.hpp"
 
 #include <algorithm>
 #include <map>

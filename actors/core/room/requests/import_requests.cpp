@@ -9,7 +9,11 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/app_data.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rich.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <algorithm>
 

@@ -5,7 +5,8 @@
 #include "actors/core/timeline/shown_rows.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/sealed.hpp"
 
 #include <algorithm>
 #include <deque>

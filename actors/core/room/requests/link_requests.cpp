@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/link_requests.hpp"
 
 #include "schema/identity.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 

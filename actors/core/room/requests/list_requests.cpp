@@ -4,6 +4,9 @@
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <algorithm>
 

@@ -6,7 +6,9 @@
 #include "schema/client/body_digest.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/app_data.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/rooms.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "actors/core/room/moderation/wipes.hpp"
 #include "actors/core/room/requests/app_settings.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/rooms.hpp"
 
 namespace parley::core {
 

@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/pin_requests.hpp"
 
 #include "actors/core/room/members/membership.hpp"
+#include "schema/limits/rich.hpp"
 
 #include <algorithm>
 #include <string>

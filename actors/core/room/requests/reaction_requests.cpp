@@ -3,6 +3,7 @@
 #include "actors/core/base/page.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <map>
 #include <utility>

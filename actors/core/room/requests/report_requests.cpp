@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/report_requests.hpp"
 
 #include "actors/core/room/moderation/evidence.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 

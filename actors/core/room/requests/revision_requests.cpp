@@ -6,6 +6,7 @@
 #include "actors/core/room/timeline/stored_content.hpp"
 #include "schema/client/body_digest.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/messages.hpp"
 
 #include <algorithm>
 #include <set>

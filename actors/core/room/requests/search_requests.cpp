@@ -2,6 +2,7 @@
 
 #include "actors/core/room/timeline/search_index.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/messages.hpp"
 
 #include <algorithm>
 #include <set>

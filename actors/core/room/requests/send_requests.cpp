@@ -7,6 +7,9 @@
 #include "schema/client/body_digest.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/people.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/requests/app_settings.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 
 #include "actors/core/base/page.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/rich.hpp"
 
 #include <algorithm>
 #include <utility>

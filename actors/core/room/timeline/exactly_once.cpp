@@ -1,4 +1,6 @@
 #include "actors/core/room/timeline/exactly_once.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/raft.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/core/mail/actions.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/growing.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,5 @@
 #include "actors/core/room/timeline/named_results.hpp"
+#include "schema/limits/messages.hpp"
 
 #include <type_traits>
 

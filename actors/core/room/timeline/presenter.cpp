@@ -4,6 +4,8 @@
 #include "actors/core/room/timeline/threads.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "actors/core/timeline/tombstone.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <map>

@@ -2,6 +2,7 @@
 
 #include "actors/core/room/members/audience.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
+#include "schema/limits/push.hpp"
 
 #include <vector>
 

@@ -3,6 +3,9 @@
 #include "actors/core/room/timeline/file_names.hpp"
 #include "actors/core/timeline/retention.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <algorithm>
 #include <map>

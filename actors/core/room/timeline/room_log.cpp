@@ -2,6 +2,8 @@
 
 #include "actors/core/timeline/retention.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
 #include "schema/rows/message_row.hpp"
 
 #include <algorithm>

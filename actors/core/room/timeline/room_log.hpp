@@ -5,7 +5,8 @@
 #include "actors/core/room/room_state.hpp"
 #include "actors/core/room/webhook_places.hpp"
 #include "actors/core/timeline/timer_rows.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/raft.hpp"
 
 #include <functional>
 #include <map>

@@ -1,4 +1,5 @@
 #include "actors/core/room/timeline/room_tasks.hpp"
+#include "schema/limits/rich.hpp"
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 
 #include "actors/core/timeline/search_terms.hpp"
 #include "schema/client/content.hpp"
+#include "schema/limits/messages.hpp"
 
 #include <set>
 

@@ -1,6 +1,7 @@
 #include "actors/core/room/timeline/subjects.hpp"
 
 #include "schema/codec.hpp"
+#include "schema/limits/messages.hpp"
 
 namespace parley::core {
 

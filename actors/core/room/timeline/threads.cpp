@@ -1,6 +1,8 @@
 #include "actors/core/room/timeline/threads.hpp"
 
 #include "schema/identity.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/rich.hpp"
 
 namespace parley::core {
 

@@ -5,7 +5,7 @@
 #include "schema/identity.hpp"
 #include "schema/json/fields.hpp"
 #include "schema/json/json.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/webhooks.hpp"
 #include "schema/webhook.hpp"
 
 #include <algorithm>

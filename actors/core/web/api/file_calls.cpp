@@ -6,7 +6,7 @@
 #include "schema/avatar.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/fields.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 
 #include <algorithm>
 #include <array>

@@ -4,7 +4,8 @@
 #include "schema/app_ids.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/http.hpp"
 
 #include <algorithm>
 #include <optional>

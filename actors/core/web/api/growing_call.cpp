@@ -2,7 +2,7 @@
 
 #include "actors/core/web/http_call.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/messages.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -5,7 +5,8 @@
 #include "schema/identity.hpp"
 #include "schema/json/fields.hpp"
 #include "schema/json/json.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/http.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -4,7 +4,8 @@
 #include "actors/core/web/http_call.hpp"
 #include "schema/json/fields.hpp"
 #include "schema/json/json.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/http.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -1,6 +1,6 @@
 #include "actors/core/base/clock_watch.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,4 +1,5 @@
 #include "actors/core/base/cursor_pace.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <boost/test/unit_test.hpp>
 

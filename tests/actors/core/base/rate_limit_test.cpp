@@ -1,5 +1,6 @@
 #include "actors/core/base/rate_limit.hpp"
 #include "actors/core/session/user_rates.hpp"
+#include "schema/limits/connections.hpp"
 
 #include <boost/test/unit_test.hpp>
 

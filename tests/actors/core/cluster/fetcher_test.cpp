@@ -1,6 +1,6 @@
 #include "actors/core/cluster/fetcher.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 #include "actors/core/cluster/file_watch.hpp"
 
 #include "actors/core/cluster/membership.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 #include "actors/core/cluster/link.hpp"
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/cluster.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -3,6 +3,9 @@
 #include "actors/core/cluster/membership.hpp"
 #include "persistence/memory_store.hpp"
 #include "persistence/raft/rows.hpp"
+#include "schema/limits/backups.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/raft.hpp"
 #include "schema/record.hpp"
 #include "schema/rows/effect_codec.hpp"
 

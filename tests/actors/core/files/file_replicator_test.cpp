@@ -3,7 +3,7 @@
 #include "persistence/memory_store.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
 #include "schema/record.hpp"
 #include "tests/support/temp_dir.hpp"
 

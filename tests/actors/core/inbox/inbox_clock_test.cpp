@@ -1,3 +1,6 @@
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/people.hpp"
 #include "tests/actors/core/inbox/devices_on_disk.hpp"
 #include "tests/actors/core/with_clocks.hpp"
 

@@ -1,5 +1,6 @@
 #include "tests/actors/core/inbox/inbox_on_disk.hpp"
 
+#include "schema/limits/delivery.hpp"
 #include "tests/support/read_row.hpp"
 
 BOOST_AUTO_TEST_SUITE(inbox_erasing_test)

@@ -1,3 +1,5 @@
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/logins.hpp"
 #include "tests/actors/core/inbox/inbox_on_disk.hpp"
 
 #include <vector>

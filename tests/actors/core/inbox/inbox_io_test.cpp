@@ -1,3 +1,4 @@
+#include "schema/limits/engine.hpp"
 #include "tests/actors/core/inbox/inbox_parts.hpp"
 
 using namespace parley;

@@ -1,3 +1,4 @@
+#include "schema/limits/delivery.hpp"
 #include "tests/actors/core/inbox/inbox_on_disk.hpp"
 
 #include <map>

@@ -5,7 +5,6 @@
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
 #include "tests/support/codes.hpp"
 
 #include <boost/test/unit_test.hpp>

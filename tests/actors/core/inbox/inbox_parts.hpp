@@ -3,7 +3,6 @@
 #include "actors/core/inbox/inbox_io.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
 #include "tests/support/codes.hpp"
 
 #include <boost/test/unit_test.hpp>

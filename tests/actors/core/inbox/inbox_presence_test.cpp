@@ -1,3 +1,6 @@
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/people.hpp"
 #include "tests/actors/core/inbox/presence_town.hpp"
 
 using namespace parley;

@@ -1,3 +1,4 @@
+#include "schema/limits/people.hpp"
 #include "tests/actors/core/inbox/devices_on_disk.hpp"
 
 #include <algorithm>

@@ -1,6 +1,8 @@
 #include "tests/actors/core/inbox/devices_on_disk.hpp"
 #include "tests/actors/core/with_clocks.hpp"
 
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/push.hpp"
 #include "schema/text/base64.hpp"
 
 BOOST_AUTO_TEST_SUITE(inbox_push_test)

@@ -1,3 +1,4 @@
+#include "schema/limits/delivery.hpp"
 #include "tests/actors/core/inbox/inbox_on_disk.hpp"
 
 BOOST_AUTO_TEST_SUITE(inbox_receipts_test)

@@ -2,7 +2,8 @@
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/raft.hpp"
 #include "schema/rows/effect_codec.hpp"
 
 #include <boost/test/unit_test.hpp>

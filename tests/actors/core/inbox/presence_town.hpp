@@ -6,7 +6,6 @@
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
 #include "tests/support/read_row.hpp"
 
 #include <boost/test/unit_test.hpp>

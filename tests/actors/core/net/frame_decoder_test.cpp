@@ -3,7 +3,7 @@
 #include "actors/core/net/frame_decoder.hpp"
 
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,7 +1,8 @@
 #include "actors/core/push/credentials.hpp"
 
 #include "actors/core/net/trial_certificate.hpp"
-#include "actors/core/push/push_limits.hpp"
+#include "schema/limits/push.hpp"
+#include "schema/limits/push_providers.hpp"
 #include "tests/actors/core/push/push_samples.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,5 +1,7 @@
 #include "actors/core/push/notifier.hpp"
 
+#include "schema/limits/push.hpp"
+#include "schema/limits/push_providers.hpp"
 #include "tests/actors/core/push/push_samples.hpp"
 
 #include <boost/test/unit_test.hpp>

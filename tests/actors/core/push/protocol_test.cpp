@@ -1,6 +1,6 @@
 #include "actors/core/push/protocol.hpp"
 
-#include "actors/core/push/push_limits.hpp"
+#include "schema/limits/push.hpp"
 #include "tests/actors/core/push/push_samples.hpp"
 
 #include <boost/test/unit_test.hpp>

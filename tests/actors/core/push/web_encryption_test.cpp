@@ -1,5 +1,6 @@
 #include "actors/core/push/web_encryption.hpp"
 
+#include "schema/limits/push.hpp"
 #include "tests/actors/core/push/push_samples.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,3 +1,4 @@
+#include "schema/limits/apps.hpp"
 #include "tests/actors/core/room/room_on_disk.hpp"
 
 BOOST_AUTO_TEST_SUITE(room_app_settings_test)

@@ -1,6 +1,6 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/rich.hpp"
 
 BOOST_AUTO_TEST_SUITE(room_attachments_test)
 

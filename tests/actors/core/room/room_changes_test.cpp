@@ -1,6 +1,6 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/messages.hpp"
 #include "tests/support/read_row.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/people.hpp"
 
 // What is between two users, decided in the room of their direct chat.
 

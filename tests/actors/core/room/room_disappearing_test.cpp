@@ -1,8 +1,6 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 #include "tests/actors/core/with_clocks.hpp"
 
-#include "schema/limits.hpp"
-
 #include <random>
 
 BOOST_AUTO_TEST_SUITE(room_disappearing_test)

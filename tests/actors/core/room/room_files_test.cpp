@@ -1,6 +1,7 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/raft.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/growing.hpp"
 
 #include <algorithm>
 

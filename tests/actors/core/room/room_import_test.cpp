@@ -1,3 +1,5 @@
+#include "schema/limits/apps.hpp"
+#include "schema/limits/raft.hpp"
 #include "tests/actors/core/room/room_on_disk.hpp"
 
 BOOST_AUTO_TEST_SUITE(room_import_test)

@@ -1,6 +1,8 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/growing.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 

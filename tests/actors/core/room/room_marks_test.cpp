@@ -1,7 +1,8 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 #include "tests/actors/core/with_clocks.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rich.hpp"
 
 // Pins, mentions of all members, and who has reacted.
 

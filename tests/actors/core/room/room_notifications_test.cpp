@@ -1,6 +1,7 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/rooms.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <algorithm>
 

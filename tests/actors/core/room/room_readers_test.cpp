@@ -1,4 +1,4 @@
-#include "schema/limits.hpp"
+#include "schema/limits/rooms.hpp"
 #include "tests/actors/core/room/room_on_disk.hpp"
 
 BOOST_AUTO_TEST_SUITE(room_readers_test)

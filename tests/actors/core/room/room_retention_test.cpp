@@ -1,6 +1,7 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rooms.hpp"
 
 BOOST_AUTO_TEST_SUITE(room_retention_test)
 

@@ -1,6 +1,9 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/raft.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/safety.hpp"
 #include "tests/support/read_row.hpp"
 
 #include <algorithm>

@@ -1,7 +1,9 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
 #include "actors/core/room/members/membership.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/rooms.hpp"
+#include "schema/limits/safety.hpp"
 #include "tests/support/read_row.hpp"
 
 #include <algorithm>

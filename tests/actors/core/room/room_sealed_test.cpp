@@ -1,6 +1,7 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/sealed.hpp"
 #include "schema/sealed/body.hpp"
 
 BOOST_AUTO_TEST_SUITE(room_sealed_test)

@@ -1,6 +1,9 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/raft.hpp"
+#include "schema/limits/requests.hpp"
 
 BOOST_AUTO_TEST_SUITE(room_search_test)
 

@@ -2,7 +2,9 @@
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/raft.hpp"
 #include "schema/rows/message_row.hpp"
 #include "tests/actors/core/room/room_on_disk.hpp"
 

@@ -1,7 +1,8 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 #include "tests/actors/core/with_clocks.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/rich.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <random>
 

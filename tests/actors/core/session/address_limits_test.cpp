@@ -1,4 +1,5 @@
 #include "actors/core/session/address_limits.hpp"
+#include "schema/limits/connections.hpp"
 
 #include <boost/test/unit_test.hpp>
 

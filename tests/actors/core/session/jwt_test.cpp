@@ -1,6 +1,6 @@
 #include "actors/core/session/jwt.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 #include "tests/support/signed_jwt.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,6 +1,6 @@
 #include "actors/core/session/logged_reads.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 #include "actors/core/session/login_attempts.hpp"
 
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
 
 #include <boost/test/unit_test.hpp>
 

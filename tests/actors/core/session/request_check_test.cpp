@@ -1,5 +1,9 @@
 #include "actors/core/session/request_check.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/logins.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/people.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rooms.hpp"
 #include "schema/record.hpp"
 
 #include <boost/test/unit_test.hpp>

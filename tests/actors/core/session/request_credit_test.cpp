@@ -1,6 +1,7 @@
 #include "actors/core/session/request_credit.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -3,6 +3,8 @@
 #include "schema/app_ids.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/growing.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -3,7 +3,8 @@
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/rooms.hpp"
 #include "tests/support/read_row.hpp"
 
 #include <boost/test/unit_test.hpp>

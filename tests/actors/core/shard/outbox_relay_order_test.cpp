@@ -2,7 +2,9 @@
 #include "persistence/memory_store.hpp"
 #include "persistence/query.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -4,7 +4,7 @@
 #include "persistence/memory_store.hpp"
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <boost/test/unit_test.hpp>
 

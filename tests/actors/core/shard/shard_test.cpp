@@ -1,4 +1,5 @@
 #include "actors/core/shard/shard.hpp"
+#include "schema/limits/engine.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 #include "actors/core/shard/sweep_pager.hpp"
 
 #include "schema/keys.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <boost/test/unit_test.hpp>
 

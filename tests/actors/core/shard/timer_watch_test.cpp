@@ -3,7 +3,8 @@
 #include "actors/core/timeline/timer_rows.hpp"
 #include "persistence/memory_store.hpp"
 #include "persistence/query.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/rich.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 #include "actors/core/shard/watchers.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/people.hpp"
 
 #include <boost/test/unit_test.hpp>
 

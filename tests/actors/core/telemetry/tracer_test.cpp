@@ -1,5 +1,5 @@
 #include "actors/core/telemetry/tracer.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <boost/test/unit_test.hpp>
 

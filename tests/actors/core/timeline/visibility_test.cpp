@@ -1,4 +1,5 @@
 #include "actors/core/timeline/visibility.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <boost/test/unit_test.hpp>
 

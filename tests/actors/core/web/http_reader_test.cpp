@@ -1,6 +1,6 @@
 #include "actors/core/web/http_reader.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/http.hpp"
 
 #include <boost/test/data/monomorphic.hpp>
 #include <boost/test/data/test_case.hpp>

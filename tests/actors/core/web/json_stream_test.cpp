@@ -2,7 +2,8 @@
 
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/http.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <boost/test/unit_test.hpp>
 

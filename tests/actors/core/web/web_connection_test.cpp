@@ -1,6 +1,7 @@
 #include "actors/core/web/web_connection.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/http.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/support/websocket_frames.hpp"
 
 #include <boost/test/unit_test.hpp>

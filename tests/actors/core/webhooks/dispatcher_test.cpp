@@ -1,4 +1,6 @@
 #include "schema/id_text.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/webhooks.hpp"
 #include "tests/actors/core/webhooks/webhook_world.hpp"
 #include "tests/support/from_environment.hpp"
 

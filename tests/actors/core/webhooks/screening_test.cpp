@@ -3,7 +3,8 @@
 #include "actors/core/webhooks/question_text.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -2,7 +2,7 @@
 
 #include "persistence/backup/cluster/shard_upload.hpp"
 #include "persistence/memory_store.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/backups.hpp"
 #include "tests/persistence/rows.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -3,7 +3,7 @@
 #include "schema/client/content.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
 #include "tools/parleyctl/transfer/export/export_line.hpp"
 #include "tools/parleyctl/transfer/local_file.hpp"
 

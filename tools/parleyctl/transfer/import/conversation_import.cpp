@@ -1,6 +1,6 @@
 #include "tools/parleyctl/transfer/import/conversation_import.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
 #include "tools/parleyctl/transfer/import/conversation_reader.hpp"
 #include "tools/parleyctl/transfer/import/node_check.hpp"
 #include "tools/parleyctl/transfer/local_file.hpp"

@@ -3,7 +3,9 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/text.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/rich.hpp"
+#include "schema/limits/rooms.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,9 @@
 #include "tools/parleyctl/transfer/import/import_plan.hpp"
 
 #include "schema/json/text.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/people.hpp"
 #include "tools/parleyctl/transfer/import/conversation_reader.hpp"
 #include "tools/parleyctl/transfer/local_file.hpp"
 

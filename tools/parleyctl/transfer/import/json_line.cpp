@@ -3,7 +3,7 @@
 #include "schema/app_ids.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/app_data.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
 #include "tools/parleyctl/transfer/import/loose_time.hpp"
 
 #include <array>

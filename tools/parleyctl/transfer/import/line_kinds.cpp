@@ -2,7 +2,14 @@
 
 #include "schema/app_ids.hpp"
 #include "schema/id_text.hpp"
-#include "schema/limits.hpp"
+#include "schema/limits/apps.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/messages.hpp"
+#include "schema/limits/people.hpp"
+#include "schema/limits/requests.hpp"
+#include "schema/limits/rich.hpp"
+#include "schema/limits/rooms.hpp"
+#include "schema/limits/safety.hpp"
 #include "tools/text/utf8.hpp"
 
 #include <algorithm>

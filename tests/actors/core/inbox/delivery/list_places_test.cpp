@@ -1,4 +1,5 @@
 #include "actors/core/inbox/delivery/list_places.hpp"
+#include "schema/limits/delivery.hpp"
 
 #include <boost/test/unit_test.hpp>
 

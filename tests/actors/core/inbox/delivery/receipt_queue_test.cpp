@@ -1,4 +1,5 @@
 #include "actors/core/inbox/delivery/receipt_queue.hpp"
+#include "schema/limits/delivery.hpp"
 #include "tests/actors/core/inbox/inbox_parts.hpp"
 
 BOOST_AUTO_TEST_SUITE(receipt_queue_test)

@@ -1,5 +1,8 @@
 #include "tests/actors/core/inbox/inbox_on_disk.hpp"
 
+#include "schema/limits/delivery.hpp"
+#include "schema/limits/safety.hpp"
+#include "schema/limits/webhooks.hpp"
 #include "tests/support/read_row.hpp"
 
 BOOST_AUTO_TEST_SUITE(held_copies_test)

@@ -1,4 +1,5 @@
 #include "actors/core/inbox/people/presence_pace.hpp"
+#include "schema/limits/people.hpp"
 
 #include <boost/test/unit_test.hpp>
 

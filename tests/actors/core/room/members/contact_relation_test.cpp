@@ -1,6 +1,7 @@
 #include "actors/core/room/members/contact_relation.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/people.hpp"
+#include "schema/limits/safety.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,4 +1,7 @@
 #include "actors/core/room/members/inbox_checks.hpp"
+#include "schema/limits/engine.hpp"
+#include "schema/limits/files.hpp"
+#include "schema/limits/requests.hpp"
 #include "tests/actors/core/room/room_parts.hpp"
 
 BOOST_AUTO_TEST_SUITE(inbox_checks_test)

@@ -1,6 +1,6 @@
 #include "actors/core/room/timeline/client_ids.hpp"
 
-#include "schema/limits.hpp"
+#include "schema/limits/messages.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,4 +1,5 @@
 #include "actors/core/room/timeline/live_flow.hpp"
+#include "schema/limits/growing.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,3 +1,4 @@
+#include "schema/limits/engine.hpp"
 #include "tests/actors/core/room/room_parts.hpp"
 
 using namespace parley;

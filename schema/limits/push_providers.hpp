@@ -1,10 +1,13 @@
 #pragma once
 
-#include "schema/limits.hpp"
+#include <chrono>
+#include <cstddef>
 
-// The numbers that only the notifier needs.
+// The limits of requests to push providers.
 
 namespace parley::limits {
+
+using namespace std::chrono_literals;
 
 /// The key of a push app, in PEM: RSA of 4,096 bits fits. And each of its other settings.
 inline constexpr size_t push_key_bytes = 4 << 10;

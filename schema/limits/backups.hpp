@@ -1,0 +1,79 @@
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+
+// The limits of cluster backups and S3.
+
+namespace parley::limits {
+
+using namespace std::chrono_literals;
+
+/// Bytes of a directory's name, or of s3://BUCKET/PREFIX.
+inline constexpr size_t target_bytes = 512;
+
+/// A leader that waits for the others to hold goes on after this, and the attempt fails.
+inline constexpr auto backup_hold_for = 1s;
+
+/// Attempts at one backup while leaders change, and the pause between two: some elections.
+inline constexpr unsigned backup_attempts = 15;
+inline constexpr auto backup_attempts_apart = 2s;
+
+/// A node gives up its snapshot if the node that leads the backup has not asked for so long.
+inline constexpr auto backup_share_for = 30s;
+
+/// Shards that a node uploads at a time, for most of an upload's time is waiting.
+inline constexpr size_t backup_threads = 4;
+
+/// Bytes of rows in a piece, on average and at most. A changed row costs the upload of its piece.
+inline constexpr uint64_t backup_piece_bytes = 1 << 20;
+inline constexpr uint64_t backup_piece_bytes_max = 4 << 20;
+
+/// The objects of a backup that --keep has dropped stay for so long, so that a restore can end.
+inline constexpr auto backup_dropped_for = 24h;
+
+/// Backups that the cluster remembers for operators, and bytes of a failure's text.
+inline constexpr size_t backups_noted = 32;
+inline constexpr size_t backup_failure_bytes = 500;
+
+/// The schedule's pause after any job, and after a backup that failed.
+inline constexpr auto backup_jobs_apart = 2s;
+inline constexpr auto backup_again_after = 5min;
+
+/// The schedule verifies the newest backup this often, and sooner after a failure.
+inline constexpr auto verify_every = 168h;
+inline constexpr auto verify_again_after = 24h;
+
+/// Bytes of rows, and of blocks, in the memory of the store into which a shard is verified.
+inline constexpr size_t verify_memory_bytes = 16 << 20;
+
+/// Bytes of a user's file in one object: a request that fails costs no more.
+inline constexpr uint64_t file_part_bytes = 4 << 20;
+
+/// Bytes of an object or a listing that are accepted; the index of a shard is the largest.
+inline constexpr size_t object_bytes = 512 << 20;
+
+/// A request to S3 fails if it cannot connect in time, or moves fewer bytes a second for so long.
+inline constexpr auto s3_connects_within = 5s;
+inline constexpr size_t s3_slowest_rate = 1024;
+inline constexpr auto s3_slow_for = 10s;
+
+/// Times that such a request is sent, and the first pause; each further one is four times as long.
+inline constexpr unsigned s3_tries = 3;
+inline constexpr auto s3_first_pause = 200ms;
+
+/// With --files: jobs that clients wait for, and as many others; threads for each kind.
+inline constexpr size_t bucket_jobs = 1024;
+inline constexpr size_t bucket_threads = 8;
+inline constexpr size_t bucket_background_threads = 2;
+
+/// A client gets `retry` if its piece of a file has not come from the bucket after this.
+inline constexpr auto bucket_piece_within = 10s;
+
+/// Bytes of the bucket's files that stay on a node's disk, unless the operator says otherwise. A
+/// file stays at least for so long after its last use.
+inline constexpr uint64_t file_cache_bytes = 1ull << 30;
+inline constexpr auto file_cached_for = 10s;
+
+} // namespace parley::limits

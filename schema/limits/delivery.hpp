@@ -1,0 +1,75 @@
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+
+// The limits of delivery, receipts and the list.
+
+namespace parley::limits {
+
+using namespace std::chrono_literals;
+
+/// Mentions of one conversation that are counted; nobody tells more apart.
+inline constexpr size_t mentions_counted = 1000;
+
+/// Messages and bytes that a device may leave unacknowledged.
+inline constexpr size_t device_window = 256;
+inline constexpr size_t device_window_bytes = 1 << 20;
+
+/// Bytes read at once for a device that catches up.
+inline constexpr size_t push_batch_bytes = 64 << 10;
+
+/// Conversations of a user: direct chats, rooms, and those that were left, each counted apart,
+/// so that no room keeps people from writing to each other.
+inline constexpr size_t conversations_per_user = 10'000;
+
+/// A conversation that was left is known for this long at least, however many there are: until
+/// no copy of what let the user in can be on its way.
+inline constexpr auto left_known_for = 1min;
+
+/// Conversations outside a user's list that have the user's name; each is a row that erasing reads.
+/// Beyond that only contacts and services can name the user in another one.
+inline constexpr size_t unlisted_per_user = 50'000;
+
+/// Conversations that a user pins: who has more on top finds none of them.
+inline constexpr size_t pins_per_user = 100;
+
+/// Conversations whose mentions are counted before others are served.
+inline constexpr size_t mentions_counted_at_once = 256;
+
+/// First resend to a device that does not acknowledge; doubles each time.
+inline constexpr auto resend_after = 5s;
+
+/// Share by which a resend is moved at random, so that a crowd spreads out.
+inline constexpr double resend_jitter = 0.2;
+
+/// Resends before the connection is closed.
+inline constexpr unsigned resend_tries = 5;
+
+/// Rooms and contacts that somebody leaves at a time who closes the account.
+inline constexpr size_t left_at_once = 64;
+
+/// An inbox without a device online is passivated soon: everything in it can
+/// be read again.
+inline constexpr auto inbox_idle = 10s;
+
+/// Of a user with thousands of conversations an inbox looks at this many at a time, and pauses
+/// for so long, unless what it waits for comes sooner: others need not wait for it.
+inline constexpr size_t conversations_at_once = 500;
+inline constexpr auto conversations_pause = 100ms;
+
+/// For a client without a connection, further pages of the list keep the order of the first one for
+/// so long. Finding the order asks every conversation.
+inline constexpr auto list_order_kept = 60s;
+
+/// Receipts of one member of a direct chat are sent at most this often ...
+inline constexpr auto receipt_every = 100ms;
+
+/// ... and of a room, where each one may go to every member.
+inline constexpr auto room_receipt_every = 2s;
+
+/// What should be in history and is not there is read again after this: a
+/// follower of a shard is some milliseconds behind its leader.
+inline constexpr auto read_again_after = 20ms;
+
+} // namespace parley::limits
