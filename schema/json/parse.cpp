@@ -2,6 +2,7 @@
 #include "schema/json/request.hpp"
 #include "schema/limits/http.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <string>
 
@@ -43,21 +44,36 @@ size_t mend_string(std::string& text, size_t at) {
   return at;
 }
 
-/// Mends the strings of `text`, and throws if it is nested too deeply.
-void prepare_text(std::string& text) {
+/// Mends the strings of `text`, and blanks out the inside of what is nested more than `levels`
+/// deep. Returns the deepest level that it saw.
+size_t prepare_text(std::string& text, size_t levels) {
   size_t depth = 0;
+  size_t deepest = 0;
+  size_t inside = 0;
   for (size_t at = 0; at < text.size(); ++at) {
     auto c = text[at];
-    if (c == '"')
+    if (c == '"') {
       at = mend_string(text, at + 1);
-    else if (c == '[' || c == '{')
-      ++depth;
-    else if ((c == ']' || c == '}') && depth != 0)
-      --depth;
-    if (depth > limits::json_nesting)
-      throw bad_json{"JSON may be nested up to " + std::to_string(limits::json_nesting)
-                     + " levels deep"};
+    } else if (c == '[' || c == '{') {
+      deepest = std::max(deepest, ++depth);
+      inside = depth == levels + 1 ? at + 1 : inside;
+    } else if ((c == ']' || c == '}') && depth != 0 && --depth == levels) {
+      text.replace(inside, at - inside, at - inside, ' ');
+    }
   }
+  if (depth > levels)
+    text.resize(inside);
+  return deepest;
+}
+
+bad_json too_deep() {
+  return bad_json{"JSON may be nested up to " + std::to_string(limits::json_nesting)
+                  + " levels deep"};
+}
+
+bool is_deeper_than(size_t levels, const nlohmann::json& x) {
+  auto is_deeper = [levels](const auto& inner) { return is_deeper_than(levels - 1, inner); };
+  return x.is_structured() && (levels == 0 || std::any_of(x.begin(), x.end(), is_deeper));
 }
 
 /// Returns the parser's cause without its prefix, and without the input that it repeats.
@@ -68,19 +84,35 @@ std::string cause_of(const nlohmann::json::parse_error& wrong) {
   return std::string{dash == std::string_view::npos ? text : text.substr(dash + 3)};
 }
 
-} // namespace
-
-nlohmann::json parse_json(std::string_view text) {
-  std::string prepared{text};
-  prepare_text(prepared);
+nlohmann::json parse_prepared(const std::string& prepared) {
   try {
     return nlohmann::json::parse(prepared);
   } catch (const nlohmann::json::parse_error& wrong) {
     throw bad_json{"the JSON is broken at byte " + std::to_string(wrong.byte) + ": "
-                   + (is_utf8(text) ? cause_of(wrong) : "it must be encoded in UTF-8")};
+                   + (is_utf8(prepared) ? cause_of(wrong) : "it must be encoded in UTF-8")};
   } catch (const nlohmann::json::out_of_range&) {
     throw bad_json{"a number in the JSON is too large"};
   }
+}
+
+} // namespace
+
+nlohmann::json parse_json(std::string_view text) {
+  std::string prepared{text};
+  if (prepare_text(prepared, limits::json_nesting) > limits::json_nesting)
+    throw too_deep();
+  return parse_prepared(prepared);
+}
+
+nlohmann::json parse_requests(std::string_view text) {
+  std::string prepared{text};
+  prepare_text(prepared, limits::json_nesting + 1); // An array may hold the requests.
+  return parse_prepared(prepared);
+}
+
+void check_nesting(const nlohmann::json& request) {
+  if (is_deeper_than(limits::json_nesting, request))
+    throw too_deep();
 }
 
 } // namespace parley::wire

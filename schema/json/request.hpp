@@ -24,6 +24,13 @@ public:
 /// the cause if the text is no JSON, or is nested too deeply.
 nlohmann::json parse_json(std::string_view text);
 
+/// The same for one request or an array of them, whose refusals need their ids. What is nested too
+/// deeply is emptied instead of refused, so call check_nesting for each request.
+nlohmann::json parse_requests(std::string_view text);
+
+/// Throws bad_json if the request is nested deeper than limits::json_nesting.
+void check_nesting(const nlohmann::json& request);
+
 /// What a request in JSON leaves to who takes it.
 struct json_asker {
   user_id self{};       ///< Who asks: "@bob" is their chat with bob.

@@ -82,7 +82,7 @@ void json_stream::add(std::string text) {
 bool json_stream::hear(std::string_view text, std::vector<char>& frames) {
   json said;
   try {
-    said = wire::parse_json(text);
+    said = wire::parse_requests(text);
   } catch (const wire::bad_json& wrong) {
     add(text_of(refusal(0, wrong.what())));
     return true;
@@ -114,6 +114,7 @@ void json_stream::hear_one(const json& x, std::vector<char>& frames) {
   uint64_t id = 0;
   try {
     id = id_of(x);
+    wire::check_nesting(x);
     auto member = member_of(x);
     auto fields = x[member];
     if (!std::exchange(greeted_, true) && member != "hello")

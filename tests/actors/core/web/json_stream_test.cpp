@@ -95,4 +95,19 @@ BOOST_FIXTURE_TEST_CASE(tickets_are_fresh_however_old_the_connection_is, json_cl
   }
 }
 
+BOOST_FIXTURE_TEST_CASE(a_request_that_is_nested_too_deeply_is_refused_under_its_id, json_client) {
+  text_of(ada_at_1000, begin_login());
+  for (auto levels : {limits::json_nesting - 1, size_t{100'000}}) {
+    auto deep = R"({"ping": {"x": )" + std::string(levels, '[') + std::string(levels, ']');
+    deep += R"(}, "id": 7})";
+    for (auto& text : {deep, "[" + deep + "]"}) {
+      stream.hear(text, frames);
+      auto said = stream.take_text();
+      BOOST_TEST(said.find(R"("id":7)") != std::string::npos, said);
+      BOOST_TEST(said.find("levels deep") != std::string::npos, said);
+    }
+  }
+  BOOST_TEST(frames.empty());
+}
+
 BOOST_AUTO_TEST_SUITE_END()
