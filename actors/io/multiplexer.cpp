@@ -94,7 +94,7 @@ public:
   void flush() override {
     if (loop_.flushes_slowly_ && wr_buf().size() < limits::slow_output_bytes) {
       if (!flushed_ && !std::exchange(has_slow_output_, true))
-        loop_.slow_output_.push_back({caf::intrusive_ptr<connection>{this}, loop_.turned_at_});
+        loop_.slow_output_.add(caf::intrusive_ptr<connection>{this}, loop_.turned_at_);
       return;
     }
     if (std::exchange(flushed_, true))
@@ -459,12 +459,12 @@ void multiplexer::run() {
     greet_and_end_some();
     write_what_was_flushed();
     turned_at_ = std::chrono::steady_clock::now();
-    write_slow_output(turned_at_);
+    write_slow_output();
     if (runner_)
       runner_->take_turn(reads_);
     held.release();
   }
-  slow_output_.clear();
+  slow_output_ = {};
   runner_.reset();
 }
 
@@ -525,23 +525,10 @@ void multiplexer::write_oldest() {
   oldest->write();
 }
 
-/// A connection gets more with each send(2) if its output waits for the inboxes and requests that
-/// are known to come.
-void multiplexer::write_slow_output(std::chrono::steady_clock::time_point now) {
-  if (slow_output_.empty())
+void multiplexer::write_slow_output() {
+  if (slow_output_.empty()
+      || !slow_output_.write_some(turned_at_, {reads_, runner_ && runner_->makes_slow_output()}))
     return;
-  auto waited = now - slow_output_.front().since;
-  if ((reads_ >= limits::busy_round_reads && waited < limits::slow_output_waits_under_load)
-      || (runner_ && runner_->makes_slow_output() && waited < limits::slow_output_waits))
-    return;
-  for (size_t left = limits::slow_writes; left != 0 && !slow_output_.empty();) {
-    auto oldest = std::move(slow_output_.front().of);
-    slow_output_.pop_front();
-    if (!oldest->has_slow_output())
-      continue;
-    oldest->write();
-    --left;
-  }
   write_what_was_flushed();
   handle_internal_events();
 }

@@ -2,11 +2,11 @@
 
 #include "actors/core/base/fifo.hpp"
 #include "actors/core/net/tls.hpp"
+#include "actors/io/slow_output.hpp"
 
 #include <caf/io/network/default_multiplexer.hpp>
 
 #include <chrono>
-#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -75,17 +75,12 @@ private:
   class entrance;
   class timer;
 
-  struct waiting_output {
-    caf::intrusive_ptr<connection> of;
-    std::chrono::steady_clock::time_point since{};
-  };
-
   bool has_work() const;
   bool may_block();
   void greet_and_end_some();
   void write_what_was_flushed();
   void write_oldest();
-  void write_slow_output(std::chrono::steady_clock::time_point now);
+  void write_slow_output();
   std::shared_ptr<core::tls_context> certificate_of(native_socket listening) const;
   void log_refused(const std::string& peer, const std::string& why);
 
@@ -101,7 +96,7 @@ private:
   bool posted_ = false;                 ///< A broker is ready for the next round.
 
   bool flushes_slowly_ = false;
-  std::deque<waiting_output> slow_output_;
+  slow_output<caf::intrusive_ptr<connection>> slow_output_;
   std::chrono::steady_clock::time_point turned_at_{}; ///< When the runner's last turn began.
 
   fifo<caf::intrusive_ptr<connection>> flushed_; ///< In this round.
