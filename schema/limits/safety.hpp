@@ -97,8 +97,8 @@ inline constexpr size_t recalls_at_once = 32;
 /// orders stay on the disk. Orders for a single conversation have as many places again.
 inline constexpr size_t wipes_per_relay = 1024;
 
-/// Orders to erase copies that the holder in a shard has in memory, some 200 bytes each. The relay
-/// repeats the others.
+/// The holder of copies in a shard keeps so many orders to erase in memory, some 200 bytes each,
+/// and as many erased names and titles. The relay repeats further orders.
 inline constexpr size_t copy_orders = 16'384;
 
 } // namespace parley::limits

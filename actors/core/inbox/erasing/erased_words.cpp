@@ -28,22 +28,20 @@ bool tells_of_end(event_type x) {
 
 } // namespace
 
-void erased_words::add(const wipe_order& x) {
+void erased_words::keep(const wipe_order& x, time until) {
   if (x.what->forget)
-    users_.insert(x.what->users.front());
+    users_[x.what->users.front()] = until;
   if (x.what->titles)
-    titles_.insert(x.confirms.conversation);
+    titles_[x.confirms.conversation] = until;
   if (x.what->titles && x.what->all_words)
-    senders_.insert(x.confirms.conversation);
+    senders_[x.confirms.conversation] = until;
 }
 
-void erased_words::remove(const wipe_order& x) {
-  if (x.what->forget)
-    users_.extract(x.what->users.front());
-  if (x.what->titles)
-    titles_.extract(x.confirms.conversation);
-  if (x.what->titles && x.what->all_words)
-    senders_.extract(x.confirms.conversation);
+void erased_words::forget_expired(time now) {
+  auto has_expired = [now](const auto& x) { return x.second <= now; };
+  std::erase_if(users_, has_expired);
+  std::erase_if(titles_, has_expired);
+  std::erase_if(senders_, has_expired);
 }
 
 bool erased_words::has_name(std::string_view x) const {

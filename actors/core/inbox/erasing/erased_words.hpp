@@ -2,8 +2,9 @@
 
 #include "actors/core/mail/mail.hpp"
 
+#include <chrono>
+#include <map>
 #include <optional>
-#include <set>
 #include <string>
 
 namespace parley::core {
@@ -11,10 +12,18 @@ namespace parley::core {
 /// The names and titles that some wipes have taken, and rows without them.
 class erased_words {
 public:
-  void add(const wipe_order& x);
+  using time = std::chrono::microseconds;
 
-  /// Takes back one add() of the same order.
-  void remove(const wipe_order& x);
+  /// Sets until when the words of this order are erased.
+  void keep(const wipe_order& x, time until);
+
+  /// Drops the words whose time has passed.
+  void forget_expired(time now);
+
+  /// Returns the number of names and titles. One that several orders erase counts once.
+  size_t size() const noexcept {
+    return users_.size() + titles_.size();
+  }
 
   // What is to become of the row: nothing if it stays, no bytes if it goes.
   std::optional<frame> of_notice(const row& x) const;
@@ -23,10 +32,9 @@ public:
 private:
   bool has_name(std::string_view x) const;
 
-  std::multiset<user_id> users_;
-  std::multiset<conversation_id> titles_;
-  std::multiset<conversation_id>
-    senders_; ///< Rooms that are deleted, and know no senders any more.
+  std::map<user_id, time> users_;
+  std::map<conversation_id, time> titles_;
+  std::map<conversation_id, time> senders_; ///< Deleted rooms, which know no senders any more.
 };
 
 } // namespace parley::core

@@ -5,7 +5,6 @@
 #include "schema/limits/webhooks.hpp"
 
 #include <algorithm>
-#include <span>
 #include <utility>
 
 namespace parley::core {
@@ -13,6 +12,9 @@ namespace parley::core {
 namespace {
 
 constexpr auto under_way_for = limits::webhook_answer_within + 2 * limits::webhook_shard_within;
+
+/// Forgetting looks at all words, so it is not done for each order.
+constexpr std::chrono::seconds forget_every{1};
 
 } // namespace
 
@@ -24,22 +26,17 @@ void held_copies::take(const wipe_order& x) {
   state_.use();
   if (state_.id != nobody_in(shard_of(state_.id)))
     return erase_title(x);
-  forget_old_orders();
-  if (orders_.size() >= limits::copy_orders
+  if (state_.now.steady >= forget_at_) {
+    forget_at_ = state_.now.steady + forget_every;
+    erased_.forget_expired(state_.now.steady);
+  }
+  if (std::max(orders_.size(), erased_.size()) >= limits::copy_orders
       || !unconfirmed_.emplace(x.confirms.conversation, x.confirms.version).second)
     return;
-  orders_.push_back({x, state_.now.steady + under_way_for});
-  erased_.add(x);
+  orders_.push_back(x);
+  erased_.keep(x, never);
   if (!searching_)
     begin_pass();
-}
-
-void held_copies::forget_old_orders() {
-  while (orders_.size() > unconfirmed_.size()
-         && state_.now.steady >= orders_.front().needed_until) {
-    erased_.remove(orders_.front());
-    orders_.pop_front();
-  }
 }
 
 void held_copies::erase_title(const wipe_order& x) {
@@ -81,13 +78,16 @@ void held_copies::search(key_range rows, eraser erase, std::function<void()> the
 
 void held_copies::end_pass(size_t served) {
   searching_ = false;
-  auto oldest = orders_.end() - static_cast<ptrdiff_t>(unconfirmed_.size());
-  for (auto& x : std::span{oldest, served}) {
-    x.needed_until = state_.now.steady + under_way_for;
+  needed_until_ = state_.now.steady + under_way_for;
+  for (; served != 0; --served, orders_.pop_front()) {
+    auto& x = orders_.front();
+    erased_.keep(x, needed_until_);
     unconfirmed_.erase({x.confirms.conversation, x.confirms.version});
     state_.out->tell_relay(shard_of(x.confirms.conversation), x.confirms);
   }
-  if (!unconfirmed_.empty())
+  for (auto& later : orders_) // It may have the same words.
+    erased_.keep(later, never);
+  if (!orders_.empty())
     begin_pass();
 }
 
@@ -95,14 +95,10 @@ effect held_copies::without_erased(const effect& rows_of_dispatcher) const {
   effect result;
   result.cleared = rows_of_dispatcher.cleared;
   for (auto& row : rows_of_dispatcher.rows) {
-    auto may_have = !orders_.empty() && !row.value.empty();
+    auto may_have = erased_.size() != 0 && !row.value.empty();
     result.put(row.key, may_have ? erased_.of_event(row).value_or(row.value) : row.value);
   }
   return result;
-}
-
-std::chrono::microseconds held_copies::needed_until() const noexcept {
-  return orders_.empty() ? std::chrono::microseconds{} : orders_.back().needed_until;
 }
 
 } // namespace parley::core

@@ -19,7 +19,8 @@ namespace parley::core {
 ///                     +--> inbox of nobody: notices, events and dead letters of its shard
 ///
 /// Notices and events are not ordered by whom they name, so all are read. Orders that come
-/// meanwhile share the next pass. Orders beyond limits::copy_orders are dropped, and come again.
+/// meanwhile share the next pass. Beyond limits::copy_orders orders or words, an order is dropped
+/// and comes again.
 class held_copies {
 public:
   held_copies(inbox_state& state, inbox_io& io);
@@ -30,26 +31,25 @@ public:
   effect without_erased(const effect& rows_of_dispatcher) const;
 
   /// Until then an event may be under way that was read before the last order.
-  std::chrono::microseconds needed_until() const noexcept;
+  std::chrono::microseconds needed_until() const noexcept {
+    return needed_until_;
+  }
 
 private:
-  struct order : wipe_order {
-    std::chrono::microseconds needed_until{};
-  };
-
   using eraser = std::optional<frame> (erased_words::*)(const row&) const;
 
   void erase_title(const wipe_order& x);
-  void forget_old_orders();
   void begin_pass();
   void search(key_range rows, eraser erase, std::function<void()> then);
   void end_pass(size_t served);
 
   inbox_state& state_;
   inbox_io& io_;
-  fifo<order> orders_;                                         ///< The unconfirmed ones are last.
-  std::set<std::pair<conversation_id, uint64_t>> unconfirmed_; ///< By their outbox rows.
-  erased_words erased_;                                        ///< What `orders_` erase, together.
+  fifo<wipe_order> orders_;                                    ///< Not confirmed yet.
+  std::set<std::pair<conversation_id, uint64_t>> unconfirmed_; ///< The same, by their outbox rows.
+  erased_words erased_; ///< The words of these, and of orders that were confirmed lately.
+  std::chrono::microseconds needed_until_{};
+  std::chrono::microseconds forget_at_{};
   bool searching_ = false;
 };
 

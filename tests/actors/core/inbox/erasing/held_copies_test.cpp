@@ -90,8 +90,9 @@ BOOST_FIXTURE_TEST_CASE(orders_that_come_during_a_pass_share_the_next_one, holde
 
 BOOST_FIXTURE_TEST_CASE(orders_beyond_the_limit_are_taken_when_older_ones_are_over, holder) {
   holds_commits = true;
-  for (size_t i = 0; i < limits::copy_orders + 3; ++i)
-    order("bob");
+  order("bob");
+  for (size_t i = 1; i < limits::copy_orders + 3; ++i)
+    order("user" + std::to_string(i));
   holds_commits = false;
   step(committed{held, ec::none});
   order("eve");
@@ -101,6 +102,12 @@ BOOST_FIXTURE_TEST_CASE(orders_beyond_the_limit_are_taken_when_older_ones_are_ov
   order("eve");
   BOOST_TEST(confirmed == limits::copy_orders + 1);
   BOOST_TEST(is_about(letter(1), "bob"));
+}
+
+BOOST_FIXTURE_TEST_CASE(any_number_of_rooms_can_erase_one_name_without_a_pause, holder) {
+  for (size_t i = 0; i < limits::copy_orders + 3; ++i)
+    order("bob");
+  BOOST_TEST(confirmed == limits::copy_orders + 3);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
