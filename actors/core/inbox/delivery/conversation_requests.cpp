@@ -89,12 +89,17 @@ bool conversation_requests::must_ask() const noexcept {
 
 // -- reading and changing -----------------------------------------------------------------
 
-list_entry* conversation_requests::entry_or_wait(const waiting_request& x, conversation_id id) {
+/// A client can know of a message before its inbox does: from history, or from the sender. So the
+/// room is asked once for its head if the request names a later message than the inbox knows.
+list_entry* conversation_requests::entry_or_wait(const waiting_request& x, conversation_id id,
+                                                 seq_t named) {
   auto at = state_.list.find(id);
   if (at == state_.list.end())
     io_.refuse(x, ec::unknown_conversation);
   else if (must_ask())
     heads_.ask_once({id});
+  else if (auto& known = at->second; !going_on_ && known.head_known && named > known.head)
+    heads_.subscribe(id, known);
   if (at == state_.list.end())
     return nullptr;
   if (at->second.head_known)
@@ -105,7 +110,7 @@ list_entry* conversation_requests::entry_or_wait(const waiting_request& x, conve
 
 void conversation_requests::decide(const waiting_request& x, const wire::read& body) {
   auto id = body.to.conversation;
-  auto at = entry_or_wait(x, id);
+  auto at = entry_or_wait(x, id, body.to.seq);
   if (at == nullptr)
     return;
   auto& known = *at;
@@ -167,7 +172,7 @@ void conversation_requests::move_read_cursor(const waiting_request& x, conversat
 
 void conversation_requests::decide(const waiting_request& x,
                                    const wire::change_conversation& body) {
-  auto at = entry_or_wait(x, body.id);
+  auto at = entry_or_wait(x, body.id, body.seq);
   if (at == nullptr)
     return;
   auto before = at->box.settings;

@@ -42,7 +42,7 @@ private:
   bool must_ask() const noexcept;
 
   /// Null if the request was refused, or waits until it is known how far that one goes.
-  list_entry* entry_or_wait(const waiting_request& x, conversation_id id);
+  list_entry* entry_or_wait(const waiting_request& x, conversation_id id, seq_t named);
   void read_all_that_expired(const waiting_request& x, conversation_id id);
   void move_read_cursor(const waiting_request& x, conversation_id id, seq_t seq, ordinal_t ordinal);
   ec apply(list_entry& of, const wire::change_conversation& what) const;

@@ -485,5 +485,17 @@ BOOST_AUTO_TEST_CASE(what_was_written_since_an_entry_is_unread_although_the_entr
   BOOST_TEST(told()->unread == 5u);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_message_can_be_read_or_marked_before_the_inbox_is_told_of_it, fixture) {
+  add_room(1);
+  wake();
+  auto seq = store(1).seq;
+  BOOST_TEST(ask<wire::conversation>(wire::read{{room_of(1), seq}}).read == seq);
+  wire::change_conversation mark{.id = room_of(1), .what = how::mark_unread, .seq = store(1).seq};
+  BOOST_TEST(ask<wire::conversation>(mark).unread_from == mark.seq);
+  auto asked_before = heads_asked;
+  BOOST_TEST(ask<wire::conversation>(wire::read{{room_of(1), 1000}}).read == mark.seq);
+  BOOST_TEST(heads_asked == asked_before + 1);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 BOOST_AUTO_TEST_SUITE_END()
