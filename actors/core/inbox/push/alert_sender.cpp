@@ -68,8 +68,8 @@ void alert_sender::go_on() {
   std::map<device_id, std::tuple<rank, conversation_id, record::lack>> next;
   for (auto id : book_.pending()) {
     auto& x = *book_.find(id);
-    if (x.uncounted && x.review_at <= state_.now.trusted())
-      return; // The badge is not known yet.
+    if ((x.uncounted || x.review_at != 0) && x.review_at <= state_.now.trusted())
+      return; // The review may change the badge, which lists already show without the old share.
     for (auto& lack : x.lacking) {
       if (book_.course_of(lack.device).sending || book_.due(x, lack) > state_.now.trusted()
           || !has_place(lack.device))

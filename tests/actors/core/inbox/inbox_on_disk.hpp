@@ -27,8 +27,10 @@ struct inbox_on_disk {
   uint64_t numbers = 0; ///< Of requests.
   size_t rows_written = 0;
   size_t queries_made = 0;
-  bool holds_commits = false; ///< Says nothing of what is written, until told to.
-  uint64_t held = 0;          ///< The last of that.
+  bool holds_commits = false;      ///< Says nothing of what is written, until told to.
+  uint64_t held = 0;               ///< The last of that.
+  bool holds_other_shards = false; ///< The latest rows of other shards wait in `held_rows`.
+  std::vector<rows> held_rows;
 
   virtual ~inbox_on_disk() = default;
 
@@ -72,7 +74,10 @@ struct inbox_on_disk {
       queries_made += x.queries.size();
       for (auto& query : x.queries)
         BOOST_REQUIRE(run_query(disk, query, found.results.emplace_back()).ok());
-      step(std::move(found));
+      if (holds_other_shards && x.latest)
+        held_rows.push_back(std::move(found));
+      else
+        step(std::move(found));
     }
   }
 

@@ -306,5 +306,19 @@ BOOST_AUTO_TEST_CASE(an_operator_is_told_which_rule_holds_a_message_back) {
   BOOST_TEST(reason() == "the user has muted the conversation");
 }
 
+BOOST_AUTO_TEST_CASE(a_push_never_has_a_badge_that_the_list_has_left_behind) {
+  bob_writes("one");
+  bob_writes("two"); // Its push waits for the provider's answer to the first.
+  holds_other_shards = true;
+  BOOST_TEST(asks(laptop, wire::read{{club, 1}}) == ec::none);
+  answer();
+  BOOST_TEST(jobs.empty());
+  holds_other_shards = false;
+  for (auto& found : std::exchange(held_rows, {}))
+    step(found);
+  wait_for_job();
+  BOOST_TEST(answer().badge == 1u);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 BOOST_AUTO_TEST_SUITE_END()
