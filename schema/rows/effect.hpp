@@ -2,6 +2,7 @@
 
 #include "schema/frame.hpp"
 #include "schema/keys.hpp"
+#include "schema/limits/raft.hpp"
 
 #include <vector>
 
@@ -12,6 +13,11 @@ struct row {
   parley::key key;
   frame value;
 };
+
+/// Returns by how much a row with a value of this size raises the weight of an effect.
+constexpr size_t weight_of_row(size_t value_bytes) noexcept {
+  return value_bytes + limits::raft_row_bytes;
+}
 
 /// What one step changes on disk: all of it or nothing. It holds results, not
 /// commands, so that a replica that applies it need not decide anything.
@@ -27,6 +33,11 @@ struct effect {
 
   void erase(const key& k) {
     rows.push_back({k, {}});
+  }
+
+  /// Returns about how many bytes the rows take in an entry of the log, keys included.
+  size_t weight() const noexcept {
+    return bytes + rows.size() * weight_of_row(0);
   }
 
   /// Whether it changes nothing.

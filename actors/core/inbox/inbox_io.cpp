@@ -3,7 +3,6 @@
 #include "schema/codec.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/engine.hpp"
-#include "schema/limits/raft.hpp"
 
 #include <span>
 
@@ -124,13 +123,11 @@ void inbox_io::commit(effect what, std::function<void()> then, bool droppable) {
 }
 
 void inbox_io::append_in_parts(effect&& what, bool droppable) {
-  auto weight = [](const effect& x, size_t more_rows, size_t more_bytes) {
-    return x.bytes + more_bytes + (x.rows.size() + more_rows) * limits::raft_row_bytes;
-  };
-  if (weight(what, 0, 0) > limits::append_bytes) {
+  if (what.weight() > limits::append_bytes) {
     effect part;
     for (auto& row : std::exchange(what, {}).rows) {
-      if (!part.rows.empty() && weight(part, 1, row.value.size_bytes()) > limits::append_bytes)
+      if (!part.rows.empty()
+          && part.weight() + weight_of_row(row.value.size_bytes()) > limits::append_bytes)
         append(std::exchange(part, {}), droppable);
       part.put(row.key, std::move(row.value));
     }

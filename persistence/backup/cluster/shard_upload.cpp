@@ -73,7 +73,7 @@ private:
         rest = key_range{key::from(at), range.to};
         return false;
       }
-      auto size = value.size() + limits::raft_row_bytes;
+      auto size = weight_of_row(value.size());
       if (entries.empty() || entry_bytes + size > limits::raft_batch_bytes) {
         entries.emplace_back();
         entry_bytes = 0;

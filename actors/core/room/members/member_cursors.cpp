@@ -2,7 +2,6 @@
 
 #include "schema/codec.hpp"
 #include "schema/limits/engine.hpp"
-#include "schema/limits/raft.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -85,8 +84,7 @@ void member_cursors::write(room_log& log) {
   std::erase_if(users, [this](user_id x) { return room_.members.find(x) == nullptr; });
   for (auto next = users.begin(); next != users.end();) {
     effect rows;
-    while (next != users.end()
-           && rows.bytes + rows.rows.size() * limits::raft_row_bytes < limits::append_bytes)
+    while (next != users.end() && rows.weight() < limits::append_bytes)
       room_.members.write(*next++, rows);
     log.append_lazily(std::move(rows));
   }

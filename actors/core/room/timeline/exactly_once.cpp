@@ -1,6 +1,5 @@
 #include "actors/core/room/timeline/exactly_once.hpp"
 #include "schema/limits/messages.hpp"
-#include "schema/limits/raft.hpp"
 
 #include <algorithm>
 
@@ -129,7 +128,7 @@ void exactly_once::remember(const origin& from, record::client_id result) {
   auto& pending = log_.building();
   known.last_append = pending.number;
   pending.results[{from.user, from.device}].push_back(result);
-  pending.bytes_to_come += limits::raft_row_bytes;
+  pending.bytes_to_come += weight_of_row(0);
 }
 
 void exactly_once::remember_live(const origin& from, uint64_t counter, uint64_t digest) {

@@ -6,7 +6,6 @@
 #include "actors/core/room/webhook_places.hpp"
 #include "actors/core/timeline/timer_rows.hpp"
 #include "schema/limits/engine.hpp"
-#include "schema/limits/raft.hpp"
 
 #include <functional>
 #include <map>
@@ -38,8 +37,7 @@ struct pending_append {
 
   /// Whether what comes next belongs into another one.
   bool full() const noexcept {
-    return what.bytes + bytes_to_come + what.rows.size() * limits::raft_row_bytes
-           >= limits::append_bytes;
+    return what.weight() + bytes_to_come >= limits::append_bytes;
   }
 };
 
