@@ -80,8 +80,9 @@ struct directory : core::session_commons {
 
   /// What replicas know, for those who read.
   struct group_view {
-    std::atomic<bool> held{false};   ///< The rows are here, if not quite the latest.
-    std::atomic<bool> awaited{true}; ///< They are not, and may be wanted here.
+    std::atomic<bool> held{false};    ///< The rows are here, if not quite the latest.
+    std::atomic<bool> awaited{true};  ///< They are not, and may be wanted here.
+    std::atomic<bool> current{false}; ///< They are held, and have caught up since the start.
     std::atomic<uint64_t> leader{0};
     std::atomic<uint64_t> purged_before{0}; ///< The purger wants earlier entries out of the log.
   };
@@ -154,6 +155,13 @@ struct directory : core::session_commons {
   std::shared_ptr<http_client> http;
   parley::webhook_meters webhook_meters;
 
+  /// Returns `retry` from the start of a cluster's node until it has read the settings.
+  status settings_known() const {
+    if (replicas.empty() || webhooks.is_known())
+      return {};
+    return {ec::retry, "this node has not read the cluster's settings yet"};
+  }
+
   /// Returns this node's copy of the operators' settings, which stand in `webhooks`.
   parley::operations operations() const {
     auto known = webhooks.get();
@@ -219,7 +227,7 @@ struct directory : core::session_commons {
     if (what.latest)
       return fetcher;
     auto here = std::all_of(what.queries.begin(), what.queries.end(),
-                            [&](auto& y) { return groups[group(y).value].held.load(); });
+                            [&](auto& y) { return groups[group(y).value].current.load(); });
     return here ? loading_actor{history_of(x)} : loading_actor{fetcher};
   }
 

@@ -27,12 +27,20 @@ public:
     return known_;
   }
 
+  /// Returns false until settings were offered. Before that, null does not mean that there are
+  /// none.
+  bool is_known() const noexcept {
+    return is_known_;
+  }
+
+  /// Takes settings that were read from a current copy; null if that has none.
   void offer(const webhooks_ptr& x) {
     std::lock_guard guard{mutex_};
-    if (!take_newer(known_, x))
-      return;
-    has_before_send_ = x->before_send() != nullptr;
-    version_ = x->version;
+    if (take_newer(known_, x)) {
+      has_before_send_ = x->before_send() != nullptr;
+      version_ = x->version;
+    }
+    is_known_ = true;
   }
 
   /// Whether the shard's own copy was offered since this node leads it in that epoch. Every later
@@ -62,6 +70,7 @@ private:
   webhooks_ptr known_;
   std::atomic<uint64_t> version_{0};
   std::atomic<bool> has_before_send_{false};
+  std::atomic<bool> is_known_{false};
   std::array<std::atomic<uint64_t>, shard_count> read_in_{};
   std::atomic<size_t> announcements_{0};
 };

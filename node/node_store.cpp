@@ -1,4 +1,5 @@
 #include "actors/log.hpp"
+#include "actors/storage/read_settings.hpp"
 #include "node/log/audit_log.hpp"
 #include "node/node.hpp"
 #include "persistence/backup/node/backup_record.hpp"
@@ -101,15 +102,12 @@ status node::count_start(const node_options& options) {
   return disk_->write(batch, store::space::reserve); // Or a full disk could not even be read.
 }
 
-/// Shards give this node the settings while it leads one. Any replica has them too, but
-/// after a crash its rows are old until it has a leader, and might have a key that was removed.
+/// Shards give this node the settings while it leads one. Any current replica has them too.
 void node::read_settings() {
-  for (uint8_t i = 0; i < shard_count; ++i) {
-    std::optional<std::string> row;
-    auto is_current = !cluster_ || dir_->groups[i].leader != 0;
-    if (is_current && read_row(*disk_, keys::webhooks({i}), row).ok() && row)
-      return dir_->webhooks.offer(decode_webhooks(*row));
-  }
+  for (uint8_t i = 0; i < shard_count; ++i)
+    if ((!cluster_ || dir_->groups[i].current)
+        && parley::read_settings(*disk_, {i}, dir_->webhooks))
+      return;
 }
 
 /// Of a node on its own, which keeps it from its first start on.

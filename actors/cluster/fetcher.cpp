@@ -11,7 +11,7 @@ fetcher_state::fetcher_state(fetcher_actor::pointer self)
     : self(self), core_{[this](group_id id) {
         auto& group = dir->groups[id.value];
         auto leader = group.leader.load();
-        return core::row_place{group.held, leader == dir->self.value, {leader}};
+        return core::row_place{group.current, leader == dir->self.value, {leader}};
       }} {
   // nop
 }

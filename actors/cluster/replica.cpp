@@ -2,6 +2,7 @@
 
 #include "actors/actor_info.hpp"
 #include "actors/end_process.hpp"
+#include "actors/storage/read_settings.hpp"
 #include "actors/trace.hpp"
 #include "schema/identity.hpp"
 
@@ -181,6 +182,10 @@ void replica_state::carry_out(core::replica_actions&& out) {
   if (out.cut != 0)
     log::debug("event=log-cut shard={} upto={}", id_.value, out.cut);
   dir_->groups[id_.value].held = core_->holds_rows();
+  auto is_current = core_->has_current_rows();
+  if (dir_->groups[id_.value].current.exchange(is_current) != is_current && is_current
+      && id_ != map_group)
+    read_settings(*disk_, {id_.value}, dir_->webhooks);
   dir_->groups[id_.value].awaited = core_->awaits_rows();
   if (out.role)
     tell_role(*out.role);

@@ -42,10 +42,10 @@ void journal_state::add(append& x) {
 
 /// The message to itself comes behind all appends that have arrived.
 void journal_state::flush_soon(std::chrono::microseconds sent_at) {
-  if (std::exchange(awaited_, true))
-    return;
-  self->send(self, caf::unit);
-  oldest_ = sent_at;
+  if (!awaited_ || oldest_.count() == 0) // A replica's own rows have no time.
+    oldest_ = sent_at;
+  if (!std::exchange(awaited_, true))
+    self->send(self, caf::unit);
 }
 
 void journal_state::flush_late() {

@@ -118,6 +118,7 @@ void group::settle() {
     begin_term();
   if (!installing_) {
     apply();
+    note_if_caught_up();
     mark_if_due();
   }
   if (leading_)
@@ -135,6 +136,14 @@ void group::apply() {
       out_.pending().committed.push_back({applied_, x.term, x.command()});
     }
   }
+}
+
+/// A new leader knows what earlier ones committed only when an entry of its own term is.
+void group::note_if_caught_up() {
+  if (!caught_up_)
+    caught_up_ = serves()
+                 || (first_commit_heard_ && applied_ >= *first_commit_heard_
+                     && log_.term_at(applied_) == term());
 }
 
 void group::mark_if_due() {

@@ -89,6 +89,12 @@ public:
   /// of libraft's own transfer. `busy`: proposals or a change are on their way.
   verdict transfer(node_id to, moment now);
 
+  /// Returns true once this replica has applied all that was committed before it started. A
+  /// follower knows its leader earlier than that.
+  bool has_caught_up() const noexcept {
+    return caught_up_;
+  }
+
   // For metrics, placement and tests.
   raft::role role() const;
   bool votes() const;
@@ -153,6 +159,7 @@ private:
   void found_group(persisted& found);
   void settle();
   void apply();
+  void note_if_caught_up();
   void mark_if_due();
   index_t needed_by_followers() const;
   void tell_role();
@@ -195,6 +202,8 @@ private:
 
   index_t applied_ = 0;
   index_t rows_applied_; ///< The last command in the rows; ahead after a start or a copy.
+  std::optional<index_t> first_commit_heard_; ///< From a leader, since the start.
+  bool caught_up_ = false;
   std::optional<leadership> leading_;
   std::optional<mark_in_progress> marking_;
   std::optional<snapshot_mark> installing_;

@@ -77,6 +77,8 @@ void group::hear(const message& x, const install_snapshot& body) {
 void group::hear(const message& x, append_entries& body) {
   if (!std::ranges::all_of(body.entries, is_well_formed) || !follow(x))
     return;
+  if (!first_commit_heard_)
+    first_commit_heard_ = body.leader_commit;
   if (options_.guards.skip_committed_entries) // G11
     skip_committed(body);
   for (;;) {

@@ -37,6 +37,7 @@ void replica::open_group() {
       retire(); // A copy that nobody waited for.
     return;
   }
+  caught_up_with_.reset();
   options_.group.seed = random_();
   group_.emplace(options_.group, disk_, options_.id, std::move(found), now_);
   for (auto peer : unreachable_)
@@ -60,13 +61,16 @@ void replica::add(append&& x, replica_actions& out) {
       return refuse_for_space(x, out);
     x.what = {};
   }
-  auto bytes = x.what.bytes + x.what.rows.size() * limits::raft_row_bytes;
+  auto bytes = x.what.weight();
   auto& to = batch_for(bytes);
   to.bytes += bytes;
   if (!x.what.empty())
     to.effects.push_back(std::move(x.what));
-  if (!x.lazy)
-    to.writers[x.writer] = x.number;
+  if (x.lazy)
+    return;
+  if (to.writers.empty())
+    to.sent_at = x.sent_at;
+  to.writers[x.writer] = x.number;
 }
 
 /// Of this node's disk nothing is left but the reserve: that is for what other
@@ -143,10 +147,13 @@ void replica::propose() {
     auto said = group_->propose(entry, ++tokens_, now_);
     if (said == raft::verdict::busy)
       return; // Again when an earlier one has ended.
-    if (said == raft::verdict::accepted)
+    if (said == raft::verdict::accepted) {
+      if (unlogged_since_.count() == 0)
+        unlogged_since_ = next.sent_at;
       proposed_.emplace(tokens_, std::move(next));
-    else
+    } else {
       refuse(next);
+    }
     pending_.pop_front();
   }
 }
@@ -267,6 +274,8 @@ void replica::carry_out() {
   if (!from.fatal.empty())
     return fail(std::move(from.fatal));
   write(from);
+  if (!caught_up_with_ && group_->has_caught_up())
+    caught_up_with_ = appends_;
   for (auto& x : from.letters)
     out_->messages.push_back({x.to, {options_.id, std::move(x.bytes)}});
   for (auto& x : from.proposals)
@@ -319,6 +328,7 @@ void replica::append_rows(effect&& what) {
 
 void replica::append_log(effect&& what, uint64_t write) {
   hand_to_journal(std::move(what), write, false);
+  out_->appends.back().sent_at = std::exchange(unlogged_since_, {});
 }
 
 void replica::hand_to_journal(effect&& what, uint64_t write, bool behind) {

@@ -132,6 +132,12 @@ public:
     return group_ && !copy_ && group_->votes();
   }
 
+  /// Returns true if the rows are here and have all that was committed before this replica started.
+  /// Until then they are as old as a crash or an absence left them, and nobody may read them.
+  bool has_current_rows() const {
+    return holds_rows() && caught_up_with_ && is_written(*caught_up_with_);
+  }
+
   bool awaits_rows() const {
     return !holds_rows() && is_wanted(options_.group.self);
   }
@@ -146,6 +152,7 @@ private:
   struct batch {
     uint64_t epoch = 0; ///< Of all of them.
     raft::moment begun{};
+    std::chrono::microseconds sent_at{}; ///< Of the first append that somebody waits for.
     std::vector<effect> effects{};
     size_t bytes = 0;
     std::map<writer_id, uint64_t> writers{}; ///< And their last append in it, lazy ones apart.
@@ -247,6 +254,8 @@ private:
   std::deque<std::pair<uint64_t, std::vector<load_ticket>>> readable_; ///< By append.
 
   uint64_t appends_ = 0;
+  std::optional<uint64_t> caught_up_with_;     ///< The append with which the rows become current.
+  std::chrono::microseconds unlogged_since_{}; ///< `sent_at` of the oldest append not in the log.
   std::deque<written_up_to> writing_;
   raft::moment flush_at_{}; ///< Unless what is waited for is flushed by then.
 

@@ -50,7 +50,7 @@ void cluster_node::start() {
   part_taker_ = own(part_taker{});
   fetcher_.emplace([this](group_id x) {
     auto leader = groups_[x].core->role().leader;
-    return core::row_place{holds(x), leader == id, leader};
+    return core::row_place{has_current(x), leader == id, leader};
   });
   auto turns = std::make_shared<core::copy_turns>();
   auto begin_group = [&](group_id of) {
@@ -291,8 +291,9 @@ void cluster_node::carry(name from, writer_id as, actions&& what) {
   }
   for (auto& x : what.loads) {
     auto own_rows = !x.queries.empty() && keys::group_of(x.queries.front().range.from) == x.group;
-    auto all_here = std::all_of(x.queries.begin(), x.queries.end(),
-                                [this](auto& y) { return holds(keys::group_of(y.range.from)); });
+    auto all_here = std::all_of(x.queries.begin(), x.queries.end(), [this](auto& y) {
+      return has_current(keys::group_of(y.range.from));
+    });
     if (own_rows)
       hand_to_replica(from, std::move(x), [this, as](load& y) { take(y.group, std::move(y), as); });
     else if (!all_here)

@@ -208,6 +208,7 @@ private:
   void take(node_id from, const node_message& x);
   void end(const std::string& why);
   bool holds(group_id x) const;
+  bool has_current(group_id x) const;
   void say(node_id to, node_message&& x);
   void flush_soon(node_id to);
 

@@ -160,6 +160,10 @@ bool cluster_node::holds(group_id x) const {
   return at != groups_.end() && at->second.core->holds_rows();
 }
 
+bool cluster_node::has_current(group_id x) const {
+  return holds(x) && groups_.at(x).core->has_current_rows();
+}
+
 void cluster_node::meet(const parley::cluster_node& x) {
   if (x.id == id)
     return;

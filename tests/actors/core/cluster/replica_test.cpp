@@ -540,3 +540,36 @@ BOOST_AUTO_TEST_CASE(a_copy_of_nothing_ends_too) {
   BOOST_REQUIRE_EQUAL(then.copies.size(), 1u);
   BOOST_TEST((then.copies.front().what == copy_news::kind::done));
 }
+
+BOOST_FIXTURE_TEST_CASE(the_rows_of_a_restarted_replica_are_current_only_with_all_it_missed,
+                        three) {
+  node_id late{leader() == node_id{2} ? 3u : 2u};
+  BOOST_TEST(hosts[late].core->has_current_rows());
+  hosts[late].dead = true;
+  write();
+  write();
+  start(late);
+  hosts[late].dead = false;
+  auto was_held_but_old = false;
+  for (auto until = now + std::chrono::seconds{10}; now < until; run(step)) {
+    auto is_old = rows_at(late) < rows;
+    was_held_but_old |= is_old && hosts[late].core->holds_rows();
+    BOOST_REQUIRE(!(is_old && hosts[late].core->has_current_rows()));
+  }
+  BOOST_TEST(was_held_but_old);
+  BOOST_TEST(hosts[late].core->has_current_rows());
+}
+
+BOOST_FIXTURE_TEST_CASE(the_journal_learns_when_the_oldest_append_of_an_entry_was_sent, three) {
+  auto& leading = hosts[leader()];
+  replica_actions out;
+  for (uint64_t number : {1, 2}) {
+    append x{shard, leading.role.term, {9}, number, {}};
+    x.what.put(row(1000 + number), frame{"a message"});
+    x.sent_at = std::chrono::microseconds{100 * number};
+    leading.core->add(std::move(x), out);
+  }
+  leading.core->flush(now, out);
+  BOOST_REQUIRE(out.appends.size() == 1u);
+  BOOST_TEST(out.appends.front().sent_at.count() == 100);
+}
