@@ -49,7 +49,9 @@ add_library(parley_core STATIC
   core/inbox/delivery/receipt_queue.cpp
   core/inbox/erasing/unlisted_limit.cpp
   core/inbox/people/user_contacts.cpp
-  core/inbox/webhook_book.cpp
+  core/inbox/nobody/dispatcher_requests.cpp
+  core/inbox/nobody/settings_commands.cpp
+  core/settings/cluster_settings.cpp
   core/settings/webhook_changes.cpp
   core/settings/push_changes.cpp
   core/mail/batches.cpp

@@ -139,7 +139,8 @@ std::string node::why_not_ready(bool all) const {
   auto why = why_not_serving(*dir_, *disk_);
   if (!why.empty() || !cluster_)
     return why;
-  return all ? readiness::why_not_all(look_at_leaders()) : readiness_.why_not(look_at_leaders());
+  why = all ? readiness::why_not_all(look_at_leaders()) : readiness_.why_not(look_at_leaders());
+  return why.empty() ? dir_->settings_known().text : why;
 }
 
 status node::open_http_endpoint(const node_options& options) {

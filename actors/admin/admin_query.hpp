@@ -104,6 +104,7 @@ private:
 
   // Operators' keys, and cluster backups (admin_query_backups.cpp).
   bool has_operations();
+  bool knows_settings();
   bool admit(const change_operations& x);
   void take_step(shard_set shards);
 

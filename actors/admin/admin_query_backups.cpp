@@ -30,17 +30,27 @@ bool admin_query_state::admit(const change_operations& x) {
   return usable.ok();
 }
 
+/// Returns false, and tells the operator to try again, if this node has not read them yet.
+bool admin_query_state::knows_settings() {
+  auto known = dir_->settings_known();
+  if (!known.ok())
+    refuse(known.code, known.text);
+  return known.ok();
+}
+
 void admin_query_state::ask(const admin::ask_operators&) {
-  answer(core::describe_operators(dir_->operations()));
+  if (knows_settings())
+    answer(core::describe_operators(dir_->operations()));
 }
 
 void admin_query_state::ask(const admin::ask_backups&) {
-  answer(core::describe_backups(dir_->operations()));
+  if (knows_settings())
+    answer(core::describe_backups(dir_->operations()));
 }
 
 void admin_query_state::ask(const admin::cluster_backup& x) {
   if (x.what != admin::cluster_backup::verb::ask) {
-    if (!has_operations())
+    if (!has_operations() || !knows_settings())
       return;
     if (auto begun = endpoint_->begin_cluster_backup(x); !begun.ok())
       return refuse(begun.code, begun.text);

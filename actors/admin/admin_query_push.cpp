@@ -45,6 +45,8 @@ void admin_query_state::command_settings(admin::give_command& x) {
     core::complete_app(change->values);
     wrong = core::check_app(change->values);
   } else if (change != nullptr && changes_credentials(*change)) {
+    if (!knows_settings())
+      return;
     auto known = dir_->webhooks.get();
     auto app = known ? known->push.find(change->values.name) : nullptr;
     if (app == nullptr)

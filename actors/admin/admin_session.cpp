@@ -87,8 +87,11 @@ void admin_session_state::greet(uint64_t number, const admin::hello& x) {
     return end(number, ec::version, wrong_version);
   if (x.agent.size() > limits::agent_bytes)
     return end(number, ec::too_large);
+  refusal_ = endpoint_->dir->settings_known(); // First, for they may come at any moment.
   auto known = endpoint_->identify(x.key, peer_);
   if (!known) {
+    if (refusal_.ok())
+      refusal_ = {ec::wrong_credentials, "wrong admin key"};
     audit("event=admin-refused from={} reason=wrong-key", peer_);
     phase_ = phase::refusing;
     number_ = number;
@@ -135,7 +138,7 @@ void admin_session_state::write(const frame& bytes) {
 
 void admin_session_state::stop_waiting() {
   if (phase_ == phase::refusing)
-    end(number_, ec::wrong_credentials, "wrong admin key");
+    end(number_, refusal_.code, refusal_.text);
   else if (phase_ == phase::deserted)
     leave();
 }

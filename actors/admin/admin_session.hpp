@@ -62,6 +62,7 @@ private:
   std::shared_ptr<actors_count> counted_ = std::make_shared<actors_count>();
   std::chrono::microseconds heard_at_{};
   uint64_t number_ = 0; ///< Of the hello that is to be refused.
+  status refusal_;      ///< Why it is refused.
 };
 
 /// Forked by the admin listener.

@@ -98,9 +98,10 @@ operator_calls::identify(const call& x) const {
     return refuse_host();
   auto key =
     is_session ? endpoint_->dashboard.key_of(x.key, steady_now()) : from_hex(x.key).value_or("");
+  auto known = endpoint_->dir->settings_known(); // First, for they may come at any moment.
   auto who = endpoint_->identify(key, x.peer);
   if (!who)
-    return refuse_key(x);
+    return known.ok() || key.empty() ? refuse_key(x) : problem(known.code, known.text);
   return caller{*std::move(who), std::move(key)};
 }
 

@@ -7,7 +7,8 @@
     tools/cli <- node, tools
 
 In actors/core, every folder may include `base`, `net`, `telemetry` and `timeline`, and the
-subjects `mail` besides, but no subject another one. Each layer names the folders and libraries
+subjects `mail` besides, but no subject another one, except that inboxes carry the `settings`.
+Each layer names the folders and libraries
 that it may include; std is free everywhere. A few files are let through by name, with the
 reason. And no actor includes another actor's header: what several share has no .cpp of its own,
 or is no actor: actors/threads, the loop over sockets, and the HTTP clients.
@@ -25,10 +26,10 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 CORE = {"schema", "actors/core/base", "actors/core/net", "actors/core/telemetry",
         "actors/core/timeline"}
-SUBJECTS = ("session", "room", "inbox", "shard")
+SUBJECTS = ("session", "room", "shard")
 CARRIED_OUT = {f"actors/core/{subject}"
-               for subject in (*SUBJECTS, "mail", "files", "cluster", "web", "webhooks",
-                               "push")}
+               for subject in (*SUBJECTS, "inbox", "mail", "files", "cluster", "web", "webhooks",
+                               "push", "settings")}
 
 # Folder: (folders, libraries). The longest matching folder counts.
 LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
@@ -46,6 +47,9 @@ LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
     "actors/core/mail": (CORE | {"actors/core/mail"}, set()),
     **{f"actors/core/{subject}": (CORE | {"actors/core/mail", f"actors/core/{subject}"}, set())
        for subject in SUBJECTS},
+    "actors/core/settings": ({"schema", "actors/core/settings"}, set()),
+    "actors/core/inbox": (CORE | {"actors/core/mail", "actors/core/settings", "actors/core/inbox"},
+                          set()),
     **{f"actors/core/{subject}":
        (CORE | {"actors/core/mail", f"actors/core/{subject}", "persistence"}, set())
        for subject in ("files", "cluster")},

@@ -32,7 +32,8 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
                [this](auto& which, ec why) { disconnect(which, why); }),
       listing_(state_, io_), privacy_(state_, io_, presence_, receipts_, pushes_),
       limits_(state_, io_, presence_), unlisted_(state_, io_), copies_(state_, io_),
-      erasing_(state_, io_, contacts_, copies_), webhooks_(state_, io_, copies_),
+      erasing_(state_, io_, contacts_, copies_), settings_(state_, io_),
+      dispatcher_(state_, io_, settings_, copies_),
       app_users_(state_, io_, [this](auto& which, ec why) { disconnect(which, why); }),
       id_secret_(state_, io_), finder_(state_, io_), keys_(state_, io_, devices_, presence_),
       owners_(state_, io_) {
@@ -64,7 +65,7 @@ void inbox::start(moment now, actions& out) {
           contacts_.when_known([] {}); // Reading them deletes it.
       }
     if (reads_webhooks_)
-      webhooks_.load(x.results[3]);
+      settings_.load(x.results[3]);
     load_list(x.results[1]);
   });
 }

@@ -15,6 +15,7 @@
 #include "actors/core/inbox/logins/known_devices.hpp"
 #include "actors/core/inbox/logins/logins.hpp"
 #include "actors/core/inbox/logins/online_sessions.hpp"
+#include "actors/core/inbox/nobody/dispatcher_requests.hpp"
 #include "actors/core/inbox/notification_feed.hpp"
 #include "actors/core/inbox/owned_files.hpp"
 #include "actors/core/inbox/people/app_users.hpp"
@@ -27,7 +28,6 @@
 #include "actors/core/inbox/people/user_contacts.hpp"
 #include "actors/core/inbox/push/pushes.hpp"
 #include "actors/core/inbox/push/token_owners.hpp"
-#include "actors/core/inbox/webhook_book.hpp"
 
 #include <optional>
 #include <string>
@@ -126,8 +126,8 @@ private:
   template <class F>
   auto ask_all(F f) {
     return f(delivery_, conversations_, contacts_, presence_, files_, logins_, devices_, sessions_,
-             profile_, feed_, quiet_, closing_, listing_, privacy_, limits_, erasing_, webhooks_,
-             app_users_, id_secret_, finder_, keys_, pushes_);
+             profile_, feed_, quiet_, closing_, listing_, privacy_, limits_, erasing_, settings_,
+             dispatcher_, app_users_, id_secret_, finder_, keys_, pushes_);
   }
 
   // What concerns several parts.
@@ -202,7 +202,8 @@ private:
   unlisted_limit unlisted_;
   held_copies copies_;
   erasing erasing_;
-  webhook_book webhooks_;
+  settings_commands settings_;
+  dispatcher_requests dispatcher_;
   app_users app_users_;
   id_secret id_secret_;
   finder finder_;

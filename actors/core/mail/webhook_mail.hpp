@@ -78,6 +78,7 @@ struct worker_request {
   uint64_t number = 0;
   webhook_id feed;
   std::variant<wire::pull, settlement> what;
+  webhooks_ptr settings{}; ///< They say whether the feed exists.
 };
 
 /// The replay is durable in a conversation.

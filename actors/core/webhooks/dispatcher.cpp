@@ -114,6 +114,7 @@ void dispatcher::on(const lease_news& x) {
 }
 
 void dispatcher::on(const worker_request& x) {
+  on(x.settings);
   if (auto at = pulled_.find(x.feed); at != pulled_.end())
     return at->second.events.take(x);
   auto why = wire::make_error(ec::no_request, "no webhook with 'pull' has this id");
@@ -163,9 +164,12 @@ void dispatcher::look_after() {
   if (!std::exchange(looking_, true))
     io_.load_latest(keys::webhooks({0}), [this](const rows* found) {
       looking_ = false;
+      if (found == nullptr)
+        return;
       auto known = hooks_;
-      if (found != nullptr)
-        learn_webhooks(found->results[0], known, *io_.out);
+      learn_webhooks(found->results[0], known, *io_.out);
+      if (!std::exchange(has_looked_, true)) // The node also learns that there are no settings.
+        io_.out->webhooks.emplace_back(known);
     });
   if (!hooks_)
     return;

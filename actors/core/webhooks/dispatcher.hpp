@@ -83,6 +83,7 @@ private:
   std::array<uint64_t, shard_count> copies_{}; ///< The version that each shard is known to have.
   std::chrono::microseconds look_at_{};
   bool looking_ = false;
+  bool has_looked_ = false;
 };
 
 } // namespace parley::core

@@ -138,7 +138,11 @@ class ThreeNodes(unittest.TestCase):
         self.assertEqual(ctl(lone, "cluster", "status", key=key).returncode, 0)
         lone.kill()
         lone.start()
-        self.assertIn("wrong admin key", ctl(lone, "cluster", "status", key=key).stderr)
+        unknown = "has not read the cluster's settings yet"
+        self.assertIn(unknown, ctl(lone, "cluster", "status", key=key).stderr)
+        self.assertIn(unknown, ctl(lone, "operator", "list").stderr)
+        with open(key, encoding="utf-8") as file:
+            self.assertTrue(lone.operate("GET", "cluster", key=file.read().strip()).json["retryable"])
         self.assertEqual(ctl(lone, "cluster", "status").returncode, 0)
 
     def test_only_a_terminal_is_asked_before_what_cannot_be_undone(self):

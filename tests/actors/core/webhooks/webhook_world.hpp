@@ -58,6 +58,8 @@ struct webhook_world {
   size_t most_open = 0;     ///< Of the dispatcher.
   std::map<conversation_id, seq_t> acknowledged;
   outcome last_outcome;
+  std::vector<ec> refusals;          ///< Of requests.
+  bool reads_of_others_fail = false; ///< As while shard 0 has no leader.
 
   webhook_world() {
     crash();
@@ -129,7 +131,7 @@ struct webhook_world {
       });
     for (auto& x : out.loads)
       live->disk.emplace_back([this, x, read] {
-        rows found{x.token, ec::none, {}};
+        rows found{x.token, x.latest && reads_of_others_fail ? ec::retry : ec::none, {}};
         for (auto& query : x.queries)
           (void)run_query(disk, query, found.results.emplace_back());
         read(found);
@@ -159,6 +161,8 @@ struct webhook_world {
         if (auto said = wire::decode_server(x.bytes);
             auto sent = std::get_if<wire::sent>(&said->body))
           acknowledged[sent->conversation] = std::max(acknowledged[sent->conversation], sent->seq);
+        else if (auto error = std::get_if<wire::error>(&said->body))
+          refusals.push_back(error->code);
   }
 
   /// So many steps, or until nobody has anything to do.
@@ -206,11 +210,15 @@ struct webhook_world {
     change({change_webhook::verb::add, {.url = "http://receiver"}, change_webhook::url});
   }
 
-  void say(conversation_id in, const wire::client_body& what) {
+  requests burst_of(const wire::client_body& what) {
     auto from = std::make_shared<const origin>(
       origin{make_session({1}, 1), user_of("ada"), {7}, record::role::person, "ada"});
     auto bytes = wire::encode(wire::client_frame{++numbers, what});
-    give(in, room_event{requests{from, {{numbers, wire::decode_client(bytes)->body, bytes}}}});
+    return {from, {{numbers, wire::decode_client(bytes)->body, bytes}}};
+  }
+
+  void say(conversation_id in, const wire::client_body& what) {
+    give(in, room_event{burst_of(what)});
   }
 
   /// Into one of Ada's direct chats.

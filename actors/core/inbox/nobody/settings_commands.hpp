@@ -1,0 +1,45 @@
+#pragma once
+
+#include "actors/core/inbox/inbox_io.hpp"
+#include "actors/core/settings/cluster_settings.hpp"
+
+#include <functional>
+
+namespace parley::core {
+
+/// Reads and writes the shard's row of the cluster's settings. The inbox of nobody does this,
+/// because each shard has one and it is a writer.
+class settings_commands {
+public:
+  settings_commands(inbox_state& state, inbox_io& io)
+      : state_(state), io_(io), settings_(shard_of(state.id)) {
+    // nop
+  }
+
+  void load(const std::vector<row>& found);
+
+  template <class Change>
+    requires requires(cluster_settings y, Change x, effect z) { y.decide(x, time_us{}, z); }
+  void execute(uint64_t ticket, const Change& x) {
+    effect change;
+    auto result = settings_.decide(x, state_.now.wall, change);
+    commit(ticket, std::move(change), std::move(result));
+  }
+
+  void execute(uint64_t ticket, const show_webhooks& x);
+  void execute(uint64_t ticket, const show_push& x);
+  void execute(uint64_t ticket, const copy_webhooks& x);
+
+  /// Calls `then` once the inbox's settings say whether this webhook exists. A copy that is older
+  /// than the webhook cannot say that, so shard 0 is asked; if that fails, `then` gets `retry`.
+  void when_known(webhook_id id, std::function<void(ec)> then);
+
+private:
+  void commit(uint64_t ticket, effect change, outcome result);
+
+  inbox_state& state_;
+  inbox_io& io_;
+  cluster_settings settings_;
+};
+
+} // namespace parley::core

@@ -1,0 +1,61 @@
+#include "actors/core/settings/cluster_settings.hpp"
+
+#include "actors/core/settings/operations_changes.hpp"
+#include "actors/core/settings/push_changes.hpp"
+#include "actors/core/settings/webhook_changes.hpp"
+
+#include <memory>
+#include <utility>
+
+namespace parley::core {
+
+void cluster_settings::load(const std::vector<row>& found) {
+  for (auto& x : found)
+    current_ = decode_webhooks(x.value.bytes());
+}
+
+void cluster_settings::copy(const webhooks_ptr& original, effect& change) {
+  if (take_newer(current_, original))
+    change.put(keys::webhooks(shard_), encode(*current_));
+}
+
+template <class Apply>
+outcome cluster_settings::revise(effect& change, Apply apply) {
+  auto next = current_ ? *current_ : webhooks{};
+  outcome result;
+  result.code = apply(next, result.facts);
+  if (result.code != ec::none)
+    return result;
+  result.facts.emplace_back("version", ++next.version);
+  copy(std::make_shared<const webhooks>(std::move(next)), change);
+  return result;
+}
+
+outcome cluster_settings::decide(const change_webhook& x, time_us now, effect& change) {
+  return revise(change, [&](webhooks& next, facts& shown) { return apply(x, next, now, shown); });
+}
+
+outcome cluster_settings::decide(const change_push& x, time_us, effect& change) {
+  return revise(change, [&](webhooks& next, facts& shown) { return apply(x, next.push, shown); });
+}
+
+outcome cluster_settings::decide(const change_operations& x, time_us now, effect& change) {
+  return revise(
+    change, [&](webhooks& next, facts& shown) { return apply(x, next.operations, now, shown); });
+}
+
+outcome cluster_settings::show(const show_webhooks& x) const {
+  outcome result;
+  for (auto& hook : current_ ? current_->all : std::vector<webhook>{})
+    if (!x.id || x.id == hook.id)
+      result.facts.emplace_back("id", hook.id.value, describe(hook));
+  if (x.id && result.facts.empty())
+    result.code = ec::no_request;
+  return result;
+}
+
+outcome cluster_settings::show(const show_push&) const {
+  return {.facts = describe(current_ ? current_->push : push_settings{})};
+}
+
+} // namespace parley::core
