@@ -2,8 +2,9 @@
 
 # The protocol between a client and a node.
 #
-# A connection carries ClientFrames one way and ServerFrames the other, each in Cap'n Proto's standard stream framing
-# (segment table, then segments; not packed). Over WebSocket the same bytes travel in binary messages.
+# A connection carries ClientFrames one way and ServerFrames the other, each in Cap'n Proto's
+# standard stream framing (segment table, then segments; not packed). Over WebSocket the same bytes
+# travel in binary messages.
 #
 #   client                                server
 #     hello            ------------------>
@@ -15,32 +16,34 @@
 #                      <------------------  message         (push, request id 0)
 #     ack              ------------------>                  (never answered)
 #
-# Every request but ack and pong carries a request id of the client's choice other than 0 and is answered once, with the
-# same id. Pushes carry 0. Evolution follows Cap'n Proto's rules: fields and union members are only ever added; a
-# member the other side does not know is answered with `unsupported` and the connection stays open.
-# docs/build/protocol.md explains each exchange. Times are microseconds since 1970, by the server's clock.
+# Every request but ack and pong carries a request id of the client's choice other than 0 and is
+# answered once, with the same id. Pushes carry 0. Evolution follows Cap'n Proto's rules: fields and
+# union members are only ever added; a member the other side does not know is answered with
+# `unsupported` and the connection stays open. docs/build/protocol.md explains each exchange. Times
+# are microseconds since 1970, by the server's clock.
 #
-# Clients can ignore the annotations, which stand at the end. Comments become the descriptions of the OpenAPI document.
+# Clients can ignore the annotations, which stand at the end. Comments become the descriptions of
+# the OpenAPI document.
 
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("parley::wire::schema");
 $header("schema/wire.hpp");
 
 struct Id $byHand {
-  # 128 bits: a user (BLAKE2b of the normalized name) or a conversation.
+  # The 128-bit id of a user (BLAKE2b of the normalized name) or of a conversation.
   high @0 :UInt64;
   low @1 :UInt64;
 }
 
 struct Cursor {
-  # A place in a conversation.
+  # A cursor names one message by its conversation and its seq.
   conversation @0 :Id;
   seq @1 :UInt64 $required;
-  # The number of a message.
+  # The seq of the message, which is its number in the conversation.
 }
 
 struct Content $byHand $shape("Content") {
-  # What a person or a bot wrote. The engine stores it and never looks into `custom`.
+  # The content that a person or a bot wrote. The node stores it and never looks into `custom`.
   union {
     text @0 :Text;
     custom @1 :Custom;
@@ -50,7 +53,7 @@ struct Content $byHand $shape("Content") {
     sealed @6 :Sealed;
   }
   interrupted @5 :Bool $json("");
-  # The text grew and was not finished. Only the node sets it.
+  # The message was a growing message that its writer did not finish. Only the node sets this field.
 
   struct Custom $json("") {
     kind @0 :Text;
@@ -58,257 +61,267 @@ struct Content $byHand $shape("Content") {
   }
 
   struct File $json("File") $shape("PictureSize") {
-    # Refers to a file that the sender has uploaded or keeps.
+    # A file in a message. The sender must have uploaded the file, or kept it from another message.
     name @0 :Text $required;
     type @1 :Text;
-    # As in MIME: image/png. May be empty.
+    # The media type of the file, such as image/png. It may be empty.
     size @2 :UInt64 $required;
-    # In bytes.
+    # The size of the file in bytes.
     hash @3 :Data $json("sha256");
-    # The SHA-256 of the bytes.
+    # The SHA-256 of the file's bytes.
     width @4 :UInt32 $json("");
     height @5 :UInt32 $json("");
-    # Of a picture or film, in pixels, so that clients can leave room for it; 0: not known.
+    # The width and height of a picture or video in pixels, so that clients can reserve space for
+    # it. They are 0 if unknown.
     preview @6 :Data $sparse $optional;
-    # A tiny picture to show until the file is loaded.
+    # A tiny picture that clients show until the file has loaded.
     key @7 :Data $sparse $optional;
-    # Decrypts the file. It stands only inside a sealed body, and nodes refuse it elsewhere.
+    # The key that decrypts the file. It may appear only inside a sealed body, and the node refuses
+    # it elsewhere.
     thumbnail @8 :Thumbnail $sparse $optional;
     durationMs @9 :UInt32 $optional;
-    # The length of a voice note or a film.
+    # The length of a voice note or a video in milliseconds.
     waveform @10 :Data $sparse $optional;
     # The loudness of a voice note from its start to its end, in up to 64 bytes.
   }
 
   struct Thumbnail $json("Thumbnail") $shape("FileAddress") {
-    # A small picture of a file. It is another file of the sender.
+    # A small picture of a file. The sender uploads the thumbnail as a file of its own.
     type @0 :Text;
-    # As in MIME: image/webp.
+    # The media type of the thumbnail, such as image/webp.
     size @1 :UInt64 $required;
-    # In bytes, up to 256 KiB.
+    # The size of the thumbnail in bytes, up to 256 KiB.
     hash @2 :Data $json("sha256");
-    # The SHA-256 of the bytes.
+    # The SHA-256 of the thumbnail's bytes.
     key @3 :Data $sparse $optional;
-    # Decrypts the thumbnail. It stands only inside a sealed body.
+    # The key that decrypts the thumbnail. It may appear only inside a sealed body.
   }
 
   struct Location $json("Location") {
     # A place on Earth.
     latitude @0 :Float64 $required;
-    # Degrees north.
+    # The latitude in degrees north of the equator.
     longitude @1 :Float64 $required;
-    # Degrees east.
+    # The longitude in degrees east of Greenwich.
     label @2 :Text;
   }
 
   struct Sealed $json("Sealed") {
-    # A content that only the members' devices can read. docs/build/sealed.md has its format.
+    # Content that is encrypted end to end, so that only the members' devices can read it.
+    # docs/build/sealed.md has its format.
     epoch @0 :UInt64 $required;
-    # Names the key.
+    # The epoch whose key encrypts the body.
     body @1 :Data $required $form("base64");
-    # Up to 32 KiB.
+    # The encrypted content, of up to 32 KiB.
     files @2 :List(Attached) $sparse $optional;
-    # The files that the body names, and then their thumbnails.
+    # The files that the body names, followed by their thumbnails.
 
     struct Attached $json("SealedFile") $shape("FileAddress") {
-      # An encrypted file.
+      # An encrypted file that belongs to a sealed message.
       hash @0 :Data $json("sha256");
       # The SHA-256 of the encrypted bytes.
       size @1 :UInt64 $required;
-      # Their number.
+      # The size of the encrypted file in bytes.
     }
   }
 
   struct Composed $json("") {
-    # Any of the above, with what stands around it: plain content stays small.
+    # Wraps another kind of content with a reply, mentions and other additions, so that plain
+    # content stays small.
     content @0 :Content $member("");
-    # Not composed itself.
+    # The wrapped content, which must not be composed itself.
     replyTo @1 :UInt64;
-    # The seq of the message in this conversation that this one answers; 0: none.
+    # The seq of the message in this conversation that this one answers, or 0 if it answers none.
     mentions @2 :List(Text) $sparse;
     # The names of the members who are mentioned.
     forwarded @3 :Text $sparse;
-    # The sender's own name marks a forwarded message. The node drops any other name.
+    # A sender marks a message as forwarded by putting the sender's own name here. The node drops
+    # any other name.
     data @4 :Text $sparse;
-    # The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
+    # The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it.
     attachments @5 :List(File) $sparse;
-    # Up to 10 files beside a text, which may then be empty.
+    # The files that go with the text, up to 10. With attachments the text may be empty.
     fallback @6 :UInt32 $member("");
-    # So many bytes at the end of the text stand for the attachments, as in "\n[+2 files]". Clients that show
-    # attachments cut them off.
+    # The number of bytes at the end of the text that stand for the attachments, as in "\n[+2
+    # files]". Clients that show attachments cut these bytes off.
     thread @7 :UInt64;
-    # The seq of the message in whose thread this one is a reply; 0: none.
+    # The seq of the thread's root if this message is a reply in a thread, and otherwise 0.
     mentionAll @8 :Bool;
     # All members of the room are mentioned.
     expires @9 :Int64;
-    # When the message disappears; 0: never. Only the node sets it.
+    # The time at which the message disappears, or 0 if it stays. Only the node sets this field.
     alert @10 :Alert;
   }
 }
 
 struct Revision $tag("kind") $json("") {
-  # A change of an earlier message, numbered like a message so that all members see it in the same place.
+  # A change of an earlier message, numbered like a message so that all members see it in the same
+  # place.
   target @0 :UInt64;
-  # The seq of the message.
+  # The seq of the message that is changed.
   union {
     edit @1 :Content $member("content");
-    # The content of the message from now on.
+    # The new content of the message.
     recall @2 :Void;
-    # Removes the content everywhere but where it was received.
+    # Erases the content on the node. The node cannot erase copies that devices have already
+    # received.
     react @3 :Text $member("reaction");
     unreact @4 :Text $member("reaction");
   }
   count @5 :UInt32;
-  # In records: how many members react in this way now.
+  # In a stored reaction, the number of members who now react in this way.
   message @6 :UInt64;
-  # In records of the recall of a reaction: the seq of the message that has lost it.
+  # In the stored recall of a reaction, the seq of the message that has lost the reaction.
   thread @7 :UInt64;
-  # In records of the recall of a reply: the seq of the message whose thread has lost it.
+  # In the stored recall of a reply, the seq of the root of its thread.
 }
 
 struct Reaction $json("") {
   what @0 :Text;
   count @1 :UInt32;
   record @2 :UInt64;
-  # The seq of the latest of these reactions, by which an admin recalls it; 0: not known.
+  # The seq of the latest of these reactions, by which an admin recalls it, or 0 if it is unknown.
 }
 
 struct Revised $json("") {
-  # A message that was changed, as it is now. History shows it in the place of the first content.
+  # The current state of a message that was changed. History shows it in place of the first content.
   content @0 :Content;
   edited @1 :UInt64;
-  # The seq of the last edit; 0: there are only reactions.
+  # The seq of the last edit, or 0 if the message was never edited.
   reactions @2 :List(Reaction);
   replies @3 :UInt32;
   lastReply @4 :UInt64;
-  # How many replies its thread has, and the seq of the last one.
+  # The number of replies in the message's thread, and the seq of the last reply.
 }
 
 struct Tombstone {
-  # Stands in the place of a message that is gone. It counts as the message did.
+  # A tombstone stands in the place of a message that is gone, and counts as that message did.
   why @0 :Why;
   by @1 :UInt64 $json("");
   # The seq of the recall.
   expired @2 :Bool $optional;
-  # It has disappeared at its time, and nobody has recalled it.
+  # The message disappeared at its expiry time. Nobody recalled it.
   replies @3 :UInt32 $optional;
-  # In history: how many replies its thread has.
+  # The number of replies in the message's thread. Only history has this field.
   lastReply @4 :UInt64 $optional;
-  # In history: the seq of the last one.
+  # The seq of the last reply in the message's thread. Only history has this field.
 
   enum Why {
-    # Why a message is gone.
+    # The reason why a message is gone.
     recalled @0;
     hidden @1;
-    # The user has hidden it. Others see it.
+    # The user has hidden the message. Other members still see it.
   }
 }
 
 enum Role {
-  # The rank of a member in a room. docs/build/protocol.md has a table of what each may do.
+  # The rank of a member in a room. docs/build/protocol.md has a table of what each role may do.
   member @0;
   admin @1;
   owner @2;
 }
 
 struct Retention {
-  # How long messages are kept. A message that is beyond either limit is deleted.
+  # The limits on how long messages are kept. A message that is beyond either limit is deleted.
   seconds @0 :UInt64;
-  # The greatest age; 0: no limit.
+  # The greatest age of a message in seconds, or 0 for no limit.
   messages @1 :UInt64;
-  # How many of the last messages stay, without events and changes; 0: no limit.
+  # The number of newest messages that are kept, or 0 for no limit. Events and changes do not count.
 }
 
 enum Access {
-  # How users enter a room.
+  # The way in which users enter a room.
   closed @0;
-  # By invitation only.
+  # Users enter only by an invitation or a link.
   open @1;
-  # By themselves.
+  # Users join by themselves.
   byRequest @2;
-  # They ask, and an admin approves.
+  # Users ask to join, and an admin approves.
 }
 
 enum HistoryAccess {
-  # What the members of a room may read of the time in which they were not in it.
+  # The part of a room's history that members may read from the time when they were not members.
   joined @0;
-  # Nothing.
+  # Members read only the messages that were written while they were members.
   shared @1;
-  # Everything that is written from now on.
+  # Current members read all messages that were written since the room got this setting.
   all @2;
-  # Also what was written before. It needs an API key with the scope `read`. Answers call it `shared`.
+  # Current members also read the messages from before this setting. Setting it needs an API key
+  # with the scope `read`. Answers report it as `shared`.
 }
 
 struct Event $shape("EventValues") {
   # A change of a room, numbered like a message so that all members see it in the same place.
   kind @0 :Kind $json("event_kind");
   members @1 :List(Text);
-  # The names of the users whom it concerns.
+  # The names of the users whom the event concerns.
   text @2 :Text $sparse $optional;
-  # The new title or announcement, or the reason of a ban.
+  # The new title or announcement, or the reason for a ban.
   until @3 :Int64 $optional;
-  # The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link.
+  # The time at which a mute, a ban, an offer of the room or a link ends. With 0 a mute is lifted,
+  # and a ban never ends.
   role @4 :Role $json("");
-  # The role in `appointed`, `invitersChanged` and `mentionAllChanged`.
+  # The new role, in an `appointed`, `invitersChanged` or `mentionAllChanged` event.
   access @5 :Access $json("");
-  # Of `accessChanged`.
+  # The new access, in an `accessChanged` event.
   keep @6 :Retention $sparse $json("");
-  # Of `keepChanged`.
+  # The new retention, in a `keepChanged` event.
   seconds @7 :UInt32 $optional;
-  # The new value of `slowChanged`, `newcomersChanged` and `disappearingChanged`. Of `banned`: how far back messages
-  # were recalled.
+  # The new number of seconds, in a `slowChanged`, `newcomersChanged` or `disappearingChanged`
+  # event. In a `banned` event, the user's messages of the last so many seconds were recalled.
   target @8 :UInt64 $optional;
-  # The seq of the message in `pinned` and `unpinned`.
+  # The seq of the message, in a `pinned` or `unpinned` event.
 
   enum Kind {
-    # What happened in a room.
+    # The kind of change that happened in a room.
     created @0;
     added @1;
     joined @2;
     left @3;
     removed @4;
     banned @5;
-    # Only in the log of a room.
+    # Users were banned. This event appears only in the room's log.
     unbanned @6;
-    # Only in the log of a room.
+    # A ban was lifted. This event appears only in the room's log.
     asked @7;
-    # A user asks to be let in. Only in the log of a room.
+    # A user asks to join. This event appears only in the room's log.
     refused @8;
-    # A user who asked is not let in. Only in the log of a room.
+    # An admin refused a user's request to join. This event appears only in the room's log.
     appointed @9;
-    # A member has another role.
+    # A member was given another role.
     muted @10;
-    # Only in the log of a room.
+    # Members were muted, or their mute was lifted. This event appears only in the room's log.
     quieted @11;
-    # Only admins may write.
+    # The room is now quiet, so only admins may write.
     unquieted @12;
-    # Everybody may write again.
+    # The room is no longer quiet, so all members may write again.
     renamed @13;
     announced @14;
     accessChanged @15;
     dissolved @16;
-    # The last event of a room.
+    # The room was dissolved. This is its last event.
     keepChanged @17;
-    # Messages are kept for another time.
+    # The room's retention has changed.
     offered @18;
-    # A member may claim the room. Without members: the offer is withdrawn.
+    # The owner offered the room to a member, who may claim it. If the event names no member, the
+    # offer was withdrawn.
     invitersChanged @19;
     slowChanged @20;
     newcomersChanged @21;
     invited @22;
-    # Only in the log of a room.
+    # Users were invited. This event appears only in the room's log.
     recalled @23;
-    # An admin recalled what the member wrote. Only in the log of a room.
+    # An admin recalled a member's message. This event appears only in the room's log.
     linkMade @24;
-    # Only in the log of a room.
+    # A link into the room was made. This event appears only in the room's log.
     linkRevoked @25;
-    # Only in the log of a room.
+    # A link into the room was revoked. This event appears only in the room's log.
     historyShared @26;
-    # Members who join later may read what is written from here on.
+    # Members who join later may read the messages from this event on.
     pastShared @27;
-    # Members may read all that was ever written.
+    # Current members may read the room's whole history.
     historyClosed @28;
-    # Members may read only what was written while they were members.
+    # Members may read only the messages that were written while they were members.
     managed @29;
     # Backends manage the room from now on, and it has no owner.
     dataChanged @30;
@@ -323,21 +336,23 @@ struct Event $shape("EventValues") {
     unpinned @36;
     # The recall of a pinned message unpins it without this event.
     mentionAllChanged @37;
-    # Another role is the lowest that may mention all members.
+    # The lowest role that may mention all members has changed.
     disappearingChanged @38;
-    # New messages disappear after another time, or no longer.
+    # The time after which new messages disappear was set, changed or turned off.
   }
 }
 
 struct Message $variant("body") $otherwise("unknown") $shape("MessageBody") {
-  # Stored once and pushed as the bytes that were stored: a record is a whole ServerFrame.
+  # A message is stored once and pushed as the bytes that were stored, so a record is a whole
+  # ServerFrame.
   conversation @0 :Id;
   seq @1 :UInt64;
-  # 1, 2, 3 ... without a gap in each conversation.
+  # The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap.
   ordinal @2 :UInt64;
-  # The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+  # The number of messages up to this one, without events and changes. The unread count is the
+  # ordinal of the last message minus the ordinal at the read cursor.
   time @3 :Int64;
-  # When it was stored.
+  # The time at which the node stored the message.
   sender @4 :Id $json("sender_id");
   senderName @5 :Text $json("sender");
   # The name of the sender.
@@ -354,7 +369,7 @@ struct Message $variant("body") $otherwise("unknown") $shape("MessageBody") {
 }
 
 enum ErrorCode {
-  # Why a request was refused or a connection was closed. DO NOT RENUMBER.
+  # The reason why a request was refused or a connection was closed. The numbers never change.
   none @0;
   # There is no error.
   malformed @1;
@@ -384,22 +399,25 @@ enum ErrorCode {
   unknownConversation @13;
   # The conversation does not exist.
   notMember @14;
-  # The user is not a member of the conversation. Over HTTP the code is `unknown_conversation` instead.
+  # The user is not a member of the conversation. Over HTTP the code is `unknown_conversation`
+  # instead.
   forbidden @15;
   # The user may not do this, for example because the user's role does not allow it.
   conflict @16;
   # The device has used this client message id for another body.
   clientIdTooOld @17;
-  # The client message id is older than the results that the conversation keeps (`client_id_window`).
+  # The client message id is older than the results that the conversation keeps
+  # (`client_id_window`).
   outOfOrder @18;
   # The message overtook one that the device sent before it.
   noCredit @19;
-  # The connection has too many unanswered requests (`credit_sends`, `credit_bytes`). Nothing was changed.
+  # The connection has too many unanswered requests (`credit_sends`, `credit_bytes`). Nothing was
+  # changed.
   overloaded @20;
   # The node has more work than it can hold. Nothing was changed.
   retry @21;
-  # The outcome is unknown. A request that has no answer after `answer_within` gets this code from its connection.
-  # Repeating a send with the same client message id is harmless.
+  # The outcome is unknown. A request that has no answer after `answer_within` gets this code from
+  # its connection. Repeating a send with the same client message id is harmless.
   storageFull @22;
   # The disk is nearly full, and the node refuses writes. Nothing was changed.
   storageFailed @23;
@@ -407,10 +425,11 @@ enum ErrorCode {
   badAck @24;
   # The device acknowledged a message that was never sent to it.
   tooManyDevices @25;
-  # The user has `devices_per_user` devices and all are online, or a service has `keys_per_service` API keys.
+  # The user has `devices_per_user` devices and all are online, or a service has `keys_per_service`
+  # API keys.
   tooManyMembers @26;
-  # The room has too many members for this request (`members_per_room`, `renamed_members`, `readers_members`), or
-  # too many people who are asking, invited or banned (`outsiders_per_room`).
+  # The room has too many members for this request (`members_per_room`, `renamed_members`,
+  # `readers_members`), or too many people who are asking, invited or banned (`outsiders_per_room`).
   tooManyConversations @27;
   # A user's list of conversations is full (`conversations_per_user`).
   replaced @28;
@@ -422,7 +441,7 @@ enum ErrorCode {
   stopping @31;
   # The node is stopping. Connect again later, or to another node.
   internal @32;
-  # The node has a defect. Its log has more.
+  # The node has met a defect of its own. Its log has the details.
   unknownMessage @33;
   # The message does not exist, was recalled, or is not visible to the user.
   tooLate @34;
@@ -430,8 +449,8 @@ enum ErrorCode {
   unchanged @35;
   # The request would change nothing.
   tooMany @36;
-  # The message has as many edits, reactions or replies as are kept (`edits_per_message`, `reactions_per_message`,
-  # `reactions_per_member`, `replies_per_thread`).
+  # The message has as many edits, reactions or replies as are kept (`edits_per_message`,
+  # `reactions_per_message`, `reactions_per_member`, `replies_per_thread`).
   muted @37;
   # The user may not write in this room now: the user is muted, or the room is quiet.
   banned @38;
@@ -449,27 +468,33 @@ enum ErrorCode {
   blocked @44;
   # The user has blocked the other user.
   notContact @45;
-  # Only contacts may do this.
+  # The request is allowed only between contacts.
   noRequest @46;
-  # There is no such contact request, or it is no longer open. For operators: the case, key or webhook does not exist.
+  # The contact request does not exist, or is no longer open. For an operator, the case, key or
+  # webhook does not exist.
   tooManyContacts @47;
-  # One of the two users has a full list of contacts, or the user has blocked as many (`contacts_per_user`).
+  # One of the two users has a full list of contacts, or the user's list of blocked users is full
+  # (`contacts_per_user`).
   tooManyRequests @48;
   # The user has `contact_requests` open contact requests, or the room has `links_per_room` links.
   tooManyPins @49;
-  # The user has pinned `pins_per_user` conversations, or the room has `pins_per_room` pinned messages.
+  # The user has pinned `pins_per_user` conversations, or the room has `pins_per_room` pinned
+  # messages.
   tokenExpired @50;
-  # The device was not used for `--token-days`. A login with the password makes a new token.
+  # A short token or a file's ticket has expired, or the device was not used for `--token-days`. The
+  # app's backend issues a new short token, and a login with the password makes a new device token.
   revoked @51;
-  # The device was logged out: by itself, by another device or by an operator, or because the account was closed.
+  # The device was logged out by itself, by another device or by an operator, or its account was
+  # closed.
   kindOnline @52;
   # Another device of this kind is online, and `--second-login` allows only one.
   displaced @53;
   # Another device of this kind logged in, and `--second-login` allows only one.
   tooManyAttempts @54;
-  # There were too many wrong passwords for the account or from the address, or too many new accounts from the address.
+  # There were too many wrong passwords for the account or from the address, or too many new
+  # accounts from the address.
   tooFast @55;
-  # The user did this too often, or too soon. Nothing was changed.
+  # The user made this request too often, or too soon. Nothing was changed.
   tooManyConnections @56;
   # The client's address has as many connections as `--connections-per-address` allows.
   locked @57;
@@ -477,26 +502,26 @@ enum ErrorCode {
   kicked @58;
   # An operator ended the connection. The device may connect again.
   refused @59;
-  # The before-send hook does not allow it.
+  # The before-send hook has refused the request.
   staleKeys @60;
-  # The conversation has another epoch, or its members have changed since the last commit. Nothing was changed: follow
-  # the key log, and try again under the same client message id.
+  # The conversation has another epoch, or its members have changed since the last commit. Nothing
+  # was changed. Read the key log, and try again with the same client message id.
   sealedOnly @61;
-  # The conversation is sealed. It takes no plain content, and shares no history.
+  # The conversation is sealed, so it accepts no plain content and shares no history.
   noKeys @62;
-  # The other user has not set up keys.
+  # The other user has not set up keys for sealed conversations.
 }
 
 struct Profile $json("ShownAs") {
-  # How a user wants to be shown.
+  # The display name and picture with which a user is shown.
   displayName @0 :Text;
-  # The name that people see; may be empty.
+  # The name that people see. It may be empty.
   avatar @1 :Text;
-  # Where the user's picture is. file:SHA256 names a file that the user has uploaded.
+  # The address of the user's picture. The form file:SHA256 names a file that the user has uploaded.
 }
 
 enum DeviceKind {
-  # What a device is. The deployment decides how many of a kind may be online.
+  # The kind of a device. The operator decides how many devices of one kind may be online.
   other @0;
   mobile @1;
   desktop @2;
@@ -505,53 +530,56 @@ enum DeviceKind {
 }
 
 enum Alert {
-  # How a message notifies the devices of those who have not read it.
+  # The way in which a message notifies the devices of members who have not read it.
   normal @0;
   none @1;
-  # It notifies nobody.
+  # The message notifies nobody.
   ring @2;
-  # A call: it notifies at once, even if it is read, and expires after 45 seconds.
+  # The message is a call. It notifies at once, even if it has been read, and the notification
+  # expires after 45 seconds.
 }
 
 enum Notify {
-  # Which messages of a conversation notify a user's devices, and count for the badge.
+  # The messages of a conversation that notify a user's devices and count for the badge.
   all @0;
   mentions @1;
   none @2;
 }
 
 enum PushProvider {
-  # The service that wakes the devices of a push app.
+  # The provider that delivers the notifications of a push app.
   apns @0;
   fcm @1;
   web @2;
 }
 
 struct QuietHours {
-  # The time of each day in which notifications make no sound. Without any field there is none.
+  # The time of each day in which notifications make no sound. An object without fields means that
+  # the user has no quiet hours.
   from @0 :Text $sparse $optional;
-  # As in 22:00.
+  # The time of day at which the quiet hours begin, such as 22:00.
   to @1 :Text $sparse $optional;
+  # The time of day at which the quiet hours end, such as 07:00.
   zone @2 :Text $sparse $optional;
-  # An IANA time zone, such as Europe/Berlin.
+  # The IANA time zone of both times, such as Europe/Berlin.
 }
 
 enum Visibility {
-  # Who may see a user's presence.
+  # The people who may see a user's presence.
   contacts @0;
   everyone @1;
   nobody @2;
 }
 
 enum Audience {
-  # Who may do something to a user.
+  # The people to whom a privacy setting gives a right.
   everybody @0;
   contacts @1;
   nobody @2;
 }
 
 enum Reason {
-  # Why something is reported.
+  # The reason for a report.
   spam @0;
   abuse @1;
   threat @2;
@@ -562,23 +590,24 @@ enum Reason {
 }
 
 struct Error $rule("map_unknown_code") $shape("RetryAdvice") {
-  # A refusal.
+  # The node has refused a request, or is closing the connection.
   code @0 :ErrorCode $form("error_code");
   text @1 :Text;
-  # The cause, for people.
+  # The cause in English words, for people to read.
   retryable @2 :Bool;
-  # Whether the same request, with the same client message id, may succeed later.
+  # This is true if the same request, with the same client message id, may succeed later.
   retryAfterMs @3 :UInt32 $json("");
   elsewhere @4 :List(Text) $member("") $json("");
-  # Only in `closing`: where other nodes listen for clients, HOST:PORT, best first. Go there at once.
+  # The client addresses of other nodes as HOST:PORT, best first. Only `closing` has them, and the
+  # client should connect there at once.
   stopped @5 :Bool $optional;
-  # With `conflict`, to the writer of a growing message: a reader has stopped it.
+  # A reader has stopped the growing message. The writer gets this field with the code `conflict`.
 }
 
 struct ConversationHead {
   # The settings with which a conversation is imported or exported. A direct chat has only `time`.
   time @0 :Int64 $required;
-  # When it was created. No message is older.
+  # The time at which the conversation was created. No message may be older.
   title @1 :Text $optional;
   announcement @2 :Text $sparse $optional;
   access @3 :Access $optional;
@@ -591,46 +620,48 @@ struct ConversationHead {
   directory @9 :Text $sparse $optional;
   membersMentionAll @10 :Bool $optional;
   disappearing @11 :UInt32 $optional;
-  # Seconds after which new messages disappear.
+  # The number of seconds after which new messages disappear.
 }
 
 struct MemberState {
-  # A current or past member, as imported or exported. By default a member sees and has read everything.
+  # A current or past member, as it is imported or exported. By default a member sees and has read
+  # all messages.
   user @0 :Text $required $form("name");
   role @1 :Role $optional;
   stays @2 :List(Stay) $sparse $optional;
-  # The messages that the member sees, oldest first.
+  # The ranges of messages that the member sees, oldest first.
   unreadFrom @3 :UInt64 $optional;
   # The seq of the first message that the member has not read.
   hidden @4 :List(UInt64) $sparse $optional;
-  # Messages that the member has hidden, up to 4,096.
+  # The seqs of the messages that the member has hidden, up to 4,096.
   mutedUntil @5 :Int64 $optional $form("end_of_mute");
   data @6 :Text $sparse $optional $form("json");
   disappearing @7 :UInt32 $optional;
-  # In a direct chat: seconds after which the user's new messages disappear.
+  # The number of seconds after which this user's new messages disappear. Only direct chats have
+  # this field.
 
   struct Stay $json("Stay") {
-    # A range of seqs.
+    # A stay is one period of membership, given as the range of seqs that the member sees.
     first @0 :UInt64 $required;
     last @1 :UInt64 $optional;
-    # The last stay of a current member has none.
+    # The last seq of the stay. The last stay of a current member has none.
   }
 }
 
 struct ClientFrame $variant("body") $otherwise("unknown") {
-  # What a client sends: a request id and exactly one request.
+  # A frame from a client has a request id and exactly one request.
   requestId @0 :UInt64 $member("request") $json("id");
-  # Any number but 0, which the answer repeats. `ack` and `pong` need none.
+  # The request id is any number but 0, and the answer repeats it. `ack` and `pong` need none.
   union {
     none @1 :Void $json("");
     hello @2 :Hello $answer("welcome");
-    # Begins the connection.
+    # Opens the protocol. It must be the first frame of a connection.
     register @3 :Register $answer("done");
     # Creates an account.
     login @4 :Login $shape("Resume") $answer("session");
     # Logs a device in, or creates a new one.
     logout @5 :Void $answer("done");
-    # Removes this device. Then the connection ends.
+    # Logs this device out and removes it. The node then closes the connection.
     changePassword @6 :ChangePassword $answer("done");
     # Changes the password, and logs all other devices out.
     importAccount @7 :ImportAccount $answer("session");
@@ -640,62 +671,66 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     ack @9 :Ack;
     # Acknowledges pushed messages.
     read @10 :Cursor $member("to") $answer("conversation");
-    # Marks all messages up to this one as read.
+    # Marks all messages of a conversation up to the given seq as read.
     conversations @11 :ConversationsRequest $answer("conversations");
     # Lists the user's conversations.
     history @12 :HistoryRequest $answer("history");
-    # Reads messages by number or time, oldest first.
+    # Reads a range of messages by seq or by time, oldest first.
     createRoom @13 :CreateRoom $answer("change");
     # Creates a room.
     invite @14 :MemberChange $answer("change");
-    # Adds members to a room, or invites those who do not let the user add them.
+    # Adds users to a room. Users whose privacy settings forbid that get an invitation instead.
     kick @15 :MemberChange $answer("change");
     # Removes members from a room.
     join @16 :Id $member("room") $answer("change");
-    # Enters a room, accepts an invitation, or asks to be let in.
+    # Joins a room, accepts an invitation, or asks an admin for admission.
     leave @17 :Id $member("room") $answer("change");
     # Leaves a room, or declines an invitation.
     members @18 :MembersRequest $answer("members");
     # Lists the members of a room, and shows its settings.
     ping @19 :Void $answer("pong");
-    # Asks for a sign of life.
+    # Asks the node for a `pong`, to test the connection.
     pong @20 :Void;
     # Answers the node's `ping`.
     revise @21 :Revise $answer("sent");
     # Edits or recalls a message, or reacts to it.
     versions @22 :Cursor $answer("versions");
-    # Shows what a message said before it was edited.
+    # Lists the original of a message and its edits.
     hide @23 :Hide $answer("done");
     # Hides messages from this user, on all devices.
     typing @24 :Id $member("conversation") $answer("done");
-    # Shows others that the user is writing. It is stored nowhere, and dropped under load.
+    # Shows other members that the user is typing. The node does not store this, and drops it under
+    # load.
     changeRoom @25 :ChangeRoom $answer("change");
     # Changes exactly one setting of a room. An event tells the members.
     changeMembers @26 :ChangeMembers $answer("change");
-    # Bans, unbans, appoints, mutes, lets in or refuses users. It does exactly one of these.
+    # Bans or unbans users, changes their role or data, mutes them, or decides their requests to
+    # join. A request does exactly one of these.
     putFile @27 :PutFile $answer("fileState");
     # Uploads a piece of a file.
     getFile @28 :GetFile $answer("filePiece");
     # Downloads a piece of the file of a message or an edit that the user can see.
     keepFile @29 :KeepFile $answer("fileState");
-    # Makes the file of a message the user's own, so that the user may send it elsewhere.
+    # Makes the file of a message the user's own, so that the user may send it in other messages.
     changeContact @30 :ChangeContact $answer("change");
-    # Asks for a contact, accepts, removes or blocks one.
+    # Sends, withdraws or answers a contact request, removes a contact, blocks or unblocks a user,
+    # or sets a remark.
     contacts @31 :ContactsRequest $answer("contacts");
     # Lists contacts, contact requests or blocked users, ordered by id.
     setPresence @32 :SetPresence $answer("done");
     # Sets either the state of this device, or who may see the user's presence.
     askPresence @33 :PresenceRequest $answer("presences");
-    # Asks for the presence of users, and watches it.
+    # Reads the presence of users, or starts or stops watching it.
     changeConversation @34 :ChangeConversation $answer("conversation");
-    # Pins, mutes or hides a conversation, or marks it as unread. It does exactly one of these, and the user's other
-    # devices are told.
+    # Pins, mutes or hides a conversation, marks it as unread, or sets which of its messages notify.
+    # A request does exactly one of these, and the node pushes the change to the user's other
+    # devices.
     readers @35 :ReadersRequest $answer("readers");
-    # Lists who has read a message, ordered by id.
+    # Lists the members who have read a message, ordered by id.
     devices @36 :Void $answer("devices");
     # Lists the user's devices.
     revoke @37 :Revoke $answer("done");
-    # Logs devices out for good: their tokens end, and their connections are closed.
+    # Logs devices out for good. Their tokens become invalid, and their connections are closed.
     setProfile @38 :Profile $member("shown") $answer("done");
     # Sets the user's display name and picture.
     profile @39 :Text $member("name") $form("name") $answer("profile");
@@ -705,28 +740,31 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     search @41 :SearchRequest $answer("found");
     # Finds the messages of a conversation that have all of the words, newest first.
     broadcast @42 :Broadcast $answer("sent");
-    # Writes to everybody who has an account, each in the direct chat with the service.
+    # Sends a message to every account. Each user gets it in the direct chat with the service.
     notices @43 :NoticesRequest $answer("notices");
-    # Lists who was away when something was written for them, oldest first. A notice comes again until it is confirmed.
+    # Lists notices about users who were offline when a message was written for them, oldest first.
+    # A notice is listed again until it is confirmed.
     confirmNotices @44 :ConfirmNotices $answer("done");
-    # Confirms notices.
+    # Confirms notices, so that they are not listed again.
     prove @45 :Prove $answer("proof");
-    # Asks the node to show that it knows a device's token, before the client sends the token there.
+    # Asks the node to prove that it has the hash of a device's token, before the client sends it
+    # the token.
     quietLogin @46 :Login $answer("session");
-    # Logs in for requests only, over any number of connections: the device is not shown online and gets no pushes.
-    # Another one may follow; from then on requests are those of that user. What is sent then is named by its
-    # `counter`: any number, which need not rise and holds for a day at least.
+    # Logs in for requests only. The device is not shown as online, gets no pushes, and may have any
+    # number of such connections. A later `quietLogin` on the same connection changes the user.
+    # After this login the `counter` of a send is an idempotency key: it may be any number, need not
+    # rise, and is remembered for at least a day.
     ticketLogin @47 :Ticket $json("") $answer("session");
-    # The same, to read one file.
+    # Logs in like `quietLogin`, but only to read one file.
     actFor @48 :Text $member("name") $form("name") $answer("session");
-    # For API keys, after a `quietLogin`: the requests that follow are those of the named user.
+    # Makes the following requests those of the named user. It needs a `quietLogin` with an API key.
     accounts @49 :Page $answer("accounts");
     # Lists all accounts, ordered by id.
     rooms @50 :Page $answer("rooms");
     # Lists all rooms, ordered by id.
     closeAccount @51 :Text $member("name") $form("name") $answer("done");
-    # Closes the named account, or without a name the user's own. Nobody logs in any more, and the user leaves all
-    # rooms.
+    # Closes the named account, or without a name the user's own. Nobody can log in to it any more,
+    # and the user leaves all rooms.
     getAvatar @52 :GetAvatar $answer("filePiece");
     # Downloads a piece of the file that a user's profile names.
     setPrivacy @53 :SetPrivacy $answer("privacy");
@@ -734,13 +772,14 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     privacy @54 :Void $answer("privacy");
     # Shows the user's privacy settings.
     expel @55 :Expel $answer("change");
-    # Bans users for a time and with a reason, and recalls what they wrote. They need not be members.
+    # Bans users for a time and with a reason, and can recall their recent messages. The users need
+    # not be members.
     enter @56 :Enter $answer("change invitation");
     # Joins a room by a link.
     links @57 :LinksRequest $answer("links");
     # Makes, revokes or lists links into a room. Admins see all links, and other members their own.
     roomLog @58 :RoomLogRequest $answer("roomLog");
-    # For admins: shows what was done to people in a room, newest first.
+    # Shows an admin the room's log of invitations, bans, mutes and similar acts, newest first.
     invitations @59 :Page $answer("invitations");
     # Lists the user's invitations, ordered by the ids of the rooms.
     report @60 :Report $answer("done");
@@ -748,18 +787,21 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     reports @61 :Void $answer("reports");
     # Lists the reports that the user made.
     grow @62 :Grow $answer("grown sent");
-    # Writes a text in pieces while members read along. Only the finished message is stored.
+    # Writes a text in pieces while members read along. The node stores the message only when it
+    # ends or is interrupted.
     growing @63 :GrowingRequest $answer("piece");
-    # Asks for the text so far of a growing message, for a reader that lacks a part.
+    # Reads the text that a growing message has so far, for a reader that has missed a piece.
     resolve @64 :Text $member("text") $answer("resolved");
-    # Gives the name for `id:` and an app's id of a user, or the room for `key:` and an app's key. Neither need exist.
-    # Any API key may ask.
+    # Turns `id:` and an app's id into a user's name, or `key:` and an app's key into a room's id.
+    # The user or room need not exist. Any API key may send this request.
     getRoom @65 :Id $member("room") $answer("room");
-    # Shows a room to its members and to backends.
+    # Shows a room and its settings to a member or a backend.
     putUser @66 :PutUser $answer("user");
-    # Creates an account without a password or a device, if there is none, and changes it.
+    # Changes an account. If the account does not exist, it is first created, without a password or
+    # a device.
     issueToken @67 :IssueToken $answer("token");
-    # Makes a short token for a user, and the account if there is none. The node does not store the token.
+    # Issues a short token for a user, and creates the account if it does not exist. The node does
+    # not store the token.
     people @68 :PeopleRequest $answer("people");
     # Reads the profiles of several users. Unknown names are left out.
     findPeople @69 :DirectoryRequest $answer("people");
@@ -767,19 +809,22 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     findRooms @70 :DirectoryRequest $answer("rooms");
     # Finds rooms in a directory by the beginnings of the words of their titles.
     blocks @71 :BlocksRequest $answer("contacts");
-    # Lists whom a user has blocked, ordered by id.
+    # Lists the users whom a user has blocked, ordered by id.
     stopGrowing @72 :GrowingRequest $answer("done");
     # Stops a growing message whose writer allows that. The text so far is stored as interrupted.
     importBatch @73 :ImportBatch $answer("imported");
-    # Brings a part of a conversation from another system. Until its last batch the conversation takes no other request.
+    # Imports a part of a conversation from another system. Until its last batch the conversation
+    # accepts no other request.
     exportPage @74 :ExportRequest $answer("exported");
-    # Shows the settings and the current and past members of a conversation, as `importBatch` takes them.
+    # Shows the settings and the current and past members of a conversation, as `importBatch` takes
+    # them.
     chats @75 :Page $answer("rooms");
     # Lists all direct chats, ordered by id. They have no titles.
     pull @76 :Pull $answer("batches");
     # Leases events of a feed from the node that leads a shard.
     settle @77 :Settle $answer("done");
-    # Confirms a batch of a feed, or extends its lease. If the lease is over, the answer is `conflict`.
+    # Confirms a batch of a feed, or extends its lease. If the lease has ended, the answer is
+    # `conflict`.
     setKeys @78 :SetKeys $answer("done");
     # Publishes the user's identity key and this device's key package.
     keys @79 :KeysRequest $answer("keys");
@@ -789,63 +834,67 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     keyLog @81 :KeyLogRequest $answer("keyLog");
     # Reads the commits of a conversation, oldest first.
     pin @82 :Pin $answer("change");
-    # Pins a message of a room for all members, or unpins it. An event tells them.
+    # Pins a message of a room for all members, or unpins it. The members get an event.
     setDisappearing @83 :SetDisappearing $answer("change");
-    # Sets after how long new messages disappear: all in a room, or the user's own in a direct chat.
+    # Sets the time after which new messages disappear. In a room it applies to all messages, and in
+    # a direct chat to the user's own.
     reactions @84 :ReactionsRequest $answer("reactions");
-    # Lists who has reacted to a message and how, ordered by id.
+    # Lists the users who have reacted to a message, with their reactions, ordered by id.
     threads @85 :ThreadsRequest $answer("threads");
     # Lists the threads of a conversation that the user follows, newest root first.
     changeThread @86 :ChangeThread $answer("thread");
-    # Marks replies of a thread as read, or follows or unfollows it. It does exactly one of these, and the user's
-    # devices are told.
+    # Marks the replies of a thread as read, or follows or unfollows the thread. A request does
+    # exactly one of these, and the node pushes the change to the user's devices.
     setPush @87 :SetPush $answer("push");
-    # Gives the node the push token of this device. A client calls it at each start. Without an `app` it removes the
-    # device's tokens.
+    # Gives the node the push token of this device. A client sends it at each start. Without an
+    # `app` the request removes the device's tokens.
     push @88 :Void $answer("push");
     # Shows the push apps, which of them this device has a token for, and the user's quiet hours.
     setQuietHours @89 :QuietHours $answer("push");
-    # Sets when the user's notifications make no sound.
+    # Sets the hours in which the user's notifications make no sound.
   }
 
   struct SetPush {
     app @0 :Text $optional;
-    # The name that the operator has given to the credentials.
+    # The name of the push app, which the operator chose when adding its credentials.
     token @1 :Text $sparse $optional;
-    # The token of APNs in hexadecimal digits, or that of FCM. A request has exactly one of `token`, `fid` and `subscription`.
+    # The device token of APNs in hexadecimal digits, or the registration token of FCM. A request
+    # has exactly one of `token`, `fid` and `subscription`.
     fid @2 :Text $sparse $optional;
-    # A Firebase installation id.
+    # The Firebase installation id of the device.
     subscription @3 :Subscription $sparse $optional;
     voip @4 :Bool $optional;
-    # The token is one of PushKit. It gets only rings, and the device keeps its other token.
+    # The token is a PushKit token. It gets only calls, and the device keeps its other token.
     hideText @5 :Bool $optional;
-    # Notifications have no text of a message, whatever the app allows.
+    # Notifications to this device never contain the text of a message, even if the push app allows
+    # that.
     dataOnly @6 :Bool $optional;
-    # FCM sends data messages, which the app shows itself.
+    # FCM sends data messages to this device, and the app shows the notifications itself.
     words @7 :Words $sparse $optional;
 
     struct Subscription $json("PushSubscription") {
-      # A browser's push subscription, in the JSON that the browser makes of it.
+      # A browser's push subscription, in the JSON form that the browser gives it.
       endpoint @0 :Text $required;
       keys @1 :Keys $required;
       expirationTime @2 :Float64 $json("expirationTime") $optional;
-      # The node ignores it.
+      # The node ignores this field.
 
       struct Keys $json("PushSubscriptionKeys") {
-        # The browser's keys, in base64 for URLs.
+        # The keys of a browser's push subscription, in base64url.
         p256dh @0 :Text $required;
         auth @1 :Text $required;
       }
     }
 
     struct Words $json("PushWords") {
-      # The words that notifications show in place of a text, in the user's language. Each has up to 64 bytes.
+      # The words that notifications show in place of a message's text, in the user's language. Each
+      # has up to 64 bytes.
       message @0 :Text $sparse $optional;
-      # By default "New message".
+      # The words for a new message. The default is "New message".
       deleted @1 :Text $sparse $optional;
-      # By default "Message deleted".
+      # The words for a recalled message. The default is "Message deleted".
       call @2 :Text $sparse $optional;
-      # By default "Incoming call".
+      # The words for a call. The default is "Incoming call".
     }
   }
 
@@ -853,34 +902,37 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     room @0 :Id;
     seq @1 :UInt64 $required;
     pinned @2 :Bool $required;
-    # With false the message is unpinned.
+    # The message is pinned if this is true, and unpinned if it is false.
   }
 
   struct SetDisappearing $shape("Addressee") {
     to :union $json("") {
       conversation @0 :Id;
       user @1 :Text;
-      # A direct chat. The request creates it, but nobody's list shows it before a message.
+      # The other user of a direct chat. The request creates the chat, but no list shows it before
+      # its first message.
     }
     seconds @2 :UInt32 $required;
-    # From 10 seconds to a year, counted from sending; 0: messages stay.
+    # The number of seconds from sending until a message disappears, from 10 seconds to a year. With
+    # 0, messages stay.
   }
 
   struct ReactionsRequest {
     conversation @0 :Id;
     seq @1 :UInt64 $required;
     after @2 :Id $json("page") $optional $form("page");
-    # Where the page before ended; none: the first page.
+    # The `next` of the previous answer. Leave it out to get the first page.
     limit @3 :UInt32;
-    # At most so many users, up to 256.
+    # The greatest number of users on the page, up to 256.
   }
 
   struct ThreadsRequest $shape("PageBefore") {
     conversation @0 :Id;
     before @1 :UInt64;
-    # Only threads whose root has a lower seq; 0: from the head on.
+    # The page has only threads whose root has a lower seq than this. With 0 it begins at the newest
+    # thread.
     limit @2 :UInt32;
-    # At most so many, up to 50.
+    # The greatest number of threads on the page, up to 50.
   }
 
   struct ChangeThread $tag("what") {
@@ -891,70 +943,80 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       read @2 :UInt64;
       # The user has read the replies up to this seq.
       following @3 :Bool;
-      # Whether `threads` lists it. After false, no reply or mention makes the user follow it again.
+      # The user follows the thread, so `threads` lists it. Once this is set to false, no reply or
+      # mention makes the user follow the thread again.
     }
   }
 
   struct KeepFile {
     conversation @0 :Id;
     seq @1 :UInt64 $required;
-    # The number of a message.
+    # The seq of the message that has the file.
     index @2 :UInt32 $optional;
+    # The position of the file among the message's attachments. The first is 0.
     thumbnail @3 :Bool $optional;
-    # As in `getFile`.
+    # The request keeps the thumbnail of the file, and not the file itself.
   }
 
   struct SetKeys {
     identity @0 :Data $required $form("base64");
-    # The user's public identity key, 32 bytes. If the node has another one, the answer is `conflict`.
+    # The user's public identity key, of 32 bytes. If the node has another one, the answer is
+    # `conflict`.
     replace @1 :Bool;
-    # Replaces another identity, and deletes the packages of the other devices.
+    # The new identity key replaces the one that the node has, and the node deletes the key packages
+    # of the user's other devices.
     key @2 :Data $required $form("base64");
-    # The device's public key, 32 bytes.
+    # The device's public key, of 32 bytes.
     package @3 :Data $required $form("base64");
-    # An MLS key package of up to 512 bytes.
+    # The device's MLS key package, of up to 512 bytes.
   }
 
   struct KeysRequest {
     names @0 :List(Text) $required;
-    # Up to 50 users, or 16 with `packages`.
+    # The names of up to 50 users, or of up to 16 with `packages`.
     packages @1 :Bool;
-    # Also gives their key packages.
+    # The answer also has the key packages of the users' devices.
     conversation @2 :Id $sparse $optional;
-    # The conversation for which the keys are needed. Its members are no strangers to a user who may not ask for those.
+    # The conversation for which the keys are needed. A user who may not look up strangers can still
+    # get the keys of its members.
   }
 
   struct Commit $shape("Addressee") {
     to :union $json("") {
       conversation @0 :Id;
       user @1 :Text;
-      # A direct chat. The first commit creates it, but nobody's list shows it before a message.
+      # The other user of a direct chat. The first commit creates the chat, but no list shows it
+      # before its first message.
     }
     base @2 :UInt64;
+    # The `epoch` of the key log on which the commit builds. It is 0 if the direct chat does not
+    # exist yet.
     head @3 :UInt64;
-    # `epoch` and `head` of the key log on which it builds. Both are 0 if there is no such direct chat yet.
+    # The `head` of the key log on which the commit builds. It is 0 if the direct chat does not
+    # exist yet.
     commit @4 :Data $sparse $optional $form("base64");
-    # An MLS commit. A new group that has a Welcome needs none.
+    # The MLS commit. A new group that has a Welcome needs none.
     welcome @5 :Data $sparse $optional $form("base64");
-    # An MLS Welcome, if devices are added. With the commit it has up to 116 KiB.
+    # The MLS Welcome, if devices are added. The commit and the Welcome together have up to 116 KiB.
     copies @6 :List(Copy) $sparse $optional;
     disappearing @7 :Bool $optional;
-    # As the key log says. Then the commit has no copies.
+    # This field repeats `disappearing` of the key log. If it is true, the commit has no history
+    # copies.
 
     struct Copy $json("HistoryCopy") {
       # The key of the new epoch, encrypted to the history key of one user.
       user @0 :Id $json("user_id");
       copy @1 :Data $required $form("base64");
-      # 80 bytes.
+      # The encrypted key, of 80 bytes.
     }
   }
 
   struct KeyLogRequest {
     conversation @0 :Id;
     after @1 :UInt64;
-    # Only entries with a higher epoch.
+    # The answer has only entries with a higher epoch than this.
     onlyCopies @2 :Bool;
-    # Leaves commits and Welcomes out.
+    # The answer has only the history copies, and leaves out commits and Welcomes.
   }
 
   struct IssueToken {
@@ -962,57 +1024,61 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     id @1 :Text $sparse $optional;
     # The app's id of the user. It takes the place of `name`.
     seconds @2 :UInt32;
-    # How long the token holds, up to a day; 0: an hour.
+    # The lifetime of the token in seconds, up to a day. The default is an hour.
     device @3 :Text $sparse $optional;
-    # The app's word for the device. Without it the device is temporary.
+    # The app's name for the device. Without a name the device is temporary.
   }
 
   struct PeopleRequest {
     names @0 :List(Text) $required;
-    # Names of users.
+    # The names of the users whose profiles are wanted.
     with @1 :List(Text) $sparse $optional;
-    # `data` adds the data of the users.
+    # With `data` in this list, the profiles include the users' data.
   }
 
   struct DirectoryRequest {
     prefix @0 :Text $required;
-    # The beginnings of words. One has at least 2 characters.
+    # The beginnings of the words to find. At least one of them must have 2 characters or more.
     directory @1 :Text $sparse $optional;
-    # Services name the directory. Users search their own.
+    # The directory to search. Only services name one; users search the directory in which they are
+    # listed.
   }
 
   struct BlocksRequest {
     name @0 :Text $required $form("name");
     after @1 :Id $json("page") $optional $form("page");
-    # Where the page before ended; none: the first page.
+    # The `next` of the previous answer. Leave it out to get the first page.
     limit @2 :UInt32;
-    # At most so many, up to 256.
+    # The greatest number of users on the page, up to 256.
   }
 
   struct ImportBatch {
-    # A batch has messages or members, and members come after all messages. A repeat changes nothing.
+    # A batch has messages or members, and members come after all messages. Repeating a batch
+    # changes nothing.
     room @0 :Id $optional;
-    # Exactly one of `room`, `key` and `users` names the conversation.
+    # The id of the room. A batch names its conversation with exactly one of `room`, `key` and
+    # `users`.
     key @1 :Text $sparse $optional;
     # The app's key of a room.
     users @2 :List(Text) $sparse $optional;
     # The two users of a direct chat.
     fingerprint @3 :UInt64 $required $form("decimal");
-    # A hash of all that the conversation is to get. A batch with another one is a `conflict`.
+    # A hash of everything that will be imported into the conversation. A later batch with another
+    # fingerprint gets `conflict`.
     head @4 :ConversationHead $sparse $optional;
-    # The first batch needs it.
+    # The settings of the conversation. The first batch must have them.
     start @5 :UInt64 $required;
-    # The seq of the first message of this batch, or the one behind all messages. Messages begin at 2 in a room and at 1
-    # in a direct chat, and each reaction takes a seq behind its message. A batch that does not start at the `next` of
-    # the conversation is ignored.
+    # The seq of this batch's first message, or the seq after all messages if the batch has none.
+    # Messages begin at 2 in a room and at 1 in a direct chat, and each reaction takes a seq after
+    # its message. The node ignores a batch that does not start at the `next` of the conversation.
     messages @6 :List(Entry) $sparse $optional;
-    # Oldest first. With their reactions they are at most 256.
+    # The messages, oldest first. A batch has at most 256 messages and reactions together.
     members @7 :List(MemberState) $sparse $optional;
     bans @8 :List(Ban) $sparse $optional;
     last @9 :Bool $optional;
-    # The import ends with this batch, and the members' lists get the conversation.
+    # The import ends with this batch, and the conversation appears in its members' lists.
     dissolved @10 :Bool $optional;
-    # With `last`: the room can only be read.
+    # The room is imported as dissolved, so it can only be read. This field goes with `last`.
 
     struct Entry $json("ImportedMessage") {
       # A message from another system.
@@ -1033,7 +1099,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       # A ban from another system.
       user @0 :Text $required $form("name");
       until @1 :Int64 $optional;
-      # The end of the ban; 0: for ever.
+      # The time at which the ban ends, or 0 if it never ends.
       reason @2 :Text $optional;
     }
   }
@@ -1041,20 +1107,23 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
   struct ExportRequest {
     conversation @0 :Id;
     after @1 :Id $json("page") $optional $form("page");
-    # Where the page before ended; none: the first page.
+    # The `next` of the previous answer. Leave it out to get the first page.
   }
 
   struct Pull {
     feed @0 :UInt64 $required;
-    # The id of a webhook with `pull`.
+    # The id of the feed, which is a webhook that was added with `pull`.
     shard @1 :UInt8 $form("feed");
-    # 0 to 63. The node that leads this shard answers for all that it leads.
+    # The number of a shard, from 0 to 63. The node that leads this shard answers for all the shards
+    # that it leads.
     waitMs @2 :UInt32;
-    # How long the node may wait for events. It waits less if other nodes lead shards too.
+    # The longest time in milliseconds that the node waits for events. It waits less if other nodes
+    # lead shards too.
     lease @3 :UInt32;
-    # Seconds for which no other worker gets these conversations, 5 to 600; 0: 60.
+    # The length of the lease in seconds, from 5 to 600; the default is 60. No other worker gets
+    # these conversations during the lease.
     limit @4 :UInt32;
-    # At most so many batches, up to 16; 0: 8.
+    # The greatest number of batches in the answer, up to 16. The default is 8.
   }
 
   struct Settle {
@@ -1062,26 +1131,28 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     cursor @1 :Data $required;
     # The cursor of the batch.
     keep @2 :UInt32;
-    # Seconds for which the lease holds from now on, 5 to 600. 0 confirms the batch.
+    # The new length of the lease in seconds from now, from 5 to 600. With 0 the request confirms
+    # the batch.
   }
 
   struct PutUser {
     name @0 :Text $form("name") $optional;
     id @1 :Text $sparse $optional;
-    # The app's id of the user, up to 256 bytes. It takes the place of `name`.
+    # The app's id of the user, of up to 256 bytes. It takes the place of `name`.
     profile @2 :Profile $member("shown") $flat;
     locked @3 :Bool;
-    # The user cannot log in. A lock of an operator is not changed by this.
+    # A locked user cannot log in. This field does not change a lock that an operator has set.
     changes @4 :Changes;
     confined @5 :Bool $optional;
-    # The user takes part in the conversations that a backend opens, and reaches nobody else.
+    # A confined user takes part in the conversations that a backend opens, and reaches nobody else.
     directory @6 :Text $sparse $optional;
-    # The directory in which the user is listed and searches, up to 64 bytes; empty: none.
+    # The directory in which the user is listed and searches, of up to 64 bytes. An empty name
+    # removes the user from the directory.
     data @7 :Text $sparse $optional $form("json");
     # A merge patch (RFC 7396) for the user's data.
 
     struct Changes $json("UserChanges") {
-      # Which of the fields count. The others stay as they are.
+      # The fields of the account that the request changes. The other fields stay as they are.
       displayName @0 :Bool;
       avatar @1 :Bool;
       locked @2 :Bool;
@@ -1094,28 +1165,30 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     to :union $json("") {
       conversation @0 :Id;
       user @1 :Text;
-      # A direct chat; the first piece makes it.
+      # The other user of a direct chat. The first piece creates the chat.
     }
     counter @2 :UInt64 $required $form("decimal");
-    # A random number that names the message among those of the user in this conversation, for a day at least. It has
-    # nothing to do with the counters of `send`.
+    # A random number that identifies the message among this user's messages in the conversation,
+    # for at least a day. It is unrelated to the counters of `send`.
     step @3 :Step;
     offset @4 :UInt32;
-    # Of a piece: how many bytes of the text stand before it.
+    # The number of bytes of the text that come before this piece.
     content @5 :Content $json("");
-    # A text.
+    # The content, which must be a text.
     stoppable @6 :Bool $optional;
-    # Readers may stop the message. The first piece decides.
+    # Readers may stop the message. Only the value in the first piece counts.
 
     enum Step {
-      # What a `grow` does.
+      # The step that a `grow` request takes.
       piece @0;
-      # Adds whole characters; an empty piece shows that the writer is still there. The answer is `grown`. The
-      # `replyTo` and `thread` of the first piece hold.
+      # Adds whole characters to the text. An empty piece shows that the writer is still there. The
+      # message keeps the `replyTo` and `thread` of its first piece. The answer is `grown`.
       end @1;
-      # Has the whole message, which begins with all pieces. The answer is `sent`.
+      # Ends the message. The request has the whole text, which must begin with all earlier pieces.
+      # The answer is `sent`.
       interrupt @2;
-      # Gives up, and the node stores what it has. It has no content. The answer is `sent`.
+      # Gives the message up, and the node stores the text so far. The request has no content. The
+      # answer is `sent`.
     }
   }
 
@@ -1123,42 +1196,43 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     conversation @0 :Id;
     sender @1 :Id $json("sender_id");
     counter @2 :UInt64 $required $form("decimal");
-    # As in the pieces.
+    # The counter of the growing message, as its pieces have it.
   }
 
   struct SetPrivacy $tag("what") {
     union {
       write @0 :Audience $member("who");
-      # Who may begin a direct chat.
+      # The people who may begin a direct chat with the user.
       add @1 :Audience $member("who");
-      # Who may add the user to rooms. Others can only invite.
+      # The people who may add the user to rooms. Others can only invite the user.
       mention @2 :Audience $member("who");
-      # Whose mentions count and notify.
+      # The people whose mentions of the user count and notify.
       receipts @3 :Bool;
-      # Whether others see what the user read, and the user what they read.
+      # Others see how far the user has read, and the user sees how far they have read.
       listed @4 :Bool;
-      # Whether others find the user in the public directory.
+      # Other users can find the user in the public directory.
     }
   }
 
   struct Expel {
     room @0 :Id;
     members @1 :List(Text) $required;
-    # Names of users.
+    # The names of the users to ban.
     until @2 :Int64;
-    # The end of the ban; 0: for ever.
+    # The time at which the ban ends, or 0 if it never ends.
     reason @3 :Text;
-    # Admins and the banned user see it.
+    # The reason for the ban. Admins and the banned users see it.
     wipe @4 :UInt32;
-    # What they wrote in the last so many seconds is recalled, soon after the answer.
+    # The node recalls the users' messages of the last so many seconds, soon after it answers.
   }
 
   struct Enter {
     room @0 :Id;
     code @1 :Data;
-    # The secret of the link.
+    # The secret code of the link.
     look @2 :Bool;
-    # Only asks what the link leads to. The answer is `invitation`.
+    # The request only shows the room to which the link leads, and does not join it. The answer is
+    # `invitation`.
   }
 
   struct LinksRequest $tag("what") $rule("limit_only_new_links") $shape("LinkChange") {
@@ -1166,143 +1240,153 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     union {
       list @1 :Void;
       make @2 :Data $member("code");
-      # The code: 16 random bytes. The node keeps only its hash.
+      # The code of the new link, which is 16 random bytes. The node keeps only its hash.
       revoke @3 :UInt64 $member("id");
-      # The id of a link.
+      # The id of the link to revoke.
     }
     seconds @4 :UInt32 $json("");
     uses @5 :UInt32 $json("");
-    # Of `make`: how long it holds, and how many may come in. 0: 7 days, and 100.
+    # The lifetime of a new link in seconds, and the number of its uses. The defaults are 7 days and
+    # 100.
   }
 
   struct RoomLogRequest $shape("PageBefore") {
     room @0 :Id;
     before @1 :UInt64;
-    # Only entries with a lower number; 0: from the last entry on.
+    # The page has only entries with a lower number than this. With 0 it begins at the newest entry.
     limit @2 :UInt32;
-    # At most so many, up to 256.
+    # The greatest number of entries on the page, up to 256.
   }
 
   struct Report {
     conversation @0 :Id $optional;
-    # Without it the user is reported.
+    # The conversation that is reported, or that has the reported messages. Without a conversation
+    # the report is about the user.
     seqs @1 :List(UInt64);
-    # Up to 20 messages. Without any the conversation is reported.
+    # The seqs of up to 20 reported messages. Without any, the report is about the conversation.
     user @2 :Text $form("name");
-    # The reported user. In a live room: who wrote what the text quotes.
+    # The reported user. In a live room, this is the author of the words that `text` quotes.
     reason @3 :Reason $required;
     text @4 :Text;
     # A comment for the moderators.
     secrets @5 :List(Secret) $sparse $optional;
-    # Up to 300. They open the sealed records among the evidence: the messages, their edits, and five records before each.
+    # The secrets that decrypt the sealed evidence, up to 300. The evidence is the reported
+    # messages, their edits, and the five records before each.
 
     struct Secret $json("MessageSecret") {
-      # Opens one sealed message or edit, and no other.
+      # A secret that decrypts one sealed message or edit, and no other.
       seq @0 :UInt64 $required;
       secret @1 :Data $required $form("base64");
-      # 32 bytes.
+      # The secret, of 32 bytes.
     }
   }
 
   struct Page {
     after @0 :Id $json("page") $optional $form("page");
-    # The `next` of the answer before; none: the first page.
+    # The `next` of the previous answer. Leave it out to get the first page.
     limit @1 :UInt32;
-    # At most so many, up to 256.
+    # The greatest number of entries on the page, up to 256.
   }
 
   struct Ticket $json("") {
-    # Lets its holder read the file that a message names. docs/build/http.md says how it is made.
+    # A ticket lets its holder read the file that a message names. docs/build/http.md says how it is
+    # made.
     name @0 :Text;
     device @1 :UInt64;
     file @2 :Cursor;
     until @3 :Int64;
-    # In seconds since 1970.
+    # The time at which the ticket expires, in seconds since 1970.
     proof @4 :Data;
   }
 
   struct Hello {
     version @0 :UInt32;
-    # The version of this protocol: 1.
+    # The version of this protocol, which is 1.
     agent @1 :Text;
     # The name of the client, for the node's log.
     features @2 :List(Text) $sparse $optional;
-    # With `rich`, a connection in JSON gets texts without the line that stands for their attachments.
+    # The features that the client supports. With `rich`, a JSON connection gets texts without the
+    # line that stands for their attachments.
     user @3 :Text;
-    # Who is going to log in, so that `welcome` can name the nearest node; may be empty.
+    # The name of the user who is about to log in, so that `welcome` can name the nearest node. It
+    # may be empty.
   }
 
   struct Register {
     name @0 :Text $required;
-    # 1 to 64 of a-z 0-9 . _ -
+    # The name of the new user, which has 1 to 64 of the characters a-z, 0-9, full stop, underscore
+    # and hyphen.
     password @1 :Text $required;
-    # 8 to 256 bytes.
+    # The password, of 8 to 256 bytes.
   }
 
   struct Login $rule("drop_quiet_resume") $shape("Credentials") {
-    # A password or a JSON Web Token creates a device, and the answer has its token. With that token the device comes
-    # back.
+    # A login with a password or a JSON Web Token creates a device, and the answer has the device's
+    # token. The device uses that token for its later logins.
     name @0 :Text;
     # The name of the user. It may be left out with a JSON Web Token.
     union {
       password @1 :Text;
       token @2 :Data;
       jwt @6 :Text;
-      # A JSON Web Token (RFC 7519) of an issuer that the node trusts, with the user as its subject. It works like a
-      # password, and creates the account if there is none.
+      # A JSON Web Token (RFC 7519) of an issuer that the node trusts, with the user as its subject.
+      # It works like a password, and creates the account if there is none.
     }
     kind @4 :DeviceKind;
-    # For the list of devices. If it is not given, it stays as it was.
+    # The kind of the device, for the list of devices. If it is left out, the kind stays as it was.
     label @5 :Text $sparse;
-    # What the user calls this device. If it is not given, it stays as it was.
+    # The user's name for this device. If it is left out, the label stays as it was.
     device @7 :Text $sparse $optional;
-    # The program's word for this device. With a password or a JSON Web Token, the same word is the same device, with
-    # another token. Without a word a new device is created.
+    # The program's name for this device. A login with a password or a JSON Web Token and the same
+    # name gets the same device, with a new token. Without a name the login creates a new device.
     temporary @8 :Bool $optional;
-    # The program cannot keep a token: the device is forgotten an hour after it was used last.
+    # The device is temporary, for a program that cannot store a token. The node deletes the device
+    # an hour after its last use.
     resume @3 :List(Cursor) $sparse $json("");
-    # What this device already holds, where that may be more than it could acknowledge before the connection broke.
-    # `quietLogin` ignores it.
+    # The last message that this device holds of each conversation in which it holds more than it
+    # could acknowledge. `quietLogin` ignores this field.
   }
 
   struct Prove {
     name @0 :Text $required;
     # The name of the user.
     token @1 :UInt64 $json("token_name") $required $form("decimal");
-    # Names the token, and tells nothing of it. docs/build/protocol.md says how it is made.
+    # A number that identifies the token without revealing it. docs/build/protocol.md says how it is
+    # computed.
     challenge @2 :Data;
-    # Random bytes.
+    # The random bytes from which the node computes its proof.
   }
 
   struct Revoke $shape("WhichDevices") {
     devices @0 :List(UInt64) $json("");
     others @1 :Bool $json("");
-    # All but the one that asks, whatever `devices` says.
+    # The request revokes all devices but the one that sends it, and ignores `devices`.
   }
 
   struct OnlineTimesRequest {
     name @0 :Text $form("name");
-    # Empty: the user who asks. Only service accounts may ask for others.
+    # The name of the user, or empty for the user who asks. Only service accounts may name other
+    # users.
     since @1 :Int64;
-    # From this time on.
+    # The start of the period.
     until @2 :Int64 $form("end_time");
-    # Up to this time, which is not included; 0: now.
+    # The end of the period, which is not included. The default is now.
   }
 
   struct ChangePassword {
     old @0 :Text $member("old_password") $required;
-    # The password until now.
+    # The current password.
     new @1 :Text $member("new_password") $required;
-    # 8 to 256 bytes.
+    # The new password, of 8 to 256 bytes.
   }
 
   struct ImportAccount {
-    # It may be repeated: an account that was imported before gets a new token.
+    # The request may be repeated. An account that was imported before gets a new token.
     name @0 :Text $form("name");
     temporary @1 :Bool $optional;
-    # The token is for one visit: its device is forgotten an hour after it was used last, and before lasting ones.
+    # The token is for one visit. The node deletes its device an hour after its last use.
     id @2 :Text $sparse $optional;
-    # The app's id of the user, up to 256 bytes. It takes the place of `name`.
+    # The app's id of the user, of up to 256 bytes. It takes the place of `name`.
   }
 
   struct Send $shape("Addressee") {
@@ -1310,38 +1394,40 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     to :union $json("") {
       conversation @0 :Id;
       user @1 :Text;
-      # A direct chat; the first message makes it.
+      # The other user of a direct chat. The first message creates the chat.
     }
     counter @2 :UInt64 $form("own_counter");
-    # The client message id: rises with each message of this device in this conversation. A repeat keeps it.
+    # The client message id. It rises with each message of this device in this conversation, and a
+    # repeated send has the same one.
     previous @3 :UInt64 $form("decimal");
-    # The counter of the message sent before this one, if that one may still be on its way; else 0. A message that
-    # overtook its predecessor is refused with `outOfOrder`.
+    # The counter of the previous message if that one may still be on its way, and otherwise 0. The
+    # node refuses a message that overtook its predecessor with `outOfOrder`.
     content @4 :Content $flat;
   }
 
   struct Broadcast {
     # The content is a text, a location or a custom body, without a reply or mentions.
     counter @0 :UInt64 $form("own_counter");
-    # As in `send`, among the broadcasts of a device.
+    # The client message id. It works as in `send`, and rises with each broadcast of this device.
     previous @1 :UInt64 $form("decimal");
-    # As in `send`.
+    # The counter of the previous broadcast if that one may still be on its way, and otherwise 0.
     content @2 :Content $flat;
   }
 
   struct NoticesRequest {
     shard @0 :UInt8 $json("feed") $form("feed");
-    # 0 to 63: each shard has a feed of its own.
+    # The number of the shard whose notices are wanted, from 0 to 63. Each shard has its own list of
+    # notices.
     limit @1 :UInt32;
-    # At most so many, up to 256.
+    # The greatest number of notices in the answer, up to 256.
   }
 
   struct ConfirmNotices {
     notices @0 :List(Place);
-    # All of one feed.
+    # The notices to confirm. They must all come from the same shard.
 
     struct Place $json("NoticePlace") $shape("RestOfNotice") {
-      # The fields that name a notice. In JSON a notice may come back whole.
+      # The fields that identify a notice. In JSON a client may send the whole notice back.
       time @0 :Int64 $required $form("exact_time");
       user @1 :Id $json("user_id");
       conversation @2 :Id;
@@ -1350,87 +1436,95 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
   }
 
   struct Revise $shape("Change") {
-    # The answer comes once the change is durable. Messages and changes of a device in a conversation have one order.
+    # The answer comes once the change is durable. The messages and changes of a device in a
+    # conversation share one order.
     conversation @0 :Id;
     counter @1 :UInt64 $form("own_counter");
-    # As in `send`.
+    # The client message id. Changes share their counters with `send`.
     previous @2 :UInt64 $form("decimal");
-    # As in `send`.
+    # The counter of the previous message or change if that one may still be on its way, and
+    # otherwise 0.
     what @3 :Revision $json("");
   }
 
   struct Hide {
     conversation @0 :Id;
     seqs @1 :List(UInt64) $required;
-    # The numbers of the messages.
+    # The seqs of the messages to hide.
   }
 
   struct PutFile {
-    # Pieces come in order. Without data it only asks how far the file has come. A complete file is stored on enough
-    # disks before the answer.
+    # Pieces must come in order. A request without data only asks how much of the file the node
+    # holds. The node answers the last piece once the file is durable.
     hash @0 :Data $json("sha256");
-    # The SHA-256 of the whole file: the name that the pieces share, in whatever connection they come.
+    # The SHA-256 of the whole file. It identifies the upload, so its pieces may come over different
+    # connections.
     size @1 :UInt64 $required;
-    # The bytes of the whole file.
+    # The size of the whole file in bytes.
     offset @2 :UInt64;
-    # How many bytes stand before this piece.
+    # The number of bytes of the file that come before this piece.
     data @3 :Data;
     unnamed @4 :Bool $json("");
-    # The hash is not known yet: any 32 bytes name the upload until then.
+    # The hash is not known yet, and any 32 bytes in `hash` identify the upload until it is.
     found @5 :Data $sparse $json("");
-    # With the last piece of such an upload: the hash.
+    # The real hash, which the last piece of an `unnamed` upload gives.
   }
 
   struct GetAvatar {
     name @0 :Text $form("name");
     hash @1 :Data $json("sha256");
-    # As in the profile, so that pieces of two pictures never mix.
+    # The SHA-256 that the profile names, so that pieces of two pictures never mix.
     offset @2 :UInt64;
-    # How many bytes stand before the piece.
+    # The number of bytes of the file that come before the wanted piece.
   }
 
   struct GetFile {
     conversation @0 :Id;
     seq @1 :UInt64 $required;
     offset @2 :UInt64;
-    # How many bytes stand before the piece.
+    # The number of bytes of the file that come before the wanted piece.
     about @3 :Bool $json("");
-    # Asks only what the file is: the answer has `file` and no data.
+    # The request asks only for the description of the file. The answer has `file` and no data.
     index @4 :UInt32 $optional;
-    # Which of the message's attachments, or of the `files` of a sealed message, from 0 on.
+    # The position of the file among the message's attachments, or among the `files` of a sealed
+    # message. The first is 0.
     thumbnail @5 :Bool $optional;
-    # Asks for the thumbnail of that file.
+    # The request asks for the thumbnail of the file, and not for the file itself.
   }
 
   struct Ack {
     cursors @0 :List(Cursor);
-    # This device holds everything up to these places.
+    # The device holds all messages of each conversation up to its cursor.
   }
 
   struct ConversationsRequest $shape("ListPlace") {
     after @0 :Id $json("");
-    # The last conversation of the page before.
+    # The last conversation of the previous page.
     limit @1 :UInt32;
-    # At most so many, up to 256.
+    # The greatest number of conversations on the page, up to 256.
     which @2 :Which $json("");
     active @3 :Int64 $json("");
     pinned @4 :Bool $json("");
-    # Both as the page before had them for `after`, unless all are asked for.
+    # `active` and `pinned` repeat the values that the previous page had for `after`. The list `all`
+    # needs neither.
     with @5 :List(Text) $sparse $optional;
-    # `people` adds the profiles of the users whom the page names. `data` adds all data.
+    # With `people` in this list, the page includes the profiles of the users whom it names. With
+    # `data`, it includes the app's data of rooms, memberships and profiles.
     tag @6 :Text $sparse $optional;
-    # Only rooms with this tag. The totals follow the filters.
+    # The list has only rooms with this tag. The totals count only the conversations that pass the
+    # filters.
     unread @7 :Bool $optional;
-    # Only conversations that have unread messages, or are marked as unread.
+    # The list has only conversations that have unread messages or are marked as unread.
 
     enum Which $json("ConversationList") {
-      # Which conversations are listed, and in which order.
+      # The conversations that a list has, and their order.
       all @0;
-      # Ordered by id.
+      # The list has all conversations, ordered by id.
       shown @1;
-      # Pinned ones first, then by the time of the last activity.
+      # The list has the conversations that are not hidden. Pinned ones come first, and then the
+      # most recently active.
       hidden @2;
-      # In the same order.
+      # The list has the hidden conversations, in the same order as `shown`.
     }
   }
 
@@ -1438,13 +1532,15 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     id @0 :Id $json("conversation");
     union {
       pin @1 :Bool $member("yes") $json("pinned");
-      # Pinned conversations stand before others.
+      # A pinned conversation comes before the others in the user's list.
       mute @2 :Int64 $member("until") $json("muted_until");
-      # The end of the mute; 0 lifts it. The largest number is for ever.
+      # The time at which the mute ends. With 0 the mute is lifted, and with the largest number it
+      # never ends.
       hide @3 :Bool $member("yes") $json("hidden");
-      # A hidden conversation is shown again when something is written in it.
+      # A hidden conversation leaves the list of shown ones until somebody writes in it.
       markUnread @4 :UInt64 $member("seq") $json("unread_from");
-      # Marks it as unread from this seq on, until the next `read`; 0 lifts the mark. No other user learns of it.
+      # The conversation is marked as unread from this seq on, until the next `read`. With 0 the
+      # mark is removed. No other user sees the mark.
       notify @5 :Notify;
     }
   }
@@ -1452,68 +1548,79 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
   struct HistoryRequest {
     conversation @0 :Id;
     from @1 :UInt64;
-    # The lowest seq.
+    # The lowest seq of the range.
     to @2 :UInt64;
-    # The highest seq; 0: the head.
+    # The highest seq of the range. With 0 the range ends at the newest message.
     limit @3 :UInt32;
-    # At most so many, up to 256.
+    # The greatest number of messages on the page, up to 256.
     back @4 :Bool;
-    # The last ones of these rather than the first ones.
+    # The page has the last messages of the range, and not the first ones.
     since @5 :Int64;
-    # Only messages from this time on.
+    # The page has only messages from this time on.
     until @6 :Int64 $form("end_time");
-    # Only messages up to this time; 0: no limit.
+    # The page has only messages up to this time. With 0 there is no such limit.
     shared @7 :Bool $optional;
-    # Also the messages that the room shares with members who joined later.
+    # The page also has the messages that the room shares with members who joined later.
     with @8 :List(Text) $sparse $optional;
-    # `people` adds the profiles of the users whom the page names. `data` adds their data.
+    # With `people` in this list, the page includes the profiles of the users whom it names. With
+    # `data`, the profiles include the users' data.
     thread @9 :UInt64 $optional;
-    # Only the replies in the thread of the message with this seq. A page has up to 64.
+    # The page has only the replies in the thread whose root has this seq, and at most 64 of them.
     pinned @10 :Bool $optional;
-    # Only pinned messages.
+    # The page has only pinned messages.
   }
 
   struct SearchRequest $shape("PageBefore") {
     conversation @0 :Id;
     text @1 :Text $required;
-    # The words.
+    # The words to find. A message must have all of them.
     before @2 :UInt64;
-    # Only messages with a lower seq; 0: from the head on.
+    # The page has only messages with a lower seq than this. With 0 the search begins at the newest
+    # message.
     limit @3 :UInt32;
-    # At most so many.
+    # The greatest number of messages on the page, up to 50.
     with @4 :List(Text) $sparse $optional;
-    # `people` adds the profiles of the users whom the page names. `data` adds their data.
+    # With `people` in this list, the page includes the profiles of the users whom it names. With
+    # `data`, the profiles include the users' data.
     prefix @5 :Bool $optional;
-    # The last word may be the beginning of one. The node needs --search-prefixes.
+    # The last word of `text` also matches longer words that begin with it. The node must run with
+    # `--search-prefixes`.
   }
 
   struct CreateRoom $shape("Entrance") {
     nonce @0 :UInt64 $form("own_counter");
-    # The same nonce of the same device makes the same room, so the request may be repeated.
+    # A random number that identifies the request. The same nonce from the same device gives the
+    # same room, so the request may be repeated.
     title @1 :Text $required;
     members @2 :List(Text);
     # The names of the users to add. The creator is a member too, unless the room is managed.
     open @3 :Bool $json("");
-    # The same as `access` = open.
+    # This field has the same effect as `access` = open.
     access @4 :Access $json("");
     live @5 :Bool;
-    # Messages are not stored: members who are online get them, or are told how many they missed.
+    # A live room stores no messages. Members who are online get them, or are told how many they
+    # missed.
     managed @6 :Bool $optional;
-    # For API keys: the room has no owner, and only backends invite. A room is also managed if the list of the key's
-    # account is full.
+    # A managed room has no owner, and only backends invite. This field needs an API key. A room
+    # also becomes managed if the conversation list of the key's account is full.
     history @7 :HistoryAccess $optional;
     key @8 :Text $sparse $optional;
-    # For API keys: the app's key of a managed room, up to 256 bytes. If a room has that key, nothing changes.
+    # The app's key of a managed room, of up to 256 bytes. If a room already has this key, nothing
+    # changes. This field needs an API key.
     data @9 :Text $sparse $optional $form("json");
-    # For API keys: a JSON object of up to 2 KiB, which current members read.
+    # The app's own JSON object of up to 2 KiB, which current members can read. This field needs an
+    # API key.
     tags @10 :List(Text) $sparse $optional;
-    # For API keys: up to 8 words of 32 bytes, by which members filter their lists.
+    # The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field
+    # needs an API key.
     directory @11 :Text $sparse $optional;
-    # For API keys: the directory in which the room is listed unless it is closed.
+    # The directory in which the room is listed, unless its access is `closed`. This field needs an
+    # API key.
     unlessBlocked @12 :Bool $optional;
-    # For API keys: the answer is `blocked` if one of the members, of whom there are up to 8, has blocked another.
+    # The node refuses the room with `blocked` if one of its members has blocked another. The room
+    # may then have up to 8 members. This field needs an API key.
     sealable @13 :Bool $optional;
-    # For API keys: any member may seal the managed room.
+    # Any member may seal the managed room. This field needs an API key.
   }
 
   struct ChangeRoom $tag("what") {
@@ -1521,35 +1628,40 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     union {
       title @1 :Text $member("text");
       announcement @2 :Text $member("text");
-      # A text that all members see. An empty one removes it.
+      # A text that all members see. An empty text removes the announcement.
       access @3 :Access;
       quiet @4 :Bool;
-      # Only admins may write.
+      # In a quiet room only admins may write.
       transfer @5 :Text $member("text") $json("owner") $form("name");
-      # Offers the room to this member, who may claim it for 7 days. The owner's own name takes the offer back.
+      # The name of the member to whom the owner offers the room. The member may claim it for 7
+      # days. The owner's own name withdraws the offer.
       dissolve @6 :Void;
-      # Ends the room. It can be read, and nothing more.
+      # Dissolves the room. Members can then only read it and leave it.
       keep @7 :Retention;
-      # How long messages are kept, if the deployment does not delete them sooner.
+      # The room's retention. The operator's retention applies too, and may delete messages sooner.
       claim @8 :Void;
-      # Takes a room that was offered to the user, or has no owner. The former owner becomes an admin.
+      # Makes the user the owner of a room that was offered to the user or has no owner. The former
+      # owner becomes an admin.
       inviters @9 :Role;
       # The lowest role that may invite.
       slow @10 :UInt32 $member("seconds");
-      # Seconds between two messages of a member.
+      # The number of seconds that a member must wait between two messages.
       newcomers @11 :UInt32 $member("seconds");
-      # Seconds after joining in which a member may not write.
+      # The number of seconds that a new member must wait before writing.
       history @12 :HistoryAccess;
       managed @13 :Void;
-      # For API keys: the room has no owner any more. The key's own account leaves; another owner becomes an admin.
+      # Makes the room a managed room, which has no owner. If the key's own account was the owner,
+      # it leaves the room; another owner becomes an admin. This field needs an API key.
       data @14 :Text $member("text") $form("json");
-      # For API keys: a merge patch (RFC 7396) for the room's data.
+      # A merge patch (RFC 7396) for the room's data. This field needs an API key.
       tags @15 :List(Text);
-      # For API keys: all tags of the room.
+      # The new tags, which replace all tags of the room. This field needs an API key.
       directory @16 :Text $member("text");
-      # For API keys: the directory in which the room is listed unless it is closed; empty: none.
+      # The directory in which the room is listed, unless its access is `closed`. An empty name
+      # removes the room from the directory. This field needs an API key.
       sealable @17 :Bool;
-      # For API keys: any member may seal the managed room. A room that is sealed stays so.
+      # Any member may seal the managed room. A room that is already sealed stays sealed. This field
+      # needs an API key.
       membersMentionAll @18 :Bool;
       # Every member may send with `mentionAll`, and not only admins.
     }
@@ -1558,61 +1670,66 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
   struct ChangeMembers $tag("what") $words("change") {
     room @0 :Id;
     members @1 :List(Text) $required;
-    # Names of users.
+    # The names of the users whom the change concerns.
     union {
       ban @2 :Void;
-      # Bans them, whether they are members or not.
+      # Bans the users, whether they are members or not.
       unban @3 :Void;
-      # Ends their ban.
+      # Lifts the ban of the users.
       role @4 :Role;
-      # Member or admin. `changeRoom` offers the room to another owner.
+      # The new role, which is `member` or `admin`. To change the owner, offer the room with
+      # `changeRoom`.
       mute @5 :Int64 $member("until") $json("muted_until");
-      # The end of the mute; 0 lifts it.
+      # The time at which the mute ends. With 0 the mute is lifted.
       approve @6 :Void;
-      # Lets in users who have asked.
+      # Admits users who have asked to join.
       refuse @7 :Void;
-      # Refuses users who have asked.
+      # Refuses users who have asked to join.
       data @8 :Text $form("json");
-      # For API keys: a merge patch (RFC 7396) for the data of their memberships, up to 512 bytes.
+      # A merge patch (RFC 7396) for the data of the users' memberships, which has up to 512 bytes.
+      # This field needs an API key.
     }
   }
 
   struct ChangeContact $tag("what") $shape("ContactChange") {
-    # The answer names the direct chat of the two. The devices of each are pushed the new state.
+    # The answer names the direct chat of the two users. The node pushes the new state to the
+    # devices whose view of it changes.
     name @0 :Text $form("name");
-    # The other user.
+    # The name of the other user.
     union {
       request @1 :Text $member("text");
-      # Asks to be contacts, with a greeting or without. If the other user has asked, they are contacts from now on.
+      # Sends a contact request, with or without a greeting. If the other user has sent one too, the
+      # two become contacts.
       withdraw @2 :Void;
-      # Takes the user's request back.
+      # Withdraws the user's contact request.
       accept @3 :Void;
       reject @4 :Void;
-      # Both answer the request of the other user.
+      # `accept` and `reject` answer the other user's contact request.
       remove @5 :Void;
-      # They are contacts no more.
+      # Ends the contact between the two users.
       block @6 :Void;
-      # Nothing of the other user reaches the user in their chat. The other user is not told.
+      # Blocks the other user, whose messages in their direct chat no longer reach the user. The
+      # other user is not told.
       unblock @7 :Void;
       remark @8 :Text $member("text");
-      # A note of the user that nobody else sees; empty: none.
+      # Sets a note about the other user that nobody else sees. An empty text removes it.
     }
   }
 
   struct ContactsRequest {
     after @0 :Id $json("page") $optional $form("page");
-    # Where the page before ended; none: the first page.
+    # The `next` of the previous answer. Leave it out to get the first page.
     limit @1 :UInt32;
-    # At most so many, up to 256.
+    # The greatest number of users on the page, up to 256.
     which @2 :Which;
 
     enum Which $json("ContactList") {
-      # Which people are listed.
+      # The people that a list of contacts has.
       contacts @0;
       asking @1;
-      # Those whom the user has asked.
+      # The list has the users to whom the user has sent a contact request.
       asked @2;
-      # Those who have asked the user.
+      # The list has the users who have sent the user a contact request.
       blocked @3;
     }
   }
@@ -1620,27 +1737,27 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
   struct SetPresence $tag("what") $words("state") {
     union {
       active @0 :Void;
-      # Somebody is at this device, as after its login.
+      # Somebody is using this device. This is the state after a login.
       away @1 :Void;
-      # Nobody is. A user is away when all devices that are online are.
+      # Nobody is using this device. A user is away when all of the user's online devices are away.
       visibility @2 :Visibility;
-      # It is durable when it is answered.
+      # The people who may see the user's presence. The setting is durable once it is answered.
     }
   }
 
   struct PresenceRequest {
     names @0 :List(Text) $required;
-    # Names of users.
+    # The names of the users whose presence is wanted.
     wish @1 :Wish;
 
     enum Wish $json("PresenceWish") {
-      # What `askPresence` does.
+      # The action that `askPresence` takes.
       ask @0;
-      # Answers with their presence.
+      # The node answers with the presence of the users.
       watch @1;
-      # Also pushes its changes to this connection.
+      # The node answers with the presence of the users, and pushes its changes to this connection.
       unwatch @2;
-      # Ends these pushes. The answer has no presences.
+      # The node stops pushing the presence of the users. The answer has no presences.
     }
   }
 
@@ -1648,53 +1765,55 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     conversation @0 :Id;
     seq @1 :UInt64 $required;
     after @2 :Id $json("page") $optional $form("page");
-    # Where the page before ended; none: the first page.
+    # The `next` of the previous answer. Leave it out to get the first page.
     limit @3 :UInt32;
-    # At most so many, up to 256.
+    # The greatest number of readers on the page, up to 256.
   }
 
   struct MemberChange {
     room @0 :Id;
     members @1 :List(Text) $required;
-    # Names of users.
+    # The names of the users to add or remove.
   }
 
   struct MembersRequest {
     room @0 :Id;
     after @1 :Id $json("page") $optional $form("page");
-    # Where the page before ended; none: the first page.
+    # The `next` of the previous answer. Leave it out to get the first page.
     limit @2 :UInt32;
-    # At most so many, up to 256.
+    # The greatest number of users on the page, up to 256.
     which @3 :Which;
     with @4 :List(Text) $sparse $optional;
-    # `people` adds the profiles of the users whom the page names. `data` adds all data.
+    # With `people` in this list, the page includes the profiles of the users whom it names. With
+    # `data`, it includes the app's data of memberships and profiles.
 
     enum Which $json("MemberList") {
-      # Which people of a room are listed.
+      # The people that a list of a room has.
       members @0;
-      # Ordered by id.
+      # The list has the members, ordered by id.
       asking @1;
       banned @2;
       newest @3;
-      # Members, those who came last first.
+      # The list has the members, with those who joined last first.
       invited @4;
     }
   }
 }
 
 struct ServerFrame $variant("body") $otherwise("unknown") {
-  # What a node sends: exactly one answer or push.
+  # A frame from a node has exactly one answer or push.
   requestId @0 :UInt64 $member("request") $json("id") $optional;
-  # The id of the request that it answers. A push has none.
+  # The id of the request that the frame answers. A push has none.
   union {
     none @1 :Void $json("");
     message @2 :Message;
-    # Push: a new message, event or change in a conversation. The client acknowledges it.
+    # The node pushes each new message, event or change in a conversation. The client acknowledges
+    # it.
     sent @3 :Sent;
     done @4 :Void;
     # The request was carried out.
     error @5 :Error;
-    # Any request may get it instead of its answer.
+    # The node has refused the request. Any request may get this instead of its answer.
     welcome @6 :Welcome;
     session @7 :Session;
     conversations @8 :ConversationsPage;
@@ -1702,61 +1821,66 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     change @10 :Change;
     members @11 :MembersPage;
     conversation @12 :Conversation;
-    # Also a push: a conversation is new in the list, was left, or was read or changed on another device.
+    # A conversation in the user's list. The node also pushes it when the conversation is new in the
+    # list, was left, or was read or changed on another device.
     receipt @13 :Receipt;
-    # Push: a member has received or read more.
+    # The node pushes a receipt when a member has received or read more messages.
     closing @14 :Error $byHand $member("why") $shape("Elsewhere");
-    # Push: the node is about to close this connection, and says why.
+    # The node pushes this before it closes the connection, with the reason.
     ping @15 :Void;
-    # Push: the node asks for a `pong`.
+    # The node pushes this to a silent client, which must answer with `pong`.
     pong @16 :Void;
-    # Answers the client's `ping`.
+    # The node answers the client's `ping` with this.
     versions @17 :VersionsPage;
     hidden @18 :Hidden;
-    # Push: the user hid messages on some device.
+    # The node pushes this when the user has hidden messages on some device.
     typing @19 :Typing;
-    # Push: a member is writing.
+    # The node pushes this while a member is typing.
     fileState @20 :FileState;
     filePiece @21 :FilePiece;
     contact @22 :Contact;
-    # Push: the relation between the user and another user has changed.
+    # The node pushes this when the relation between the user and another user has changed.
     contacts @23 :ContactsPage;
     presence @24 :Presence;
-    # Push: the presence of a contact, or of a user whom this connection watches. Users who were never named are
-    # offline.
+    # The node pushes the presence of contacts, and of users whom this connection watches. A user
+    # whose presence was never pushed is offline.
     presences @25 :Presences;
     presenceForgotten @26 :Void;
-    # Push: the node has lost its state of presence. Everybody is offline until the node says otherwise, and this
-    # connection is neither away nor watching until it asks again.
+    # The node pushes this when it has lost its state of presence. The client shows everybody as
+    # offline until the next push, and must repeat its `away` and `watch` requests.
     readers @27 :ReadersPage;
     live @28 :Message $member("what");
-    # Push: a message in a live room. It has no seq, and is not acknowledged.
+    # The node pushes each message of a live room. The message has no seq, and is not acknowledged.
     dropped @29 :Dropped;
-    # Push: this device has missed messages of a live room.
+    # The node pushes this when the device has missed messages of a live room.
     devices @30 :Devices;
     profile @31 :UserProfile;
     onlineTimes @32 :OnlineTimes;
     found @33 :Found;
     notices @34 :NoticesPage;
     proof @35 :Data $member("bytes");
-    # Only a node that has the hash of the token can compute these bytes.
+    # The answer to `prove`. Only a node that has the hash of the token can compute these bytes.
     accounts @36 :AccountsPage;
     rooms @37 :RoomsPage;
     privacy @38 :Privacy;
     invitation @39 :Invitation;
-    # Also a push: the user was invited, or the invitation is over.
+    # An invitation to a room. The node also pushes it when the user is invited, and when the
+    # invitation ends.
     invitations @40 :InvitationsPage;
     links @41 :Links;
     roomLog @42 :RoomLogPage;
     logged @43 :Message $member("what");
-    # Push, to admins: a new entry in the log of a room. It is not acknowledged.
+    # The node pushes each new entry of a room's log to the admins. The entry is not acknowledged.
     deviceAdded @44 :Device $member("what");
-    # Push: another device of the user logged in for the first time, now or while this one was away.
+    # The node pushes this when another device of the user has logged in for the first time. A
+    # device that was offline gets it at its next login.
     reports @45 :Reports;
     grown @46 :UInt32 $member("held");
-    # How many bytes of the text the room has. The next piece begins there.
+    # The number of bytes of the growing text that the node holds. The next piece begins at this
+    # offset.
     piece @47 :Piece;
-    # Also a push: a message grows. It is not acknowledged.
+    # A part of a growing message. The node also pushes it while a message grows, and it is not
+    # acknowledged.
     resolved @48 :Resolved;
     room @49 :RoomsPage.Room;
     user @50 :User;
@@ -1770,35 +1894,37 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     reactions @58 :ReactionsPage;
     threads @59 :ThreadsPage;
     thread @60 :Thread;
-    # Also a push: the user has read, followed or unfollowed a thread on some device.
+    # The state of a thread. The node also pushes it when the user has read, followed or unfollowed
+    # the thread on some device.
     push @61 :PushState;
   }
 
   struct PushState {
-    # How the user and this device are notified.
+    # The push settings of the user and of this device.
     apps @0 :List(App);
     quietHours @1 :QuietHours $sparse $optional;
 
     struct App $json("PushApp") {
-      # A set of credentials that the operator has added.
+      # A push app is a set of credentials for one push provider, which the operator has added.
       name @0 :Text;
       provider @1 :PushProvider;
       publicKey @2 :Text $sparse $optional;
-      # The `applicationServerKey` of a Web Push subscription, in base64 for URLs.
+      # The public key in base64url, which a browser needs as the applicationServerKey of its Web
+      # Push subscription.
       registered @3 :Bool;
-      # This device has a token for it.
+      # This device has a push token for the app.
     }
   }
 
   struct ReactionsPage $shape("NextPage") {
-    # Some of the users who have reacted to a message.
+    # One page of the users who have reacted to a message.
     conversation @0 :Id;
     seq @1 :UInt64;
     reactions @2 :List(Reactor);
     more @3 :Bool $json("");
 
     struct Reactor $json("Reactor") {
-      # How one user has reacted.
+      # One user's reactions to a message.
       user @0 :Id $json("user_id");
       name @1 :Text $json("user");
       with @2 :List(Text);
@@ -1809,26 +1935,28 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # A thread, as one user sees it.
     conversation @0 :Id;
     root @1 :UInt64;
-    # The seq of the message that begins it.
+    # The seq of the message that begins the thread.
     replies @2 :UInt32;
     last @3 :UInt64;
     # The seq of the last reply.
     read @4 :UInt64;
     # The user has read the replies up to this seq.
     unread @5 :UInt32;
-    # How many stand behind it, counted up to 100. They add nothing to the unread messages of the conversation.
+    # The number of unread replies, counted up to 100. They add nothing to the unread messages of
+    # the conversation.
     following @6 :Bool;
   }
 
   struct ThreadsPage {
-    # Some of the threads that the user follows in a conversation.
+    # One page of the threads that the user follows in a conversation.
     threads @0 :List(Thread);
     next @1 :UInt64 $optional;
-    # The `before` of the next request; none: that was all. There may be more though this page is empty.
+    # The `before` of the next request. It is left out on the last page. An empty page may still be
+    # followed by others.
   }
 
   struct Keys $json("KeysPage") {
-    # The public keys of some users.
+    # The public keys of the users that the request named.
     users @0 :List(UserKeys);
 
     struct UserKeys $json("UserKeys") {
@@ -1836,59 +1964,64 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       user @0 :Id $json("user_id");
       name @1 :Text;
       identity @2 :Data $form("base64");
-      # Empty: the user has not set up keys.
+      # The user's public identity key. It is empty if the user has not set up keys.
       keys @3 :List(Data) $form("base64");
       # The public keys of the user's devices.
       packages @4 :List(Data) $form("base64");
-      # Their key packages in the same order, if they were asked for.
+      # The key packages of the user's devices, in the order of `keys`, if the request asked for
+      # them.
     }
   }
 
   struct KeyLog {
-    # Some commits of a conversation. Members of a room get those that were made during their stays.
+    # One page of the commits of a conversation. The members of a room get the commits that were
+    # made during their stays.
     epoch @0 :UInt64;
-    # The newest epoch; 0: the conversation is not sealed. A past member gets that of the page's last entry, or 0.
+    # The newest epoch, or 0 if the conversation is not sealed. A past member gets the epoch of the
+    # page's last entry, or 0.
     head @1 :UInt64;
     # The seq of the last message.
     stale @2 :Bool;
-    # Members or `disappearing` have changed since the last commit, so the next message needs another one.
+    # The members or `disappearing` have changed since the last commit, so the next message needs a
+    # new commit.
     members @3 :List(Text);
-    # The names of the current members. Past members get none, and neither do those of a room of more than 50.
+    # The names of the current members. The list is empty for past members, and in a room of more
+    # than 50.
     entries @4 :List(Entry);
     more @5 :Bool;
-    # There may be more entries behind the last one.
+    # More entries may follow the last one of this page.
     disappearing @6 :Bool $optional;
-    # Messages of some member disappear, so commits have no history copies.
+    # The messages of at least one member disappear, so commits have no history copies.
 
     struct Entry $json("KeyLogEntry") {
-      # One commit.
+      # One commit in the key log of a conversation.
       epoch @0 :UInt64;
       base @1 :UInt64;
-      # The epoch before it.
+      # The epoch on which the commit builds.
       head @2 :UInt64;
-      # The messages of its epoch come behind this seq.
+      # The messages of this epoch come after this seq.
       sender @3 :Id $json("sender_id");
       commit @4 :Data $form("base64");
       welcome @5 :Data $form("base64");
       copy @6 :Data $form("base64");
-      # The history copy of the user who asks. Each of the three may be empty.
+      # The history copy for the user who asks. `commit`, `welcome` and `copy` may each be empty.
     }
   }
 
   struct Token $json("ShortToken") {
-    # A short token. It works where the token of a device does.
+    # A short token, which a client uses in place of a device's token until it expires.
     name @0 :Text;
     token @1 :Data;
     expires @2 :Int64;
   }
 
   struct People $json("PeoplePage") {
-    # The profiles of some users.
+    # The profiles of the users that the request named or found.
     people @0 :List(UserProfile);
   }
 
   struct Imported {
-    # How far the import of a conversation has come.
+    # The progress of the import of a conversation.
     conversation @0 :Id;
     next @1 :UInt64;
     # The `start` of the next batch.
@@ -1896,7 +2029,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
   }
 
   struct Exported {
-    # The settings of a conversation, and some of its current and past members.
+    # The settings of a conversation, and one page of its current and past members.
     conversation @0 :Id;
     key @1 :Text $sparse $optional;
     direct @2 :Bool;
@@ -1904,27 +2037,28 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     head @4 :ConversationHead;
     members @5 :List(MemberState);
     next @6 :Id $optional;
-    # Where the next page begins; none: that was all.
+    # The `page` of the next request. It is left out on the last page.
   }
 
   struct Batches $json("BatchesPage") {
-    # Events of a feed, which are leased to the worker that asked.
+    # The batches of a feed's events that are now leased to the worker that asked.
     batches @0 :List(Batch);
     shards @1 :UInt64 $form("decimal");
-    # The shards for which this answer holds, a bit for each. Other nodes have the events of the others.
+    # The shards that this answer covers, with one bit for each. Other nodes have the events of the
+    # other shards.
     waitedMs @2 :UInt32;
 
     struct Batch $json("FeedBatch") {
-      # Up to 100 events of one conversation or user, in their order.
+      # A batch has up to 100 events of one conversation or user, in their order.
       cursor @0 :Data;
-      # Confirms the batch, or extends its lease.
+      # The cursor with which the worker confirms the batch or extends its lease.
       events @1 :Text $form("events");
-      # In Cap'n Proto: a JSON array.
+      # The events of the batch. In Cap'n Proto they are a text that holds a JSON array.
     }
   }
 
   struct Resolved {
-    # What an app's id or key stands for.
+    # The user's name or the room's id that an app's id or key stands for.
     name @0 :Text $optional;
     room @1 :Id $optional;
   }
@@ -1936,9 +2070,9 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The app's id of the user.
     profile @2 :Profile $member("shown") $flat;
     locked @3 :Bool;
-    # A backend keeps the user out.
+    # A backend has locked the account, so the user cannot log in.
     repeated @4 :Bool $optional;
-    # The account existed before.
+    # The account existed before this request.
     confined @5 :Bool $optional;
     directory @6 :Text $sparse $optional;
     data @7 :Text $sparse $optional $form("json");
@@ -1950,49 +2084,51 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     sender @1 :Id $json("sender_id");
     senderName @2 :Text $json("sender");
     counter @3 :UInt64 $form("decimal");
-    # The stored message has the same sender and counter.
+    # The counter of the growing message. The stored message will have the same sender and counter.
     offset @4 :UInt32;
-    # How many bytes of UTF-8 stand before it.
+    # The number of UTF-8 bytes of the text that come before this piece.
     text @5 :Text;
-    # Empty: the message still grows, and has `offset` bytes.
+    # The text of the piece. An empty text means that the message is still growing and has `offset`
+    # bytes.
     replyTo @6 :UInt64 $optional;
-    # The seq of the message that it answers.
+    # The seq of the message that the growing message answers.
     over @7 :Bool $optional;
-    # It grows no more: it was stored, or its writer may not write any more.
+    # The message has stopped growing, because it was stored or because its writer may no longer
+    # write.
     stoppable @8 :Bool $optional;
-    # Readers may stop it.
+    # Readers may stop the message.
     thread @9 :UInt64 $optional;
-    # The seq of the message in whose thread it grows.
+    # The seq of the thread's root, if the message grows in a thread.
   }
 
   struct Privacy {
     # The privacy settings of a user.
     write @0 :Audience;
-    # Who may begin a direct chat.
+    # The people who may begin a direct chat with the user.
     add @1 :Audience;
-    # Who may add the user to rooms. Others can only invite.
+    # The people who may add the user to rooms. Others can only invite the user.
     mention @2 :Audience;
-    # Whose mentions count and notify.
+    # The people whose mentions of the user count and notify.
     receipts @3 :Bool;
-    # Whether others see what the user read, and the user what they read.
+    # Others see how far the user has read, and the user sees how far they have read.
     listed @4 :Bool $optional;
-    # Others find the user in the public directory.
+    # Other users can find the user in the public directory.
   }
 
   struct Invitation {
-    # An invitation to a room, or what a link leads to.
+    # An invitation to a room, or the description of the room to which a link leads.
     room @0 :Id;
     title @1 :Text;
     by @2 :Text;
     # The name of the user who invites.
     until @3 :Int64;
-    # When it ends; 0: it is over.
+    # The time at which the invitation ends, or 0 if it has ended.
     members @4 :UInt32;
-    # How many members the room has.
+    # The number of members of the room.
   }
 
   struct InvitationsPage $shape("NextPage") {
-    # Some of the user's invitations.
+    # One page of the user's invitations.
     invitations @0 :List(Invitation);
     more @1 :Bool $json("");
   }
@@ -2003,40 +2139,41 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     links @1 :List(Link) $member("all");
 
     struct Link $json("Link") {
-      # Lets the holders of its code into a room, also into a closed one.
+      # A link lets anybody who has its code join a room, even a closed one.
       id @0 :UInt64 $json("link") $form("short_id");
       by @1 :Text;
-      # The name of the member who made it.
+      # The name of the member who made the link.
       created @2 :Int64;
       until @3 :Int64;
-      # When it ends.
+      # The time at which the link expires.
       uses @4 :UInt32;
-      # How many uses are left.
+      # The number of uses that are left.
       code @5 :Data $optional;
-      # The secret. Only the answer to the request that made the link has it.
+      # The secret code of the link. Only the answer to the request that made the link has it.
     }
   }
 
   struct RoomLogPage {
-    # Some entries of the log of a room, newest first.
+    # One page of the log of a room, newest first.
     room @0 :Id;
     records @1 :List(Data) $json("messages") $form("message");
-    # Each is an event, whose seq counts the entries of the log. In Cap'n Proto each is a framed ServerFrame.
+    # The entries of the log. Each is an event whose seq counts the entries of the log. In Cap'n
+    # Proto each is a framed ServerFrame.
     next @2 :UInt64 $optional;
-    # The `before` of the next request; none: that was all.
+    # The `before` of the next request. It is left out on the last page.
   }
 
   struct Reports $json("ReportList") {
     # The reports that the user made.
     reports @0 :List(Made) $member("all");
-    # Oldest first.
+    # The reports, oldest first.
 
     struct Made $json("Report") {
       # A report that the user made.
       time @0 :Int64;
       conversation @1 :Id $optional;
       seq @2 :UInt64;
-      # 0: no message was reported.
+      # The seq of the reported message, or 0 if no message was reported.
       user @3 :Text;
       reason @4 :Reason;
     }
@@ -2051,52 +2188,57 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     maxFrameBytes @2 :UInt32;
     maxTextBytes @3 :UInt32;
     creditSends @4 :UInt32;
-    # How many sends may be unanswered on this connection. More are refused with `noCredit`.
+    # The number of sends that may be unanswered on this connection. The node refuses more with
+    # `noCredit`.
     creditBytes @5 :UInt32;
-    # How many bytes these may have.
+    # The number of bytes that the unanswered sends may have together.
     pingSeconds @6 :UInt32;
-    # After so many seconds of silence the node sends a `ping`.
+    # The node sends a `ping` after so many seconds of silence.
     nodes @8 :List(Text);
-    # Where other nodes of the cluster listen for clients, best first: for when this one is gone.
+    # The client addresses of the cluster's other nodes, best first. A client tries them when this
+    # node is gone.
     home @9 :Text;
-    # Where the user of the `hello` is served on the shortest path; empty if that is here, or not known.
+    # The address of the node that serves the user of the `hello` on the shortest path. It is empty
+    # if that is this node, or is unknown.
     features @7 :List(Text) $sparse;
     # The names of the features that the node offers.
     deployment @10 :Data $sparse;
-    # Names the node or its cluster, whatever its addresses. Anybody can claim it: see `prove`.
+    # The identity of the node or its cluster, which does not depend on its addresses. Any server
+    # can claim it, so check it with `prove`.
   }
 
   struct Session {
-    # A device is logged in.
+    # The device is now logged in.
     user @0 :Id $json("user_id");
     device @1 :UInt64 $form("short_id");
     token @2 :Data $optional;
-    # The secret of the device. There is none if the login was by token.
+    # The secret token of the device. It is left out if the login used a token.
     time @3 :Int64;
-    # The node's clock.
+    # The current time on the node's clock.
     ticketKey @4 :Data $sparse $optional;
-    # A secret that makes tickets for files.
+    # The secret with which the client makes tickets for files.
     name @5 :Text $sparse $optional;
-    # The name of the user. It comes with `token`.
+    # The name of the user. The answer has it whenever it has `token`.
   }
 
   struct AccountsPage {
-    # Some accounts.
+    # One page of all accounts.
     accounts @0 :List(Account);
     next @1 :Id $optional;
-    # Where the next page begins; none: that was all. There may be more though this page is empty.
+    # The `page` of the next request. It is left out on the last page. An empty page may still be
+    # followed by others.
 
     struct Account $json("Account") $shape("IdOfName") {
       # An account, as services see it.
       user @0 :Id $json("");
       name @1 :Text;
       service @2 :Bool;
-      # It belongs to a program, not to a person.
+      # The account belongs to a program, and not to a person.
       created @3 :Int64;
       lastSeen @4 :Int64;
-      # When the last device left; 0: none ever did.
+      # The time at which the user's last device went offline, or 0 if none ever did.
       locked @5 :Bool;
-      # An operator or a backend lets nobody log in.
+      # An operator or a backend has locked the account, so nobody can log in to it.
       id @6 :Text $sparse $optional;
       # The app's id of the user.
       confined @7 :Bool $optional;
@@ -2105,10 +2247,11 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
   }
 
   struct RoomsPage {
-    # Some rooms.
+    # One page of rooms.
     rooms @0 :List(Room);
     next @1 :Id $optional;
-    # Where the next page begins; none: that was all. There may be more though this page is empty.
+    # The `page` of the next request. It is left out on the last page. An empty page may still be
+    # followed by others.
 
     struct Room $json("Room") {
       # A room, without its members.
@@ -2117,83 +2260,86 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       created @2 :Int64;
       access @3 :Access;
       live @4 :Bool;
-      # Its messages are not stored.
+      # The room is a live room, which stores no messages.
       dissolved @5 :Bool;
       managed @6 :Bool $optional;
-      # It has no owner: backends manage it.
+      # The room is managed by backends, and has no owner.
       history @7 :HistoryAccess $optional;
-      # Left out if it is `joined`.
+      # The part of the history that members may read. It is left out if it is `joined`.
       key @8 :Text $sparse $optional;
       # The app's key of the room. Only services get it.
       tags @9 :List(Text) $sparse $optional;
       directory @10 :Text $sparse $optional;
       data @11 :Text $sparse $optional $form("json");
-      # Lists of rooms leave it out.
+      # The app's own JSON object. Lists of rooms leave it out.
       sealed @12 :Bool $optional;
-      # Its messages are encrypted end to end.
+      # The messages of the room are encrypted end to end.
       sealable @13 :Bool $optional;
       # Any member may seal the managed room.
     }
   }
 
   struct Found {
-    # Some results of a search.
+    # One page of the results of a search.
     conversation @0 :Id;
     records @1 :List(Data) $json("messages") $form("message");
-    # Messages as history shows them, newest first.
+    # The messages that were found, as history shows them, newest first.
     next @2 :UInt64 $optional;
-    # The `before` of the next request; none: that was all. There may be more though this page is empty.
+    # The `before` of the next request. It is left out on the last page. An empty page may still be
+    # followed by others.
     people @3 :List(UserProfile) $sparse $optional;
-    # The profiles of the users whom this page names, if they were asked for.
+    # The profiles of the users whom this page names, if the request asked for them.
   }
 
   struct NoticesPage {
-    # Some notices of one feed.
+    # The oldest unconfirmed notices of one shard.
     notices @0 :List(Notice);
-    # Oldest first.
+    # The notices, oldest first.
 
     struct Notice $json("Notice") {
-      # A user was away when a message was written. It has what a push service needs.
+      # A notice says that a user was offline when a message was written. It has the facts that a
+      # push service needs.
       time @0 :Int64 $member("at.time");
       # The time of the message.
       user @1 :Id $member("at.user") $json("user_id");
       name @2 :Text $json("user");
-      # The name of the user who was away.
+      # The name of the user who was offline.
       conversation @3 :Id $member("at.conversation");
       kind @4 :Conversation.Kind;
       title @5 :Text;
-      # As in the user's list.
+      # The title of the room, or the name of the other user of a direct chat.
       sender @6 :Text;
       # The name of the sender.
       seq @7 :UInt64 $member("at.seq");
       unread @8 :UInt64;
-      # The unread messages of the conversation at that time, with this one.
+      # The number of unread messages in the conversation at that time, including this one.
       mentions @9 :UInt32;
-      # How many of them mention the user.
+      # The number of those unread messages that mention the user.
       mentioned @10 :Bool;
       # This message mentions the user.
     }
   }
 
   struct UserProfile $json("Profile") $shape("AvatarAddress") {
-    # How a user is shown.
+    # The public profile of a user.
     user @0 :Id $json("user_id");
     name @1 :Text;
     profile @2 :Profile $member("shown") $flat;
     service @3 :Bool;
-    # It is a program of the deployment, not a person.
+    # The account belongs to a program of the deployment, and not to a person.
     id @4 :Text $sparse $optional;
     # The app's id of the user. Only services get it.
     data @5 :Text $sparse $optional $form("json");
-    # What backends have stored about the user.
+    # The app's own JSON object about the user, which backends write.
   }
 
   struct OnlineTimes {
-    # When a user was online.
+    # The times at which a user was online.
     sessions @0 :List(Session);
-    # Oldest first, whole, and apart for each device. The last 1,024 of a user are kept.
+    # The sessions that touch the period, oldest first. Each is given in full and belongs to one
+    # device. The node keeps a user's last 1,024 sessions.
     days @1 :List(Day);
-    # The days of UTC with some time online, oldest first, within the range that was asked for.
+    # The UTC days within the period on which the user was online, oldest first.
 
     struct Session $json("OnlineSession") $shape("SessionLength") {
       # One device was online from `start` to `end`.
@@ -2201,14 +2347,14 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       start @1 :Int64;
       end @2 :Int64;
       online @3 :Bool;
-      # It still lasts: the end is now.
+      # The session still lasts, and `end` is the current time.
     }
 
     struct Day $json("OnlineDay") {
-      # A day of UTC.
+      # The time that a user was online on one UTC day.
       start @0 :Int64 $json("day") $form("day");
       seconds @1 :UInt32;
-      # For how long at least one device was online.
+      # The number of seconds for which at least one device was online.
     }
   }
 
@@ -2217,51 +2363,56 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     id @0 :UInt64 $json("device") $form("short_id");
     kind @1 :DeviceKind;
     label @2 :Text;
-    # What the user calls it.
+    # The user's name for the device.
     created @3 :Int64;
-    # 0: not known.
+    # The time at which the device was created, or 0 if it is unknown.
     lastUsed @4 :Int64;
-    # Exact to some minutes.
+    # The time at which the device was last used, accurate to a few minutes.
     expires @5 :Int64;
-    # When its token ends unless it is used before; 0: never.
+    # The time at which the device's token expires unless it is used before, or 0 if it never
+    # expires.
     online @6 :Bool;
     current @7 :Bool;
-    # It is the device that asks.
+    # This is the device that sent the request.
     address @8 :Text $sparse;
-    # The IP address of its last login; empty: not known.
+    # The IP address of the device's last login. It is empty if it is unknown.
     hasKeys @9 :Bool $optional;
-    # It has published keys for sealed conversations.
+    # The device has published keys for sealed conversations.
   }
 
   struct Devices $json("DeviceList") {
     # The user's devices.
     devices @0 :List(Device) $member("all");
-    # The one that was used last comes first.
+    # The devices, with the most recently used first.
   }
 
   struct Sent {
-    # A message or a change is durable.
+    # The message or change is now durable.
     conversation @0 :Id;
     seq @1 :UInt64;
-    # Its number in the conversation.
+    # The number of the message or change in its conversation.
     time @2 :Int64;
     repeated @3 :Bool $optional;
-    # It had been stored before, and this is the first answer. Over HTTP the header Idempotent-Replayed says so.
+    # The request was a repeat, and this is the answer to the first one. Over HTTP the header
+    # Idempotent-Replayed says so.
     expires @4 :Int64 $optional;
-    # When the message disappears. A repeated answer lacks it; history has it.
+    # The time at which the message disappears. The answer to a repeat lacks this field, but history
+    # has it.
   }
 
   struct Change {
     # A room was created or changed, or its members have changed.
     room @0 :Id;
     seq @1 :UInt64;
-    # The number of the event in the room.
+    # The seq of the event in the room.
     pending @2 :Bool;
-    # The change is durable, but some members learn of it a little later, or were invited and have to accept.
+    # The change is durable, but some members will get it a little later, or were invited and have
+    # yet to accept.
     asked @3 :Bool;
-    # In the answer to `join`: an admin has to approve.
+    # The user has asked to join, and an admin has yet to approve. Only the answer to `join` sets
+    # this field.
     repeated @4 :Bool $json("");
-    # In the answer to `createRoom`: the room was there.
+    # The room existed before. Only the answer to `createRoom` sets this field.
   }
 
   struct Conversation {
@@ -2275,80 +2426,87 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     read @4 :UInt64;
     # The seq up to which the user has read.
     unread @5 :UInt64;
-    # How many messages are unread.
+    # The number of unread messages.
     firstSeq @6 :UInt64;
     # The user sees messages from this seq on.
     lastSeq @7 :UInt64;
-    # A user who has left sees messages up to this seq; 0: the user is a member.
+    # The last seq that a user who has left can see, or 0 while the user is a member.
     last @8 :Data $optional $form("message");
     # The last message. In Cap'n Proto it is a framed ServerFrame.
     mentions @9 :UInt32;
-    # How many of the unread messages mention the user, as far as they were counted.
+    # The number of unread messages that mention the user. The node counts up to 1,000, and in a
+    # push the number may be too small.
     active @10 :Int64;
-    # When something last happened in it.
+    # The time of the last activity in the conversation.
     pinned @11 :Bool;
     mutedUntil @12 :Int64 $form("end_of_mute");
-    # 0: it is not muted.
+    # The time at which the user's mute of the conversation ends, or 0 if it is not muted.
     hidden @13 :Bool;
     trimmed @14 :Bool $optional;
-    # In a push: what lies before `firstSeq` and has not come was deleted because of its age.
+    # Retention has deleted the messages before `firstSeq` that this device has not received. Only a
+    # push has this field.
     next @15 :UInt64 $optional;
-    # In a push: the seq with which this device goes on, unless it holds more already.
+    # The seq of the next message that the node pushes to this device, unless the device already
+    # holds more. Only a push has this field.
     tags @16 :List(Text) $sparse $optional;
     data @17 :Text $sparse $optional $form("json");
-    # The data of the room, if it was asked for. Only current members get it.
+    # The app's data of the room, if the request asked for it. Only current members get it.
     memberData @18 :Text $sparse $optional $form("json");
-    # The same of the user's membership.
+    # The app's data of the user's membership, if the request asked for it. Only current members get
+    # it.
     sealed @19 :Bool $optional;
-    # Its messages are encrypted end to end.
+    # The messages of the conversation are encrypted end to end.
     unreadFrom @20 :UInt64 $optional;
-    # The user has marked it as unread from this seq on.
+    # The user has marked the conversation as unread from this seq on.
     notify @21 :Notify $optional;
 
     enum Kind {
-      # What a conversation is.
+      # The kind of a conversation.
       direct @0;
       room @1;
       live @2;
-      # A room whose messages are not stored.
+      # A live room, which stores no messages.
     }
   }
 
   struct ConversationsPage $shape("NextPage") {
-    # Some of the user's conversations.
+    # One page of the user's conversations.
     conversations @0 :List(Conversation);
     more @1 :Bool $json("");
     total @2 :UInt32;
-    # How many conversations this list has on all pages.
+    # The number of conversations on all pages of this list.
     unread @3 :UInt64;
-    # The unread messages of all conversations that are shown and not muted.
+    # The number of unread messages in all conversations that are shown and not muted.
     mutedUnread @4 :UInt64;
-    # The unread messages of all conversations that are shown and muted.
+    # The number of unread messages in all conversations that are shown and muted.
     mentions @5 :UInt32;
-    # The mentions in all conversations that are shown. They are counted only when those are asked for.
+    # The number of unread mentions in all conversations that are shown. The node counts them only
+    # for the list `shown`.
     people @6 :List(UserProfile) $sparse $optional;
-    # The profiles of the users whom this page names, if they were asked for.
+    # The profiles of the users whom this page names, if the request asked for them.
     badge @7 :UInt32 $optional;
-    # The number that notifications put on the app's icon. It is counted while the user has a push token.
+    # The number that notifications put on the app's icon. The node counts it only while the user
+    # has a push token.
   }
 
   struct HistoryPage {
-    # Some messages of a conversation, oldest first.
+    # One page of the messages of a conversation, oldest first.
     conversation @0 :Id;
     head @1 :UInt64;
     # The seq of the last message of the conversation.
     records @2 :List(Data) $json("messages") $form("message");
-    # Each as it was pushed, or with its changes. In Cap'n Proto each is a framed ServerFrame.
+    # The messages, each as it was pushed or with its later changes. In Cap'n Proto each is a framed
+    # ServerFrame.
     more @3 :Bool;
-    # There are more behind the last one, or before the first one if the request went back.
+    # The range has more messages after this page, or before it if the request had `back`.
     first @4 :UInt64;
-    # Messages before this seq were deleted because of their age; 0: none were.
+    # Retention has deleted the messages before this seq. It is 0 if none were deleted.
     people @5 :List(UserProfile) $sparse $optional;
-    # The profiles of the users whom this page names, if they were asked for.
+    # The profiles of the users whom this page names, if the request asked for them.
   }
 
   struct Member $shape("OwnerOfRole") {
-    # A member of a room, or a user who asks to be let in, is invited or is banned.
+    # A member of a room, or a user who asks to join, is invited or is banned.
     user @0 :Id $json("user_id");
     name @1 :Text;
     owner @2 :Bool $json("");
@@ -2358,56 +2516,57 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The seq up to which the member has read.
     role @5 :Role;
     mutedUntil @6 :Int64 $form("end_of_mute");
-    # Only admins and the member get it; 0: not muted.
+    # The time at which the member's mute ends, or 0 if the member is not muted. Only admins and the
+    # member get it.
     since @7 :Int64 $optional;
-    # For admins: when the user came, asked, or was banned or invited.
+    # The time at which the user joined, asked, or was banned or invited. Only admins get it.
     until @8 :Int64 $optional;
-    # The end of a ban or an invitation. A ban for ever has none.
+    # The time at which the ban or invitation ends. A ban that never ends has none.
     reason @9 :Text $sparse $optional;
-    # The reason of a ban.
+    # The reason for the ban.
     data @10 :Text $sparse $optional $form("json");
-    # The data of the membership, if it was asked for.
+    # The app's data of the membership, if the request asked for it.
   }
 
   struct MembersPage $shape("NextPage") {
-    # Some members of a room, and its settings.
+    # One page of the members of a room, and the room's settings.
     members @0 :List(Member);
     total @1 :UInt32;
-    # How many people this list has on all pages.
+    # The number of people on all pages of this list.
     more @2 :Bool $json("");
     access @3 :Access;
     quiet @4 :Bool;
-    # Only admins may write.
+    # The room is quiet, so only admins may write.
     announcement @5 :Text $sparse;
     keep @6 :Retention $sparse;
-    # The setting of the room. The deployment may delete messages sooner.
+    # The room's own retention. The operator's retention may delete messages sooner.
     creator @7 :Text $sparse;
     offeredTo @8 :Text $sparse;
-    # The member who may claim the room; empty: there is no offer.
+    # The name of the member who may claim the room. It is empty if there is no offer.
     inviters @9 :Role;
     # The lowest role that may invite.
     slow @10 :UInt32;
-    # Seconds between two messages of a member.
+    # The number of seconds that a member must wait between two messages.
     newcomers @11 :UInt32;
-    # Seconds after joining in which a member may not write.
+    # The number of seconds that a new member must wait before writing.
     history @12 :HistoryAccess $optional;
-    # Left out if it is `joined`.
+    # The part of the history that members may read. It is left out if it is `joined`.
     managed @13 :Bool $optional;
-    # The room has no owner: backends manage it.
+    # The room is managed by backends, and has no owner.
     people @14 :List(UserProfile) $sparse $optional;
-    # The profiles of the users whom this page names, if they were asked for.
+    # The profiles of the users whom this page names, if the request asked for them.
     sealed @15 :Bool $optional;
-    # Its messages are encrypted end to end.
+    # The messages of the room are encrypted end to end.
     sealable @16 :Bool $optional;
     # Any member may seal the managed room.
     membersMentionAll @17 :Bool $optional;
     # Every member may send with `mentionAll`.
     disappearing @18 :UInt32 $optional;
-    # Seconds after which new messages of the user who asks disappear.
+    # The number of seconds after which new messages of the user who asks disappear.
   }
 
   struct Receipt {
-    # How far a member has come in a conversation.
+    # A receipt says how far a member has received and read a conversation.
     conversation @0 :Id;
     user @1 :Id $json("user_id");
     delivered @2 :UInt64;
@@ -2417,17 +2576,17 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
   }
 
   struct ReadersPage $shape("NextPage") {
-    # Who has received and read a message, apart from its sender.
+    # The members who have received and read a message, apart from its sender.
     conversation @0 :Id;
     seq @1 :UInt64;
     members @2 :UInt32;
-    # How many members can see the message.
+    # The number of members who can see the message.
     delivered @3 :UInt32;
-    # How many of them have received it.
+    # The number of those members who have received the message.
     read @4 :UInt32;
-    # How many of them have read it.
+    # The number of those members who have read the message.
     readers @5 :List(Person) $form("names");
-    # Some of those who have read it.
+    # One page of the members who have read the message.
     more @6 :Bool $json("");
 
     struct Person $json("") {
@@ -2441,7 +2600,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     conversation @0 :Id;
     seq @1 :UInt64;
     records @2 :List(Data) $json("messages") $form("message");
-    # The message as it was sent, then its edits, oldest first. In Cap'n Proto each is a framed ServerFrame.
+    # The message as it was sent, followed by its edits, oldest first. In Cap'n Proto each is a
+    # framed ServerFrame.
   }
 
   struct Hidden {
@@ -2451,22 +2611,23 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
   }
 
   struct Typing {
-    # A member is writing.
+    # A member is typing.
     conversation @0 :Id;
     user @1 :Id $json("user_id");
   }
 
   struct Dropped {
-    # Messages of a live room that a device has missed.
+    # A device has missed messages of a live room.
     conversation @0 :Id;
     count @1 :UInt64;
-    # How many lie between the one shown last and the next.
+    # The number of messages that the device has missed since the last one that it got.
   }
 
   struct FileState {
-    # How far an upload has come.
+    # The progress of an upload.
     held @0 :UInt64;
-    # So many bytes from the first on need not be sent again. The upload goes on there.
+    # The number of bytes from the start of the file that the node holds. The upload continues at
+    # this offset.
     stored @1 :Bool;
     # The whole file is durable, and messages may name it.
   }
@@ -2474,12 +2635,12 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
   struct FilePiece {
     # A piece of a download.
     size @0 :UInt64;
-    # The bytes of the whole file.
+    # The size of the whole file in bytes.
     offset @1 :UInt64;
     data @2 :Data;
-    # Up to the end of the 64 KiB in which `offset` lies.
+    # The bytes from `offset` to the end of the 64 KiB block in which `offset` lies.
     file @3 :Content.File $member("about") $with("about.hash") $json("");
-    # If the request was about it.
+    # The description of the file, if the request had `about`.
   }
 
   struct Contact {
@@ -2488,43 +2649,43 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     name @1 :Text;
     state @2 :State;
     since @3 :Int64;
-    # When the state began.
+    # The time at which the state began.
     greeting @4 :Text;
     # The text of the contact request.
     remark @5 :Text;
-    # The user's own note.
+    # The user's own note about the other user.
     blocked @6 :Bool;
     # The user has blocked the other user.
 
     enum State {
-      # Whether two users are contacts.
+      # The state of the contact between two users.
       none @0;
       asking @1;
-      # The user has asked.
+      # The user has sent the other user a contact request.
       asked @2;
-      # The user was asked.
+      # The other user has sent the user a contact request.
       contact @3;
     }
   }
 
   struct ContactsPage $shape("NextPage") {
-    # Some contacts, contact requests or blocked users.
+    # One page of contacts, contact requests or blocked users.
     contacts @0 :List(Contact);
     more @1 :Bool $json("");
     total @2 :UInt32;
-    # How many people this list has on all pages.
+    # The number of people on all pages of this list.
   }
 
   struct Presence {
-    # The presence of a user, as far as it may be seen.
+    # The presence of a user, as far as the user who asks may see it.
     user @0 :Id $json("user_id");
     name @1 :Text;
     state @2 :State;
     lastSeen @3 :Int64;
-    # When a user who is offline left; 0: not known, or not to be seen.
+    # The time at which the user went offline, or 0 if it is unknown or hidden.
 
     enum State {
-      # Whether a user is there.
+      # A user is online, away or offline.
       offline @0;
       away @1;
       online @2;
@@ -2532,24 +2693,25 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
   }
 
   struct Presences $json("PresenceList") {
-    # The presence of some users.
+    # The presence of the users that the request named.
     presences @0 :List(Presence) $member("found");
-    # In the order in which they were asked for.
+    # The presences, in the order of the names in the request.
     visibility @1 :Visibility;
-    # Who may see the user who asks.
+    # The people who may see the presence of the user who asks.
   }
 }
 
-# -- For schema/generator: how fields pair with the members of plain C++ structs ---------------------------------------
+# -- For schema/generator: how fields pair with the members of plain C++ structs -------------------
 #
-# A field pairs with the member of its name in snake_case. Pointers are allocated in the order of declaration, so moving
-# a field changes the bytes. A union without $tag or $variant is written as its last member that is not empty.
+# A field pairs with the member of its name in snake_case. Pointers are allocated in the order of
+# declaration, so moving a field changes the bytes. A union without $tag or $variant is written as
+# its last member that is not empty.
 
 annotation header(file) :Text;
 # Declares the types that $as and $otherwise name.
 annotation member(field, enumerant) :Text;
-# The member has another name, such as "at.time". An empty name leaves the field out. In a $variant, it names the member
-# of the alternative that holds the value.
+# The member has another name, such as "at.time". An empty name leaves the field out. In a $variant,
+# it names the member of the alternative that holds the value.
 annotation sparse(field) :Void;
 # An empty value gets no pointer.
 annotation with(field) :Text;
@@ -2559,21 +2721,23 @@ annotation lenient(field) :Void;
 annotation tag(struct) :Text;
 # This member is an enum that says which field of the union is set.
 annotation variant(struct, union) :Text;
-# This member is a std::variant, whose alternatives are the fields of the union in their order. An empty name stands
-# for the whole value.
+# This member is a std::variant, whose alternatives are the fields of the union in their order. An
+# empty name stands for the whole value.
 annotation as(field, group) :Text;
 # The type of the alternative, where the order differs.
 annotation otherwise(struct, union) :Text;
-# The alternative for a field of the union that is not known. Without it, the struct is not valid then.
+# The alternative for a field of the union that is not known. Without it, the struct is not valid
+# then.
 annotation rule(struct) :Text;
-# This function runs after decoding. It may change the struct, and returns whether the struct is valid.
+# This function runs after decoding. It may change the struct, and returns whether the struct is
+# valid.
 annotation byHand(struct, field) :Void;
-# Of a struct: get_fields and put_fields are written by hand. Of a field: get_NAME and put_NAME are.
+# On a struct, get_fields and put_fields are written by hand. On a field, get_NAME and put_NAME are.
 
-# -- For schema/generator: how fields look in JSON ---------------------------------------------------------------------
+# -- For schema/generator: how fields look in JSON -------------------------------------------------
 #
-# A field has its name in snake_case. Ids and Data are hexadecimal, enums are words, and an Int64 is a time. Of a union
-# with a $tag exactly one field is given.
+# A field has its name in snake_case. Ids and Data are hexadecimal, enums are words, and an Int64 is
+# a time. Of a union with a $tag exactly one field is given.
 
 annotation json(struct, enum, field, union) :Text;
 # JSON has another name for it. An empty name leaves it out.
@@ -2586,8 +2750,8 @@ annotation flat(field) :Void;
 annotation form(field) :Text;
 # write_FORM and read_FORM of schema/json/forms.hpp convert the value.
 annotation shape(struct, field) :Text;
-# Further fields, which this shape of json.capnp describes. write_SHAPE and read_SHAPE are written by hand, and take the
-# place of the union.
+# Further fields, which this shape of json.capnp describes. write_SHAPE and read_SHAPE are written
+# by hand, and take the place of the union.
 annotation words(struct) :Text;
 # The fields of the union that have no value are words of this one field.
 annotation answer(field) :Text;

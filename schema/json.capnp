@@ -1,11 +1,11 @@
 @0xd4c9a7e15b3f6028;
 
-# Describes the JSON that is written by hand, for the OpenAPI document: what client.capnp leaves to a $shape, what only
-# HTTP has, and what webhooks get. No message has the layout of these structs, so their numbers mean nothing. The tests
-# compare every answer and event with this description.
+# Describes the JSON that is written by hand, for the OpenAPI document: what client.capnp leaves to
+# a $shape, what only HTTP has, and what webhooks get. No message has the layout of these structs,
+# so their numbers mean nothing. The tests compare every answer and event with this description.
 #
-# Each struct at the top is a named type. It is one of requests if its name ends in Request. A union with a $tag is one
-# type for each member, whose value stands in `data` unless it is $flat.
+# Each struct at the top is a named type. It is one of requests if its name ends in Request. A union
+# with a $tag is one type for each member, whose value stands in `data` unless it is $flat.
 
 using Client = import "client.capnp";
 using Client.Id;
@@ -23,7 +23,8 @@ struct Shape {
 
   struct Addressee {
     to @0 :Id;
-    # A conversation. The first message to @bob creates the direct chat.
+    # The conversation, as its id or as @ and a user's name. The first message to @bob creates the
+    # direct chat with bob.
   }
 
   struct GrowingText {
@@ -33,72 +34,75 @@ struct Shape {
 
   struct Credentials {
     password @0 :Text;
-    # Exactly one of `password`, `token` and `jwt` is given.
+    # The user's password. A login has exactly one of `password`, `token` and `jwt`.
     token @1 :Data;
-    # The token of the device.
+    # The token of the device, or a short token.
     jwt @2 :Text;
-    # A JSON Web Token of an issuer that the node trusts, with the user as its subject. It creates the account if there
-    # is none.
+    # A JSON Web Token of an issuer that the node trusts, with the user as its subject. It creates
+    # the account if there is none.
   }
 
   struct Resume {
     resume @0 :List(Client.Cursor);
-    # What this device already holds, where that may be more than it could acknowledge before the connection broke.
+    # The last message that this device holds of each conversation in which it holds more than it
+    # could acknowledge.
     autoAck @1 :Bool;
-    # The node acknowledges pushed messages for the client, once a WebSocket ping behind them is answered.
+    # The node acknowledges pushed messages for the client, once the client has answered a WebSocket
+    # ping that followed them.
   }
 
   struct WhichDevices {
     devices @0 :List(UInt64) $form("short_id");
-    # Exactly one of `devices` and `others` is given.
+    # The ids of the devices to log out. A request has exactly one of `devices` and `others`.
     others @1 :Bool;
-    # All devices but the one that asks.
+    # The request logs out all devices but the one that sends it.
   }
 
   struct Change {
     target @0 :UInt64 $required;
-    # The seq of the message.
+    # The seq of the message to change.
     change @1 :RevisionKind $required;
     content @2 :Content $flat;
     reaction @3 :Text;
-    # An emoji or a word.
+    # The reaction, which is an emoji or a word.
   }
 
   struct ContactChange {
     change @0 :Verb $required;
     text @1 :Text;
-    # The greeting of a request, or the remark.
+    # The greeting of a contact request, or the text of a remark.
 
     enum Verb $json("ContactChange") {
-      # What the user does about another user.
+      # The change that the user makes in the relation to another user.
       request @0;
-      # Asks to be contacts. If the other user has asked, they are contacts from now on.
+      # Sends a contact request. If the other user has sent one too, the two become contacts.
       withdraw @1;
-      # Takes the user's request back.
+      # Withdraws the user's contact request.
       accept @2;
       reject @3;
       remove @4;
       block @5;
-      # Nothing of the other user reaches the user in their chat. The other user is not told.
+      # Blocks the other user, whose messages in their direct chat no longer reach the user. The
+      # other user is not told.
       unblock @6;
       remark @7;
-      # Sets a note that nobody else sees.
+      # Sets a note about the other user that nobody else sees.
     }
   }
 
   struct LinkChange {
     change @0 :Verb;
     code @1 :Data;
-    # Of a new link: 16 random bytes. Without them the node draws some.
+    # The code of a new link, which is 16 random bytes. If it is left out, the node chooses one.
     seconds @2 :UInt32;
-    # How long a new link holds; by default 7 days.
+    # The lifetime of a new link in seconds. The default is 7 days.
     uses @3 :UInt32;
-    # How many may come in by a new link; by default 100.
+    # The number of times that a new link can be used. The default is 100.
     link @4 :UInt64 $form("short_id");
-    # The link to revoke.
+    # The id of the link to revoke.
 
     enum Verb $json("LinkChange") {
-      # What `links` does; by default it lists them.
+      # The action that `links` takes. The default is to list the links.
       list @0;
       make @1;
       revoke @2;
@@ -111,14 +115,14 @@ struct Shape {
 
   struct ListPlace {
     which @0 :Client.ClientFrame.ConversationsRequest.Which;
-    # By default those that are shown.
+    # The list to read. The default is `shown`.
     page @1 :Text;
-    # The `next` of the answer before.
+    # The `next` of the previous answer. Leave it out to get the first page.
   }
 
   struct PageBefore {
     page @0 :UInt64;
-    # The `next` of the answer before. It takes the place of `before`.
+    # The `next` of the previous answer. It takes the place of `before`.
   }
 
   struct RestOfNotice {}
@@ -127,7 +131,8 @@ struct Shape {
 
   struct Content {
     text @0 :Text $optional;
-    # Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+    # The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and
+    # `sealed`. With `attachments` it may have none of them.
     file @1 :Client.Content.File $optional;
     location @2 :Client.Content.Location $optional;
     kind @3 :Text $optional;
@@ -139,36 +144,42 @@ struct Shape {
     mentions @6 :List(Text) $optional;
     # The names of the members who are mentioned.
     forwarded @7 :Text $optional;
-    # The sender's own name marks a forwarded message. The node drops any other name.
+    # A sender marks a message as forwarded by putting the sender's own name here. The node drops
+    # any other name.
     interrupted @8 :Bool $optional;
-    # The text grew and was not finished. Only the node sets it.
+    # The message was a growing message that its writer did not finish. Only the node sets this
+    # field.
     data @9 :Text $optional $form("json");
-    # The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
+    # The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it.
     sealed @10 :Client.Content.Sealed $optional;
     attachments @11 :List(Client.Content.File) $optional;
-    # Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them.
+    # The files that go with the text, up to 10. An edit does not change them. A single attachment
+    # without a text is stored as `file`, which an edit replaces.
     thread @12 :UInt64 $optional;
-    # The seq of the message in whose thread this one is a reply.
+    # The seq of the thread's root, if this message is a reply in a thread.
     mentionAll @13 :Bool $optional;
     # All members of the room are mentioned.
     expires @14 :Int64 $optional;
-    # When the message disappears. Only the node sets it.
+    # The time at which the message disappears. Only the node sets this field.
     fallback @15 :UInt32 $optional;
-    # Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+    # The number of characters at the end of `text` that stand for the attachments. Only a WebSocket
+    # whose `hello` lacks `rich` gets this field.
     alert @16 :Client.Alert $optional;
   }
 
   struct FileAddress {
     url @0 :Text $optional;
-    # Where the bytes are, as for a plain file.
+    # The address from which the file's bytes can be downloaded, as for a plain file.
   }
 
   struct PictureSize {
     width @0 :UInt32 $optional;
-    # Of a picture or film, in pixels, so that clients can leave room for it.
+    # The width of a picture or video in pixels, so that clients can reserve space for it.
     height @1 :UInt32 $optional;
+    # The height of a picture or video in pixels.
     url @2 :Text $optional;
-    # Where the bytes are. It opens this file only, for some hours. Requests may have it, and it is ignored.
+    # The address from which the file can be downloaded. It opens only this file, and expires after
+    # some hours. The node ignores it in requests.
   }
 
   # -- in answers --
@@ -179,29 +190,30 @@ struct Shape {
 
   struct EventValues {
     event @0 :Text;
-    # The kind in English words, for people.
+    # The kind of the event in English words, for people to read.
     role @1 :Client.Role $optional;
-    # The role in `appointed`, `invitersChanged` and `mentionAllChanged`.
+    # The new role, in an `appointed`, `invitersChanged` or `mentionAllChanged` event.
     accessKind @2 :Client.Access $optional;
-    # Of `accessChanged`.
+    # The new access, in an `accessChanged` event.
     access @3 :Text $optional;
-    # The same in English words.
+    # The new access in English words, for people to read.
     keep @4 :Client.Retention $optional;
-    # Of `keepChanged`.
+    # The new retention, in a `keepChanged` event.
   }
 
   struct Revised {
     content @0 :Content $flat;
     edited @1 :UInt64 $optional;
-    # In history: the seq of the last edit.
+    # The seq of the last edit. Only history has this field.
     reactions @2 :Text $optional $form("numbers_by_text");
-    # In history: how many members react in each way.
+    # The number of members who have reacted, for each reaction. Only history has this field.
     reactionRecords @3 :Text $optional $form("numbers_by_text");
-    # In history: the seq of the latest reaction of each kind, by which an admin recalls it.
+    # The seq of the latest reaction of each kind, by which an admin recalls it. Only history has
+    # this field.
     replies @4 :UInt32 $optional;
-    # In history: how many replies its thread has.
+    # The number of replies in the message's thread. Only history has this field.
     lastReply @5 :UInt64 $optional;
-    # In history: the seq of the last one.
+    # The seq of the last reply in the message's thread. Only history has this field.
   }
 
   struct Revision {
@@ -211,29 +223,29 @@ struct Shape {
     content @2 :Content $flat;
     reaction @3 :Text $optional;
     count @4 :UInt32 $optional;
-    # How many members react in this way now.
+    # The number of members who now react in this way.
     message @5 :UInt64 $optional;
-    # Of the recall of a reaction: the seq of the message that has lost it.
+    # The seq of the message that has lost a reaction, if this change recalls a reaction.
   }
 
   struct RetryAdvice {
     retryAfterMs @0 :UInt32 $optional;
-    # If the request may be repeated: after so many milliseconds.
+    # The number of milliseconds after which the request may be repeated, if it is retryable.
   }
 
   struct Elsewhere {
     elsewhere @0 :List(Text);
-    # Where other nodes listen for clients, best first. Go there at once.
+    # The client addresses of other nodes, best first. The client should connect there at once.
   }
 
   struct NextPage {
     next @0 :Text $optional;
-    # The `page` of the next request; none: that was all.
+    # The `page` of the next request. It is left out on the last page.
   }
 
   struct AvatarAddress {
     avatarUrl @0 :Text $optional;
-    # Where the node serves a picture that the user has uploaded.
+    # The address at which the node serves the picture that the user has uploaded.
   }
 
   struct SessionLength {
@@ -253,31 +265,33 @@ struct Shape {
 
   struct InConversation {
     type @0 :Text;
-    # As in history: message, revision, tombstone or event.
+    # The type of the entry, as in history: message, revision, tombstone or event.
     conversationKind @1 :Client.ServerFrame.Conversation.Kind;
     to @2 :Text $optional;
-    # In a direct chat: the name of the other user, unless that is a service.
+    # The name of the other user of a direct chat, unless that user is a service.
     held @3 :Bool $optional;
-    # That user does not get the message, because of a block or a setting.
+    # The other user does not get the message, because of a block or a privacy setting.
     people @4 :List(Client.ServerFrame.UserProfile) $optional;
-    # With `people`: the sender, the other user of a direct chat, and the members whom an event names.
+    # The profiles of the sender, of the other user of a direct chat, and of the members whom an
+    # event names. Only a webhook with `people` gets them.
     room @5 :RoomContext $optional;
   }
 }
 
 struct RoomContext {
-  # What a webhook with `room` gets of the room, as it is when the event leaves.
+  # The key, tags and data of the room at the time when the event is sent. Only a webhook with
+  # `room` gets them.
   key @0 :Text $optional;
   tags @1 :List(Text);
   data @2 :Text $optional $form("json");
 }
 
 enum RevisionKind {
-  # How a message is changed.
+  # The kind of change that is made to a message.
   edit @0;
-  # Replaces its content.
+  # Replaces the content of the message.
   recall @1;
-  # Removes its content everywhere but where it was received.
+  # Erases the content on the node. The node cannot erase copies that devices have already received.
   react @2;
   unreact @3;
 }
@@ -293,78 +307,82 @@ struct Message $tag("type") {
   header @0 :Client.Message $flat;
   union {
     content @1 :Shape.Revised $json("message") $flat;
-    # What a person or a bot wrote.
+    # A message that a person or a bot wrote.
     event @2 :Client.Event $flat;
     # A change of a room, in its timeline or in its log.
     revision @3 :Shape.Revision $flat;
     # A change of an earlier message.
     tombstone @4 :Client.Tombstone $flat;
-    # Stands in the place of a message that is gone.
+    # A tombstone stands in the place of a message that is gone.
     unknown @5 :Void;
-    # A kind of entry that a later version wrote.
+    # An entry of a kind that only a later version of Parley knows.
   }
 }
 
-# -- HTTP --------------------------------------------------------------------------------------------------------------
+# -- HTTP ------------------------------------------------------------------------------------------
 
 struct PathRequest {
-  # What may stand in a path.
+  # The parameters that may stand in a path.
   conversation @0 :Text;
-  # The id of a conversation, or @bob for the direct chat with bob. API keys may also write key:KEY or id:ID.
+  # The id of a conversation, or @bob for the direct chat with bob. API keys may also write key:KEY
+  # or id:ID.
   room @1 :Text;
   # The id of a room. API keys may also write key: and the app's key.
   name @2 :Text;
-  # A user: @ and the name. API keys may also write id: and the app's id.
+  # The user, as @ and the name. API keys may also write id: and the app's id.
   member @3 :Text;
-  # A user: @ and the name. API keys may also write id: and the app's id.
+  # The user, as @ and the name. API keys may also write id: and the app's id.
   seq @4 :UInt64;
-  # The number of a message in its conversation.
+  # The seq of a message, which is its number in the conversation.
   change @5 :Shape.ContactChange.Verb;
   device @6 :UInt64 $form("short_id");
   link @7 :UInt64 $form("short_id");
   sha256 @8 :Data;
   # The SHA-256 of the whole file.
   feed @9 :UInt64;
-  # The id of a webhook with `pull`.
+  # The id of the feed, which is a webhook that was added with `pull`.
 }
 
 struct SettleFeedRequest {
   done @0 :List(Text);
-  # The cursors of batches that are handled. With those of `keep` there are at most 32.
+  # The cursors of the batches that the worker has handled. `done` and `keep` together have at most
+  # 32 cursors.
   keep @1 :List(Text);
-  # The cursors of batches whose leases begin again.
+  # The cursors of the batches whose leases start again.
   lease @2 :UInt32;
-  # Seconds for which no other worker gets these conversations, 5 to 600; by default 60.
+  # The length of a lease in seconds, from 5 to 600; the default is 60. No other worker gets these
+  # conversations during the lease.
 }
 
 struct PullFeedRequest {
   settle @0 :SettleFeedRequest $flat;
   wait @1 :UInt32;
-  # Seconds for which the request waits for events, up to 30.
+  # The longest time in seconds that the request waits for events, up to 30.
   limit @2 :UInt32;
-  # At most so many batches, up to 16; by default 8.
+  # The greatest number of batches in the answer, up to 16. The default is 8.
 }
 
 struct SettledFeed {
-  # What became of the cursors of a request.
+  # The outcome for the cursors that a request confirmed or extended.
   conflicts @0 :List(Text);
-  # Cursors whose leases were over: another worker has their events, or they were confirmed before.
+  # The cursors whose leases had ended. Another worker has their events, or they were confirmed
+  # before.
 }
 
 struct PulledFeed {
-  # Events of a feed, which are leased to the worker that asked.
+  # The batches of a feed's events that are now leased to the worker that asked.
   batches @0 :List(Client.ServerFrame.Batches.Batch);
   settled @1 :SettledFeed $flat;
 }
 
 struct WayRequest {
   user @0 :Text;
-  # Who is going to log in.
+  # The name of the user who is about to log in.
 }
 
 struct ReadinessRequest {
   all @0 :Bool;
-  # If it is given, the node is ready only while all shards have leaders.
+  # With this parameter, the node is ready only while all shards have leaders.
 }
 
 struct ChangeProfileRequest {
@@ -374,155 +392,158 @@ struct ChangeProfileRequest {
 
 struct MailingRequest {
   to @0 :List(Text);
-  # Up to 256 users, each with @ before the name.
+  # The receivers: up to 256 users, each as @ and the name.
   content @1 :Shape.Content $flat;
 }
 
 struct MessagesRequest {
   before @0 :UInt64;
-  # Only messages with a lower seq. The page has the last ones of these.
+  # The page has the last messages whose seq is lower than this.
   after @1 :UInt64;
-  # Only messages with a higher seq. The page has the first ones of these.
+  # The page has the first messages whose seq is higher than this.
   since @2 :Int64;
-  # Only messages from this time on.
+  # The page has only messages from this time on.
   until @3 :Int64;
-  # Only messages up to this time.
+  # The page has only messages up to this time.
   limit @4 :UInt32;
-  # At most so many, up to 256; by default 50.
+  # The greatest number of messages on the page, up to 256. The default is 50.
   page @5 :Text;
-  # The `next` of the answer before.
+  # The `next` of the previous answer. Leave it out to get the first page.
   shared @6 :Bool;
-  # With false, the messages that the room shares with members who joined later are left out.
+  # If this is false, the page leaves out the messages that the room shares with members who joined
+  # later.
   with @7 :List(Text);
-  # `people` adds the profiles of the users whom the page names. `data` adds their data.
+  # With `people` in this list, the page includes the profiles of the users whom it names. With
+  # `data`, the profiles include the users' data.
   thread @8 :UInt64;
-  # Only the replies in the thread of the message with this seq. A page has up to 64.
+  # The page has only the replies in the thread whose root has this seq, and at most 64 of them.
 }
 
 struct RemovalRequest {
   for @0 :Scope;
 
   enum Scope $json("RemovalScope") {
-    # For whom a message is removed.
+    # The people for whom a message is removed.
     all @0;
-    # It is recalled. This is the default.
+    # The message is recalled for all members. This is the default.
     me @1;
-    # It is hidden from the user.
+    # The message is hidden from the user only.
   }
 }
 
 struct UploadPartRequest {
   size @0 :UInt64;
-  # The bytes of the whole file.
+  # The size of the whole file in bytes.
   from @1 :UInt64;
-  # How many bytes stand before this part.
+  # The number of bytes of the file that come before this part.
 }
 
 struct DownloadRequest {
   ticket @0 :Text;
-  # From the `url` of a file or an `avatarUrl`. It takes the place of a token.
+  # The ticket from the `url` of a file or from an `avatarUrl`. It takes the place of a token.
   v @1 :Text;
-  # From an `avatarUrl`. The node ignores it; it gives each picture an address of its own.
+  # A value from an `avatarUrl` that gives each picture an address of its own. The node ignores it.
   index @2 :UInt32;
-  # Which of the message's attachments, from 0 on.
+  # The position of the file among the message's attachments. The first is 0.
   thumbnail @3 :Bool;
-  # Downloads the thumbnail of that file.
+  # The request downloads the thumbnail of the file, and not the file itself.
 }
 
 struct Problem {
-  # A refusal over HTTP (RFC 9457).
+  # The body of a refusal over HTTP, as in RFC 9457.
   type @0 :Text;
-  # urn:parley:error: and the code.
+  # The type of the problem, which is urn:parley:error: followed by the code.
   title @1 :Text;
-  # The cause, for people.
+  # The cause in English words, for people to read.
   status @2 :UInt16;
   code @3 :Client.ErrorCode;
   retryable @4 :Bool $optional;
-  # Whether the same request, with the same Idempotency-Key, may succeed later.
+  # This is true if the same request, with the same Idempotency-Key, may succeed later.
   request @5 :Text $optional;
-  # Names the request in the node's log.
+  # The id under which the node's log has the request.
   done @6 :List(Text) $optional;
-  # Of a PATCH: the fields that were changed before the refusal.
+  # The fields that a PATCH request had changed before the refusal.
   stopped @7 :Bool $optional;
-  # With `conflict`: a reader has stopped the growing message.
+  # A reader has stopped the growing message. The writer gets this field with the code `conflict`.
 }
 
 struct Limits {
-  # What a node offers, and how much.
+  # The features and limits of a node.
   agent @0 :Text;
   # The node's program and its version.
   features @1 :List(Text);
   maxTextBytes @2 :UInt32;
   maxBodyBytes @3 :UInt32;
-  # The size of a request's body in JSON.
+  # The greatest size of a request's JSON body in bytes.
   maxPage @4 :UInt32;
-  # The greatest `limit`.
+  # The greatest `limit` that a request for a page may have.
   maxReceivers @5 :UInt32;
-  # The users of one POST /v1/messages.
+  # The greatest number of receivers of one POST /v1/messages.
   signInUrl @6 :Text $optional;
-  # Where the web chat sends people to log in.
+  # The address to which the web chat sends people to log in.
   advice @7 :Text $optional;
-  # What an operator should change about the proxy through which the request came.
+  # Advice to the operator, if the proxy through which the request came needs another setting.
 }
 
 struct Way {
-  # Where a user is served best.
+  # The nodes that serve a user on the shortest path.
   nodes @0 :List(Text);
-  # Addresses of nodes, best first. An empty list means: stay.
+  # The addresses of nodes, best first. If the list is empty, the client should stay with this node.
 }
 
 struct MessagesPage {
-  # Some messages of a conversation, oldest first.
+  # One page of the messages of a conversation, oldest first.
   conversation @0 :Id;
   head @1 :UInt64;
   # The seq of the last message of the conversation.
   first @2 :UInt64;
-  # Messages before this seq were deleted because of their age; 0: none were.
+  # Retention has deleted the messages before this seq. It is 0 if none were deleted.
   messages @3 :List(Message);
   next @4 :Shape.NextPage $flat;
   people @5 :List(Client.ServerFrame.UserProfile) $optional;
-  # The profiles of the users whom this page names, if they were asked for.
+  # The profiles of the users whom this page names, if the request asked for them.
 }
 
 struct Mailing {
-  # What became of a message to several users.
+  # The outcome of a message to several users.
   results @0 :List(Result);
-  # In the order of `to`.
+  # One result for each receiver, in the order of `to`.
 
   struct Result {
-    # Has either the place of the stored message, or the code of its refusal.
+    # The result for one receiver has either the place of the stored message or the code of its
+    # refusal.
     to @0 :Text;
     conversation @1 :Id $optional;
     seq @2 :UInt64 $optional;
     time @3 :Int64 $optional;
     repeated @4 :Bool $optional;
-    # It had been stored before.
+    # The request was a repeat, and the message had been stored before.
     code @5 :Client.ErrorCode $optional;
   }
 }
 
 struct Upload {
-  # A file is durable, and messages may name it.
+  # The file is now durable, and messages may name it.
   sha256 @0 :Data;
   size @1 :UInt64;
-  # In bytes.
+  # The size of the file in bytes.
 }
 
 struct ClosedAccount {
-  # An account is closed, and its data is being erased.
+  # The account is closed, and the node is erasing its data.
   remains @0 :List(Text);
-  # What is not erased, for people.
+  # The kinds of data that are not erased, in English words.
 }
 
-# -- webhooks ----------------------------------------------------------------------------------------------------------
+# -- webhooks --------------------------------------------------------------------------------------
 
 struct WebhookBatch {
-  # What a webhook receives.
+  # The body of a request that the node sends to a webhook.
   type @0 :Type;
   timestamp @1 :Text;
-  # When the request was made, as in RFC 3339.
+  # The time at which the request was made, in the format of RFC 3339.
   data @2 :List(Event);
-  # The events of one conversation or one user are in order.
+  # The events. Those of one conversation or one user are in order.
 
   enum Type {
     # The type of a request with events.
@@ -531,23 +552,25 @@ struct WebhookBatch {
 }
 
 struct Event $json("WebhookEvent") $tag("type") {
-  # Something that happened. A webhook without content gets no text, body, file, attachments, location, reaction, data,
-  # title or label.
+  # An event tells a webhook or a feed about one thing that happened. A webhook that was added
+  # without content gets no text, body, file, attachments, location, reaction, data, title or label.
   id @0 :Text;
-  # A repeat of the event has the same id.
+  # The id of the event. A repeat of the event has the same id.
   time @1 :Int64;
-  # When it happened.
+  # The time at which the event happened.
   union {
     messageCreated @2 :MessageData $json("message.created");
     # A message was stored.
     messageEdited @3 :RevisionData $json("message.edited");
     # A message was edited.
     messageRecalled @4 :RecallData $json("message.recalled");
-    # A message was recalled. One that was recalled before its turn comes only as this, without its text.
+    # A message was recalled. If that happened before the message's own event was sent, the webhook
+    # gets only this event, without the text.
     reactionAdded @5 :RevisionData $json("reaction.added");
     # A member reacted to a message.
     reactionRemoved @6 :RevisionData $json("reaction.removed");
-    # A reaction was taken back. If an admin has recalled it, `message` stands in the place of `reaction` and `count`.
+    # A reaction was taken back. If an admin has recalled it, the event has `message` in place of
+    # `reaction` and `count`.
     roomCreated @7 :RoomData $json("room.created");
     # A room was created.
     roomChanged @8 :RoomData $json("room.changed");
@@ -557,17 +580,17 @@ struct Event $json("WebhookEvent") $tag("type") {
     memberAdded @10 :RoomData $json("member.added");
     # Users were added to a room.
     memberJoined @11 :RoomData $json("member.joined");
-    # A user entered a room.
+    # A user joined a room.
     memberLeft @12 :RoomData $json("member.left");
     # A member left a room.
     memberRemoved @13 :RoomData $json("member.removed");
     # Members were removed from a room.
     memberRole @14 :RoomData $json("member.role");
-    # Members have another role.
+    # Members were given another role.
     memberAsked @15 :RoomLogData $json("member.asked");
-    # A user asks to be let into a room.
+    # A user asks to join a room.
     memberRefused @16 :RoomLogData $json("member.refused");
-    # Users who asked were not let in.
+    # An admin refused users who had asked to join.
     memberInvited @17 :RoomLogData $json("member.invited");
     # Users were invited to a room.
     memberBanned @18 :RoomLogData $json("member.banned");
@@ -583,9 +606,10 @@ struct Event $json("WebhookEvent") $tag("type") {
     userLocked @23 :LockData $json("user.locked");
     # An account was locked.
     userUnlocked @24 :UserData $json("user.unlocked");
-    # An account was unlocked. A lock that runs out is no event.
+    # An account was unlocked. A lock that expires causes no event.
     userAway @25 :AbsenceData $json("user.away");
-    # A user was away when a message was written. It is meant for push services, and needs no --notices.
+    # A user was offline when a message was written. This event is meant for push services, and does
+    # not need `--notices`.
     deviceAdded @26 :DeviceData $json("device.added");
     # A device logged in for the first time. Temporary devices cause no event.
     deviceRevoked @27 :DeviceData $json("device.revoked");
@@ -593,18 +617,19 @@ struct Event $json("WebhookEvent") $tag("type") {
     contactAccepted @28 :ContactData $json("contact.accepted");
     # Two users have become contacts.
     eventsLost @29 :LossData $json("events.lost");
-    # Retention has deleted messages before their turn. It passes every filter of event types.
+    # Retention deleted messages before their events were sent. This event passes every filter of
+    # event types.
     webhookTest @30 :TestData $json("webhook.test");
     # An operator tests the webhook.
     userBlocked @31 :BlockData $json("user.blocked");
     # A user has blocked another one.
     userUnblocked @32 :BlockData $json("user.unblocked");
-    # A user has ended a block.
+    # A user has unblocked another one.
   }
 }
 
 struct MessageData {
-  # A message, as in history.
+  # A message, as history shows it.
   header @0 :Client.Message $flat;
   context @1 :Shape.InConversation $flat;
   content @2 :Shape.Content $flat;
@@ -612,7 +637,7 @@ struct MessageData {
 }
 
 struct RevisionData {
-  # A change of a message, as in history.
+  # A change of a message, as history shows it.
   header @0 :Client.Message $flat;
   context @1 :Shape.InConversation $flat;
   revision @2 :Shape.Revision $flat;
@@ -628,9 +653,10 @@ struct RecallData {
   change @3 :RevisionKind $optional;
   why @4 :Client.Tombstone.Why $optional;
   thread @5 :UInt64 $optional;
-  # The seq of the message whose thread has lost this reply.
+  # The seq of the thread's root, if the recalled message was a reply in a thread.
   expired @6 :Bool $optional;
-  # The message has disappeared before its turn. One that disappears later causes no event.
+  # The message disappeared before its own event was sent. A message that disappears later causes no
+  # event.
 }
 
 struct RoomData {
@@ -644,30 +670,30 @@ struct RoomLogData {
   # An entry of the log of a room. Such events are not replayed, and do not pass a filter of users.
   conversation @0 :Id;
   seq @1 :UInt64 $optional;
-  # Only if version 0.1.0 wrote the event into the timeline.
+  # The seq of the event. It is present only if version 0.1.0 wrote the event into the timeline.
   ordinal @2 :UInt64 $optional;
   time @3 :Int64;
   senderId @4 :Id;
   sender @5 :Text;
-  # The name of the user who did it.
+  # The name of the user who caused the event.
   clientId @6 :ClientId $optional;
   context @7 :Shape.InConversation $flat;
   event @8 :Client.Event $flat;
 }
 
 struct UserData {
-  # A user.
+  # The user whom an event is about.
   user @0 :Text;
   # The name of the user.
   people @1 :List(Client.ServerFrame.UserProfile) $optional;
-  # With `people`: the users whom the event is about.
+  # The profiles of the users whom the event is about. Only a webhook with `people` gets them.
 }
 
 struct BlockData {
-  # A block, which the other user is not told of.
+  # A user has blocked or unblocked another user, who is not told of it.
   user @0 :UserData $flat;
   other @1 :Text;
-  # The name of the user who is blocked, or was.
+  # The name of the user who was blocked or unblocked.
 }
 
 struct DeletionData {
@@ -683,7 +709,7 @@ struct RegistrationData {
   by @1 :Means;
 
   enum Means $json("RegistrationMeans") {
-    # How an account was created.
+    # The way in which an account was created.
     password @0;
     jwt @1;
     service @2;
@@ -697,21 +723,21 @@ struct LockData {
 }
 
 struct AbsenceData {
-  # A message for a user who was away.
+  # A message was written for a user who was offline.
   user @0 :UserData $flat;
   conversation @1 :Id;
   kind @2 :Client.ServerFrame.Conversation.Kind;
   title @3 :Text $optional;
-  # As in the user's list.
+  # The title of the room, or the name of the other user of a direct chat.
   sender @4 :Text;
   # The name of the sender.
   seq @5 :UInt64;
   # The seq of the message.
   time @6 :Int64;
   unread @7 :UInt64;
-  # The unread messages of the conversation at that time, with this one.
+  # The number of unread messages in the conversation at that time, including this one.
   mentions @8 :UInt32;
-  # How many of them mention the user.
+  # The number of those unread messages that mention the user.
   mentioned @9 :Bool;
   # This message mentions the user.
   deviceKinds @10 :List(Client.DeviceKind);
@@ -729,20 +755,20 @@ struct DeviceData {
 struct ContactData {
   # Two users who are contacts now.
   user @0 :Text;
-  # The user who has accepted.
+  # The name of the user who accepted the contact request.
   contact @1 :Text;
-  # The user who had asked.
+  # The name of the user who sent the contact request.
   people @2 :List(Client.ServerFrame.UserProfile) $optional;
-  # With `people`: both users.
+  # The profiles of both users. Only a webhook with `people` gets them.
 }
 
 struct LossData {
-  # Messages whose events are lost.
+  # A range of messages whose events are lost.
   conversation @0 :Id;
   from @1 :UInt64;
-  # The first seq.
+  # The first seq of the range.
   to @2 :UInt64;
-  # The last seq.
+  # The last seq of the range.
 }
 
 struct TestData {
@@ -752,21 +778,21 @@ struct TestData {
 }
 
 struct HookQuestion {
-  # What the before-send hook receives.
+  # The body of a request that the node sends to the before-send hook.
   type @0 :Text;
-  # Always before.send.
+  # The type is always before.send.
   timestamp @1 :Text;
-  # When the request was made, as in RFC 3339.
+  # The time at which the request was made, in the format of RFC 3339.
   data @2 :Data;
 
   struct Data {
-    # What somebody wants to write. A reaction stands in `text`.
+    # The content that somebody wants to write. For a reaction, `text` has the reaction.
     about @0 :Subject;
     sender @1 :Text;
     senderId @2 :Id;
     conversation @3 :Id $optional;
     to @4 :Text $optional;
-    # The other user, if the sender has named a user and no conversation.
+    # The name of the other user, if the sender has named a user and not a conversation.
     clientId @5 :ClientId $optional;
     target @6 :UInt64 $optional;
     # The seq of the message that an edit or a reaction is for.
@@ -775,7 +801,7 @@ struct HookQuestion {
   }
 
   enum Subject {
-    # What the before-send hook is asked about.
+    # The kind of content that the before-send hook is asked about.
     message @0;
     edit @1;
     reaction @2;
@@ -790,5 +816,5 @@ struct HookVerdict {
   # The answer of the before-send hook.
   allow @0 :Bool;
   text @1 :Text $optional;
-  # Why not. The sender gets up to 256 bytes of it.
+  # The reason for a refusal. The sender gets up to 256 bytes of it.
 }

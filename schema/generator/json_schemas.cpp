@@ -20,20 +20,22 @@ constexpr auto leaf_schemas = R"({
   "ShortId": {"type": "string", "pattern": "^[0-9a-f]{16}$",
     "description": "The id of a device or a link: 16 hexadecimal digits."},
   "Bytes": {"type": "string", "pattern": "^([0-9a-fA-F]{2})*$",
-    "description": "Bytes in hexadecimal digits."},
-  "Base64": {"type": "string", "contentEncoding": "base64", "description": "Bytes in base64."},
+    "description": "A string of bytes, written as two hexadecimal digits each."},
+  "Base64": {"type": "string", "contentEncoding": "base64",
+    "description": "A string of bytes in base64."},
   "Counter": {"type": "string", "pattern": "^[0-9]+$",
     "description": "A 64-bit number in a string, because JavaScript would round it."},
   "CounterInput": {"anyOf": [{"type": "integer", "minimum": 0}, {"type": "string"}],
-    "description": "A 64-bit number, which may stand in a string."},
+    "description": "A 64-bit number, given as a number or as a string."},
   "AppData": {"type": "object", "additionalProperties": true,
     "description": "The app's own JSON object."},
-  "Time": {"type": "integer", "format": "int64", "description": "Microseconds since 1970."},
+  "Time": {"type": "integer", "format": "int64",
+    "description": "A time in microseconds since 1970."},
   "TimeOrForever": {"anyOf": [{"type": "integer", "format": "int64"}, {"const": "forever", "type": "string"}],
-    "description": "Microseconds since 1970, or \"forever\"."},
+    "description": "A time in microseconds since 1970, or \"forever\"."},
   "TimeInput": {"anyOf": [{"type": "integer", "format": "int64", "minimum": 0},
       {"type": "string", "examples": ["2026-11-30T14:05:30Z", "2026-11-30", "forever"]}],
-    "description": "Microseconds since 1970, a time or a day as in RFC 3339, or \"forever\"."}
+    "description": "A time in microseconds since 1970, a time or a day as in RFC 3339, or \"forever\"."}
 })";
 
 /// The schemas of the forms whose JSON is not that of their field's type.

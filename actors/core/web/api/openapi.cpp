@@ -23,10 +23,10 @@ constexpr auto frame_of_document = R"json({
   "info": {
     "title": "Parley",
     "version": "1",
-    "description": "The API on a node's port for clients. Times are microseconds since 1970. Later versions add routes, fields and values of enums, and remove none.",
+    "description": "A node serves this API on its client port. Times are microseconds since 1970. Later versions add routes, fields and values of enums, and remove none.",
     "license": {"name": "Apache License 2.0", "identifier": "Apache-2.0"}
   },
-  "servers": [{"url": "/", "description": "The node that serves this document"}],
+  "servers": [{"url": "/", "description": "The node that serves this document."}],
   "security": [{"token": []}, {"nameAndToken": []}],
   "paths": {},
   "x-websocket": {
@@ -38,51 +38,56 @@ constexpr auto frame_of_document = R"json({
   "webhooks": {
     "events": {"post": {
       "operationId": "receiveEvents",
-      "summary": "Tells a webhook what has happened",
+      "summary": "Delivers a batch of events to a webhook",
       "requestBody": {"required": true,
         "content": {"application/json": {"schema": {"$ref": "#/components/schemas/WebhookBatch"}}}},
       "responses": {
-        "2XX": {"description": "The events are taken, and are not sent again."},
-        "4XX": {"description": "The events are not taken."}}}},
+        "2XX": {
+          "description": "The webhook has accepted the events, and the node does not send them again."},
+        "4XX": {"description": "The webhook has not accepted the events."}}}},
     "beforeSend": {"post": {
       "operationId": "answerQuestion",
       "summary": "Asks the before-send hook whether something may be written",
       "requestBody": {"required": true,
         "content": {"application/json": {"schema": {"$ref": "#/components/schemas/HookQuestion"}}}},
       "responses": {
-        "200": {"description": "The verdict.",
+        "200": {"description": "The hook has decided, and the body has its verdict.",
           "content": {"application/json": {"schema": {"$ref": "#/components/schemas/HookVerdict"}}}},
-        "4XX": {"description": "The hook has failed, as with any other answer."}}}}
+        "4XX": {
+          "description": "The node treats this and any other answer as a failure of the hook."}}}}
   },
   "components": {
     "securitySchemes": {
-      "token": {"type": "http", "scheme": "bearer", "description": "NAME~TOKEN, or an API key."},
+      "token": {"type": "http", "scheme": "bearer",
+        "description": "The bearer token is NAME~TOKEN for a user, or an API key."},
       "nameAndToken": {"type": "http", "scheme": "basic",
-        "description": "The name of the user, and the token as the password."}
+        "description": "The user name is the name of the account, and the password is the token."}
     },
     "parameters": {
       "IdempotencyKey": {"name": "Idempotency-Key", "in": "header", "schema": {"type": "string"},
-        "description": "Names the request. A repeat changes nothing, and gets the first answer."},
+        "description": "A key that identifies the request. A repeat with the same key changes nothing, and gets the first answer."},
       "ParleyAs": {"name": "Parley-As", "in": "header", "schema": {"type": "string"},
-        "description": "With an API key that has the scope act: the name of the user for whom it asks, or id: and the app's id."},
+        "description": "The user for whom the request is made, as a name or as id: and the app's id. It needs an API key with the scope act."},
       "Range": {"name": "Range", "in": "header", "schema": {"type": "string"},
-        "description": "One range of bytes, as in bytes=0-1023."},
+        "description": "The range of bytes to download, as in bytes=0-1023. A request has at most one range."},
       "WebhookId": {"name": "webhook-id", "in": "header", "required": true,
-        "schema": {"type": "string"}, "description": "Names the request."},
+        "schema": {"type": "string"}, "description": "The id of the request."},
       "WebhookTimestamp": {"name": "webhook-timestamp", "in": "header", "required": true,
-        "schema": {"type": "integer"}, "description": "Seconds since 1970."},
+        "schema": {"type": "integer"},
+        "description": "The time of the request, in seconds since 1970."},
       "WebhookSignature": {"name": "webhook-signature", "in": "header", "required": true,
-        "schema": {"type": "string"}, "description": "As in Standard Webhooks 1.0."}
+        "schema": {"type": "string"},
+        "description": "The signature of the request, as in Standard Webhooks 1.0."}
     },
     "headers": {
       "IdempotencyKey": {"schema": {"type": "string"},
-        "description": "The key of the request. If it had none, the node has drawn one."},
+        "description": "The idempotency key of the request. If the request had none, the node has chosen one."},
       "IdempotentReplayed": {"schema": {"type": "boolean"},
         "description": "The request was a repeat, and this is the first answer."},
       "ParleyRequest": {"schema": {"type": "string"},
-        "description": "Names the request in the node's log."},
+        "description": "The id under which the node's log has the request."},
       "RetryAfter": {"schema": {"type": "integer"},
-        "description": "After so many seconds the same request may succeed."}
+        "description": "The number of seconds after which the same request may succeed."}
     },
     "responses": {
       "problem": {
@@ -258,29 +263,32 @@ private:
     if (x.who == caller::user_or_ticket) {
       auto file = bytes_content("application/octet-stream");
       file.update(bytes_content("*/*"));
-      add(200, "The file. Only pictures, films and sounds keep their type.", file);
-      add(206, "The range of the file.", file);
-      add(304, "The client has this version.");
+      add(200, "The body is the file. Only pictures, videos and sounds keep their media type.",
+          file);
+      add(206, "The body is the requested range of the file.", file);
+      add(304, "The client already has the current version.");
       add(416, "The range lies outside the file.");
     } else if (x.gives.starts_with("image/")) {
       auto picture = bytes_content("application/octet-stream"); // Generators know no other bytes.
       picture.update(bytes_content(x.gives));
-      add(200, "The picture.", picture);
-      add(304, "The client has this version.");
+      add(200, "The body is the picture.", picture);
+      add(304, "The client already has the current version.");
     } else if (x.gives.find('/') != std::string_view::npos) {
       auto is_json = x.gives.ends_with("json");
-      add(200, "The document.", content_of(x.gives, {{"type", is_json ? "object" : "string"}}));
-      add(304, "The client has this version.");
+      add(200, "The body is the document.",
+          content_of(x.gives, {{"type", is_json ? "object" : "string"}}));
+      add(304, "The client already has the current version.");
     } else if (types.empty()) {
-      add(200, "It is so.");
-      add(503, "It is not so.");
+      add(200, "The node passes the check.");
+      add(503, "The node fails the check.");
     } else if (x.status == 204) {
-      add(204, "It is done.");
+      add(204, "The request was carried out.");
     } else {
       auto schema = types.size() == 1 ? types[0] : ordered{{"oneOf", types}};
       if (x.may_exist)
-        add(200, "It existed before.", content_of("application/json", schema));
-      add(x.status, "It is done.", content_of("application/json", std::move(schema)));
+        add(200, "The user or room existed before.", content_of("application/json", schema));
+      add(x.status, "The request was carried out.",
+          content_of("application/json", std::move(schema)));
     }
     if (auto change = component("schemas", "Change"); std::ranges::count(types, change) != 0)
       add(202, "The change is durable, but is pending or needs an admin's approval.",
