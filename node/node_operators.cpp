@@ -80,7 +80,7 @@ void node::make_backup_jobs(const node_options& options) {
   archiver_ = engine_->system().spawn<caf::detached>(archiver, source, endpoint_->backups);
   endpoint_->archiver = archiver_;
   backups_ = std::make_shared<cluster_backups>(
-    backup_means{source, files_, bucket_, options.objects.s3, backup_key_}, endpoint_);
+    backup_context{source, files_, bucket_, options.objects.s3, backup_key_}, endpoint_);
   // The endpoint outlives the store, and so must not keep what has it.
   auto until_stop = [jobs = std::weak_ptr{backups_}](auto method) {
     return [jobs, method](auto&&... arguments) {

@@ -24,7 +24,7 @@ status forbid(const fs::path& dir, const std::string& why) {
   return {ec::forbidden, "data directory " + dir.string() + " " + why};
 }
 
-/// As long as it lives, nobody else makes or seals the key of this directory.
+/// As long as it lives, nobody else makes or encrypts the key of this directory.
 class directory_lock {
 public:
   explicit directory_lock(const fs::path& dir)
@@ -54,7 +54,7 @@ private:
 status write_sealed(const fs::path& dir, const std::string& key, const std::string& data_key) {
   auto sealed = seal(key, data_key);
   if (!sealed)
-    return {ec::internal, "cannot seal the key of " + dir.string()};
+    return {ec::internal, "cannot encrypt the key of " + dir.string()};
   return write_secret(dir / sealed_key, *sealed);
 }
 

@@ -12,8 +12,8 @@
 # answered once, in order, with the same id; an error that belongs to no request carries 0. Fields and union members are
 # only ever added; DO NOT RENUMBER. A member that the node does not know is answered with `unsupported`.
 #
-# Versions count from 1001, and `error` is where ServerFrame has it: whoever takes a node's one door for its other is
-# told so by a hello that is refused.
+# Versions count from 1001, and `error` is where ServerFrame has it, so a program that connects to
+# the wrong one of a node's two ports can read why its hello is refused.
 
 using Cxx = import "/capnp/c++.capnp";
 using Client = import "client.capnp";

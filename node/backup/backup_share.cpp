@@ -12,11 +12,11 @@
 
 namespace parley {
 
-std::string backup_means::name_of_key() const {
+std::string backup_context::name_of_key() const {
   return key.empty() ? "" : derive_secret(key, "name of a backup key");
 }
 
-status backup_means::check(const std::string& target) const {
+status backup_context::check(const std::string& target) const {
   if (local.cipher && key.empty())
     return {ec::forbidden, "an encrypted node writes no plain backup: start all nodes with the same"
                            " --backup-key"};
@@ -27,8 +27,8 @@ status backup_means::check(const std::string& target) const {
 /// Uploads the shards of one snapshot on a few threads.
 class backup_share::upload {
 public:
-  upload(const backup_means& means, const admin::backup_step& order)
-      : means_(means), id_(order.id), plan_(order.plan), kept_(means.files->keep_all()),
+  upload(const backup_context& context, const admin::backup_step& order)
+      : context_(context), id_(order.id), plan_(order.plan), kept_(context.files->keep_all()),
         pace_(plan_.rate, stop_.get_token()) {
     part_.results.resize(shard_count);
   }
@@ -49,7 +49,7 @@ public:
     if (moment_)
       return;
     part_.shards = shards;
-    moment_ = means_.local.rows->snapshot();
+    moment_ = context_.local.rows->snapshot();
   }
 
   /// Begins at the first call.
@@ -57,7 +57,8 @@ public:
     if (!moment_)
       return {ec::retry, "it has no snapshot of this backup"};
     if (!target_) {
-      auto opened = backup_target::open(means_.place_of(plan_.target), stop_.get_token(), target_);
+      auto opened =
+        backup_target::open(context_.place_of(plan_.target), stop_.get_token(), target_);
       if (!opened.ok())
         return opened;
       for (running_ = limits::backup_threads; threads_.size() < limits::backup_threads;)
@@ -102,25 +103,25 @@ private:
   }
 
   part_reader open_file(shard_id shard, const file_ref& file) {
-    if (!means_.files->has(file) && means_.bucket)
-      return [&bucket = *means_.bucket, shard, file,
+    if (!context_.files->has(file) && context_.bucket)
+      return [&bucket = *context_.bucket, shard, file,
               copy = std::string{}](uint64_t part, std::string& bytes) mutable {
         auto found = copy.empty() ? bucket.find(shard, file, copy) : status{};
         return found.ok() ? bucket.get(copy, file, part, bytes) : found;
       };
-    if (!means_.files->has(file) && means_.local.fetch_files)
+    if (!context_.files->has(file) && context_.local.fetch_files)
       std::call_once(fetched_, [this] { fetch_missing_files(); });
-    return parts_on_disk(*means_.files, file);
+    return parts_on_disk(*context_.files, file);
   }
 
   /// A leader that was just elected may lack the newest files.
   void fetch_missing_files() {
-    for (auto has_ended = means_.local.fetch_files();
+    for (auto has_ended = context_.local.fetch_files();
          !has_ended() && pause_for(limits::backup_looks_every, stop_.get_token());)
       continue;
   }
 
-  const backup_means& means_;
+  const backup_context& context_;
   uint64_t id_;
   backup_plan plan_;
   std::shared_ptr<const void> kept_;
@@ -138,7 +139,7 @@ private:
   std::vector<std::jthread> threads_; ///< They end before the other members.
 };
 
-backup_share::backup_share(backup_means means) : means_(std::move(means)) {
+backup_share::backup_share(backup_context context) : context_(std::move(context)) {
   // nop
 }
 
@@ -160,12 +161,12 @@ status backup_share::take(const admin::backup_step& x, admin::backup_part& part)
 }
 
 status backup_share::prepare(const admin::backup_step& x) {
-  if (x.key != means_.name_of_key())
+  if (x.key != context_.name_of_key())
     return {ec::forbidden, "its --backup-key differs from that of the node that was asked"};
-  if (auto usable = means_.check(x.plan.target); !usable.ok())
+  if (auto usable = context_.check(x.plan.target); !usable.ok())
     return usable;
   drop();
-  current_ = std::make_unique<upload>(means_, x);
+  current_ = std::make_unique<upload>(context_, x);
   asked_at_ = std::chrono::steady_clock::now();
   return {};
 }

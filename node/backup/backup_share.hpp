@@ -11,8 +11,8 @@
 
 namespace parley {
 
-/// The things of one node that cluster backups use.
-struct backup_means {
+/// This node's store, files and S3 settings.
+struct backup_context {
   backup_source local;
   std::shared_ptr<file_store> files;
   std::shared_ptr<file_bucket> bucket; ///< Null without --files.
@@ -38,7 +38,7 @@ struct backup_means {
 /// the destructor blocks. Any thread.
 class backup_share {
 public:
-  explicit backup_share(backup_means means);
+  explicit backup_share(backup_context context);
   ~backup_share();
 
   /// `part.shards` comes with the shards that this node leads, or has held.
@@ -53,7 +53,7 @@ private:
   status prepare(const admin::backup_step& x);
   void drop();
 
-  backup_means means_;
+  backup_context context_;
   std::mutex mutex_;
   std::unique_ptr<upload> current_;
   std::vector<std::unique_ptr<upload>> dropped_;

@@ -31,9 +31,9 @@ void show_backup(const made_backup& x, admin::backup_status& on) {
 
 } // namespace
 
-cluster_backups::cluster_backups(backup_means means, admin_endpoint_ptr endpoint)
-    : means_(std::move(means)), endpoint_(std::move(endpoint)), dir_(*endpoint_->dir),
-      share_(means_) {
+cluster_backups::cluster_backups(backup_context context, admin_endpoint_ptr endpoint)
+    : context_(std::move(context)), endpoint_(std::move(endpoint)), dir_(*endpoint_->dir),
+      share_(context_) {
   // nop
 }
 
@@ -47,7 +47,7 @@ status cluster_backups::begin(admin::cluster_backup job) {
     job.plan.target = known.backups.back().target;
   if (job.plan.target.empty())
     return {ec::malformed, "there is no schedule: name a target"};
-  if (auto usable = means_.check(job.plan.target); !usable.ok())
+  if (auto usable = context_.check(job.plan.target); !usable.ok())
     return usable;
   std::lock_guard lock{mutex_};
   if (stopped_)
@@ -98,7 +98,7 @@ void cluster_backups::run(const admin::cluster_backup& job, const std::stop_toke
   auto began = wall_clock();
   auto verifies = job.what == job_verb::verify;
   std::unique_ptr<backup_target> target;
-  auto done = backup_target::open(means_.place_of(job.plan.target), stop, target);
+  auto done = backup_target::open(context_.place_of(job.plan.target), stop, target);
   if (done.ok())
     done = verifies ? verify(job.plan, *target, stop) : create(job.plan, *target, stop);
   if (!done.ok() && verifies)
@@ -156,7 +156,7 @@ status cluster_backups::take_with_retries(const backup_plan& plan, const std::st
   for (unsigned tries = 1;; ++tries) {
     attempt_ = random_number();
     auto done = take_backup({ask_nodes, show, stop},
-                            {.id = attempt_, .plan = plan, .key = means_.name_of_key()}, out);
+                            {.id = attempt_, .plan = plan, .key = context_.name_of_key()}, out);
     if (done.code != ec::retry || tries == limits::backup_attempts)
       return done;
     log::warn("event=backup-begins-again text={}", done.text);
@@ -183,7 +183,7 @@ status cluster_backups::create(const backup_plan& plan, backup_target& target,
     return done;
   manifest.format = dir_.format;
   manifest.deployment = *dir_.deployment.load();
-  manifest.service_token = read_hex(means_.local.data_dir / "service.token").value_or("");
+  manifest.service_token = read_hex(context_.local.data_dir / "service.token").value_or("");
   if (auto written = target.write(manifest); !written.ok())
     return written;
   auto made = summary_of(manifest, plan.target);
@@ -217,7 +217,7 @@ status cluster_backups::verify(const backup_plan& plan, backup_target& target,
   auto& board = *endpoint_->cluster_backups;
   board.write([&made](admin::backup_status& x) { show_backup(made, x); });
   backup_pace pace{plan.rate, stop};
-  auto done = verify_backup(newest, means_.local.data_dir / "verifying", [&](uint64_t bytes) {
+  auto done = verify_backup(newest, context_.local.data_dir / "verifying", [&](uint64_t bytes) {
     board.write([bytes](admin::backup_status& x) { x.done += bytes; });
     return pace.pay(bytes);
   });

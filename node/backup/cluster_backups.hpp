@@ -19,11 +19,11 @@ namespace parley {
 /// runs in a cluster, and pruning never removes what another backup counts on.
 class cluster_backups {
 public:
-  cluster_backups(backup_means means, admin_endpoint_ptr endpoint);
+  cluster_backups(backup_context context, admin_endpoint_ptr endpoint);
 
   /// Returns why this node cannot write backups there. Sends no request.
   status check(const std::string& target) const {
-    return means_.check(target);
+    return context_.check(target);
   }
 
   /// Returns at once; the endpoint's board shows how the job goes. Any thread.
@@ -48,7 +48,7 @@ private:
   void note(const change_operations& x, const std::stop_token& stop) const;
   frame ask(const admin::request_body& what) const;
 
-  backup_means means_;
+  backup_context context_;
   admin_endpoint_ptr endpoint_;
   directory& dir_;
   backup_share share_;

@@ -18,7 +18,7 @@ struct object_place {
 /// Objects that cannot change unnoticed. DO NOT CHANGE their form:
 ///
 ///   plain      "parley1p", the SHA-256 of the content, the content
-///   encrypted  "parley1s", the content sealed with AES-256-GCM (disk_cipher.hpp)
+///   encrypted  "parley1s", the content encrypted with AES-256-GCM (disk_cipher.hpp)
 ///
 /// Any thread may use it.
 class checked_objects {

@@ -122,7 +122,8 @@ options parse_options(int argc, char** argv) {
   app.footer(footer);
   app.fallthrough();
   app.require_subcommand(1);
-  app.add_option("--node", result.node_text, "Where the node's admin door is (--admin-listen)")
+  app
+    .add_option("--node", result.node_text, "The address of the node's admin port (--admin-listen)")
     ->type_name("HOST:PORT")
     ->capture_default_str();
   app.add_option("--key-file", key_file, "A key of the node, or a named operator's key")

@@ -50,10 +50,10 @@ struct request {
   bool probing = false; ///< The user has tried too many names that nobody has.
 };
 
-/// What a user is told who is probing.
+/// The refusal for a user who has tried too many unknown names.
 inline constexpr std::string_view too_many_misses = "too many names that nobody has; wait a while";
 
-/// The same for a confined user, who always is.
+/// The refusal for a confined user who names a stranger or an unknown user.
 inline constexpr std::string_view reaches_no_strangers = "a confined user reaches no strangers";
 
 /// What one connection asked in one burst, in its order.
@@ -390,11 +390,17 @@ struct unneeded_file {
 // What inboxes of two users tell each other (core/inbox/presence.hpp).
 
 enum class note_kind : uint8_t {
-  greet,    ///< A contact came. Who sleeps misses it, and greets on coming.
-  ask,      ///< Wakes who sleeps.
-  tell,     ///< Something changed.
-  answer,   ///< To a greet or an ask, unless who is asked is about to greet.
-  unwanted, ///< Answers a tell: nobody there wants to be told any more. Says no more.
+  /// A contact came online. A passivated inbox misses this note, and sends its own at the next
+  /// login.
+  greet,
+  /// Asks for the user's presence, and wakes a passivated inbox.
+  ask,
+  /// The sender's presence has changed.
+  tell,
+  /// Answers a greet or an ask. An inbox that is about to greet sends no answer.
+  answer,
+  /// Answers a tell that no device wants any more. It carries no presence.
+  unwanted,
 };
 
 /// How a user is, as far as the other one may see that, and whether the user wants to

@@ -1,4 +1,4 @@
-# For `promtool test rules`: a node on which each alert rings once.
+# For `promtool test rules`: a node on which each alert fires once.
 rule_files: [../../../docs/monitoring/alerts.yml]
 evaluation_interval: 1m
 tests:

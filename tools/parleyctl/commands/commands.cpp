@@ -332,7 +332,7 @@ void commands::add_renew(CLI::App& app) {
   add(*renew, "certificate",
       "Reads the certificates for clients and operators again, as SIGHUP does",
       [this] { out_.question = admin::renew{admin::renewed::certificate}; });
-  add(*renew, "key", "Makes other keys for the admin door; the old ones open nothing any more",
+  add(*renew, "key", "Makes new keys for the admin port; the old ones stop working",
       [this] { out_.question = admin::renew{admin::renewed::admin_key}; });
 }
 

@@ -118,7 +118,8 @@ void logins::login_with_token(const waiting_request& x, const wire::login& body)
   for (auto& known : state_.account->devices)
     if (same_secret(known.token_hash, wanted)) {
       if (devices_.has_expired(known))
-        return io_.refuse(x, ec::token_expired);
+        return io_.refuse(
+          x, {ec::token_expired, "this device was away for too long; log in with the password"});
       if (state_.is_locked())
         return io_.refuse(x, ec::locked);
       return come_back(x, known);
@@ -134,7 +135,8 @@ void logins::login_with_short_token(const waiting_request& x, const short_token_
   auto from = *x.from;
   from.lasts = std::chrono::microseconds{claim.expires - state_.now.trusted()};
   if (from.lasts.count() <= 0)
-    return io_.refuse(x, ec::token_expired);
+    return io_.refuse(
+      x, {ec::token_expired, "the short token has expired; ask your backend for a new one"});
   if (state_.is_locked())
     return io_.refuse(x, ec::locked);
   waiting_request brief{std::make_shared<const origin>(std::move(from)), x.what};

@@ -91,7 +91,7 @@ void quiet_logins::decide(const waiting_request& x, const wire::ticket_login& bo
     return io_.refuse(x, ec::wrong_credentials);
   constexpr time_us second = 1'000'000;
   if ((is_of_device && devices_.has_expired(*known)) || state_.now.trusted() / second >= body.until)
-    return io_.refuse(x, ec::token_expired);
+    return io_.refuse(x, {ec::token_expired, "the ticket has expired"});
   if (state_.is_locked())
     return io_.refuse(x, ec::locked);
   answer(x, {.device = body.device, .file = body.file}, {}, {});
