@@ -2,7 +2,7 @@
 """Draws a flame graph of what `perf script` printed: tools/bench/flame.py < text > x.svg
 
     perf record -F 499 --call-graph dwarf,16384 -p PID -o perf.data -- sleep 14
-    perf script --no-inline -i perf.data | tools/bench/flame.py > docs/flame-node.svg
+    perf script --no-inline -i perf.data | tools/bench/flame.py > flame.svg
 
 Each box is a function, as wide as its share of the samples; below it who called it.
 Boxes under two thousandths of the whole are left out. The bottom row is threads.
