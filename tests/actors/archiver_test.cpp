@@ -8,6 +8,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(archiver_test)
+
 using namespace parley;
 
 namespace {
@@ -92,5 +94,7 @@ BOOST_AUTO_TEST_CASE(takes_the_next_one_after_one_that_failed) {
   BOOST_TEST(board->now().count == 2u);
   BOOST_TEST(board->now().number == 1u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

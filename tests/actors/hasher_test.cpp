@@ -9,9 +9,9 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-using namespace parley;
-
 BOOST_AUTO_TEST_SUITE(hasher_suite)
+
+using namespace parley;
 
 BOOST_AUTO_TEST_CASE(knows_its_own_hash_and_no_other) {
   auto hash = hash_password("correct horse");

@@ -17,10 +17,10 @@
 
 // With a resolver that knows loopback alone, and a receiver there.
 
+BOOST_AUTO_TEST_SUITE(http_client_test)
+
 using namespace parley;
 using namespace std::chrono_literals;
-
-BOOST_AUTO_TEST_SUITE(http_client_test)
 
 struct loopback {
   int door = ::socket(AF_INET, SOCK_STREAM, 0);

@@ -5,6 +5,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(journal_test)
+
 using namespace parley;
 
 namespace {
@@ -212,5 +214,7 @@ BOOST_AUTO_TEST_CASE(remembers_whom_it_refused_for_as_long_as_that_matters) {
   run();
   BOOST_TEST((answers.back().code == ec::retry));
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

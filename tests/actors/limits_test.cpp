@@ -4,6 +4,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(limits_test)
+
 using namespace parley;
 
 // What happens at the limits that only a node of some age reaches: it gets its
@@ -136,5 +138,7 @@ BOOST_AUTO_TEST_CASE(a_full_room_takes_no_more_members) {
   BOOST_TEST((code_of(bob, wire::leave{crowd}) == ec::none));
   BOOST_TEST((code_of(eve, wire::join{crowd}) == ec::none));
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -24,10 +24,10 @@
 // With a resolver that knows loopback alone, and a receiver there. It speaks HTTP/1.1 over TLS;
 // tests/node has receivers with HTTP/2.
 
+BOOST_AUTO_TEST_SUITE(push_client_test)
+
 using namespace parley;
 using namespace std::chrono_literals;
-
-BOOST_AUTO_TEST_SUITE(push_client_test)
 
 using ending = push_answer::ending;
 

@@ -11,6 +11,8 @@
 #include <optional>
 #include <set>
 
+BOOST_AUTO_TEST_SUITE(rights_suite)
+
 using namespace parley;
 using namespace parley::core;
 
@@ -298,8 +300,6 @@ bool may(standing who, const wire::client_body& what, const std::optional<permis
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(rights_suite)
 
 BOOST_AUTO_TEST_CASE(every_request_is_everybodys_whom_the_table_names_and_nobody_elses) {
   const std::set<ec> refusals{ec::login_first, ec::forbidden, ec::not_member,

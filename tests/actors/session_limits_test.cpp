@@ -4,6 +4,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(session_limits_test)
+
 using namespace parley;
 
 namespace {
@@ -29,7 +31,7 @@ struct strict_node : client_fixture {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(session_limits_test, strict_node)
+BOOST_FIXTURE_TEST_SUITE(claims, strict_node)
 
 BOOST_AUTO_TEST_CASE(an_address_with_too_many_connections_is_told_so) {
   std::vector<caf::io::connection_handle> all;
@@ -115,4 +117,6 @@ BOOST_AUTO_TEST_CASE(a_user_asks_so_often_over_all_connections) {
   say(other, 10, wire::list_contacts{});
   BOOST_TEST((refusal(other) == ec::none));
 }
+BOOST_AUTO_TEST_SUITE_END()
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -10,6 +10,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(shard_test)
+
 using namespace parley;
 using namespace std::chrono_literals;
 
@@ -280,5 +282,7 @@ BOOST_FIXTURE_TEST_CASE(who_goes_before_the_login_is_answered_is_not_online, cli
     BOOST_TEST(handle->state.inboxes_awake() == 0u);
   }
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -8,9 +8,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-using namespace parley;
-
 BOOST_AUTO_TEST_SUITE(webhook_actors_test)
+
+using namespace parley;
 
 struct with_webhook_actors : node_fixture {
   with_webhook_actors() {

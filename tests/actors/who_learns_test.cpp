@@ -7,6 +7,8 @@
 // once he does not. Who receives anything else in the two lives, be it a push, an answer, an error
 // or the size of a page, has learned it.
 
+BOOST_AUTO_TEST_SUITE(who_learns_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -234,3 +236,5 @@ BOOST_AUTO_TEST_CASE(an_inviter_cannot_tell_a_block_from_a_setting) {
   auto without = live(invited, false)["admin"];
   BOOST_TEST((with == without), first_difference(with, without));
 }
+
+BOOST_AUTO_TEST_SUITE_END()

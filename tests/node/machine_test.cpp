@@ -8,6 +8,8 @@
 
 #include <sched.h>
 
+BOOST_AUTO_TEST_SUITE(machine_test)
+
 using namespace parley;
 
 namespace {
@@ -27,8 +29,6 @@ struct told : testing::temp_dir {
 const machine whole = told{}.look();
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(machine_test)
 
 BOOST_AUTO_TEST_CASE(the_least_of_what_a_group_and_those_above_it_allow_counts) {
   told by;

@@ -9,6 +9,8 @@
 #include <iostream>
 #include <sstream>
 
+BOOST_AUTO_TEST_SUITE(options_file_test)
+
 using namespace parley;
 
 namespace {
@@ -65,7 +67,7 @@ struct with_environment : fixture {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(options_file_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(a_value_is_what_stands_between_the_quotes) {
   BOOST_TEST(data_dir("data-dir = \"/srv/chat #1\" # not 2\n") == "/srv/chat #1");
@@ -205,5 +207,7 @@ BOOST_FIXTURE_TEST_CASE(a_secret_in_a_variable_gets_a_warning_and_is_not_shown, 
   BOOST_TEST(!parse(""));
   BOOST_TEST(said == "parleyd: PARLEY_DATA_KEY is ignored; name a file in PARLEY_DATA_KEY_FILE\n");
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -16,6 +16,8 @@
 // Bytes that rot on the disk: what is read is right, or refused with the name of the
 // file. Never is a row wrong, and never is one missing without a word.
 
+BOOST_AUTO_TEST_SUITE(damage_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -170,7 +172,7 @@ struct fixture {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(damage_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 // -- the log -----------------------------------------------------------------------------
 
@@ -462,5 +464,7 @@ BOOST_AUTO_TEST_CASE(a_damaged_entry_of_the_log_of_a_raft_group_is_named) {
     BOOST_REQUIRE_MESSAGE(names(loaded, file), loaded.text);
   }
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

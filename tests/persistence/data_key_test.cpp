@@ -16,6 +16,8 @@
 
 // Who may open a data directory, and how its key is changed.
 
+BOOST_AUTO_TEST_SUITE(data_key_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -75,7 +77,7 @@ struct fixture {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(data_key_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(a_new_directory_gets_a_key_of_its_own_and_keeps_it) {
   BOOST_TEST(unlock(first_key).text == "");
@@ -211,5 +213,7 @@ BOOST_AUTO_TEST_CASE(the_group_may_read_a_key_that_root_owns,
     BOOST_TEST(read_data_key(file, found).text.ends_with("defaultMode: 0440"));
   }
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

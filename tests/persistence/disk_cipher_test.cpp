@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <random>
 
+BOOST_AUTO_TEST_SUITE(disk_cipher_test)
+
 using namespace parley;
 
 namespace {
@@ -27,8 +29,6 @@ std::string applied(const std::string& header, uint64_t position, std::string by
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(disk_cipher_test)
 
 // What another program makes of them, with the keys that BLAKE2b makes of 32 times 'k':
 //   printf 'To be, or not to be' | openssl enc -aes-256-ctr -iv NONCE -K

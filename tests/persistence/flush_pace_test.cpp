@@ -2,6 +2,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(flush_pace_test)
+
 using namespace std::chrono_literals;
 
 /// It writes 1 MB in a millisecond.
@@ -24,3 +26,5 @@ BOOST_FIXTURE_TEST_CASE(only_time_without_flushes_is_spent_on_pauses, fast_disk)
   BOOST_TEST(ms_to_flush(1000) < 1600);
   BOOST_TEST(ms_to_flush(64) == 64);
 }
+
+BOOST_AUTO_TEST_SUITE_END()

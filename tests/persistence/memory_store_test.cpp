@@ -4,6 +4,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(memory_store_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -24,7 +26,7 @@ struct fixture {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(memory_store_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(a_full_disk_changes_nothing_and_recovers) {
   rows.fill();
@@ -105,5 +107,7 @@ BOOST_AUTO_TEST_CASE(a_clone_goes_its_own_way) {
   BOOST_TEST(value() == 1u);
   BOOST_TEST(number_in(read_row(*other, at).value()) == 9u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

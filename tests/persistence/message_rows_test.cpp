@@ -5,6 +5,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(message_rows_test)
+
 using namespace parley;
 
 namespace {
@@ -62,7 +64,7 @@ using numbers = std::vector<uint64_t>;
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(message_rows_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(every_range_shows_its_messages_and_no_others) {
   for (seq_t from = 0; from <= 11; ++from)
@@ -113,5 +115,7 @@ BOOST_AUTO_TEST_CASE(a_damaged_row_is_an_error_and_shows_what_stands_before) {
   BOOST_TEST(!last_message(rows, keys::messages(room, 6, 9), count).ok());
   BOOST_TEST(seen == 1u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

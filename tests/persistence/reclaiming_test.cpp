@@ -14,6 +14,8 @@
 
 // What compactions drop: the same for the store on disk and its twin in memory.
 
+BOOST_AUTO_TEST_SUITE(reclaiming_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -79,8 +81,6 @@ struct place {
 using seqs = std::vector<seq_t>;
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(reclaiming_test)
 
 BOOST_DATA_TEST_CASE(rows_go_when_all_of_their_messages_may, data::make({false, true}), on_disk) {
   place at{on_disk};

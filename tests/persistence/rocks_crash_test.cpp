@@ -11,6 +11,8 @@
 // store_writer writes and says which batches it has acknowledged until it is
 // killed; this process then opens the store and counts.
 
+BOOST_AUTO_TEST_SUITE(rocks_crash_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -81,7 +83,7 @@ struct fixture {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(rocks_crash_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(a_killed_process_loses_nothing_that_was_acknowledged) {
   uint64_t last = 0;
@@ -151,5 +153,7 @@ BOOST_AUTO_TEST_CASE(a_second_process_is_refused_until_the_first_is_dead) {
   writer.kill();
   BOOST_TEST(open_rocks_store(dir, options, rows).text == "");
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

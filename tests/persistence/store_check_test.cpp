@@ -14,6 +14,8 @@
 
 // What is found in a store that is not as it should be.
 
+BOOST_AUTO_TEST_SUITE(store_check_test)
+
 using namespace parley;
 
 namespace {
@@ -93,7 +95,7 @@ struct fixture {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(store_check_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(finds_nothing_where_all_is_well_and_counts_it) {
   BOOST_TEST(complaints().empty());
@@ -148,5 +150,7 @@ BOOST_AUTO_TEST_CASE(finds_files_that_are_named_and_not_there) {
   alone = false; // It may be on another one.
   BOOST_TEST(complaints().empty());
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

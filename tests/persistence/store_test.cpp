@@ -13,6 +13,8 @@
 
 // What every store promises: the same claims over all.
 
+BOOST_AUTO_TEST_SUITE(store_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -70,8 +72,6 @@ const auto room = conversation_in(3);
 const auto next_room = conversation_in(3, 2);
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(store_test)
 
 BOOST_AUTO_TEST_CASE_TEMPLATE(is_empty_at_first, Store, stores) {
   Store s;

@@ -2,9 +2,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-using namespace parley;
-
 BOOST_AUTO_TEST_SUITE(address_suite)
+
+using namespace parley;
 
 BOOST_AUTO_TEST_CASE(reads_host_and_port) {
   auto x = parse_address("node-1.example:7720");

@@ -5,9 +5,9 @@
 #include <set>
 #include <string_view>
 
-using namespace parley;
-
 BOOST_AUTO_TEST_SUITE(error_test)
+
+using namespace parley;
 
 BOOST_AUTO_TEST_CASE(every_code_has_a_name_and_a_text_of_its_own) {
   std::set<std::string_view> names;

@@ -3,9 +3,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-using namespace parley;
-
 BOOST_AUTO_TEST_SUITE(frame_test)
+
+using namespace parley;
 
 BOOST_AUTO_TEST_CASE(copies_share_the_bytes) {
   frame x{"12345678abcdefgh"};

@@ -9,13 +9,13 @@
 
 #include <set>
 
+BOOST_AUTO_TEST_SUITE(identity_test)
+
 using namespace parley;
 using namespace parley::testing;
 using namespace std::string_literals;
 
 namespace data = boost::unit_test::data;
-
-BOOST_AUTO_TEST_SUITE(identity_test)
 
 BOOST_AUTO_TEST_CASE(names_are_folded) {
   BOOST_TEST(normalize_name("Alice.B_c-9").value() == "alice.b_c-9");

@@ -8,6 +8,8 @@
 
 #include <ctime>
 
+BOOST_AUTO_TEST_SUITE(json_request_test)
+
 using namespace parley;
 using nlohmann::json;
 
@@ -42,8 +44,6 @@ std::string complaint_of(const char* member, const json& fields) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(json_request_test)
 
 BOOST_AUTO_TEST_CASE(a_message_goes_to_a_user_or_a_conversation) {
   auto to_bob = read("send", {{"to", "@bob"}, {"text", "hi"}});

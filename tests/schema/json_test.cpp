@@ -5,6 +5,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(json_test)
+
 using namespace parley;
 using nlohmann::json;
 
@@ -16,8 +18,6 @@ wire::message message_with(wire::message_body body) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(json_test)
 
 BOOST_AUTO_TEST_CASE(a_message_has_its_place_and_who_wrote_it) {
   BOOST_TEST(

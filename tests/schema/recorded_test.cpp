@@ -22,6 +22,8 @@
 // union. json.jsonl has the samples of the client protocol in both forms; add a line for a new
 // member. A new field changes neither: the tests allow for fields that the records lack.
 
+BOOST_AUTO_TEST_SUITE(recorded_test)
+
 using namespace parley;
 using nlohmann::json;
 
@@ -164,8 +166,6 @@ json json_of(const auto& frame) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(recorded_test)
 
 BOOST_AUTO_TEST_CASE(recorded_messages_of_every_schema_are_written_again_with_the_same_bytes) {
   std::ifstream lines{RECORDED "/frames.txt"};

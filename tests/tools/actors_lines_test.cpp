@@ -2,6 +2,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(actors_lines_test)
+
 using namespace parley;
 
 namespace {
@@ -13,8 +15,6 @@ std::string shown(uint64_t silent) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(actors_lines_test)
 
 BOOST_AUTO_TEST_CASE(a_list_with_gaps_says_so) {
   BOOST_TEST(shown(0).find("room") != std::string::npos);

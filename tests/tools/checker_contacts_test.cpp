@@ -2,6 +2,8 @@
 
 #include "tests/tools/checker_histories.hpp"
 
+BOOST_AUTO_TEST_SUITE(checker_contacts_test)
+
 using namespace parley;
 using namespace parley::checker;
 
@@ -139,5 +141,7 @@ BOOST_AUTO_TEST_CASE(who_crossed_each_other) {
 BOOST_AUTO_TEST_CASE(who_may_have_been_let_go) {
   BOOST_TEST(check(with(asked(), {steps(bob, ada_herself), lists(ada), lists(bob)})).ok());
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

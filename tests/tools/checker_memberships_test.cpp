@@ -2,6 +2,8 @@
 
 #include "tests/tools/checker_histories.hpp"
 
+BOOST_AUTO_TEST_SUITE(checker_memberships_test)
+
 using namespace parley;
 using namespace parley::checker;
 
@@ -53,5 +55,7 @@ BOOST_AUTO_TEST_CASE(who_said_nothing_in_the_end) {
 BOOST_AUTO_TEST_CASE(of_rooms_that_said_nothing_in_the_end) {
   BOOST_TEST(check({is_in(ada)}).ok());
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

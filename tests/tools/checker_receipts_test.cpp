@@ -2,6 +2,8 @@
 
 #include "tests/tools/checker_histories.hpp"
 
+BOOST_AUTO_TEST_SUITE(checker_receipts_test)
+
 using namespace parley;
 using namespace parley::checker;
 
@@ -184,5 +186,7 @@ BOOST_AUTO_TEST_CASE(of_who_has_left_to_stay_as_they_are) {
                                  told(ada, eve_herself, 1, 0)}))
                .ok());
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

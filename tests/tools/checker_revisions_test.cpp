@@ -2,6 +2,8 @@
 
 #include "tests/tools/checker_histories.hpp"
 
+BOOST_AUTO_TEST_SUITE(checker_revisions_test)
+
 using namespace parley;
 using namespace parley::checker;
 
@@ -147,5 +149,7 @@ BOOST_AUTO_TEST_CASE(beside_a_reaction) {
                                  stored(bob, 1, 3), gets(ada, 3, bob, 1), sees_sent(bob, 1, 1)}))
                .ok());
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -2,6 +2,8 @@
 
 #include "tests/tools/checker_histories.hpp"
 
+BOOST_AUTO_TEST_SUITE(checker_test)
+
 using namespace parley;
 using namespace parley::checker;
 
@@ -255,5 +257,7 @@ BOOST_AUTO_TEST_CASE(takes_an_unexplained_receipt_only_of_a_closed_account) {
   BOOST_TEST(wrong_receipts_after(&checker::excuse) == 1u);
   BOOST_TEST(wrong_receipts_after(&checker::closes) == 0u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -2,6 +2,8 @@
 
 #include "tests/tools/checker_histories.hpp"
 
+BOOST_AUTO_TEST_SUITE(checker_trims_test)
+
 using namespace parley;
 using namespace parley::checker;
 
@@ -82,5 +84,7 @@ BOOST_AUTO_TEST_CASE(whose_receipt_goes_up_to_what_is_left) {
                                  gets(bob, 4, ada, 4)}))
                .ok());
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -2,6 +2,8 @@
 
 #include "tests/tools/checker_histories.hpp"
 
+BOOST_AUTO_TEST_SUITE(checker_unread_test)
+
 using namespace parley;
 using namespace parley::checker;
 
@@ -111,5 +113,7 @@ BOOST_AUTO_TEST_CASE(with_or_without_what_nobody_ever_saw) {
   BOOST_TEST(check({in(ada), sends(ada, 1), says(ada, 1, 0, 1)}).ok());
   BOOST_TEST(check({in(ada), sends(ada, 1), says(ada, 1, 0, 0)}).ok());
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

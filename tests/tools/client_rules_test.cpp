@@ -5,6 +5,8 @@
 
 // The C++ library keeps the rules of docs/build/clients.md, in the order of that page.
 
+BOOST_AUTO_TEST_SUITE(client_rules_test)
+
 using namespace parley;
 
 namespace {
@@ -58,7 +60,7 @@ struct logged_in : client::events {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(client_rules_test, logged_in)
+BOOST_FIXTURE_TEST_SUITE(claims, logged_in)
 
 // -- sending ----------------------------------------------------------------------------------
 
@@ -217,5 +219,7 @@ BOOST_AUTO_TEST_CASE(it_pings_a_silent_node) {
   node.let_in();
   BOOST_TEST(node.next<wire::ping>().number != 0u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

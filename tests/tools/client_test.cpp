@@ -8,6 +8,8 @@
 
 // The client library, without a node.
 
+BOOST_AUTO_TEST_SUITE(client_test)
+
 using namespace parley;
 
 namespace {
@@ -15,8 +17,6 @@ namespace {
 struct nobody final : client::events {};
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(client_test)
 
 // A node would end the connection, each time that it comes.
 BOOST_AUTO_TEST_CASE(refuses_at_once_what_no_node_takes) {

@@ -3,6 +3,8 @@
 #include "tools/parley/command.hpp"
 #include "tools/render/render.hpp"
 
+BOOST_AUTO_TEST_SUITE(command_test)
+
 using namespace parley;
 using namespace parley::chat;
 
@@ -91,3 +93,5 @@ BOOST_AUTO_TEST_CASE(says_what_became_of_a_message) {
   BOOST_TEST(line(wire::tombstone{}) == "* recalled");
   BOOST_TEST(line(wire::unknown{99}) == "* something that this program does not know");
 }
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -2,6 +2,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(completion_test)
+
 using namespace parley::chat;
 
 namespace {
@@ -28,8 +30,6 @@ words tab(std::string_view line) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(completion_test)
 
 BOOST_AUTO_TEST_CASE(a_command_is_completed) {
   BOOST_TEST(tab("/ro") == (words{"/room"}));

@@ -2,6 +2,8 @@
 
 #include "tools/swarm/course.hpp"
 
+BOOST_AUTO_TEST_SUITE(course_test)
+
 using namespace parley;
 using namespace parley::swarm;
 
@@ -24,7 +26,7 @@ struct run {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(course_test, run)
+BOOST_FIXTURE_TEST_SUITE(claims, run)
 
 BOOST_AUTO_TEST_CASE(a_reading_says_what_happened_in_the_last_second_alone) {
   second(1000, 90'000);
@@ -81,5 +83,7 @@ BOOST_AUTO_TEST_CASE(a_rest_that_is_short_joins_the_slice_before_it) {
   BOOST_TEST(slices[1].to == 2.1);
   BOOST_TEST(slices[1].acked == 6u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -2,6 +2,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(directory_test)
+
 using namespace parley;
 using chat::directory;
 
@@ -42,7 +44,7 @@ struct fixture {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(directory_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(a_room_is_found_by_its_id_its_title_or_how_they_begin) {
   room(0x17, "general");
@@ -117,5 +119,7 @@ BOOST_AUTO_TEST_CASE(people_are_no_rooms) {
   BOOST_TEST(find("bob") == 0u);
   BOOST_TEST((names.people() == std::vector<std::string>{"bob"}));
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

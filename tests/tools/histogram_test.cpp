@@ -4,6 +4,8 @@
 
 #include <cstdint>
 
+BOOST_AUTO_TEST_SUITE(histogram_test)
+
 using parley::swarm::histogram;
 
 BOOST_AUTO_TEST_CASE(has_nothing_to_say_while_empty) {
@@ -85,3 +87,5 @@ BOOST_AUTO_TEST_CASE(draws_no_empty_bars) {
   BOOST_REQUIRE(bars.size() == 2u);
   BOOST_TEST(bars[1].highest == UINT64_MAX);
 }
+
+BOOST_AUTO_TEST_SUITE_END()

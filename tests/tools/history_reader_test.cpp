@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+BOOST_AUTO_TEST_SUITE(history_reader_test)
+
 using namespace parley;
 using chat::history_reader;
 
@@ -58,7 +60,7 @@ std::vector<seq_t> from_to(seq_t first, seq_t last) {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(history_reader_test, node)
+BOOST_FIXTURE_TEST_SUITE(claims, node)
 
 BOOST_AUTO_TEST_CASE(the_last_messages_are_all_there_in_their_order) {
   wire::read_history what{{}, 0, 0, 40};
@@ -80,5 +82,7 @@ BOOST_AUTO_TEST_CASE(it_ends_where_the_messages_end) {
   BOOST_TEST(!has_more);
   BOOST_TEST(read({{}, 1, 0, 0}) == from_to(1, 100)); // Whatever there is.
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

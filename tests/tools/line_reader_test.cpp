@@ -5,11 +5,11 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(line_reader_test)
+
 using namespace parley;
 using namespace std::literals;
 using ctl::transfer::line_reader;
-
-BOOST_AUTO_TEST_SUITE(line_reader_test)
 
 namespace {
 

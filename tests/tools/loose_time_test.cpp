@@ -2,9 +2,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-using namespace parley;
-
 BOOST_AUTO_TEST_SUITE(loose_time_test)
+
+using namespace parley;
 
 namespace {
 

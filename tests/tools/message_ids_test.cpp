@@ -4,9 +4,9 @@
 
 #include <string>
 
-using namespace parley;
-
 BOOST_AUTO_TEST_SUITE(message_ids_test)
+
+using namespace parley;
 
 BOOST_AUTO_TEST_CASE(ids_beyond_the_memory_are_found_and_taken_once) {
   ctl::transfer::message_ids ids;

@@ -3,6 +3,8 @@
 #include "tools/swarm/page.hpp"
 #include "tools/swarm/report.hpp"
 
+BOOST_AUTO_TEST_SUITE(page_test)
+
 using namespace parley;
 using namespace parley::swarm;
 
@@ -39,7 +41,7 @@ bool has(const std::string& page, const std::string& words) {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(page_test, result)
+BOOST_FIXTURE_TEST_SUITE(claims, result)
 
 BOOST_AUTO_TEST_CASE(a_result_has_each_second_of_the_run) {
   auto x = json();
@@ -80,5 +82,7 @@ BOOST_AUTO_TEST_CASE(a_run_without_messages_has_a_page) {
   none.read(1, counted, 10);
   BOOST_TEST(has(to_page(to_json(how, took, counted, none, judged)), "there are no latencies"));
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -8,6 +8,8 @@
 #include <memory>
 #include <string>
 
+BOOST_AUTO_TEST_SUITE(peer_protocols_test)
+
 using namespace parley::peers;
 
 // -- bodies -------------------------------------------------------------------------
@@ -122,3 +124,5 @@ BOOST_AUTO_TEST_CASE(names_and_attributes_are_those_of_the_outermost_element) {
   BOOST_TEST(xml::attribute(stanza, "h") == "12");
   BOOST_TEST(xml::attribute(stanza, "type").empty());
 }
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -3,6 +3,8 @@
 #include "tools/swarm/markup.hpp"
 #include "tools/swarm/plot.hpp"
 
+BOOST_AUTO_TEST_SUITE(plot_test)
+
 using namespace parley::swarm;
 
 namespace {
@@ -16,8 +18,6 @@ void same(const ticks& found, const ticks& expected) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(plot_test)
 
 BOOST_AUTO_TEST_CASE(ticks_stand_at_round_numbers) {
   same(scale::up_to(12.3).ticks, {0, 5, 10});

@@ -2,6 +2,8 @@
 
 #include "tools/swarm/progress.hpp"
 
+BOOST_AUTO_TEST_SUITE(progress_test)
+
 using namespace parley;
 using namespace parley::swarm;
 
@@ -27,7 +29,7 @@ struct second {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(progress_test, second)
+BOOST_FIXTURE_TEST_SUITE(claims, second)
 
 BOOST_AUTO_TEST_CASE(a_line_has_the_last_second_and_the_whole_run) {
   BOOST_TEST(line(200)
@@ -51,5 +53,7 @@ BOOST_AUTO_TEST_CASE(rates_percentiles_and_errors_fit_into_eighty_columns) {
   for (auto what : {"99999 acked/s", "p99 7.42 ms", "3 errors", "0 faults"})
     BOOST_TEST(x.find(what) != std::string::npos, x);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

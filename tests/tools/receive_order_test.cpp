@@ -2,6 +2,8 @@
 
 #include "tools/client/receive_order.hpp"
 
+BOOST_AUTO_TEST_SUITE(receive_order_test)
+
 using namespace parley;
 using parley::client::receive_order;
 using verdict = receive_order::verdict;
@@ -212,5 +214,7 @@ BOOST_AUTO_TEST_CASE(never_goes_back) {
   uut.begins_at(0, t0);
   BOOST_TEST(uut.held() == 5u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

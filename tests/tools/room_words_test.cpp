@@ -7,6 +7,8 @@
 
 #include <array>
 
+BOOST_AUTO_TEST_SUITE(room_words_test)
+
 using namespace parley;
 using chat::room_request;
 using chat::room_words;
@@ -27,8 +29,6 @@ bool is_understood(std::string_view word, const room_words& with = {}) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(room_words_test)
 
 BOOST_AUTO_TEST_CASE(a_room_is_made_with_a_title_and_members) {
   room_words with{{"general", "bob", "eve"}};

@@ -4,6 +4,8 @@
 #include "tools/client/send_queue.hpp"
 #include "tools/client/sends.hpp"
 
+BOOST_AUTO_TEST_SUITE(send_queue_test)
+
 using namespace parley;
 using parley::client::send_queue;
 using namespace std::chrono_literals;
@@ -153,5 +155,7 @@ BOOST_AUTO_TEST_CASE(ignores_answers_to_messages_that_are_gone) {
   BOOST_TEST(uut.in_flight() == 0u);
   BOOST_TEST(uut.size() == 0u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

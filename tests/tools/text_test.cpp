@@ -4,9 +4,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-using namespace parley::text;
-
 BOOST_AUTO_TEST_SUITE(text_test)
+
+using namespace parley::text;
 
 BOOST_AUTO_TEST_CASE(what_others_wrote_does_not_steer_the_terminal) {
   BOOST_TEST(printable("a\x1b[2Jb\x7f") == "a?[2Jb?");

@@ -5,6 +5,8 @@
 #include <cstdlib>
 #include <ctime>
 
+BOOST_AUTO_TEST_SUITE(time_text_test)
+
 using namespace parley;
 using chat::parse_time;
 
@@ -32,7 +34,7 @@ struct in_berlin {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(time_text_test, in_berlin)
+BOOST_FIXTURE_TEST_SUITE(claims, in_berlin)
 
 BOOST_AUTO_TEST_CASE(a_day_a_minute_and_a_second_last_as_long_as_they_do) {
   BOOST_TEST(parse_time("2026-11-30")->first == 1795993200 * second);
@@ -50,5 +52,7 @@ BOOST_AUTO_TEST_CASE(what_is_in_no_calendar_is_refused) {
     BOOST_TEST(!parse_time(text).has_value());
   BOOST_TEST(parse_time("2028-02-29").has_value());
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -7,6 +7,8 @@
 
 #include <fstream>
 
+BOOST_AUTO_TEST_SUITE(token_store_test)
+
 using namespace parley;
 using client::token_store;
 
@@ -54,7 +56,7 @@ struct fixture {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(token_store_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(a_token_goes_where_it_came_from) {
   log_in("a:1", node("a:1"));
@@ -137,5 +139,7 @@ BOOST_AUTO_TEST_CASE(a_refused_token_is_gone_only_if_its_own_deployment_refused_
   BOOST_TEST(store.tokens_for(node("a:1")).empty());
   BOOST_TEST(files() == 0u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -2,9 +2,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-using namespace parley::chat;
-
 BOOST_AUTO_TEST_SUITE(trouble_test)
+
+using namespace parley::chat;
 
 BOOST_AUTO_TEST_CASE(what_can_be_done_is_said_where_it_is_known) {
   BOOST_TEST(explain("Connection refused", false, false) == "Connection refused");

@@ -22,6 +22,8 @@
 
 // The client library against a real node.
 
+BOOST_AUTO_TEST_SUITE(client_library_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -175,7 +177,7 @@ struct fixture {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(client_library_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(an_account_that_is_missing_is_made_also_by_two_at_once) {
   auto how = options_of("ada");
@@ -419,5 +421,7 @@ BOOST_AUTO_TEST_CASE(a_push_token_is_set_and_removed) {
     {.app = "web", .subscription = {"https://localhost:1/a", {point, std::string(22, 'A')}}}));
   BOOST_TEST(!is_registered_after({}));
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -10,6 +10,8 @@
 
 // Clients that speak TLS with a real node.
 
+BOOST_AUTO_TEST_SUITE(client_tls_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -44,7 +46,7 @@ struct fixture {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(client_tls_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(the_swarm_finds_nothing_wrong) {
   for (std::string scenario : {"mixed", "offline"}) {
@@ -181,5 +183,7 @@ BOOST_AUTO_TEST_CASE(a_certificate_that_cannot_be_read_changes_nothing) {
   raw_client{node.port(), 0, before}.hello();
   ada.settle();
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -12,6 +12,8 @@
 
 // `parley` for scripts, against a real node.
 
+BOOST_AUTO_TEST_SUITE(command_line_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -57,7 +59,7 @@ struct one_node {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(command_line_test, one_node)
+BOOST_FIXTURE_TEST_SUITE(claims, one_node)
 
 BOOST_AUTO_TEST_CASE(an_account_is_made_once) {
   auto first = parley("ada", {"register"});
@@ -444,5 +446,7 @@ BOOST_AUTO_TEST_CASE(a_send_waits_for_a_node_that_comes_back) {
   BOOST_TEST(sender.wait() == 0);
   BOOST_TEST(lines(parley("bob", {"history", "--to", "ada", "--json"}).out).size() == 1u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -14,6 +14,8 @@
 
 // `parley` as a chat, typed at through a pipe or a terminal, against a real node.
 
+BOOST_AUTO_TEST_SUITE(console_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -162,7 +164,7 @@ struct one_node {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(console_test, one_node)
+BOOST_FIXTURE_TEST_SUITE(claims, one_node)
 
 BOOST_AUTO_TEST_CASE(two_people_write_and_see_each_other_receive_and_read) {
   person ada{node, "ada"};
@@ -615,5 +617,7 @@ BOOST_AUTO_TEST_CASE(a_terminal_echoes_again_after_a_password_was_not_given) {
   ada.wait();
   BOOST_TEST(ada.echoes());
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

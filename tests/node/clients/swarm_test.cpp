@@ -11,6 +11,8 @@
 // The swarm finds nothing wrong with a node that is killed and comes back, and
 // does find what is wrong with one that lies.
 
+BOOST_AUTO_TEST_SUITE(swarm_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -222,7 +224,7 @@ struct forges : lying_proxy::lie {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(swarm_test, one_node)
+BOOST_FIXTURE_TEST_SUITE(claims, one_node)
 
 // -- a node that dies -----------------------------------------------------------------
 
@@ -404,5 +406,7 @@ BOOST_AUTO_TEST_CASE(a_wrong_service_token_is_no_success) {
   BOOST_TEST(swarm.status == 2);
   BOOST_TEST(swarm.err.find("refused") != std::string::npos);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -6,12 +6,12 @@
 
 // What the backup of one node of a cluster is good for, and what not.
 
+BOOST_AUTO_TEST_SUITE(cluster_backup_test)
+
 using namespace parley;
 using namespace parley::testing;
 
 namespace fs = std::filesystem;
-
-BOOST_AUTO_TEST_SUITE(cluster_backup_test)
 
 BOOST_AUTO_TEST_CASE(a_node_does_not_come_back_but_what_it_had_does_when_all_are_lost) {
   temp_dir place;

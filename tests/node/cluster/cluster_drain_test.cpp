@@ -12,6 +12,8 @@
 // Clients learn of other nodes, and nodes that are about to end send them
 // there.
 
+BOOST_AUTO_TEST_SUITE(cluster_drain_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -70,7 +72,7 @@ words named_by(const node_process& node, std::string_view user) {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(cluster_drain_test, three_nodes)
+BOOST_FIXTURE_TEST_SUITE(claims, three_nodes)
 
 BOOST_AUTO_TEST_CASE(a_client_is_told_of_the_other_nodes_and_of_the_leader_of_its_user_first) {
   for (size_t i = 1; i <= nodes.size(); ++i)
@@ -232,3 +234,5 @@ BOOST_AUTO_TEST_CASE(a_node_that_has_nobody_to_hand_over_to_ends_with_status_3) 
   ada.reconnect(nodes[4]);
   BOOST_TEST(ada.history(ada.with("bob")).size() == 1u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()

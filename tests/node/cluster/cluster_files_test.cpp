@@ -12,6 +12,8 @@
 // Files in a cluster: what was stored survives the loss of a machine, and what is under
 // way goes on elsewhere.
 
+BOOST_AUTO_TEST_SUITE(cluster_files_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -51,8 +53,6 @@ struct three_nodes {
 };
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(cluster_files_test)
 
 BOOST_FIXTURE_TEST_CASE(a_stored_file_is_on_two_machines_and_read_through_any, three_nodes) {
   auto ada = import_person(nodes[1], "ada");

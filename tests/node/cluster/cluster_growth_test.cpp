@@ -10,6 +10,8 @@
 // A real node that was on its own becomes the first of three while clients are
 // at work, and then dies: nobody misses anything.
 
+BOOST_AUTO_TEST_SUITE(cluster_growth_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -76,7 +78,7 @@ struct lone_node {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(cluster_growth_test, lone_node)
+BOOST_FIXTURE_TEST_SUITE(claims, lone_node)
 
 BOOST_AUTO_TEST_CASE(one_node_becomes_three_under_load_and_its_death_loses_nothing) {
   std::string later;
@@ -205,5 +207,7 @@ BOOST_AUTO_TEST_CASE(of_two_nodes_with_one_number_the_second_ends) {
   wait_until_served(nodes[2]);
   BOOST_TEST(found_at(2) == said);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -11,6 +11,8 @@
 // Real nodes come and go while clients are at work: nothing is lost, and who
 // does not belong to the cluster is told so in a line.
 
+BOOST_AUTO_TEST_SUITE(cluster_membership_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -56,7 +58,7 @@ std::vector<std::string> bodies(device& reader, const std::string& with) {
 
 } // namespace
 
-BOOST_AUTO_TEST_SUITE(cluster_membership_test)
+BOOST_AUTO_TEST_SUITE(claims)
 
 // -- nodes come ------------------------------------------------------------------------------
 
@@ -344,5 +346,7 @@ BOOST_AUTO_TEST_CASE(a_node_that_was_there_comes_back_without_being_told_of_the_
   nodes[1].start();
   nodes.wait_until_served();
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

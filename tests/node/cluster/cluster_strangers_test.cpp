@@ -16,6 +16,8 @@
 // Who does not belong to a cluster, or cannot speak with it, is told so in a
 // line, and the cluster goes on as if nobody had come.
 
+BOOST_AUTO_TEST_SUITE(cluster_strangers_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -77,7 +79,7 @@ private:
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(cluster_strangers_test, shared_nodes)
+BOOST_FIXTURE_TEST_SUITE(claims, shared_nodes)
 
 BOOST_AUTO_TEST_CASE(a_second_node_with_one_number_ends) {
   auto said = words_of_one_that_ends(flags_of_another_third(nodes.key_file()));
@@ -188,5 +190,7 @@ BOOST_AUTO_TEST_CASE(a_node_waits_until_its_own_name_is_known,
   in_place("hosts", "127.0.0.1 new-pod");
   wait_until("it starts", [&] { return count_in(node.err(), "event=started") == 1; });
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -11,6 +11,8 @@
 // killed, stops for a while or stays away; a minority of them serves nothing
 // that it cannot know.
 
+BOOST_AUTO_TEST_SUITE(cluster_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -96,7 +98,7 @@ void wait_until_log_is_cut(node_process& node) {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(cluster_test, three_nodes)
+BOOST_FIXTURE_TEST_SUITE(claims, three_nodes)
 
 // -- all of them ---------------------------------------------------------------------------
 
@@ -318,5 +320,7 @@ BOOST_AUTO_TEST_CASE(a_node_that_starts_beside_one_that_is_down_takes_what_all_a
   nodes[1].start();
   wait_until_agreed(nodes[1]);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -9,6 +9,8 @@
 // earlier one: tools/checks/upgrade.sh builds it. Without it both are this build,
 // which keeps the test itself alive.
 
+BOOST_AUTO_TEST_SUITE(cluster_upgrade_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -68,7 +70,7 @@ struct earlier_nodes {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(cluster_upgrade_test, earlier_nodes)
+BOOST_FIXTURE_TEST_SUITE(claims, earlier_nodes)
 
 BOOST_AUTO_TEST_CASE(an_upgrade_under_load_node_by_node_loses_nothing) {
   restart(1, PARLEYD);
@@ -91,5 +93,7 @@ BOOST_AUTO_TEST_CASE(an_upgrade_under_load_that_is_taken_back_loses_nothing) {
   restart(2, parleyd_before());
   nothing_was_lost();
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

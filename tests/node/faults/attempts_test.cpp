@@ -11,6 +11,8 @@
 
 // How much one comer may try, and what is written down of it.
 
+BOOST_AUTO_TEST_SUITE(attempts_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -41,8 +43,6 @@ size_t audited(const node_process& node, const std::vector<std::string>& words) 
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(attempts_test)
 
 // -- the audit log ------------------------------------------------------------------
 

@@ -14,6 +14,8 @@
 
 // Backups of a real node, made and restored with parleyctl.
 
+BOOST_AUTO_TEST_SUITE(backup_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -48,7 +50,7 @@ struct backed_up {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(backup_test, backed_up)
+BOOST_FIXTURE_TEST_SUITE(claims, backed_up)
 
 // -- the drill ----------------------------------------------------------------------------
 
@@ -234,5 +236,7 @@ BOOST_FIXTURE_TEST_CASE(a_backup_in_a_tmp_that_only_the_node_sees_is_not_called_
   BOOST_TEST(made.status == 1);
   BOOST_TEST(made.err.find("a /tmp and /var/tmp of its own") != std::string::npos, made.err);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

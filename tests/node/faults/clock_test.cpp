@@ -10,6 +10,8 @@
 // A real node whose wall clock is set while it works, by Debian's libfaketime. The steady
 // clock, and the clients', go on as ever.
 
+BOOST_AUTO_TEST_SUITE(clock_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -77,7 +79,7 @@ struct fixture {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(clock_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(pairs_stay_connected_and_are_sent_everything_once_while_the_clock_is_set) {
   auto x = run_swarm("pairs", {"--users", "40", "--rate", "400"});
@@ -127,5 +129,7 @@ BOOST_AUTO_TEST_CASE(nothing_ends_because_the_clock_leaps) {
   ada.reconnect(node);
   BOOST_TEST(ada.history(ada.with("bob")).size() >= 2u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -9,6 +9,8 @@
 
 // What was acknowledged survives kill -9; what is repeated is stored once.
 
+BOOST_AUTO_TEST_SUITE(durability_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -83,7 +85,7 @@ struct one_node {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(durability_test, one_node)
+BOOST_FIXTURE_TEST_SUITE(claims, one_node)
 
 BOOST_AUTO_TEST_CASE(what_was_acknowledged_survives_being_killed_at_any_moment) {
   std::mt19937 random{std::random_device{}()};
@@ -245,5 +247,7 @@ BOOST_AUTO_TEST_CASE(accounts_survive_a_crash_right_after_they_were_made) {
   eve.reconnect(node);
   BOOST_TEST(eve.text_stored("eve", "still me").seq == 1u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

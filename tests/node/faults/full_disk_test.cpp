@@ -8,10 +8,10 @@
 
 // What clients see of a disk that is full or fails.
 
+BOOST_AUTO_TEST_SUITE(full_disk_test)
+
 using namespace parley;
 using namespace parley::testing;
-
-BOOST_AUTO_TEST_SUITE(full_disk_test)
 
 // -- a full disk ----------------------------------------------------------------------------
 

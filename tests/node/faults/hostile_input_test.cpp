@@ -12,6 +12,8 @@
 // Whatever comes through a socket, the node answers by its rules, closes with a
 // reason or waits, stays small, and goes on serving others.
 
+BOOST_AUTO_TEST_SUITE(hostile_input_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -72,7 +74,7 @@ struct one_node {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(hostile_input_test, one_node)
+BOOST_FIXTURE_TEST_SUITE(claims, one_node)
 
 // -- cuts -------------------------------------------------------------------------
 
@@ -358,5 +360,7 @@ BOOST_AUTO_TEST_CASE(noise_in_frames_of_true_length_hurts_nobody) {
     who.closed();
   }
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -12,6 +12,8 @@
 // life draws their order, and how often the node comes to each before it dies there.
 // Seeds: tests/support/lives.hpp.
 
+BOOST_AUTO_TEST_SUITE(kill_points_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -88,8 +90,6 @@ struct life {
 };
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(kill_points_test)
 
 BOOST_AUTO_TEST_CASE(a_node_that_dies_at_a_named_moment_loses_nothing_that_was_acknowledged) {
   run_lives<life>(1);

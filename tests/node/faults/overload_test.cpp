@@ -6,6 +6,8 @@
 
 // What a client that asks too much or reads too little does to itself and to others.
 
+BOOST_AUTO_TEST_SUITE(overload_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -15,7 +17,7 @@ constexpr size_t mib = 1 << 20;
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(overload_test, one_node)
+BOOST_FIXTURE_TEST_SUITE(claims, one_node)
 
 BOOST_AUTO_TEST_CASE(more_than_the_credit_is_refused_and_may_come_later) {
   constexpr uint64_t count = 3000;
@@ -155,5 +157,7 @@ BOOST_AUTO_TEST_CASE(a_client_that_never_reads_is_forgotten_once_it_was_closed,
     "the node forgets them", [&] { return node.open_files() <= before + 3; },
     limits::dead_after + patience);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -15,6 +15,8 @@
 // that was acknowledged is lost. Each life draws from a seed when the power goes and
 // what the disk keeps; when processes notice is not drawn. Seeds: tests/support/lives.hpp.
 
+BOOST_AUTO_TEST_SUITE(power_loss_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -123,8 +125,6 @@ struct life_of_a_cluster {
 };
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(power_loss_test)
 
 BOOST_AUTO_TEST_CASE(a_node_loses_nothing_that_was_acknowledged) {
   run_lives<life_of_a_node>(1);

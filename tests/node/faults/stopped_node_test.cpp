@@ -10,6 +10,8 @@
 
 // What parleyctl finds in the directory of a real node that is stopped.
 
+BOOST_AUTO_TEST_SUITE(stopped_node_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -27,8 +29,6 @@ everything_in(const fs::path& dir) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(stopped_node_test)
 
 BOOST_AUTO_TEST_CASE(a_stopped_node_is_looked_into_and_left_as_it_was) {
   node_process node;

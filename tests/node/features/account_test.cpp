@@ -10,6 +10,8 @@
 // Who may come in, under which name, with what; and what is refused to whom
 // once inside.
 
+BOOST_AUTO_TEST_SUITE(account_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -46,7 +48,7 @@ wire::send text_to(const std::string& who, std::string_view body, uint64_t count
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(account_test, one_node)
+BOOST_FIXTURE_TEST_SUITE(claims, one_node)
 
 // -- names and passwords ------------------------------------------------------------
 
@@ -423,5 +425,7 @@ BOOST_FIXTURE_TEST_CASE(members_come_in_pages, a_room) {
   std::sort(found.begin(), found.end());
   BOOST_TEST(found == names, boost::test_tools::per_element());
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

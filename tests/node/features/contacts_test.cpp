@@ -9,6 +9,8 @@
 
 // Contacts, blocks and who may write to whom, over sockets.
 
+BOOST_AUTO_TEST_SUITE(contacts_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -79,7 +81,7 @@ struct three_nodes {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(contacts_test, one_node)
+BOOST_FIXTURE_TEST_SUITE(claims, one_node)
 
 BOOST_AUTO_TEST_CASE(all_devices_of_both_see_a_request_and_what_becomes_of_it) {
   auto ada2 = import_person(node, "ada");
@@ -254,5 +256,7 @@ BOOST_AUTO_TEST_CASE(a_request_outlives_the_nodes_that_took_it) {
   ada.text_stored("bob", "hello?");
   BOOST_TEST(bob.history(bob.with("ada")).size() == 1u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -11,6 +11,8 @@
 
 // Devices of a user, over sockets.
 
+BOOST_AUTO_TEST_SUITE(devices_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -36,8 +38,6 @@ raw_client come(const node_process& node, const device& x, kind what) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(devices_test)
 
 BOOST_AUTO_TEST_CASE(a_lost_phone_is_logged_out_from_the_desk) {
   node_process node;

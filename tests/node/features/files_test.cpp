@@ -10,6 +10,8 @@
 
 // Files on a real node: put, named, fetched, lost and damaged.
 
+BOOST_AUTO_TEST_SUITE(files_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -47,7 +49,7 @@ struct one_node {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(files_test, one_node)
+BOOST_FIXTURE_TEST_SUITE(claims, one_node)
 
 BOOST_AUTO_TEST_CASE(a_node_says_that_it_stores_files) {
   raw_client kit{node.port()};
@@ -243,5 +245,7 @@ BOOST_AUTO_TEST_CASE(files_go_from_script_to_script) {
   save();
   BOOST_TEST(parley({"--user", "lea", "save", "--to", "kit", "7", copy}).status == 1);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -7,6 +7,8 @@
 
 // The list of conversations, and what the user made of each, over sockets.
 
+BOOST_AUTO_TEST_SUITE(list_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -66,7 +68,7 @@ struct three_nodes {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(list_test, one_node)
+BOOST_FIXTURE_TEST_SUITE(claims, one_node)
 
 BOOST_AUTO_TEST_CASE(where_something_happened_last_comes_first_behind_what_is_pinned) {
   BOOST_TEST((titles(ada) == names{"dot", "cyd", "bob"}));
@@ -177,5 +179,7 @@ BOOST_AUTO_TEST_CASE(the_list_outlives_the_nodes_that_kept_it) {
   BOOST_TEST(found->unread == 0u);
   BOOST_TEST(found->muted_unread == 2u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

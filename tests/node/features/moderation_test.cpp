@@ -12,6 +12,8 @@
 
 // What operators and moderators do about what people wrote, with parleyctl and real nodes.
 
+BOOST_AUTO_TEST_SUITE(moderation_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -507,5 +509,7 @@ BOOST_AUTO_TEST_CASE(any_node_shows_and_decides_a_case) {
     is_refused(ctl(nodes[i], {"report", "dismiss", id}), "conflict");
   }
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -7,6 +7,8 @@
 
 // Who is online, over sockets.
 
+BOOST_AUTO_TEST_SUITE(presence_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -70,7 +72,7 @@ struct three_nodes {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(presence_test, one_node)
+BOOST_FIXTURE_TEST_SUITE(claims, one_node)
 
 BOOST_AUTO_TEST_CASE(contacts_see_each_other_come_and_go) {
   befriend(ada, bob);
@@ -144,5 +146,7 @@ BOOST_AUTO_TEST_CASE(a_failover_is_not_seen_but_whom_it_takes_along_is) {
   ada.reconnect(nodes[other]);
   BOOST_TEST(presence_of(ada, bob.name()).last_seen == gone);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

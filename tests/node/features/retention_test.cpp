@@ -6,6 +6,8 @@
 
 // How long messages are kept, over sockets.
 
+BOOST_AUTO_TEST_SUITE(retention_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -52,8 +54,6 @@ std::vector<seq_t> from_to(seq_t from, seq_t to) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(retention_test)
 
 BOOST_AUTO_TEST_CASE(who_was_away_gets_what_is_left_and_is_told_that_there_was_more) {
   node_process node{the_last_ten};

@@ -10,6 +10,8 @@
 
 // Edits, recalls, reactions, replies, mentions, files and places, over sockets.
 
+BOOST_AUTO_TEST_SUITE(revisions_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -50,7 +52,7 @@ struct one_node {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(revisions_test, one_node)
+BOOST_FIXTURE_TEST_SUITE(claims, one_node)
 
 BOOST_AUTO_TEST_CASE(a_node_says_what_it_takes) {
   raw_client kit{node.port()};
@@ -202,5 +204,7 @@ BOOST_AUTO_TEST_CASE(what_is_out_of_bounds_is_refused) {
   elsewhere.conversation = {1, 2};
   BOOST_TEST(ada.refusal(elsewhere) == ec::unknown_conversation);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

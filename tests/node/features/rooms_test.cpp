@@ -11,6 +11,8 @@
 // Roles, bans, mutes and the rest of what changes in a room, and who has read, over
 // sockets.
 
+BOOST_AUTO_TEST_SUITE(rooms_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -85,7 +87,7 @@ void wait_until_listening(device& member, conversation_id room) {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(rooms_test, one_node)
+BOOST_FIXTURE_TEST_SUITE(claims, one_node)
 
 BOOST_AUTO_TEST_CASE(a_room_says_who_has_read_a_message) {
   auto seq = say_in(ada, room, 1, "hello");
@@ -231,5 +233,7 @@ BOOST_AUTO_TEST_CASE(who_has_read_outlives_the_node_that_knew_it) {
     who->reconnect(nodes[3]);
   wait_for_readers(ada, room, seq, {"bob", "cyd"});
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -10,6 +10,8 @@
 
 // What keeps people safe from each other, over sockets and through kills.
 
+BOOST_AUTO_TEST_SUITE(safety_test)
+
 using namespace parley;
 using namespace parley::testing;
 using namespace std::chrono_literals;
@@ -233,3 +235,5 @@ BOOST_AUTO_TEST_CASE(blocks_invitations_and_wipes_hold_across_nodes_and_when_one
     BOOST_TEST(one.ask<wire::reports>(wire::list_reports{})->all.size() == 1u);
   }
 }
+
+BOOST_AUTO_TEST_SUITE_END()

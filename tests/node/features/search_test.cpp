@@ -6,6 +6,8 @@
 
 // Full-text search, over sockets.
 
+BOOST_AUTO_TEST_SUITE(search_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -25,8 +27,6 @@ std::vector<std::string> found(device& who, const std::string& with, std::string
 using words = std::vector<std::string>;
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(search_test)
 
 BOOST_AUTO_TEST_CASE(what_was_written_is_found_after_a_kill) {
   node_process node{on};

@@ -9,6 +9,8 @@
 
 // Sending as a service, and the feed of who was away, over sockets.
 
+BOOST_AUTO_TEST_SUITE(service_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -59,8 +61,6 @@ std::vector<notice> notices(device& service, bool confirm) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(service_test)
 
 BOOST_AUTO_TEST_CASE(everybody_gets_a_broadcast_once_although_the_node_dies) {
   node_process node;

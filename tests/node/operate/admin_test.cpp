@@ -18,6 +18,8 @@
 
 // The admin endpoint of a real node, through parleyctl and by hand.
 
+BOOST_AUTO_TEST_SUITE(admin_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -65,8 +67,6 @@ struct other_server {
 };
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(admin_test)
 
 // -- the key ----------------------------------------------------------------------------
 

@@ -8,6 +8,8 @@
 
 // A real node whose data is encrypted, and what is seen of it on the disk.
 
+BOOST_AUTO_TEST_SUITE(at_rest_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -59,7 +61,7 @@ std::string leave_traces(const node_process& node) {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(at_rest_test, keys_of_an_operator)
+BOOST_FIXTURE_TEST_SUITE(claims, keys_of_an_operator)
 
 BOOST_AUTO_TEST_CASE(what_users_left_is_found_on_a_plain_disk_and_not_on_an_encrypted_one) {
   auto hash = ref_of(words + bytes_of_file(100'000));
@@ -126,5 +128,7 @@ BOOST_AUTO_TEST_CASE(a_node_goes_on_under_a_new_key) {
   device ada{node, "ada-lovelace", token};
   BOOST_TEST(ada.history(ada.with("bob-of-the-mill")).size() == 2u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -13,6 +13,8 @@
 
 // What a real node logs, and that nobody has to wait for it.
 
+BOOST_AUTO_TEST_SUITE(log_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -37,8 +39,6 @@ uint64_t number_in(const std::string& line, const std::string& name) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(log_test)
 
 // -- lines ------------------------------------------------------------------------------
 

@@ -17,6 +17,8 @@
 
 // parleyd as an operator meets it: how it starts, refuses to, and stops.
 
+BOOST_AUTO_TEST_SUITE(process_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -71,8 +73,6 @@ std::vector<size_t> files_watched_by_loop(pid_t process) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(process_test)
 
 // -- starting ---------------------------------------------------------------------------
 

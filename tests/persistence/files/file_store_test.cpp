@@ -17,6 +17,8 @@
 #include <sys/inotify.h>
 #include <unistd.h>
 
+BOOST_AUTO_TEST_SUITE(file_store_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -120,8 +122,6 @@ struct fixture {
 };
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(file_store_test)
 
 BOOST_DATA_TEST_CASE_F(fixture, what_came_piece_by_piece_is_read_piece_by_piece,
                        plain_and_encrypted, encrypted) {

@@ -2,6 +2,8 @@
 
 // A client waits for the slowest of many elections, so none may wait for libraft's timeout.
 
+BOOST_AUTO_TEST_SUITE(raft_elections_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -48,8 +50,6 @@ constexpr request_vote vote_with_same_log{2, old_term, false, false};
 constexpr request_vote vote_with_longer_log{3, old_term, false, false};
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(raft_elections_test)
 
 BOOST_AUTO_TEST_CASE(losing_the_leader_brings_an_election_forward_and_losing_a_follower_does_not) {
   for (auto lost : {she, he}) {

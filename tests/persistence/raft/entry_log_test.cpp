@@ -1,9 +1,9 @@
 #include "tests/persistence/raft/replica.hpp"
 
+BOOST_AUTO_TEST_SUITE(raft_log_test)
+
 using namespace parley;
 using namespace parley::testing;
-
-BOOST_AUTO_TEST_SUITE(raft_log_test)
 
 // -- snapshots -----------------------------------------------------------------------------
 

@@ -1,10 +1,10 @@
 #include "schema/limits/raft.hpp"
 #include "tests/persistence/raft/replica.hpp"
 
+BOOST_AUTO_TEST_SUITE(raft_group_test)
+
 using namespace parley;
 using namespace parley::testing;
-
-BOOST_AUTO_TEST_SUITE(raft_group_test)
 
 // -- one that was alone -------------------------------------------------------------
 

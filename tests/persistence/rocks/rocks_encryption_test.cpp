@@ -9,6 +9,8 @@
 
 #include <fstream>
 
+BOOST_AUTO_TEST_SUITE(rocks_encryption_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -37,7 +39,7 @@ struct fixture {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(rocks_encryption_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(what_was_written_is_read_and_not_seen) {
   write("words that somebody wrote");
@@ -101,5 +103,7 @@ BOOST_AUTO_TEST_CASE(a_log_with_a_torn_header_is_empty) {
     BOOST_TEST(found == "");
   }
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

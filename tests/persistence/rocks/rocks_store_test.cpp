@@ -17,6 +17,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+BOOST_AUTO_TEST_SUITE(rocks_store_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -65,7 +67,7 @@ struct mounted {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(rocks_store_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(makes_its_directory_and_keeps_rows_when_reopened) {
   BOOST_TEST(open().text == "");
@@ -320,5 +322,7 @@ BOOST_AUTO_TEST_CASE(a_directory_without_permission_is_told) {
   BOOST_TEST(refused_with("cannot be created: Permission denied"));
   fs::permissions(dir, fs::perms::owner_all);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -7,6 +7,8 @@
 
 #include <string>
 
+BOOST_AUTO_TEST_SUITE(rocks_wal_cache_test)
+
 namespace {
 
 /// Real files, which note up to which byte they were told to leave the cache.
@@ -72,3 +74,5 @@ BOOST_FIXTURE_TEST_CASE(rows_stay_in_the_cache, written_file) {
   BOOST_TEST(file->Sync({}, nullptr).ok());
   BOOST_TEST(below->dropped == 0u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -4,9 +4,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-using namespace parley;
-
 BOOST_AUTO_TEST_SUITE(cluster_map_suite)
+
+using namespace parley;
 
 namespace {
 

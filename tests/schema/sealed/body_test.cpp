@@ -4,10 +4,10 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(sealed_body)
+
 using namespace parley;
 using namespace parley::sealing;
-
-BOOST_AUTO_TEST_SUITE(sealed_body)
 
 constexpr user_id ada{1, 2};
 constexpr conversation_id chat{3, 4};

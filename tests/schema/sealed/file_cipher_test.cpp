@@ -4,9 +4,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-using namespace parley::sealing;
-
 BOOST_AUTO_TEST_SUITE(sealed_file_cipher)
+
+using namespace parley::sealing;
 
 constexpr auto piece = file_cipher::piece_bytes;
 constexpr auto encrypted_piece = piece + tag_bytes;

@@ -2,9 +2,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-using namespace parley::logfmt;
-
 BOOST_AUTO_TEST_SUITE(logfmt_test)
+
+using namespace parley::logfmt;
 
 BOOST_AUTO_TEST_CASE(words_stand_for_themselves) {
   for (auto x : {"ada", "wrong_credentials", "127.0.0.1", "281479271677952/17", "-", "007", "1.",

@@ -5,6 +5,8 @@
 
 #include <fstream>
 
+BOOST_AUTO_TEST_SUITE(text_file_test)
+
 using namespace parley;
 using namespace std::string_literals;
 
@@ -58,7 +60,7 @@ std::string utf16(std::u16string_view text, bool little) {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(text_file_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(a_text_is_the_same_whatever_editor_saved_it) {
   auto text = "gr\xc3\xbc\xc3\x9f\x65 \xe2\x82\xac \xf0\x9f\x91\x8d\nand more\n"s;
@@ -123,5 +125,7 @@ BOOST_AUTO_TEST_CASE(the_bytes_of_a_first_line_are_kept_as_they_stand) {
              == "\xef\xbb\xbf"
                 "blue\r");
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

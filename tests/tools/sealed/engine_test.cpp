@@ -5,9 +5,9 @@
 #include "tests/tools/sealed/key_node.hpp"
 #include "tools/client/client.hpp"
 
-using namespace parley;
-
 BOOST_AUTO_TEST_SUITE(sealed_engine_test)
+
+using namespace parley;
 
 struct chat_with_bob : client::events {
   chat_with_bob() {

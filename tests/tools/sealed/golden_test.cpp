@@ -9,11 +9,11 @@
 
 #include <fstream>
 
+BOOST_AUTO_TEST_SUITE(sealed_golden)
+
 using namespace parley;
 using namespace parley::sealing;
 using nlohmann::json;
-
-BOOST_AUTO_TEST_SUITE(sealed_golden)
 
 bytes unhex(const json& x) {
   auto digits = x.get<std::string>();

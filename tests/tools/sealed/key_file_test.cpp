@@ -6,10 +6,10 @@
 
 #include <thread>
 
+BOOST_AUTO_TEST_SUITE(key_file_test)
+
 using namespace parley;
 using namespace parley::sealing;
-
-BOOST_AUTO_TEST_SUITE(key_file_test)
 
 namespace fs = std::filesystem;
 

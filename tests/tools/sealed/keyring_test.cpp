@@ -2,10 +2,10 @@
 #include "tests/tools/sealed/key_node.hpp"
 #include "tools/client/sealed/limits.hpp"
 
+BOOST_AUTO_TEST_SUITE(keyring_test)
+
 using namespace parley;
 using namespace parley::sealing;
-
-BOOST_AUTO_TEST_SUITE(keyring_test)
 
 using test::keyed_device;
 using change = client::key_change::kind;

@@ -6,11 +6,11 @@
 #include <functional>
 #include <random>
 
+BOOST_AUTO_TEST_SUITE(mls)
+
 using namespace parley;
 using namespace parley::sealing;
 using test::mls_device;
-
-BOOST_AUTO_TEST_SUITE(mls)
 
 constexpr conversation_id chat{3, 4};
 

@@ -11,6 +11,8 @@
 #include <cstdlib>
 #include <fstream>
 
+BOOST_AUTO_TEST_SUITE(mls_vectors, *boost::unit_test::precondition(has_vectors))
+
 using namespace parley::sealing;
 using nlohmann::json;
 
@@ -27,8 +29,6 @@ boost::test_tools::assertion_result has_vectors(boost::unit_test::test_unit_id) 
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(mls_vectors, *boost::unit_test::precondition(has_vectors))
 
 std::vector<json> vectors(const std::string& name) {
   std::vector<json> result;

@@ -6,9 +6,9 @@
 #include <memory>
 #include <random>
 
-using namespace parley;
-
 BOOST_AUTO_TEST_SUITE(fifo_suite)
+
+using namespace parley;
 
 BOOST_AUTO_TEST_CASE(gives_back_in_order_what_it_got) {
   std::mt19937 random{7};

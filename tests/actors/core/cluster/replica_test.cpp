@@ -16,6 +16,8 @@
 #include <map>
 #include <memory>
 
+BOOST_AUTO_TEST_SUITE(replica_test)
+
 using namespace parley;
 using namespace parley::core;
 
@@ -573,3 +575,5 @@ BOOST_FIXTURE_TEST_CASE(the_journal_learns_when_the_oldest_append_of_an_entry_wa
   BOOST_REQUIRE(out.appends.size() == 1u);
   BOOST_TEST(out.appends.front().sent_at.count() == 100);
 }
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -14,6 +14,8 @@
 #include <random>
 #include <set>
 
+BOOST_AUTO_TEST_SUITE(file_replicator_test)
+
 using namespace parley;
 using namespace parley::testing;
 using namespace std::chrono_literals;
@@ -243,7 +245,7 @@ struct cluster {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(file_replicator_test, cluster)
+BOOST_FIXTURE_TEST_SUITE(claims, cluster)
 
 BOOST_AUTO_TEST_CASE(a_piece_is_answered_with_what_has_come) {
   auto text = text_of(3 * piece);
@@ -636,5 +638,7 @@ BOOST_AUTO_TEST_CASE(what_is_put_again_at_the_last_moment_stays_a_whole_grace) {
   BOOST_TEST(at(1).files->has(ref_of(text)));
   BOOST_TEST(held_mails() == 2u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

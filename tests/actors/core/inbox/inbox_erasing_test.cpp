@@ -71,7 +71,7 @@ struct erased_inbox : inbox_on_disk {
     return result;
   }
 
-  const fact& execute(decltype(command::what) what) {
+  const fact& execute(command_body what) {
     step(inbox_event{command{1, std::move(what)}});
     return answer.facts.at(0);
   }

@@ -12,6 +12,8 @@
 
 #include <malloc.h>
 
+BOOST_AUTO_TEST_SUITE(tls_test)
+
 using namespace parley;
 using namespace parley::core;
 
@@ -87,7 +89,7 @@ struct connection {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(tls_test, fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(what_one_end_seals_the_other_reads) {
   connection x{*this};
@@ -274,5 +276,7 @@ BOOST_AUTO_TEST_CASE(files_that_are_no_certificates_are_named) {
   BOOST_TEST(tls_context::trust(nowhere, none).text.starts_with("no certificate in "));
   BOOST_TEST(!none);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

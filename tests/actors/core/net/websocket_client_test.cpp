@@ -4,6 +4,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(websocket_client_test)
+
 using namespace parley;
 using namespace std::chrono_literals;
 
@@ -39,7 +41,7 @@ struct websocket_pair {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(websocket_client_test, websocket_pair)
+BOOST_FIXTURE_TEST_SUITE(claims, websocket_pair)
 
 BOOST_AUTO_TEST_CASE(what_one_says_the_other_hears) {
   BOOST_TEST(!to_node("too early"));
@@ -68,5 +70,7 @@ BOOST_AUTO_TEST_CASE(a_goodbye_is_the_end) {
   BOOST_TEST(!client.open({sealed.data(), sealed.size()}, at_client));
   BOOST_TEST(!client.why().empty());
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -8,6 +8,8 @@
 
 // The rules of RFC 6455 that concern a server, by section.
 
+BOOST_AUTO_TEST_SUITE(websocket_test)
+
 using namespace parley;
 using namespace parley::testing;
 
@@ -62,7 +64,7 @@ const std::vector<broken_rule> broken{
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(websocket_test, websocket_fixture)
+BOOST_FIXTURE_TEST_SUITE(claims, websocket_fixture)
 
 BOOST_AUTO_TEST_CASE(binary_messages_are_a_stream_of_bytes) {
   auto bytes = client_frame(0x82, "ab") + client_frame(0x02, "cd") + client_frame(0x00, "")
@@ -110,5 +112,7 @@ BOOST_AUTO_TEST_CASE(what_is_sent_has_the_shortest_size_and_no_mask) {
   BOOST_TEST(header(126) == std::string("\x82\x7e\x00\x7e", 4));
   BOOST_TEST(header(65'536) == std::string("\x82\x7f\x00\x00\x00\x00\x00\x01\x00\x00", 10));
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

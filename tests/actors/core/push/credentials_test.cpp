@@ -7,10 +7,10 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(credentials_test)
+
 using namespace parley;
 using namespace parley::push_samples;
-
-BOOST_AUTO_TEST_SUITE(credentials_test)
 
 void is_refused(const push_app& app, std::string push_app::* setting, const std::string& value,
                 std::string_view with) {

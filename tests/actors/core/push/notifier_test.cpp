@@ -8,11 +8,11 @@
 
 #include <random>
 
+BOOST_AUTO_TEST_SUITE(notifier_test)
+
 using namespace parley;
 using namespace parley::push_samples;
 using namespace std::chrono_literals;
-
-BOOST_AUTO_TEST_SUITE(notifier_test)
 
 using ending = push_answer::ending;
 using enum push_outcome;

@@ -9,11 +9,11 @@
 
 // tests/node has receivers that decrypt and verify with other libraries.
 
+BOOST_AUTO_TEST_SUITE(protocol_test)
+
 using namespace parley;
 using namespace parley::push_samples;
 using namespace std::chrono_literals;
-
-BOOST_AUTO_TEST_SUITE(protocol_test)
 
 using nlohmann::json;
 

@@ -5,10 +5,10 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(web_encryption_test)
+
 using namespace parley;
 using namespace parley::push_samples;
-
-BOOST_AUTO_TEST_SUITE(web_encryption_test)
 
 BOOST_AUTO_TEST_CASE(it_matches_the_example_of_rfc_8291) {
   auto body = core::encrypt_for_browser(

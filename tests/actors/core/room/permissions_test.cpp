@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
+BOOST_AUTO_TEST_SUITE(permissions_test)
+
 using namespace parley;
 using namespace parley::core;
-
-BOOST_AUTO_TEST_SUITE(permissions_test)
 
 BOOST_AUTO_TEST_CASE(a_higher_role_may_what_a_lower_one_may) {
   for (auto& row : permissions) {

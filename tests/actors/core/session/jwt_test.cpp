@@ -11,6 +11,8 @@
 #include <memory>
 #include <utility>
 
+BOOST_AUTO_TEST_SUITE(jwt_test)
+
 using namespace parley;
 using parley::testing::sign_jwt;
 
@@ -72,8 +74,6 @@ std::pair<std::string, std::string> make_rsa_keys() {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(jwt_test)
 
 BOOST_AUTO_TEST_CASE(who_is_the_subject_of_a_signed_token_passes) {
   BOOST_TEST(passes(of("ada")));

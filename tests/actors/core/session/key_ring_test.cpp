@@ -5,10 +5,10 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(key_ring_test)
+
 using namespace parley;
 using namespace std::chrono_literals;
-
-BOOST_AUTO_TEST_SUITE(key_ring_test)
 
 namespace {
 

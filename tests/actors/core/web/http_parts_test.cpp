@@ -7,6 +7,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(http_parts_test)
+
 using namespace parley;
 using core::byte_range;
 using core::credentials_of;
@@ -22,8 +24,6 @@ core::http_request with(std::string value, std::string origin = {}) {
 }
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(http_parts_test)
 
 BOOST_AUTO_TEST_CASE(a_range_is_some_bytes_of_all) {
   BOOST_TEST((read_range("bytes=0-9", 100) == byte_range{0, 10}));

@@ -6,6 +6,8 @@
 #include <boost/test/data/test_case.hpp>
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(http_reader_test)
+
 using namespace parley;
 using parley::core::http_reader;
 
@@ -39,8 +41,6 @@ const std::vector<std::string> smuggled{
 };
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(http_reader_test)
 
 BOOST_AUTO_TEST_CASE(requests_come_one_after_another_however_they_are_cut) {
   std::string text = "POST /a?b=c HTTP/1.1\r\nHost: x\r\nContent-Length: 3\r\n\r\nabc"

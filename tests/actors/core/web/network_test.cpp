@@ -2,9 +2,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-using parley::core::network;
-
 BOOST_AUTO_TEST_SUITE(network_test)
+
+using parley::core::network;
 
 BOOST_AUTO_TEST_CASE(a_network_contains_its_addresses) {
   auto home = network::parse("10.1.0.0/15");

@@ -8,6 +8,8 @@
 
 #include <optional>
 
+BOOST_AUTO_TEST_SUITE(web_connection_test)
+
 using namespace parley;
 using namespace parley::testing;
 using namespace std::chrono_literals;
@@ -61,7 +63,7 @@ bool begins_stream(const std::string& answer) {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_SUITE(web_connection_test, browser)
+BOOST_FIXTURE_TEST_SUITE(claims, browser)
 
 BOOST_AUTO_TEST_CASE(a_stream_begins_with_the_handshake) {
   auto said = ask("Sec-WebSocket-Protocol: other, parley.capnp.1\r\n");
@@ -194,5 +196,7 @@ BOOST_AUTO_TEST_CASE(a_goodbye_has_the_number_of_its_reason) {
   BOOST_TEST(hear(client_frame(0x82, "too late")));
   BOOST_TEST(heard.empty());
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -4,9 +4,9 @@
 
 // Addresses are only texts here: nothing connects to one.
 
-using namespace parley;
-
 BOOST_AUTO_TEST_SUITE(address_rules_test)
+
+using namespace parley;
 
 BOOST_AUTO_TEST_CASE(nobody_may_name_link_local_and_metadata_addresses) {
   core::address_rules rules{{*core::network::parse("::/0")}};

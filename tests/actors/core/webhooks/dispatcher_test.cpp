@@ -4,10 +4,10 @@
 #include "tests/actors/core/webhooks/webhook_world.hpp"
 #include "tests/support/from_environment.hpp"
 
+BOOST_AUTO_TEST_SUITE(dispatcher_test)
+
 using namespace parley;
 using namespace parley::testing;
-
-BOOST_AUTO_TEST_SUITE(dispatcher_test)
 
 struct world : webhook_world {
   /// Says that each acknowledged message has come, and none before an earlier one; gives how many

@@ -5,9 +5,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-using namespace parley;
-
 BOOST_AUTO_TEST_SUITE(event_batch_test)
+
+using namespace parley;
 
 BOOST_AUTO_TEST_CASE(what_is_written_without_a_tree_is_the_json_of_a_message) {
   for (int c = 0; c < 128; ++c)

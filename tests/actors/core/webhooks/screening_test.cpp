@@ -8,10 +8,10 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(screening_test)
+
 using namespace parley;
 using namespace std::chrono_literals;
-
-BOOST_AUTO_TEST_SUITE(screening_test)
 
 struct gate {
   static constexpr conversation_id room{1, 2};

@@ -2,10 +2,10 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(conversation_list_test)
+
 using namespace parley;
 using core::conversation_list;
-
-BOOST_AUTO_TEST_SUITE(conversation_list_test)
 
 BOOST_AUTO_TEST_CASE(heads_are_known_when_that_of_each_is) {
   conversation_list all;

@@ -2,9 +2,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-using namespace parley;
-
 BOOST_AUTO_TEST_SUITE(audience_test)
+
+using namespace parley;
 
 BOOST_AUTO_TEST_CASE(those_of_a_shard_are_told_together_and_each_once) {
   core::audience online;

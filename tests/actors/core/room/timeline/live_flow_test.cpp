@@ -3,10 +3,10 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(live_flow_test)
+
 using namespace parley;
 using namespace std::chrono_literals;
-
-BOOST_AUTO_TEST_SUITE(live_flow_test)
 
 BOOST_AUTO_TEST_CASE(many_listeners_use_up_the_budget_and_time_gives_it_back) {
   core::live_flow flow;

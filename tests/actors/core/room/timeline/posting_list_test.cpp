@@ -2,13 +2,13 @@
 
 #include <boost/test/unit_test.hpp>
 
+BOOST_AUTO_TEST_SUITE(posting_list_test)
+
 using parley::seq_t;
 using parley::core::in_all;
 using parley::core::posting_list;
 
 using seqs = std::vector<seq_t>;
-
-BOOST_AUTO_TEST_SUITE(posting_list_test)
 
 BOOST_AUTO_TEST_CASE(what_stands_in_all_lists_is_found) {
   auto common = in_all({{{9, 7, 5, 3}}, {{8, 7, 3, 1}}});

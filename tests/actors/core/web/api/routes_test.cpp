@@ -6,6 +6,8 @@
 
 #include <set>
 
+BOOST_AUTO_TEST_SUITE(routes_test)
+
 using namespace parley;
 using core::find_route;
 
@@ -14,8 +16,6 @@ namespace {
 const std::string room = "/v1/rooms/00000000000000010000000000000002";
 
 } // namespace
-
-BOOST_AUTO_TEST_SUITE(routes_test)
 
 BOOST_AUTO_TEST_CASE(a_path_leads_to_its_route_with_what_stands_in_it) {
   auto to = find_route("DELETE", room + "/members/@bob");
