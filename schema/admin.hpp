@@ -60,7 +60,7 @@ using addressee = std::variant<std::string, user_id, conversation_id, session_id
 
 struct give_command {
   addressee to;
-  decltype(command::what) what;
+  command_body what;
   std::string reason{}; ///< For the audit log.
 };
 
@@ -187,11 +187,11 @@ struct backup_step {
 };
 
 using request_body =
-  std::variant<unknown, hello, ask_status, start_drain, ask_cluster, change_cluster, give_command,
-               list_workers, ask_figures, follow, stop_following, ask_way, renew, make_backup,
-               compact, change_log, ask_erasure, at_nodes, ask_steps, list_entries, ask_log,
-               ask_operators, ask_backups, open_dashboard, preview_change, cluster_backup,
-               backup_step>;
+  one_of<std::variant<unknown, hello, ask_status, start_drain, ask_cluster, change_cluster,
+                      give_command, list_workers, ask_figures, follow, stop_following, ask_way,
+                      renew, make_backup, compact, change_log, ask_erasure, at_nodes, ask_steps,
+                      list_entries, ask_log, ask_operators, ask_backups, open_dashboard,
+                      preview_change, cluster_backup, backup_step>>;
 
 struct request {
   uint64_t number = 0;
@@ -322,8 +322,9 @@ struct error {
   std::string_view text;
 };
 
-using reply_body = std::variant<unknown, welcome, node_status, draining, error, cluster_status,
-                                facts, backup_status, node_answers, backup_part>;
+using reply_body =
+  one_of<std::variant<unknown, welcome, node_status, draining, error, cluster_status, facts,
+                      backup_status, node_answers, backup_part>>;
 
 struct reply {
   uint64_t number = 0;
@@ -341,3 +342,10 @@ frame encode(const request& x);
 frame encode(const reply& x);
 
 } // namespace parley::admin
+
+namespace parley {
+
+extern template struct one_of<admin::request_body::variant>;
+extern template struct one_of<admin::reply_body::variant>;
+
+} // namespace parley

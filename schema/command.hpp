@@ -1,8 +1,10 @@
 #pragma once
 
+#include "schema/boxed.hpp"
 #include "schema/error.hpp"
 #include "schema/fact.hpp"
 #include "schema/ids.hpp"
+#include "schema/one_of.hpp"
 #include "schema/record.hpp"
 #include "schema/scopes.hpp"
 #include "schema/webhook.hpp"
@@ -233,33 +235,36 @@ struct check_key {
   std::string token;
 };
 
+using command_body =
+  one_of<std::variant<inspect_state, inspect_message, passivate, lock_account, reset_password,
+                      disconnect_devices, dissolve, add_key, remove_key, close_for_good,
+                      erase_messages, erase_user, erase_file, count_erasures, list_cases, show_case,
+                      decide_case, keep_case, suspend_account, read_case_file, change_webhook,
+                      copy_webhooks, show_webhooks, ask_dispatcher, dead_letters, check_key,
+                      erase_unlisted, change_push, show_push, test_push, change_operations>>;
+extern template struct one_of<command_body::variant>;
+
 struct command {
   uint64_t ticket = 0;
-  std::variant<inspect_state, inspect_message, passivate, lock_account, reset_password,
-               disconnect_devices, dissolve, add_key, remove_key, close_for_good, erase_messages,
-               erase_user, erase_file, count_erasures, list_cases, show_case, decide_case,
-               keep_case, suspend_account, read_case_file, change_webhook, copy_webhooks,
-               show_webhooks, ask_dispatcher, dead_letters, check_key, erase_unlisted, change_push,
-               show_push, test_push, change_operations>
-    what;
+  boxed<command_body> what; ///< Or all mail for rooms and inboxes would be twice as large.
 };
 
 template <class... Ts>
-bool is_any(const decltype(command::what)& x) noexcept {
+bool is_any(const command_body& x) noexcept {
   return (std::holds_alternative<Ts>(x) || ...);
 }
 
-inline bool is_of_webhooks(const decltype(command::what)& x) noexcept {
+inline bool is_of_webhooks(const command_body& x) noexcept {
   return is_any<change_webhook, copy_webhooks, show_webhooks, ask_dispatcher, dead_letters>(x);
 }
 
 /// Returns true for a command about the other settings in the row of webhooks.
-inline bool is_of_settings(const decltype(command::what)& x) noexcept {
+inline bool is_of_settings(const command_body& x) noexcept {
   return is_any<change_push, show_push, change_operations>(x);
 }
 
 /// The one that a command names, if any.
-inline webhook_id webhook_in(const decltype(command::what)& x) noexcept {
+inline webhook_id webhook_in(const command_body& x) noexcept {
   if (auto change = std::get_if<change_webhook>(&x))
     return change->values.id;
   if (auto asked = std::get_if<ask_dispatcher>(&x))
@@ -272,7 +277,7 @@ inline webhook_id webhook_in(const decltype(command::what)& x) noexcept {
 
 /// Returns true if shards send the command on to their leader. For any other command the operator's
 /// whole question goes there (actors/admin/admin_query_nodes.cpp).
-inline bool travels(const decltype(command::what)& x) noexcept {
+inline bool travels(const command_body& x) noexcept {
   return is_any<erase_messages, erase_user, erase_file, count_erasures, list_cases, show_case,
                 decide_case, keep_case, suspend_account, read_case_file, check_key, erase_unlisted,
                 test_push>(x)

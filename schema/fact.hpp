@@ -1,6 +1,7 @@
 #pragma once
 
 #include "schema/ids.hpp"
+#include "schema/one_of.hpp"
 
 #include <chrono>
 #include <concepts>
@@ -31,8 +32,8 @@ struct fact {
     uint64_t count = 0;
   };
 
-  using value_type = std::variant<std::monostate, std::string, int64_t, double, bool, bytes,
-                                  std::chrono::microseconds, moment, list>;
+  using value_type = one_of<std::variant<std::monostate, std::string, int64_t, double, bool, bytes,
+                                         std::chrono::microseconds, moment, list>>;
 
   fact() = default;
 
@@ -63,6 +64,8 @@ private:
       return x;
   }
 };
+
+extern template struct one_of<fact::value_type::variant>;
 
 using facts = std::vector<fact>;
 

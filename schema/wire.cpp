@@ -17,16 +17,14 @@ const login* login_in(const client_body& x) {
 }
 
 std::optional<conversation_id> conversation_of(const client_body& x) {
-  return std::visit(
-    [](const auto& y) -> std::optional<conversation_id> {
-      if constexpr (requires { y.room; })
-        return y.room;
-      else if constexpr (requires { y.conversation; })
-        return y.conversation;
-      else
-        return std::nullopt;
-    },
-    x);
+  return x.visit([](const auto& y) -> std::optional<conversation_id> {
+    if constexpr (requires { y.room; })
+      return y.room;
+    else if constexpr (requires { y.conversation; })
+      return y.conversation;
+    else
+      return std::nullopt;
+  });
 }
 
 } // namespace parley::wire

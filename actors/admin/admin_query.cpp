@@ -109,7 +109,7 @@ void admin_query_state::begin(const admin_question& x, asking_actor from,
   audited_ = order_.empty() ? admin::look_of(question_) : order_;
   if (auto why = admin::why_not(by_.key, question_); !why.empty())
     return refuse(ec::forbidden, why);
-  std::visit([this](const auto& x) { ask(x); }, question_);
+  question_.visit([this](const auto& x) { ask(x); });
 }
 
 void admin_query_state::ask(const admin::unknown&) {
@@ -270,7 +270,7 @@ uint64_t admin_query_state::next_ticket() {
   return tickets_.emplace_back(dir_->queries.wait(admin_query_actor{self}, dir_->self));
 }
 
-void admin_query_state::send_to_inbox(user_id id, decltype(parley::command::what) what) {
+void admin_query_state::send_to_inbox(user_id id, command_body what) {
   inbox_mails mail;
   mail.items.push_back({id, parley::command{next_ticket(), std::move(what)}});
   self->send(dir_->shard(shard_of(id)), std::move(mail));
@@ -280,13 +280,9 @@ void admin_query_state::command(conversation_id x) {
   if (!is_led_here(shard_of(x)))
     return;
   auto way = std::get_if<admin::ask_way>(&question_);
+  auto what = way != nullptr ? way->which : std::get<admin::give_command>(question_).what;
   room_mails mail;
-  mail.items.push_back({x, parley::command{next_ticket(), {}}});
-  auto& what = std::get<parley::command>(mail.items.back().what).what;
-  if (way != nullptr)
-    what = way->which;
-  else
-    what = std::get<admin::give_command>(question_).what;
+  mail.items.push_back({x, parley::command{next_ticket(), std::move(what)}});
   self->send(dir_->shard(shard_of(x)), std::move(mail));
 }
 

@@ -87,7 +87,7 @@ private:
   void command(admin::every_shard);
   bool is_led_here(shard_id x);
   uint64_t next_ticket();
-  void send_to_inbox(user_id id, decltype(parley::command::what) what);
+  void send_to_inbox(user_id id, command_body what);
   void show_outcomes();
 
   // Other nodes (admin_query_nodes.cpp).
@@ -114,7 +114,7 @@ private:
   // Cases, and orders to erase (admin_query_cases.cpp).
   bool has_safety();
   bool admit(admin::give_command& x);
-  void send_to_every_shard(const decltype(parley::command::what)& what);
+  void send_to_every_shard(const command_body& what);
   void begin_erasing(user_id user, time_us since);
   void erase_listed(const admin::give_command& x);
   void show_travelled(const admin::give_command& x);
@@ -122,7 +122,7 @@ private:
 
   // Webhooks (admin_query_webhooks.cpp).
   void command_webhooks(admin::give_command& x);
-  void send_to_every_leader(const decltype(parley::command::what)& what);
+  void send_to_every_leader(const command_body& what);
   void show_webhook_outcomes(const admin::give_command& x);
   void copy_to_every_shard();
   void show_webhooks_so_far(const admin::give_command& x);

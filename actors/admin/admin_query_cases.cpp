@@ -13,7 +13,7 @@ namespace parley {
 
 namespace {
 
-bool is_for(const admin::addressee& to, const decltype(command::what)& what) {
+bool is_for(const admin::addressee& to, const command_body& what) {
   if (is_any<erase_unlisted>(what))
     return false; // A step of erase_user.
   if (is_any<erase_file, count_erasures, list_cases>(what) || is_of_webhooks(what)
@@ -49,7 +49,7 @@ status check_order(const admin::give_command& x, time_us now) {
 }
 
 /// Empty if the usual words will do.
-std::string_view words_for(ec code, const decltype(command::what)& what) {
+std::string_view words_for(ec code, const command_body& what) {
   if (std::holds_alternative<test_push>(what))
     return {};
   if (code == ec::no_request)
@@ -97,7 +97,7 @@ bool admin_query_state::admit(admin::give_command& x) {
   return !travels(x.what) || has_safety();
 }
 
-void admin_query_state::send_to_every_shard(const decltype(parley::command::what)& what) {
+void admin_query_state::send_to_every_shard(const command_body& what) {
   missing_ = shard_count;
   for (uint8_t i = 0; i < shard_count; ++i)
     send_to_inbox(nobody_in({i}), what);

@@ -91,7 +91,7 @@ void admin_query_state::command_webhooks(admin::give_command& x) {
 }
 
 /// By one of the shards that it leads.
-void admin_query_state::send_to_every_leader(const decltype(parley::command::what)& what) {
+void admin_query_state::send_to_every_leader(const command_body& what) {
   std::set<uint64_t> leaders;
   missing_ = 0;
   for (uint8_t i = 0; i < shard_count; ++i)

@@ -41,7 +41,7 @@ std::string_view word_of(const change_operations& x) {
 }
 
 /// Nothing for one that only looks.
-std::string_view word_of(const decltype(command::what)& x) {
+std::string_view word_of(const command_body& x) {
   if (auto change = std::get_if<change_webhook>(&x))
     return word_of(*change);
   if (auto change = std::get_if<change_push>(&x))
@@ -60,27 +60,26 @@ std::string_view word_of(const decltype(command::what)& x) {
     auto at = static_cast<size_t>(decided->decision);
     return decisions[at < decisions.size() ? at : 0];
   }
-  constexpr std::array<std::string_view, std::variant_size_v<decltype(command::what)>> words{
-    "",
-    "",
-    "doze",
-    "lock",
-    "reset-password",
-    "kick",
-    "dissolve",
-    "add-key",
-    "remove-key",
-    "close-account",
-    "erase-messages",
-    "erase-user",
-    "erase-file",
-    "",
-    "list-cases",
-    "show-case",
-    "decide-case",
-    "keep-case",
-    "suspend",
-    "read-case-file"};
+  constexpr std::array<std::string_view, std::variant_size_v<command_body>> words{"",
+                                                                                  "",
+                                                                                  "doze",
+                                                                                  "lock",
+                                                                                  "reset-password",
+                                                                                  "kick",
+                                                                                  "dissolve",
+                                                                                  "add-key",
+                                                                                  "remove-key",
+                                                                                  "close-account",
+                                                                                  "erase-messages",
+                                                                                  "erase-user",
+                                                                                  "erase-file",
+                                                                                  "",
+                                                                                  "list-cases",
+                                                                                  "show-case",
+                                                                                  "decide-case",
+                                                                                  "keep-case",
+                                                                                  "suspend",
+                                                                                  "read-case-file"};
   return words[x.index()];
 }
 
@@ -175,7 +174,7 @@ struct addressee_words {
 } // namespace
 
 std::string_view word_of(const request_body& x) {
-  return std::visit(order_of{}, x);
+  return x.visit(order_of{});
 }
 
 std::string_view look_of(const request_body& x) {
@@ -242,7 +241,7 @@ std::string case_of(const request_body& x) {
       return what.seq;
     return 0;
   };
-  return to_text(case_id{*in, std::visit(seq_of, given->what)});
+  return to_text(case_id{*in, given->what.visit(seq_of)});
 }
 
 std::string in_words(const addressee& x) {

@@ -125,13 +125,11 @@ nlohmann::json json_of(const admin::node_answers& x) {
 } // namespace
 
 nlohmann::json reply_json(const admin::reply_body& x) {
-  return std::visit(
-    [](const auto& body) -> nlohmann::json {
-      if constexpr (requires { json_of(body); })
-        return json_of(body);
-      return nullptr;
-    },
-    x);
+  return x.visit([](const auto& body) -> nlohmann::json {
+    if constexpr (requires { json_of(body); })
+      return json_of(body);
+    return nullptr;
+  });
 }
 
 } // namespace parley

@@ -85,7 +85,7 @@ void inbox::load_list(const std::vector<row>& found) {
 void inbox::take_early_events() {
   loaded_ = true;
   for (auto& event : std::exchange(early_, {}))
-    std::visit([this](auto& x) { take(std::move(x)); }, event);
+    event.visit([this](auto& x) { take(std::move(x)); });
 }
 
 void inbox::step(inbox_event event, moment now, actions& out) {
@@ -96,7 +96,7 @@ void inbox::step(inbox_event event, moment now, actions& out) {
       early_.push_back(std::move(event));
     return;
   }
-  std::visit([this](auto& x) { take(std::move(x)); }, event);
+  event.visit([this](auto& x) { take(std::move(x)); });
   if (failed())
     return;
   cursors_.tick();
@@ -160,7 +160,7 @@ void inbox::decide(const waiting_request& x) {
   auto ask = [this, &x](auto& body) {
     return ask_all([&](auto&... parts) { return (decided_by(parts, x, body) || ...); });
   };
-  if (!std::visit(ask, x.what.body))
+  if (!x.what.body.visit(ask))
     io_.refuse(x, ec::unsupported);
 }
 

@@ -28,20 +28,18 @@ size_t inbox::open() const noexcept {
 
 void inbox::on(const command& x) {
   auto needs_account =
-    !is_any<add_key, erase_file, erase_unlisted, count_erasures, list_cases>(x.what)
-    && !is_of_webhooks(x.what) && !is_of_settings(x.what);
-  if ((needs_account && !state_.account) || (state_.failed() && travels(x.what)))
+    !is_any<add_key, erase_file, erase_unlisted, count_erasures, list_cases>(*x.what)
+    && !is_of_webhooks(*x.what) && !is_of_settings(*x.what);
+  if ((needs_account && !state_.account) || (state_.failed() && travels(*x.what)))
     return state_.out->outcomes.push_back(
       {x.ticket, state_.failed() ? state_.failure : ec::unknown_user});
-  auto decided = std::visit(
-    [this, &x](const auto& what) {
-      if constexpr (requires { this->execute(x.ticket, what); }) {
-        execute(x.ticket, what);
-        return true;
-      }
-      return ask_all([&](auto&... parts) { return (executed_by(parts, x.ticket, what) || ...); });
-    },
-    x.what);
+  auto decided = x.what->visit([this, &x](const auto& what) {
+    if constexpr (requires { this->execute(x.ticket, what); }) {
+      execute(x.ticket, what);
+      return true;
+    }
+    return ask_all([&](auto&... parts) { return (executed_by(parts, x.ticket, what) || ...); });
+  });
   if (!decided)
     state_.out->outcomes.push_back({x.ticket, ec::unsupported});
 }

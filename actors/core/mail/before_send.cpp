@@ -51,7 +51,7 @@ std::optional<question> question_for(const webhook& hook, const origin& from, co
                                      const wire::client_body& x) {
   if (from.is_service() || !hook.covers(in))
     return std::nullopt;
-  auto asked = std::visit(question_in{}, x);
+  auto asked = x.visit(question_in{});
   return asked && hook.covers(asked->what) ? asked : std::nullopt;
 }
 

@@ -77,7 +77,7 @@ bool get_command(auto in, command& x) {
 
 void put_command(auto out, const command& x) {
   out.setCommand(
-    data_of(admin::encode(admin::request{x.ticket, admin::give_command{user_id{}, x.what}})));
+    data_of(admin::encode(admin::request{x.ticket, admin::give_command{user_id{}, *x.what}})));
 }
 
 bool get_outcome(Mail::Reader in, outcome& x) {

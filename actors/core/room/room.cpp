@@ -355,7 +355,7 @@ bool room::ready(const waiting_request& x) {
   auto ask = [this, &x](auto& body) {
     return ask_all([&](auto&... parts) { return (is_ready(parts, x, body) && ...); });
   };
-  return state_.is_hidden_from(x) || is_closed_to(x) || std::visit(ask, x.what.body);
+  return state_.is_hidden_from(x) || is_closed_to(x) || x.what.body.visit(ask);
 }
 
 void room::decide(const waiting_request& x) {
@@ -368,7 +368,7 @@ void room::decide(const waiting_request& x) {
   auto ask = [this, &x](auto& body) {
     return ask_all([&](auto&... parts) { return (decided_by(parts, x, body) || ...); });
   };
-  if (!std::visit(ask, x.what.body))
+  if (!x.what.body.visit(ask))
     log_.refuse(x, ec::unsupported);
 }
 

@@ -70,30 +70,28 @@ void room::on(const command& x) {
   }
   auto& out = *state_.out;
   auto is_of_case = [&](const auto& what) { return executed_by(verdicts_, x.ticket, what); };
-  if (!failed() && std::visit(is_of_case, x.what))
+  if (!failed() && x.what->visit(is_of_case))
     return;
   if (!state_.conversation)
     return out.outcomes.push_back({x.ticket, failed() ? state_.failure : ec::unknown_conversation});
-  if (auto message = std::get_if<inspect_message>(&x.what); message != nullptr && !failed())
+  if (auto message = std::get_if<inspect_message>(&*x.what); message != nullptr && !failed())
     return show_message(x.ticket, *message);
-  if (auto named = std::get_if<erase_messages>(&x.what); named != nullptr && !failed()) {
+  if (auto named = std::get_if<erase_messages>(&*x.what); named != nullptr && !failed()) {
     auto is_none = [this](seq_t seq) { return seq == 0 || seq > state_.committed_head; };
     if (named->seqs.empty() || std::ranges::any_of(named->seqs, is_none))
       return out.outcomes.push_back({x.ticket, ec::unknown_message});
     return reads_.look_up(named_records(state_.id, named->seqs), [this, x](const rows& found) {
-      auto targets = targets_of(std::get<erase_messages>(x.what).seqs, found);
+      auto targets = targets_of(std::get<erase_messages>(*x.what).seqs, found);
       auto code = targets.has_event ? ec::forbidden : execute(erase_messages{targets.seqs});
       log_.building().outcomes.push_back({x.ticket, code});
       log_.flush();
     });
   }
-  auto code = std::visit(
-    [this](const auto& what) {
-      if constexpr (requires { this->execute(what); })
-        return execute(what);
-      return ec::unsupported;
-    },
-    x.what);
+  auto code = x.what->visit([this](const auto& what) {
+    if constexpr (requires { this->execute(what); })
+      return execute(what);
+    return ec::unsupported;
+  });
   outcome result{x.ticket, code, describe()};
   if (!log_.is_building())
     return out.outcomes.push_back(std::move(result));

@@ -84,18 +84,16 @@ struct has_app_field {
 
 uint16_t format_of(const wire::client_body& x) {
   auto extras = extras_of(x);
-  auto is_new = (extras != nullptr && !extras->empty()) || std::visit(has_app_field{}, x);
+  auto is_new = (extras != nullptr && !extras->empty()) || x.visit(has_app_field{});
   return is_new ? record::format_with_apps : row_of(x).format;
 }
 
 const wire::extras* extras_of(const wire::client_body& x) {
-  return std::visit(
-    [](const auto& y) -> const wire::extras* {
-      if constexpr (requires { y.with; })
-        return &y.with;
-      return nullptr;
-    },
-    x);
+  return x.visit([](const auto& y) -> const wire::extras* {
+    if constexpr (requires { y.with; })
+      return &y.with;
+    return nullptr;
+  });
 }
 
 complaint check_data(std::string_view x, size_t most) {

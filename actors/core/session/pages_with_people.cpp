@@ -73,12 +73,10 @@ frame with_profiles(const frame& page, const frame& answer) {
   auto found = said ? std::get_if<wire::profiles>(&said->body) : nullptr;
   if (found == nullptr)
     return page;
-  std::visit(
-    [found](auto& x) {
-      if constexpr (requires { x.people; })
-        x.people = std::move(found->people);
-    },
-    whole->body);
+  whole->body.visit([found](auto& x) {
+    if constexpr (requires { x.people; })
+      x.people = std::move(found->people);
+  });
   return wire::encode(*whole);
 }
 

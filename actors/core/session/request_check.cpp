@@ -585,7 +585,7 @@ struct body_check {
 } // namespace
 
 complaint check_request(const wire::client_body& x) {
-  return std::visit(body_check{}, x);
+  return x.visit(body_check{});
 }
 
 } // namespace parley::core

@@ -98,7 +98,7 @@ request_route::decider request_route::of(const origin& from, const wire::client_
     case by::room:
       return *wire::conversation_of(x);
     case by::contents:
-      return std::visit(by_contents{*this, from}, x);
+      return x.visit(by_contents{*this, from});
     case by::named_inbox:
       if (auto name = named_user(x); !name.empty())
         return user_of(*normalize_name(name));
@@ -122,13 +122,11 @@ conversation_id request_route::chat_with(const origin& from, std::string_view na
 std::string_view named_user(const wire::client_body& x) {
   if (row_of(x).decided != by::named_inbox)
     return {};
-  return std::visit(
-    [](const auto& y) -> std::string_view {
-      if constexpr (requires { y.name; })
-        return y.name;
-      return {};
-    },
-    x);
+  return x.visit([](const auto& y) -> std::string_view {
+    if constexpr (requires { y.name; })
+      return y.name;
+    return {};
+  });
 }
 
 } // namespace parley::core

@@ -51,11 +51,7 @@ struct request_row : request_extras {
 };
 
 template <class T>
-inline constexpr size_t index_of = []<size_t... I>(std::index_sequence<I...>) {
-  size_t found = 0;
-  ((std::is_same_v<T, std::variant_alternative_t<I, wire::client_body>> ? found = I : 0), ...);
-  return found;
-}(std::make_index_sequence<std::variant_size_v<wire::client_body>>{});
+inline constexpr size_t index_of = wire::client_body::index_of<T>;
 
 template <class T>
 consteval request_row row_for(std::string_view name, right whose, by decided,

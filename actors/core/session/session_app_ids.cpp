@@ -23,12 +23,10 @@ std::string_view app_id_in(const wire::client_body& x) {
 }
 
 wire::client_body with_name(wire::client_body x, std::string_view name) {
-  std::visit(
-    [name](auto& y) {
-      if constexpr (requires { y.name = name; })
-        y.name = name;
-    },
-    x);
+  x.visit([name](auto& y) {
+    if constexpr (requires { y.name = name; })
+      y.name = name;
+  });
   return x;
 }
 

@@ -397,7 +397,7 @@ private:
   /// is over; and the relay and the dispatcher that lead find their rows on disk.
   template <class What>
   static bool is_for_this_node(const What& x) {
-    auto stays = [](const command* y) { return y != nullptr && !travels(y->what); };
+    auto stays = [](const command* y) { return y != nullptr && !travels(*y->what); };
     if constexpr (std::is_same_v<What, room_event>)
       return stays(std::get_if<command>(&x)) || std::holds_alternative<place_order>(x);
     else if constexpr (std::is_same_v<What, inbox_event>)

@@ -182,7 +182,7 @@ void dispatcher::look_after() {
 // -- for operators --------------------------------------------------------------------------
 
 void dispatcher::on(const command& x) {
-  auto& asked = std::get<ask_dispatcher>(x.what);
+  auto& asked = std::get<ask_dispatcher>(*x.what);
   auto hook = hooks_ ? hooks_->find(asked.id) : nullptr;
   auto answer = [&](facts what) {
     io_.out->outcomes.push_back({x.ticket, ec::none, std::move(what)});

@@ -47,7 +47,7 @@ void dispatcher_io::order(event_source room, place_order what) const {
   out->rooms.push_back({same_bits<conversation_id>(room), what});
 }
 
-void dispatcher_io::command(shard_id shard, decltype(parley::command::what) what) const {
+void dispatcher_io::command(shard_id shard, command_body what) const {
   out->inboxes.push_back({nobody_in(shard), parley::command{0, std::move(what)}});
 }
 

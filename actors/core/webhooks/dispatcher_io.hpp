@@ -44,7 +44,7 @@ public:
   void post(const webhook& to, std::string body, std::function<void(const http_result&)> then);
 
   void order(event_source room, place_order what) const;
-  void command(shard_id shard, decltype(parley::command::what) what) const;
+  void command(shard_id shard, command_body what) const;
 
   void take(rows& x);
   void take(const rows_written& x);

@@ -35,7 +35,7 @@ void floor_chat::receive(int socket, std::string_view bytes) {
   input.feed(bytes);
   while (auto next = input.next())
     if (auto x = wire::decode_client(*next))
-      std::visit([&](const auto& body) { take(socket, x->request, body); }, x->body);
+      x->body.visit([&](const auto& body) { take(socket, x->request, body); });
 }
 
 status floor_chat::end_round() {

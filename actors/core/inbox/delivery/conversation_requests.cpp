@@ -74,12 +74,10 @@ void conversation_requests::forget() {
 
 void conversation_requests::ask_again() {
   for (auto& x : std::exchange(waiting_, {}))
-    std::visit(
-      [this, &x](auto& body) {
-        if constexpr (requires { this->decide(x, body); })
-          decide(x, body);
-      },
-      x.what.body);
+    x.what.body.visit([this, &x](auto& body) {
+      if constexpr (requires { this->decide(x, body); })
+        decide(x, body);
+    });
 }
 
 /// Without a device nobody is told how far conversations go: so that is asked for each request.

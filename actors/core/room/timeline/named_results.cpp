@@ -9,13 +9,11 @@ namespace {
 
 /// The name of a request that has one; 0 for others.
 uint64_t name_of_request(const wire::client_body& x) {
-  return std::visit(
-    [](const auto& y) -> uint64_t {
-      if constexpr (requires { y.counter; })
-        return y.counter;
-      return 0;
-    },
-    x);
+  return x.visit([](const auto& y) -> uint64_t {
+    if constexpr (requires { y.counter; })
+      return y.counter;
+    return 0;
+  });
 }
 
 } // namespace
