@@ -2,15 +2,15 @@
 import atexit
 import json
 import os
-import random
 import re
 import signal
-import socket
 import subprocess
 import sys
 import time
 from collections.abc import Callable
 from typing import Any, TypeVar
+
+from reserved_ports import free_port
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 BIN = os.environ.get("PARLEY_BIN", os.path.join(ROOT, "build", "bin"))
@@ -21,17 +21,6 @@ UNBOUNDED = os.environ.get("PARLEY_UNBOUNDED", "--user-rate 0").split()
 TICKS = os.sysconf("SC_CLK_TCK")
 
 T = TypeVar("T")
-
-
-def free_port() -> int:
-    while True:
-        port = random.randint(20000, 31999)
-        with socket.socket() as s:
-            try:
-                s.bind(("127.0.0.1", port))
-                return port
-            except OSError:
-                continue
 
 
 class Node:
