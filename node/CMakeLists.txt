@@ -1,42 +1,7 @@
 # The composition root: one node, and the program that runs it.
-add_library(parley_node STATIC
-  log/audit_log.cpp
-  client_io.cpp
-  cluster.cpp
-  figures.cpp
-  first_start.cpp
-  http/http_endpoint.cpp
-  issuer.cpp
-  listening_socket.cpp
-  log/log.cpp
-  log/log_file.cpp
-  log/log_queue.cpp
-  machine.cpp
-  node.cpp
-  node_certificate.cpp
-  node_network.cpp
-  node_operators.cpp
-  node_store.cpp
-  http/operator_calls.cpp
-  http/operator_routes.cpp
-  options/options.cpp
-  options/options_environment.cpp
-  options/options_file.cpp
-  options/options_issuer.cpp
-  options/options_manual.cpp options/options_safety.cpp
-  runtime.cpp
-  service_manager.cpp
-  http/webhook_routes.cpp
-  readiness.cpp
-  http/http_server.cpp
-  backup/backup_rounds.cpp
-  backup/backup_schedule.cpp
-  backup/backup_share.cpp
-  backup/cluster_backups.cpp
-  http/cluster_routes.cpp
-  http/people_routes.cpp
-  node_objects.cpp
-  options/options_objects.cpp)
+parley_library(parley_node)
+parley_unit(parley_node node *.cpp backup/*.cpp http/*.cpp log/*.cpp EXCEPT "/(allocator|main|tls_errors)\\.cpp")
+parley_unit(parley_node options options/*.cpp)
 target_link_libraries(parley_node
   PUBLIC parley_actors prometheus-cpp::core
   PRIVATE parley_jwt parley_pages parley_persistence parley_cli)

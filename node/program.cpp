@@ -1,3 +1,5 @@
+#include "node/program.hpp"
+
 #include "actors/log.hpp"
 #include "node/log/log.hpp"
 #include "node/node.hpp"
@@ -13,7 +15,7 @@
 #include <thread>
 #include <unistd.h>
 
-// parleyd: starts a node, waits for a signal, stops it.
+namespace parley {
 
 namespace {
 
@@ -24,7 +26,7 @@ constexpr auto drain_poll = std::chrono::milliseconds{20};
 constexpr int not_drained = 3;
 
 /// The node cannot start.
-[[noreturn]] void give_up(const parley::status& why) {
+[[noreturn]] void give_up(const status& why) {
   std::fprintf(stderr, "parleyd: %s\n", why.text.c_str());
   std::quick_exit(1);
 }
@@ -60,22 +62,22 @@ void end_at_next_signal(const sigset_t& signals, bool json) {
 }
 
 /// SIGHUP: files that this node reads or writes may have been replaced.
-void reopen_files(parley::node& node, const parley::node_options& options) {
-  if (auto done = parley::reopen_log(); !done.ok())
-    parley::log::error("event=log-not-reopened text={}", done.text);
+void reopen_files(parley::node& node, const node_options& options) {
+  if (auto done = reopen_log(); !done.ok())
+    log::error("event=log-not-reopened text={}", done.text);
   else if (!options.log_file.empty())
-    parley::log::info("event=log-reopened");
+    log::info("event=log-reopened");
   node.reload_issuer_keys();
   if (!options.tls.enabled() && !options.admin_tls.enabled())
     return;
   if (auto done = node.renew_certificates(); done.ok())
-    parley::log::info("event=certificate-renewed");
+    log::info("event=certificate-renewed");
   else
-    parley::log::error("event=certificate-not-renewed text={}", done.text);
+    log::error("event=certificate-not-renewed text={}", done.text);
 }
 
 /// Until a signal asks the node to stop.
-void run(parley::node& node, const parley::node_options& options, const sigset_t& signals) {
+void serve(parley::node& node, const node_options& options, const sigset_t& signals) {
   for (auto signal = 0; signal == 0 || signal == SIGHUP;) {
     signal = wait_for_signal(signals, 1);
     if (signal == SIGHUP)
@@ -86,7 +88,7 @@ void run(parley::node& node, const parley::node_options& options, const sigset_t
 
 /// Lets clients go, and hands over what the node leads. False if that took too
 /// long.
-bool drain(parley::node& node) {
+bool drain_in_time(parley::node& node) {
   node.drain();
   auto until = std::chrono::steady_clock::now() + drain_for;
   while (!node.drained() && std::chrono::steady_clock::now() < until)
@@ -96,9 +98,9 @@ bool drain(parley::node& node) {
 
 } // namespace
 
-int main(int argc, char** argv) {
-  parley::node_options options;
-  if (auto status = parley::parse_options(argc, argv, options))
+int run_parleyd(int argc, char** argv) {
+  node_options options;
+  if (auto status = parse_options(argc, argv, options))
     return *status;
   allow_many_files();
   ::umask(077); // What this node keeps is nobody else's.
@@ -110,7 +112,7 @@ int main(int argc, char** argv) {
   sigaddset(&signals, SIGHUP);
   pthread_sigmask(SIG_BLOCK, &signals, nullptr);
   std::signal(SIGPIPE, SIG_IGN);
-  if (auto opened = parley::open_log(options); !opened.ok())
+  if (auto opened = open_log(options); !opened.ok())
     give_up(opened);
   std::unique_ptr<parley::node> node;
   if (auto started = parley::node::start(options, node); !started.ok())
@@ -128,18 +130,20 @@ int main(int argc, char** argv) {
                 options.admin_tls.enabled() ? "https" : "http", options.http_host.c_str(),
                 node->http_port());
   std::fflush(stdout);
-  parley::log::info("event=started port={} data-dir={}", node->port(), options.data_dir.string());
+  log::info("event=started port={} data-dir={}", node->port(), options.data_dir.string());
   // DO NOT CHANGE: an upgrade of the package restarts only a node that is "on its own".
-  parley::notify_service_manager(options.clustered() ? "READY=1\nSTATUS=in a cluster"
-                                                     : "READY=1\nSTATUS=on its own");
-  run(*node, options, signals);
-  parley::log::info("event=stopping connections={}", node->connections());
-  parley::finish_log(); // The next signal lets nobody finish.
+  notify_service_manager(options.clustered() ? "READY=1\nSTATUS=in a cluster"
+                                             : "READY=1\nSTATUS=on its own");
+  serve(*node, options, signals);
+  log::info("event=stopping connections={}", node->connections());
+  finish_log(); // The next signal lets nobody finish.
   end_at_next_signal(signals, options.log_format == "json");
-  auto drained = drain(*node);
+  auto drained = drain_in_time(*node);
   node->stop();
-  parley::log::info("event=stopped drained={}", drained);
+  log::info("event=stopped drained={}", drained);
   // Not by way of ~actor_system: CAF 0.17.6 waits there for every detached
   // actor, for ever if an actor that the scheduler left behind knows one.
   std::quick_exit(drained ? 0 : not_drained);
 }
+
+} // namespace parley

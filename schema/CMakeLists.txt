@@ -8,7 +8,9 @@ file(MAKE_DIRECTORY ${GENERATED})
 set(CAPNPC_OUTPUT_DIR ${GENERATED})
 set(CAPNPC_SRC_PREFIX ${CMAKE_CURRENT_SOURCE_DIR})
 capnp_generate_cpp(SCHEMA_SOURCES SCHEMA_HEADERS ${SCHEMAS})
-set_source_files_properties(${SCHEMA_SOURCES} PROPERTIES COMPILE_OPTIONS -w)
+add_library(parley_capnp OBJECT ${SCHEMA_SOURCES})
+target_compile_options(parley_capnp PRIVATE -w)
+target_link_libraries(parley_capnp PRIVATE CapnProto::capnp)
 
 # The code that copies fields. Everything else waits for its generator, which runs for a moment.
 add_executable(parley_generator
@@ -27,34 +29,25 @@ add_custom_command(OUTPUT ${MAPPINGS} ${GENERATED}/client.json.hpp ${GENERATED}/
   DEPENDS parley_generator ${SCHEMAS} json.capnp
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR} COMMENT "Generating the mappings of fields" VERBATIM)
 add_custom_target(parley_generated DEPENDS ${MAPPINGS} ${SCHEMA_SOURCES})
-
-set(SOURCES
-  address.cpp app_ids.cpp error.cpp identity.cpp keys.cpp push_app.cpp webhook.cpp wire.cpp
-  admin/admin_rights.cpp admin/admin_scope.cpp admin/admin_words.cpp admin/cluster_shares.cpp
-  admin/codec.cpp admin/merged_facts.cpp
-  client/body_digest.cpp client/request_name.cpp client/codec.cpp client/content.cpp
-  peer/cluster_map.cpp peer/codec.cpp peer/raft_message.cpp
-  rows/backup_codec.cpp rows/effect_codec.cpp rows/message_row.cpp rows/record.cpp
-  text/base64.cpp text/logfmt.cpp text/text_file.cpp
-  ${SCHEMA_SOURCES})
+add_dependencies(parley_capnp parley_generated)
 
 # It takes apart what strangers say, so its tests run under sanitizers in every build.
 foreach(NAME parley_schema parley_schema_sanitized)
-  add_library(${NAME} STATIC ${SOURCES})
+  parley_library(${NAME})
+  parley_unit(${NAME} values *.cpp admin/*.cpp text/*.cpp EXCEPT "codec|signature")
+  parley_unit(${NAME} codecs admin/codec.cpp client/*.cpp peer/*.cpp rows/*.cpp)
   add_dependencies(${NAME} parley_generated)
   target_include_directories(${NAME} PUBLIC ${PROJECT_SOURCE_DIR})
   target_include_directories(${NAME} PRIVATE ${PROJECT_BINARY_DIR})
-  target_link_libraries(${NAME} PRIVATE CapnProto::capnp PkgConfig::SODIUM PkgConfig::LZ4)
+  target_link_libraries(${NAME} PRIVATE parley_capnp CapnProto::capnp PkgConfig::SODIUM PkgConfig::LZ4)
 endforeach()
 set_target_properties(parley_schema_sanitized PROPERTIES EXCLUDE_FROM_ALL ON)
-target_compile_options(parley_schema_sanitized PUBLIC ${SANITIZERS} -g0 PRIVATE -O1 INTERFACE -O0)
+target_compile_options(parley_schema_sanitized PUBLIC ${SANITIZERS} -g0 PRIVATE -O1
+  INTERFACE $<$<NOT:$<BOOL:${PARLEY_FUZZ}>>:-O0>)
 target_link_options(parley_schema_sanitized PUBLIC ${SANITIZERS})
 
 # For people's programs, over HTTP and from the command line.
-add_library(parley_json STATIC
-  json/answer.cpp json/app_data.cpp json/content.cpp json/facts.cpp json/fields.cpp json/forms.cpp
-  json/message.cpp json/parse.cpp json/request.cpp json/text.cpp json/times.cpp json/words.cpp
-  json/admin.cpp)
+parley_library(parley_json json/*.cpp)
 target_include_directories(parley_json PRIVATE ${PROJECT_BINARY_DIR})
 target_link_libraries(parley_json PUBLIC parley_schema nlohmann_json::nlohmann_json)
 

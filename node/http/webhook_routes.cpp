@@ -8,7 +8,7 @@ namespace parley {
 
 namespace {
 
-using webhook_command = std::optional<decltype(command::what)>;
+using webhook_command = std::optional<command_body>;
 
 std::vector<std::string> words_in(wire::fields& in, std::string_view name) {
   auto all = in.get<std::vector<std::string_view>>(name);

@@ -4,6 +4,7 @@
 #include "tools/cli/manual.hpp"
 #include "tools/cli/wrap.hpp"
 
+#include <CLI/CLI.hpp>
 #include <algorithm>
 
 namespace parley {

@@ -5,6 +5,7 @@
 #include "schema/limits/safety.hpp"
 #include "schema/text/text_file.hpp"
 
+#include <CLI/CLI.hpp>
 #include <map>
 #include <sstream>
 

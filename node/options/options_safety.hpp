@@ -1,8 +1,7 @@
 #pragma once
 
 #include "node/options/options.hpp"
-
-#include <CLI/CLI.hpp>
+#include "tools/cli/app.hpp"
 
 namespace parley {
 

@@ -8,7 +8,6 @@ target_link_libraries(hot_path PRIVATE parley_actors parley_allocator)
 set_target_properties(hot_path PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
 if(CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo" AND NOT PARLEY_SANITIZE)
-  add_test(NAME instructions
+  parley_check(instructions LABEL instructions NEEDS hot_path TIMEOUT 1200
     COMMAND ${CMAKE_SOURCE_DIR}/tools/checks/instructions.py --program $<TARGET_FILE:hot_path>)
-  set_tests_properties(instructions PROPERTIES LABELS instructions TIMEOUT 600 PROCESSORS 2)
 endif()

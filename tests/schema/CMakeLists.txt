@@ -1,17 +1,13 @@
-parley_test(NAME schema_test
-  SOURCES samples.cpp address_test.cpp admin_test.cpp client/body_digest_test.cpp peer/cluster_map_test.cpp codec_test.cpp rows/effect_codec_test.cpp error_test.cpp
-          peer/file_message_test.cpp
-          app_ids_test.cpp frame_test.cpp hostile_test.cpp identity_test.cpp keys_test.cpp text/logfmt_test.cpp peer/peer_frame_test.cpp peer/raft_message_test.cpp
-          record_test.cpp admin/several_nodes_test.cpp
-          rows/safety_record_test.cpp text/text_file_test.cpp webhook_test.cpp
-  LIBS parley_schema_sanitized)
+# The code that takes apart what strangers say is tested under sanitizers in every build.
+parley_test_program(sanitized_tests SANITIZED
+  LIBS parley_schema_sanitized parley_mls_sanitized nlohmann_json::nlohmann_json
+  DEFINES GOLDEN_BYTES="${CMAKE_CURRENT_SOURCE_DIR}/recorded/sealed.json")
+parley_test(schema_test *.cpp admin/*.cpp client/*.cpp peer/*.cpp rows/*.cpp text/*.cpp
+  EXCEPT "/(json|json_request|recorded)_test")
+parley_test(sealing_test sealed/*.cpp UNIT sealed)
+parley_test(mls_test ../tools/sealed/golden_test.cpp ../tools/sealed/mls_test.cpp UNIT sealed)
 
-set_target_properties(schema_test PROPERTIES DISABLE_PRECOMPILE_HEADERS ON) # Which are not.
-
-parley_test(NAME json_test SOURCES json_test.cpp json_request_test.cpp samples.cpp LIBS parley_json)
-
-parley_test(NAME recorded_test SOURCES recorded_test.cpp LIBS parley_core parley_json CapnProto::capnp)
-target_compile_definitions(recorded_test PRIVATE RECORDED="${CMAKE_CURRENT_SOURCE_DIR}/recorded")
-
-parley_test(NAME sealing_test
-  SOURCES sealed/body_test.cpp sealed/file_cipher_test.cpp LIBS parley_sealing_sanitized)
+parley_test_program(json_tests LIBS parley_mail parley_json CapnProto::capnp
+  DEFINES RECORDED="${CMAKE_CURRENT_SOURCE_DIR}/recorded")
+parley_test(json_test json*_test.cpp samples.cpp)
+parley_test(recorded_test recorded_test.cpp)

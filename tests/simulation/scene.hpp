@@ -21,7 +21,7 @@ namespace parley::simulation {
 class scene {
 public:
   using addressee = std::variant<user_id, conversation_id>;
-  using order_body = decltype(command::what);
+  using order_body = command_body;
   using on_outcome = std::function<void(const outcome&)>;
   using on_disk = std::function<void(const store&)>;
 

@@ -1,5 +1,7 @@
 #include "tools/cli/completion.hpp"
 
+#include <CLI/CLI.hpp>
+
 // Each script follows the commands that are typed already, and offers what may come there.
 
 namespace parley::cli {

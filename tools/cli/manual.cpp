@@ -2,6 +2,8 @@
 
 #include "tools/cli/version.hpp"
 
+#include <CLI/CLI.hpp>
+
 namespace parley::cli {
 
 std::string roff::escaped(const std::string& text) {

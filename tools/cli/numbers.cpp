@@ -1,5 +1,6 @@
 #include "tools/cli/numbers.hpp"
 
+#include <CLI/CLI.hpp>
 #include <cstdlib>
 #include <string>
 

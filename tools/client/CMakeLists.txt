@@ -4,12 +4,7 @@ find_path(ASIO_INCLUDE_DIR asio.hpp REQUIRED)
 
 add_subdirectory(sealed)
 
-add_library(parley_client STATIC
-  client.cpp connection.cpp engine.cpp engine_growing.cpp engine_keys.cpp engine_opening.cpp
-  engine_presence.cpp engine_receive.cpp engine_sealing.cpp
-  engine_session.cpp engine_takeover.cpp engine_tokens.cpp growing_reader.cpp growing_writer.cpp
-  json_texts.cpp receive_order.cpp secret_file.cpp send_queue.cpp token_store.cpp transfer.cpp
-  transfer_sealed.cpp)
+parley_library(parley_client *.cpp)
 # Without the last, whether Asio allocates with aligned_alloc or operator new
 # depends on what a file includes before it, and one may free the other's.
 target_compile_definitions(parley_client PUBLIC
@@ -22,7 +17,7 @@ add_library(Parley::client ALIAS parley_client)
 
 # All of it in one archive, to be installed.
 add_library(parley-client STATIC)
-foreach(PART client framing json keyring mls schema sealing tls websocket)
+foreach(PART capnp client framing json keyring mls schema sealing tls websocket)
   target_sources(parley-client PRIVATE $<TARGET_OBJECTS:parley_${PART}>)
   add_dependencies(parley-client parley_${PART})
 endforeach()

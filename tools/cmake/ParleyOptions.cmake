@@ -20,8 +20,20 @@ endif()
 # GCC collects its garbage only beyond 1 GiB.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
 
-# In half of the default linker's time; a build links a hundred tests.
-add_link_options(-fuse-ld=gold)
+# In half of the default linker's time. Most of the debug information is names of templates.
+add_link_options(-fuse-ld=gold LINKER:--compress-debug-sections=zlib)
+
+# For the programs that wait for a person or a node, and are no part of parleyd.
+set(TOOL_OPTIONS $<$<CONFIG:RelWithDebInfo>:-O1>)
+
+# With ccache, a second worktree takes the objects of the first. Their paths must not differ.
+find_program(CCACHE ccache)
+if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
+    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
+  add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=
+                      $<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>)
+endif()
 
 # CAF 0.17.6 binds null references in init_fun_factory.hpp.
 set(SANITIZERS -fsanitize=address,undefined -fno-sanitize=null -fno-sanitize-recover=undefined
@@ -33,5 +45,3 @@ if(PARLEY_SANITIZE)
 else() # For what every build tests with them; these two are half of the compiler's work.
   list(APPEND SANITIZERS -fno-sanitize=alignment,pointer-overflow)
 endif()
-
-include(ParleyTest)

@@ -11,6 +11,7 @@
 #include "tools/parleyctl/render/render_facts.hpp"
 #include "tools/parleyctl/top/top.hpp"
 
+#include <CLI/CLI.hpp>
 #include <charconv>
 
 namespace parley::ctl {

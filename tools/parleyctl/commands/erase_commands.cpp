@@ -9,6 +9,7 @@
 #include "tools/parleyctl/render/render_erasure.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
 
+#include <CLI/CLI.hpp>
 #include <memory>
 #include <utility>
 

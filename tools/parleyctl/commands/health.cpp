@@ -3,6 +3,7 @@
 #include "tools/parleyctl/console.hpp"
 #include "tools/text/printable.hpp"
 
+#include <CLI/CLI.hpp>
 #include <httplib.h>
 
 namespace parley::ctl {

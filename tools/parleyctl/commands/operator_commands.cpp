@@ -11,6 +11,7 @@
 #include <cstdlib>
 #include <memory>
 
+#include <CLI/CLI.hpp>
 #include <spawn.h>
 #include <unistd.h>
 

@@ -8,6 +8,7 @@
 #include "tools/parleyctl/patient_connection.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
 
+#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cmath>
 #include <memory>
@@ -63,7 +64,7 @@ int print_push_facts(const options& how, const facts& x) {
   return how.json ? print(facts_json(x)) : print(facts_lines(x, width()));
 }
 
-facts ask_every_shard(const options& how, decltype(command::what) what) {
+facts ask_every_shard(const options& how, command_body what) {
   return patient_connection{how}.ask(admin::give_command{admin::every_shard{}, std::move(what)});
 }
 

@@ -12,6 +12,7 @@
 #include "tools/parleyctl/render/render_erasure.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
 
+#include <CLI/CLI.hpp>
 #include <functional>
 #include <memory>
 #include <utility>
@@ -41,7 +42,7 @@ struct report_words {
     return seconds == 0 ? 0 : now() + static_cast<time_us>(seconds) * 1'000'000;
   }
 
-  admin::give_command order(decltype(command::what) what) const {
+  admin::give_command order(command_body what) const {
     return {which().conversation, std::move(what), reason};
   }
 

@@ -7,6 +7,7 @@
 #include "tools/parleyctl/patient_connection.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
 
+#include <CLI/CLI.hpp>
 #include <memory>
 #include <utility>
 

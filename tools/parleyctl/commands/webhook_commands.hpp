@@ -1,8 +1,7 @@
 #pragma once
 
+#include "tools/cli/app.hpp"
 #include "tools/parleyctl/options.hpp"
-
-#include <CLI/CLI.hpp>
 
 namespace parley::ctl {
 

@@ -56,7 +56,7 @@ private:
     (void)std::fprintf(stderr, "%s\n", what.c_str());
   }
 
-  facts ask(decltype(command::what) what) {
+  facts ask(command_body what) {
     return node_.ask(admin::give_command{admin::every_shard{}, std::move(what)});
   }
 

@@ -4,6 +4,7 @@
 #include "tools/parleyctl/transfer/export/export_job.hpp"
 #include "tools/parleyctl/transfer/import/import_job.hpp"
 
+#include <CLI/CLI.hpp>
 #include <memory>
 
 namespace parley::ctl {

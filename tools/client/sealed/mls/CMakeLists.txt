@@ -1,9 +1,7 @@
 # Parley's part of MLS. It takes apart what strangers say, so its tests run under sanitizers.
 
 foreach(VARIANT "" _sanitized)
-  add_library(parley_mls${VARIANT} STATIC
-    commit.cpp group.cpp key_package.cpp key_schedule.cpp leaf.cpp ratchet_tree.cpp update_path.cpp
-    welcome.cpp)
+  parley_library(parley_mls${VARIANT} *.cpp)
   target_link_libraries(parley_mls${VARIANT} PUBLIC parley_sealing${VARIANT})
 endforeach()
 set_target_properties(parley_mls_sanitized PROPERTIES EXCLUDE_FROM_ALL ON)

@@ -1,0 +1,67 @@
+#!/usr/bin/env python3
+"""`./check --changed` selects what covers a change, and everything when it cannot tell."""
+import contextlib
+import io
+import pathlib
+import subprocess
+import sys
+import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools/checks"))
+
+import changes  # noqa: E402
+import ctest  # noqa: E402
+
+TESTS = [ctest.Test("room_test", ("tests/room/a_test.cpp",)), ctest.Test("lint_cpp"),
+         ctest.Test("rooms_test", ("tests/node/rooms_test.cpp",)), ctest.Test("web_test")]
+RULES = changes.Rules({"lint_cpp": ["*.cpp"]}, {
+    "room/deep/*": ["room_test"], "room/* tests/room/*": ["room_test", "tests/node/*"], "*.md": []})
+
+
+def selected(paths):
+    with contextlib.redirect_stdout(io.StringIO()):
+        return [x.name for x in changes.select(paths, TESTS, RULES)]
+
+
+class Selection(unittest.TestCase):
+    def test_a_source_selects_its_linters_and_the_tests_of_its_first_rule(self):
+        self.assertEqual(selected(["room/a.cpp"]), ["room_test", "lint_cpp", "rooms_test"])
+        self.assertEqual(selected(["room/deep/a.hpp"]), ["room_test"])
+
+    def test_the_source_of_a_test_selects_only_that_test(self):
+        self.assertEqual(selected(["tests/room/a_test.cpp"]), ["room_test", "lint_cpp"])
+
+    def test_a_rule_may_select_nothing(self):
+        self.assertEqual(selected(["README.md"]), [])
+        self.assertEqual(selected([]), [])
+
+    def test_a_path_without_a_rule_and_an_unknown_change_select_everything(self):
+        for paths in ["README.md", "new/thing"], None:
+            self.assertEqual(selected(paths), [x.name for x in TESTS])
+
+
+class ThisTree(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.tests, cls.rules = ctest.tests(), changes.read_rules()
+        cls.paths = subprocess.check_output(
+            ["git", "-C", ctest.ROOT, "ls-files", "--cached", "--others", "--exclude-standard"],
+            text=True).splitlines()
+
+    def test_each_pattern_of_a_rule_matches_something(self):
+        named = {*self.rules.linters, *(x for each in self.rules.tests.values() for x in each)}
+        self.assertEqual([x for x in named
+                          if not any(changes.is_among(test, [x]) for test in self.tests)], [])
+        self.assertEqual([x for each in self.rules.tests for x in each.split()
+                          if not any(changes.matches(path, [x]) for path in self.paths)], [])
+
+    def test_each_file_of_tests_is_run_by_one_test(self):
+        run = {path for x in self.tests for path in x.files}
+        by_hand = {"tests/packaging/helm_test.py", "tests/packaging/image_test.py"}
+        self.assertEqual([x for x in self.paths if (ctest.ROOT / x).exists()
+                          and changes.matches(x, ["tests/*_test.cpp", "tests/*_test.py", "*.test.ts"])
+                          and x not in run | by_hand], [])
+
+
+if __name__ == "__main__":
+    unittest.main()

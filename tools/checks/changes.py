@@ -1,0 +1,88 @@
+"""Selects the tests and linters that cover what has changed since the last green run."""
+
+import fnmatch
+import os
+import shutil
+import subprocess
+import tempfile
+import tomllib
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from ctest import BUILD, ROOT, Test
+
+GREEN = BUILD / "green"  # Has the id of a tree of git.
+
+
+class Rules(NamedTuple):
+    """As changes.toml has them."""
+
+    linters: dict[str, list[str]]  # Paths, by linter.
+    tests: dict[str, list[str]]  # Tests, by paths.
+
+
+def read_rules() -> Rules:
+    return Rules(**tomllib.loads((ROOT / "tools/checks/changes.toml").read_text()))
+
+
+def matches(text: str, patterns: Iterable[str]) -> bool:
+    return any(fnmatch.fnmatchcase(text, x) for x in patterns)
+
+
+def is_among(test: Test, patterns: Sequence[str]) -> bool:
+    return any(matches(x, patterns) for x in (test.name, *test.files))
+
+
+def select(paths: Sequence[str] | None, tests: Sequence[Test], rules: Rules) -> list[Test]:
+    """Returns all tests if the paths are not known, or if one of them has no rule."""
+    if paths is None:
+        print("check: git does not know what has changed, so everything runs")
+        return list(tests)
+    wanted = [name for name, linted in rules.linters.items()
+              if any(matches(path, linted) for path in paths)]
+    for path in paths:
+        own = [x.name for x in tests if path in x.files]
+        ruled = (x for patterns, x in rules.tests.items() if matches(path, patterns.split()))
+        covering = own or next(ruled, None)
+        if covering is None:
+            print(f"check: tools/checks/changes.toml has no rule for {path}, so everything runs")
+            return list(tests)
+        wanted += covering
+    return [x for x in tests if is_among(x, wanted)]
+
+
+def git(*words: str, **environment: str) -> str | None:
+    if shutil.which("git") is None:
+        return None
+    done = subprocess.run(["git", "-C", ROOT, *words], env={**os.environ, **environment},
+                          capture_output=True, text=True, check=False)
+    return done.stdout.strip("\n") if done.returncode == 0 else None
+
+
+def present_tree() -> str | None:
+    """Stores the files as they are now, new ones too, and leaves the index alone."""
+    index = git("rev-parse", "--path-format=absolute", "--git-path", "index")
+    if index is None:
+        return None
+    with tempfile.TemporaryDirectory() as folder:
+        copy = shutil.copy2(index, folder)
+        is_added = git("add", "--all", GIT_INDEX_FILE=copy) is not None
+        return git("write-tree", GIT_INDEX_FILE=copy) if is_added else None
+
+
+def begin_record() -> None:
+    """The commit with which a build directory begins counts as green."""
+    if not GREEN.exists():
+        note_green(git("rev-parse", "HEAD^{tree}"))
+
+
+def note_green(tree: str | None) -> None:
+    if tree is not None:
+        GREEN.write_text(tree)
+
+
+def paths_since_green(tree: str | None) -> list[str] | None:
+    if tree is None or not GREEN.exists():
+        return None
+    listed = git("diff", "-z", "--name-only", "--no-renames", GREEN.read_text(), tree)
+    return None if listed is None else listed.split("\0")[:-1]

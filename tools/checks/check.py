@@ -1,0 +1,184 @@
+"""The program behind ./check, whose first lines say how to call it."""
+
+import contextlib
+import difflib
+import os
+import pathlib
+import subprocess
+import sys
+import time
+from collections.abc import Iterator, Sequence
+
+import changes
+import ctest
+from ctest import BUILD, ROOT, Test
+
+INSTALLED = BUILD / "installed"
+INSTALLERS = ("web/test/install.sh && web/openapi/test/install.sh && web/openapi/test/generate.sh"
+              " && tests/node/push/install.sh && tools/sdk/python/install.sh")
+SLOWEST = 20
+
+phases: dict[str, float] = {}
+
+
+class Failure(Exception):
+    """Has the name of the phase in which a command failed."""
+
+
+@contextlib.contextmanager
+def phase(name: str) -> Iterator[None]:
+    begun = time.monotonic()
+    try:
+        yield
+    except subprocess.CalledProcessError as failure:
+        raise Failure(name) from failure
+    finally:
+        phases[name] = phases.get(name, 0) + time.monotonic() - begun
+
+
+def run(*command: str | pathlib.Path) -> None:
+    subprocess.run(command, check=True)
+
+
+def configure() -> None:
+    """Also a tree that ./run has made, which leaves the tests out."""
+    cache = BUILD / "CMakeCache.txt"
+    BUILD.mkdir(exist_ok=True)
+    with phase("build"):
+        if (BUILD / "build.ninja").exists() and "PARLEY_TESTS:BOOL=ON" in cache.read_text():
+            run("tools/build", "--target", "build.ninja", "--", "--quiet")  # Finds new tests.
+        else:
+            run("flock", BUILD / "lock", "cmake", "--preset", "release", "--log-level=WARNING")
+    changes.begin_record()
+
+
+@contextlib.contextmanager
+def installation() -> Iterator[None]:
+    """Installs Debian's packages, and those of npm, PyPI and Maven while the caller builds."""
+    lines = (ROOT / "tools/checks/packages.txt").read_text().splitlines()
+    with phase("install"):
+        run("tools/install-packages", *(x for line in lines for x in line.split("#")[0].split()))
+    configure()
+    with subprocess.Popen(INSTALLERS, shell=True) as installers:
+        yield
+        with phase("install"):
+            if installers.wait() != 0:
+                raise subprocess.CalledProcessError(installers.returncode, "the installation")
+    INSTALLED.touch()
+
+
+def prepare() -> None:
+    """Installs only in a tree that has had no installation yet."""
+    if INSTALLED.exists():
+        configure()
+    else:
+        with installation():
+            pass
+
+
+def build(*targets: str) -> None:
+    with phase("build"):
+        run("tools/build", "--target", *targets)
+
+
+def build_for(tests: Sequence[Test]) -> None:
+    if tests:
+        build(*(f"needs-{x.name}" for x in tests))
+
+
+def run_tests(*options: str) -> None:
+    try:
+        with phase("tests and linters"):
+            ctest.run(options)
+    finally:
+        results = sorted(ctest.results(), key=lambda x: -x.seconds)
+        print("check: the slowest tests, in seconds and in seconds of CPU")
+        for x in results[:SLOWEST]:
+            print(f"  {x.seconds:6.1f} {x.cpu:6.1f}  {x.name}")
+        if any(x.skipped and x.name == "mls_vectors_test" for x in results):
+            print("check: skipped the MLS vectors, because PARLEY_MLS_VECTORS names no folder")
+
+
+def check_one(name: str, arguments: list[str]) -> None:
+    prepare()
+    tests = {x.name: x for x in ctest.tests()}
+    if name not in tests:
+        near = difflib.get_close_matches(name, tests)
+        hint = f"; did you mean {' or '.join(near)}?" if near else "; ./check --list has all"
+        sys.exit(f"check: no test is called {name}{hint}")
+    build_for([tests[name]])
+    if arguments and not arguments[0].startswith("-"):
+        arguments[:1] = tests[name].options_for_case(arguments[0])
+    with phase("test"):
+        run(BUILD / "tests" / name, *arguments)
+
+
+def check_changed() -> None:
+    tree = changes.present_tree()
+    with installation():
+        tests = changes.select(changes.paths_since_green(tree), ctest.tests(), changes.read_rules())
+        print("check:", " ".join(x.name for x in tests) or "no test covers a change")
+        build_for(tests)
+    if tests:
+        run_tests("-R", "^(" + "|".join(x.name for x in tests) + ")$")
+    changes.note_green(tree)
+
+
+def check_all() -> None:
+    tree = changes.present_tree()
+    with installation():
+        build("all")
+    run_tests()
+    changes.note_green(tree)
+
+
+def check(arguments: list[str]) -> None:
+    match arguments:
+        case []:
+            check_all()
+        case ["--changed"]:
+            check_changed()
+        case ["--record"]:
+            check_all()
+            ctest.record_costs()
+        case ["--long", *options]:
+            check(options)
+            build("all")
+            with phase("campaigns"):
+                run("tools/checks/campaigns.sh")
+        case ["--sdks"]:
+            with installation():
+                build("programs")
+            with phase("campaigns"):
+                run("tools/checks/campaigns.sh", "sdks")
+        case [name, *rest] if not name.startswith("-"):
+            check_one(name, rest)
+        case _:
+            with installation():
+                build_for(ctest.tests(arguments))
+            run_tests(*arguments)
+
+
+def main() -> int:
+    try:
+        if sys.argv[1:] == ["--list"]:
+            prepare()
+            print(*sorted(x.name for x in ctest.tests()), sep="\n")
+            return 0
+        check(sys.argv[1:])
+    except Failure as failure:
+        verdict, status = f"the phase '{failure}' FAILED", 1
+    except KeyboardInterrupt:
+        verdict, status = "interrupted", 130
+    else:
+        verdict, status = "everything passed", 0
+    times = [*phases.items(), ("all", sum(phases.values()))]
+    print("check:", ", ".join(f"{name} {int(x) // 60}:{int(x) % 60:02}" for name, x in times))
+    print("check:", verdict)
+    return status
+
+
+if __name__ == "__main__":
+    os.chdir(ROOT)
+    sys.stdout.reconfigure(line_buffering=True)  # type: ignore[attr-defined]
+    sys.exit(main())
