@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
-"""Writes the types and the HTTP calls of the Python and Kotlin libraries."""
+"""Writes the types and the HTTP calls of the Python and Kotlin libraries, and the limits of those
+and of the JavaScript library."""
 
 import argparse
 import json
 import sys
 from pathlib import Path
 
-from generator import kotlin, python
+from generator import kotlin, limit_files, python
 from generator.api import Api, UnsupportedError
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -19,6 +20,9 @@ def outputs(api: Api) -> dict[str, str]:
         "tools/sdk/python/src/parley_chat/_routes.py": python.routes(api),
         "tools/sdk/kotlin/src/generated/kotlin/Models.kt": kotlin.models(api),
         "tools/sdk/kotlin/src/generated/kotlin/Routes.kt": kotlin.routes(api),
+        "tools/sdk/python/src/parley_chat/_limits.py": limit_files.python(),
+        "tools/sdk/kotlin/src/generated/kotlin/Limits.kt": limit_files.kotlin(),
+        "web/client/src/limits.ts": limit_files.javascript(),
     }
 
 

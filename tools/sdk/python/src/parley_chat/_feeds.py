@@ -6,8 +6,8 @@ import logging
 from collections.abc import Awaitable, Callable
 from typing import NoReturn
 
-from . import _limits as limits
 from ._backend import AsyncBackend
+from ._backoff import backoff
 from ._errors import ParleyError
 from .models import WebhookEvent
 
@@ -31,7 +31,7 @@ async def work_on_feed(backend: AsyncBackend, feed: int,
             if not error.retryable:
                 raise
             _log.warning("feed %d cannot be pulled: %s", feed, error)
-            await asyncio.sleep(error.retry_after + limits.backoff(failures))
+            await asyncio.sleep(error.retry_after + backoff(failures))
             failures += 1
             continue
         done, failures = [], 0

@@ -15,6 +15,7 @@ import httpx
 from pydantic import TypeAdapter, ValidationError
 
 from . import _limits as limits
+from ._backoff import backoff
 from ._errors import NetworkError, ParleyError, RefusedError, interrupted
 from ._model import to_json
 from .models import Problem
@@ -39,7 +40,7 @@ class Call:
         is_safe = self.method == "GET" or "Idempotency-Key" in self.header
         if (is_safe and self.can_repeat_content and error.retryable
                 and attempt < limits.HTTP_ATTEMPTS and error.retry_after <= limits.LONGEST_WAIT):
-            return error.retry_after + limits.backoff(attempt)
+            return error.retry_after + backoff(attempt)
         raise error
 
 

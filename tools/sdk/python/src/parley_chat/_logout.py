@@ -3,8 +3,8 @@
 import asyncio
 from collections.abc import Callable
 
-from . import _limits as limits
 from ._backend import AsyncBackend
+from ._backoff import backoff
 from ._errors import NetworkError, RefusedError
 from ._model import Model
 from ._session import Identity
@@ -17,7 +17,7 @@ class Revocation(Model):
 
 def forget(store: Store, me: Identity) -> None:
     """Leaves nothing in the store but the tokens that are to be revoked."""
-    store.clear("identity", "cursor/", "outbox/")
+    store.clear("identity", "cursor/", "outbox/", "refused/")
     if me.token:
         store.put(f"revoke/{me.word}", Revocation(key=f"{me.user}~{me.token}"))
 
@@ -39,5 +39,5 @@ async def revoke(store: Store, backend_for: Callable[[str], AsyncBackend]) -> bo
 async def keep_revoking(store: Store, backend_for: Callable[[str], AsyncBackend]) -> None:
     failures = 0
     while not await revoke(store, backend_for):
-        await asyncio.sleep(limits.backoff(failures))
+        await asyncio.sleep(backoff(failures))
         failures += 1

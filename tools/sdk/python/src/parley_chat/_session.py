@@ -13,8 +13,8 @@ from websockets.asyncio.client import connect
 from websockets.exceptions import WebSocketException
 from websockets.typing import Subprotocol
 
-from . import _limits as limits
 from . import models
+from ._backoff import backoff
 from ._connection import Connection, Fields, refusal
 from ._errors import ClosedError, ParleyError, RefusedError, interrupted
 from ._model import Model
@@ -167,7 +167,7 @@ class Session:
                 skips, self._skips_backoff = self._skips_backoff, False
                 if not skips:
                     await asyncio.sleep(error.retry_after)
-                    await self._woken.wait(limits.backoff(self._failures))
+                    await self._woken.wait(backoff(self._failures))
                     self._failures += 1
 
     async def _connect(self) -> None:

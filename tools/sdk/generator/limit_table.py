@@ -1,0 +1,182 @@
+"""The numbers of the libraries for JavaScript, Python and Kotlin."""
+
+from dataclasses import dataclass
+from datetime import timedelta
+
+Value = int | timedelta
+
+
+@dataclass(frozen=True)
+class OfNode:
+    """Stands for a constant of schema/limits.hpp, plus a number."""
+
+    name: str
+    plus: int = 0
+
+
+@dataclass(frozen=True)
+class Limit:
+    name: str
+    value: Value | OfNode | dict[str, OfNode]
+    libraries: tuple[str, ...]
+    comment: str = ""
+    in_javascript: str = ""
+    """The name in JavaScript, where it is another one."""
+    microseconds: bool = False
+    """JavaScript has this time in microseconds."""
+
+
+def ms(count: int) -> timedelta:
+    return timedelta(milliseconds=count)
+
+
+def seconds(count: int) -> timedelta:
+    return timedelta(seconds=count)
+
+
+JS = ("javascript",)
+KT = ("kotlin",)
+PY_KT = ("python", "kotlin")
+ALL = JS + PY_KT
+
+SECTIONS = {
+    "the connection": [
+        Limit("max_silence", OfNode("ping_after"), ALL),
+        Limit("ping_timeout", seconds(15), ALL),
+        Limit("ping_timeout_on_wake", seconds(3), ALL),
+        Limit("clock_leap", seconds(2), JS, "The wall clock gains this much on the steady one only "
+              "if the machine slept or the clock was set."),
+        Limit("max_batch", 40_000, JS,
+              "Characters of one WebSocket message; a node takes 192 KiB."),
+        Limit("max_request_bytes", OfNode("web_text_bytes"), PY_KT,
+              "A node closes the connection at a larger request."),
+        Limit("max_field_depth", OfNode("json_nesting", -2), ALL, "Levels of objects and arrays in "
+              "a request's fields. A batch and its frame take two more.", "max_depth"),
+        Limit("page_credit", OfNode("page_bytes", 1 << 10), PY_KT,
+              "A request for a page, with the room for its answer."),
+        Limit("max_unread_frames", 256, KT),
+        Limit("failures_before_probing", 3, JS, "WebSockets in a row that did not open. Firefox "
+              "delays the next one by less than a second then."),
+        Limit("probe_timeout", seconds(10), JS),
+        Limit("socket_penalty_lasts", seconds(70), JS,
+              "Firefox forgets a failed WebSocket a minute after its delay has passed."),
+        Limit("list_patience", seconds(2), JS, "After a failed attempt to connect, `list` waits "
+              "this long for the next one before it answers from the store."),
+        Limit("max_name_attempts", 8, JS, "`signIn` asks so often for the name, which takes 6 to "
+              "11 seconds if the node is away."),
+        Limit("logout_timeout", seconds(5), ALL,
+              "A device without a connection tries to revoke its token for so long."),
+        Limit("close_delay", seconds(1), JS,
+              "React's StrictMode closes and connects again at once."),
+    ],
+    "sending": [
+        Limit("max_in_flight", OfNode("credit_sends"), ALL),
+        Limit("max_outbox", 10_000, PY_KT),
+        Limit("kept_results", 256, JS),
+        Limit("longest_wait", seconds(60), ALL,
+              "Slow mode may ask for hours, and a message that waits holds up all behind it."),
+        Limit("shortest_wait", ms(50), PY_KT),
+        Limit("ticks_per_outbox_scan", 5, JS,
+              "A tab may close after it has saved an entry and before it has told the leader."),
+        Limit("late_arrival", OfNode("answer_within"), ALL,
+              "A request of a closed connection may still be carried out this much later."),
+        Limit("clock_skew", seconds(60), ALL, "The clocks of two nodes may differ by this much.",
+              microseconds=True),
+        Limit("part_bytes", 1 << 20, JS, "A part of an upload is a multiple of 64, for SHA-256."),
+        Limit("max_unauthorized", 8, JS, "The device may be about to renew a refused token."),
+    ],
+    "receiving": [
+        Limit("max_cursors", 192, ALL, "So many cursors fit into a login.", "max_resumed"),
+        Limit("max_buffered", 1024, PY_KT, "Further messages wait in the node's history."),
+        Limit("page", OfNode("page_rows"), PY_KT),
+        Limit("small_page", 8, PY_KT, "The size of a page while the buffer is full."),
+        Limit("gap_timeout", seconds(1), ALL, "The answer to a send may come this much later than "
+              "the push of the next message.", "hole_timeout"),
+        Limit("expiry_tick", seconds(1), ALL, "Timers stop while the machine sleeps, so expiry is "
+              "checked this often.", "expiry_looked_at_every"),
+        Limit("max_live_messages", 1000, JS),
+        Limit("max_members_with_receipts", OfNode("receipt_members"), JS,
+              "Larger rooms have neither receipts nor typing."),
+    ],
+    "views and lists": [
+        Limit("refresh_pause", ms(200), PY_KT,
+              "A view or a list that stays behind asks the node no more often."),
+        Limit("list_page_rows", 40, JS),
+        Limit("max_list_page_rows", OfNode("page_rows"), JS),
+        Limit("totals_pause", ms(500), JS,
+              "A live list asks the node for its totals at most so often."),
+        Limit("list_retry_after", seconds(1), JS),
+        Limit("typing_lasts", seconds(6), JS, "A node passes `typing` on every 2 s at most."),
+    ],
+    "the backend client": [
+        Limit("backend_retries", 3, JS),
+        Limit("http_attempts", 6, PY_KT),
+        Limit("http_timeout", seconds(60), ALL, "The time limit of one attempt with JSON. A feed "
+              "may wait 30 s for events.", "backend_timeout"),
+    ],
+    "messages that grow": [
+        Limit("max_text_bytes", OfNode("text_bytes"), ALL),
+        Limit("growing_pause", OfNode("growing_pause"), JS,
+              "What is appended within this time leaves together."),
+        Limit("growing_keepalive", OfNode("growing_keepalive"), ALL,
+              "A node interrupts a message after 30 s without a piece."),
+        Limit("growing_forgotten_after", OfNode("growing_forgotten_after"), ALL,
+              "A node sends a piece each second while a message grows."),
+        Limit("growing_ask_again_after", seconds(1), ALL),
+        Limit("stop_again_after", ms(250), JS, "After a change of leader the room lacks the text "
+              "until the writer has sent it again."),
+        Limit("max_growing", 1024, JS),
+    ],
+    "sealed conversations": [
+        Limit("ticks_per_upkeep", 10, JS),
+        Limit("look_lasts", timedelta(minutes=5), JS, "A writer asks for the members' devices "
+              "again after this time, so a revoked device reads no longer."),
+        Limit("second_look_after", seconds(60), JS, "A commit that was on its way during the "
+              "setup has a history copy, and no Welcome for the new device."),
+        Limit("renew_after", timedelta(days=7), JS,
+              "A device replaces its key package, and a writer its leaf, after this time."),
+        Limit("replaced_package_lasts", timedelta(days=30), JS,
+              "A Welcome may still name a package this long after it was replaced."),
+        Limit("max_commit_rounds", 8, JS,
+              "A writer that has lost so many races for a commit pauses."),
+        Limit("seal_again_after", seconds(1), JS,
+              "A message that waits for keys or for the user is tried again after this time."),
+        Limit("max_commit_bytes", OfNode("commit_bytes"), JS,
+              "A commit and its Welcome count together."),
+        Limit("names_per_keys", 50, JS),
+        Limit("names_per_packages", OfNode("names_with_packages"), JS),
+        Limit("evidence_context", OfNode("evidence_context"), JS,
+              "A node copies so many records before each reported one."),
+        Limit("max_secrets", OfNode("secrets_per_report"), JS),
+        Limit("kept_checks", 1000, JS,
+              "Repeats are recognised among so many messages of a conversation."),
+        Limit("kept_changes", 100, JS, "So many changes of a conversation's group are shown."),
+        Limit("content_limits", {
+            "kind": OfNode("kind_bytes"), "file_name": OfNode("file_name_bytes"),
+            "file_type": OfNode("file_type_bytes"), "preview": OfNode("preview_bytes"),
+            "label": OfNode("title_bytes"), "data": OfNode("data_bytes"),
+            "mentions": OfNode("mentions_per_message"),
+            "attachments": OfNode("attachments_per_message"),
+            "thumbnail": OfNode("thumbnail_bytes"), "waveform": OfNode("waveform_bytes"),
+        }, JS, "These limits of a content are in bytes or items."),
+    ],
+    "tabs and the store": [
+        Limit("answer_timeout", seconds(1), JS,
+              "A visible tab waits this long for the leader, and then takes the lead."),
+        Limit("request_timeout", seconds(30), JS),
+        Limit("kept_terms", 1000, JS,
+              "A suspended tab stays fenced for this many changes of the leader."),
+        Limit("max_cached_messages", 200, JS),
+        Limit("max_cached_bytes", 50_000_000, JS),
+        Limit("bytes_after_pruning", 40_000_000, JS,
+              "Pruning the cache reads all rows, so it makes room for a while."),
+        Limit("min_journal_length", 100_000, JS, "A journal is replaced by its rows when it has "
+              "grown by their characters, and by at least so many."),
+        Limit("journal_slack", 256 << 10, KT,
+              "A journal may outgrow twice its snapshot by so many bytes."),
+        Limit("max_stored_part", 400_000, JS, "Characters of one value in AsyncStorage. Each takes "
+              "up to 3 bytes, and Android reads 2 MB."),
+        Limit("max_socket_path", 103, JS,
+              "Bytes of a Unix socket's path on macOS. Node cuts a longer one without an error."),
+    ],
+}
