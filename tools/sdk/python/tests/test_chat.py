@@ -77,6 +77,23 @@ def test_a_full_outbox_refuses(node: Node, monkeypatch: pytest.MonkeyPatch) -> N
     run(scene())
 
 
+def test_refused_messages_leave_the_outbox_its_room_and_go_with_a_logout(
+        node: Node, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(_limits, "MAX_OUTBOX", 2)
+    name, token = node.user()
+
+    async def scene() -> None:
+        async with connect(node.url, name, token, store=tmp_path / "db") as chat:
+            for letter in "abc":
+                (await chat.enqueue(f"@{name}", letter * 20_000)).cancel()
+                await chat.send(f"@{name}", "fine")
+            assert [(x.text or "")[0] for x in chat.refused] == ["b", "c"]
+            await chat.logout()
+        async with connect(node.url, name, token, store=tmp_path / "db") as chat:
+            assert chat.refused == []
+    run(scene())
+
+
 def test_a_message_that_no_node_takes_does_not_block_the_outbox(node: Node) -> None:
     name, token = node.user()
     nested: dict[str, Any] = {}

@@ -14,6 +14,7 @@ from ._errors import (
 from ._feeds import work_on_feed
 from ._growing import GrowingText
 from ._live import Live
+from ._refused import Refused
 from ._session import Credentials, Jwt, Password, State, Token
 from ._view import View
 from ._webhooks import verify_question, verify_webhook
@@ -30,6 +31,7 @@ __all__ = [
     "NetworkError",
     "ParleyError",
     "Password",
+    "Refused",
     "RefusedError",
     "SignatureError",
     "State",

@@ -29,6 +29,7 @@ from ._live import Live
 from ._messages import expiry_of, tombstone
 from ._model import to_json
 from ._outbox import Entry, Outbox
+from ._refused import Refused
 from ._session import Login, Options, Session, State
 from ._store import Path, Store
 from ._tasks import Tasks
@@ -165,6 +166,18 @@ class Chat:
     async def react(self, to: str, seq: int, reaction: str, *, on: bool = True) -> Sent:
         return await self._revise(to, seq, "react" if on else "unreact", {"reaction": reaction})
 
+    @property
+    def refused(self) -> list[Refused]:
+        """The messages that the node has refused while no call waited, as after a restart."""
+        return sorted(self._outbox.refusals.kept.values(), key=lambda x: x.key)
+
+    async def discard(self, key: int) -> None:
+        """Removes an entry of `refused` from the store."""
+        if self._tasks.error:
+            raise self._tasks.error
+        self._outbox.refusals.discard(key)
+        await self._store.commit()
+
     # -- the device --------------------------------------------------------------------------------
 
     def id_of(self, to: str) -> str:
@@ -196,6 +209,7 @@ class Chat:
         self._reader = None
         self._tasks.end(ClosedError("logged_out", "the device has logged out"))
         await self._tasks.join()
+        self._outbox.refusals.kept.clear()
         _logout.forget(self._store, self._session.identity)
         await self._store.commit()
         with contextlib.suppress(TimeoutError):

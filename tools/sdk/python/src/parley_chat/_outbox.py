@@ -11,10 +11,11 @@ from . import _limits as limits
 from ._connection import Connection
 from ._errors import NetworkError, ParleyError, RefusedError
 from ._model import Model
+from ._refused import Refusals, Refused
 from ._session import Session
 from ._store import Store
 from ._tasks import Tasks
-from .models import ClientId, Sent, ServerFrame
+from .models import ClientId, Error, Sent, ServerFrame
 
 _log = logging.getLogger("parley_chat")
 
@@ -46,7 +47,8 @@ class Outbox:
         self._queues: dict[str, _Queue] = {}
         self._in_flight: set[int] = set()
         self._outcomes: dict[int, asyncio.Future[Sent]] = {}
-        self._last_key = 0
+        self.refusals = Refusals(store)
+        self._last_key = max(self.refusals.kept, default=0)
         for entry in store.load("outbox/", Entry).values():
             self._append(entry)
         session.listeners.append(self._receive)
@@ -70,7 +72,7 @@ class Outbox:
                 outcome.exception()  # The entry stays in the store, so nothing is to be logged.
 
     def _append(self, entry: Entry) -> None:
-        self._last_key = entry.key
+        self._last_key = max(self._last_key, entry.key)
         self._queues.setdefault(entry.conversation, _Queue()).entries[entry.key] = entry
 
     def _receive(self, frame: ServerFrame) -> None:
@@ -160,6 +162,10 @@ class Outbox:
                 outcome.set_exception(result)
         elif not isinstance(result, Sent):
             _log.error("a message to %s was refused: %s", entry.conversation, result)
+            self.refusals.keep(Refused(
+                key=entry.key, conversation=entry.conversation, request=entry.request,
+                fields=entry.fields,
+                refusal=Error(code=result.code, text=result.text, retryable=result.retryable)))
 
 
 def _row(entry: Entry) -> str:
