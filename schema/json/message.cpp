@@ -133,6 +133,8 @@ void read_message_body(fields& in, message& x) {
     read_revision(in, x.body.emplace<revision>());
   else if (type == "tombstone")
     in_json::Tombstone::read(in, x.body.emplace<tombstone>());
+  else if (!type.empty() && type != "message") // A later kind fills its place, and shows nothing.
+    x.body.emplace<tombstone>().why = tombstone_kind::hidden;
   else if (in.has("edited") || in.has("reactions") || in.has("replies"))
     read_revised(in, x.body.emplace<revised>());
   else

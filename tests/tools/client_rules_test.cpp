@@ -1,5 +1,8 @@
+#include "actors/core/session/requests.hpp"
 #include "tests/tools/scripted_node.hpp"
 #include "tools/client/client.hpp"
+#include "tools/client/json_texts.hpp"
+#include "tools/client/paged.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -85,6 +88,11 @@ BOOST_AUTO_TEST_CASE(no_more_sends_are_unanswered_than_the_welcome_allows) {
   BOOST_TEST(node.next<wire::send>().content.body == "waits");
 }
 
+BOOST_AUTO_TEST_CASE(it_counts_a_page_for_the_same_requests_as_the_node) {
+  for (auto& row : core::request_table)
+    BOOST_TEST(client::is_paged(row.index) == row.paged, row.name);
+}
+
 BOOST_AUTO_TEST_CASE(a_send_is_repeated_after_a_retryable_error_and_after_no_other) {
   auto first = send("one");
   node.answer(first.number, wire::make_error(ec::retry));
@@ -160,6 +168,58 @@ BOOST_AUTO_TEST_CASE(the_time_between_two_stays_is_no_hole) {
 BOOST_AUTO_TEST_CASE(a_login_names_what_the_device_has) {
   acknowledged_after(message_at(5));
   BOOST_TEST((node.let_in().resume == std::vector<wire::cursor>{{chat, 5}}));
+}
+
+BOOST_AUTO_TEST_CASE(a_push_hides_nothing_that_came_while_it_was_logged_out) {
+  ada.stop();
+  ada.start("correct horse");
+  node.let_in({8});
+  node.next<wire::list_conversations>();
+  node.push(message_at(5));
+  auto asked = node.next<wire::read_history>();
+  BOOST_TEST(asked.from == 1u);
+  BOOST_TEST(asked.since == 1);
+  auto record = wire::encode_answer(0, message_at(4));
+  node.answer(asked.number, wire::history_page{chat, 5, {record.bytes()}});
+  BOOST_TEST(node.next<wire::ack>().cursors.at(0).seq == 5u);
+  BOOST_TEST(handed_over == (seqs{4, 5}));
+}
+
+BOOST_AUTO_TEST_CASE(catching_up_goes_on_after_a_lost_connection) {
+  acknowledged_after(message_at(1));
+  ada.stop();
+  ada.start("correct horse");
+  node.let_in({8});
+  node.next<wire::list_conversations>();
+  node.let_in({8});
+  wire::conversation row;
+  row.id = chat;
+  row.head = 2;
+  node.answer(node.next<wire::list_conversations>().number, wire::conversations_page{{row}});
+  node.next<wire::read_history>();
+  node.let_in({8});
+  auto record = wire::encode_answer(0, message_at(2));
+  node.answer(node.next<wire::read_history>().number,
+              wire::history_page{chat, 2, {record.bytes()}});
+  node.expect_silence();
+  BOOST_TEST(handed_over == (seqs{1, 2}));
+}
+
+BOOST_AUTO_TEST_CASE(a_login_at_another_deployment_names_no_place) {
+  node.welcome.deployment = "first";
+  node.let_in();
+  acknowledged_after(message_at(5));
+  BOOST_TEST(node.let_in().resume.size() == 1u);
+  node.welcome.deployment = "second";
+  BOOST_TEST(node.let_in().resume.empty());
+  BOOST_TEST(acknowledged_after(message_at(1)) == 1u);
+}
+
+BOOST_AUTO_TEST_CASE(a_text_that_is_no_frame_throws_nothing) {
+  for (std::string text : {"{", R"({"message": {"seq": "one"}})"}) {
+    std::vector<char> bytes(text.c_str(), text.c_str() + text.size() + 1);
+    BOOST_TEST(!client::json_texts{}.read(bytes));
+  }
 }
 
 // -- coming back ------------------------------------------------------------------------------

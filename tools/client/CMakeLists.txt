@@ -6,7 +6,7 @@ add_subdirectory(sealed)
 
 add_library(parley_client STATIC
   client.cpp connection.cpp engine.cpp engine_growing.cpp engine_keys.cpp engine_opening.cpp
-  engine_presence.cpp engine_receive.cpp engine_sealing.cpp
+  engine_missed.cpp engine_presence.cpp engine_receive.cpp engine_sealing.cpp
   engine_session.cpp engine_takeover.cpp engine_tokens.cpp growing_reader.cpp growing_writer.cpp
   json_texts.cpp receive_order.cpp secret_file.cpp send_queue.cpp token_store.cpp transfer.cpp
   transfer_sealed.cpp)

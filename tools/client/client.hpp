@@ -130,7 +130,7 @@ public:
 
   /// The same after a token or password was refused, with another password. What waits to be
   /// sent or asked goes on waiting. A message that had left is looked for in history first, so that
-  /// it is stored once.
+  /// it is stored once. What was written for the user since this client's first login still comes.
   void start(std::string_view password);
 
   /// Disconnects and stays so. Unacknowledged messages are kept for `start`.
@@ -405,7 +405,7 @@ public:
   // -- attachments, threads, pins and disappearing messages ---------------------------
   // These need a node that names wire::feature_rich. A send has `attachments`, `thread` and
   // `mention_all` in its wire::content_extra, and wire::read_history reads a thread or the pins.
-  // The application drops a message at its `expires`: no record tells of that.
+  // The application drops a message that it has at its `expires`: no record tells of that.
 
   /// As the functions above, for one of several files.
   void save_file(conversation_id in, seq_t seq, which_file which, const std::filesystem::path& to,

@@ -161,8 +161,10 @@ size_t connection::open_layers(char* to, size_t room, asio::error_code& error) {
     frames.clear();
     (void)websocket_->open({plain.data(), plain.size()}, frames);
     plain.swap(frames);
-    if (speech_ == speech::json)
-      texts_.read(plain);
+    if (speech_ == speech::json && !texts_.read(plain)) {
+      fail("the server sent a frame that does not decode");
+      return 0;
+    }
   }
   flush(); // What the handshakes have to say, and pongs.
   begin_if_ready();

@@ -3,6 +3,7 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits.hpp"
+#include "tools/client/paged.hpp"
 #include "tools/client/sends.hpp"
 
 #include <asio/post.hpp>
@@ -163,7 +164,7 @@ void engine::ask(const wire::client_body& what, answer_handler done, bool intern
   auto number = ++last_request_;
   auto bytes = wire::encode(wire::client_frame{number, what});
   pending how;
-  how.bytes = bytes.size_bytes();
+  how.bytes = is_paged(what.index()) ? limits::page_bytes : bytes.size_bytes();
   how.done = std::move(done);
   how.internal = internal;
   requests_.push_back({number, std::move(bytes), std::move(how)});

@@ -35,6 +35,7 @@ struct edited_message {
 ///   engine.cpp           sending, and looking after time
 ///   engine_receive.cpp   answers and pushes
 ///   engine_takeover.cpp  going on as another device
+///   engine_missed.cpp    what came while it was logged out, and another deployment
 ///   engine_presence.cpp  who is online, and whether one is oneself
 ///   engine_growing.cpp   messages that grow
 ///   engine_keys.cpp      the keyring's requests, setting up and upkeep
@@ -131,6 +132,7 @@ private:
     bool ready = false;
     bool ack_due = false;
     bool reading = false;
+    bool begins_late = false;   ///< At its first message since `first_login_`.
     bool searching = false;     ///< For what a former device sent ...
     steady_time in_doubt_until; ///< ... which may arrive until then.
 
@@ -195,6 +197,7 @@ private:
   void send_answered(conversation& c, uint64_t counter, const wire::server_body& body);
   void pushed(const wire::server_frame& x, std::string_view bytes);
   void received(const wire::message& x, std::string_view bytes);
+  bool has_expired(const wire::message& x) const;
   void hand_over(conversation& c, const wire::message& x);
   void deliver_waiting(conversation& c);
   void owe_ack(conversation& c);
@@ -205,6 +208,13 @@ private:
   void take_over(device_id former);
   void find_sent(conversation& c, seq_t from);
   void sent_found(conversation& c, const wire::server_body& body);
+
+  // What was missed.
+  void meet_deployment(std::string_view deployment);
+  void catch_up(time_us now);
+  void list_missed(conversation_id after);
+  void missed_listed(conversation_id after, const wire::server_body& body);
+  void missed_up_to(conversation& c, seq_t head);
 
   // Presence.
   void presence_forgotten();
@@ -288,7 +298,10 @@ private:
   std::set<device_id> former_devices_;     ///< That this client was before.
   std::chrono::microseconds node_clock_{}; ///< Minus the steady one.
   std::string token_;
-  node_identity here_;                      ///< That this connection is with.
+  std::string deployment_; ///< The one to which the places in `conversations_` belong.
+  time_us first_login_ = 0;
+  bool behind_ = false; ///< It was logged out, and has not yet listed what it missed.
+  node_identity here_;  ///< That this connection is with.
   std::vector<token_source::offer> offers_; ///< For it.
   bool by_password_ = false;                ///< The tokens are no good.
   bool registered_ = false;                 ///< Or may be: an answer was lost.

@@ -47,6 +47,8 @@ void engine::pushed(const wire::server_frame& x, std::string_view bytes) {
     keys_.saw_sealed(sealed);
     auto& c = conversation_of(info->id);
     if (info->next != 0) {
+      if (behind_)
+        missed_up_to(c, info->next - 1);
       c.in.stay_begins(info->next, received_at_);
       deliver_waiting(c);
     }
@@ -92,6 +94,8 @@ void engine::pushed(const wire::server_frame& x, std::string_view bytes) {
 void engine::received(const wire::message& x, std::string_view bytes) {
   auto& c = conversation_of(x.conversation);
   c.touched = ++touches_;
+  if (behind_ && !c.in.has_begun() && x.seq != 0)
+    missed_up_to(c, x.seq - 1);
   auto verdict = c.in.push(x.seq, bytes, received_at_);
   owe_ack(c);
   if (verdict == receive_order::verdict::deliver) {
@@ -104,6 +108,15 @@ void engine::received(const wire::message& x, std::string_view bytes) {
   }
 }
 
+bool engine::has_expired(const wire::message& x) const {
+  auto content = sealing::content_of(x);
+  if (content == nullptr || content->expires() == 0
+      || std::holds_alternative<wire::revision>(x.body))
+    return false;
+  return std::chrono::microseconds{content->expires()} - node_clock_
+         <= std::chrono::duration_cast<std::chrono::microseconds>(received_at_.time_since_epoch());
+}
+
 /// To the node, what this client wrote as a former device is another device's.
 void engine::hand_over(conversation& c, const wire::message& x) {
   end_growing(x);
@@ -111,6 +124,11 @@ void engine::hand_over(conversation& c, const wire::message& x) {
     keys_.saw_sealed({x.conversation});
   if (x.counter != 0 && former_devices_.contains(x.device))
     return;
+  if (has_expired(x)) { // The node would have sent this a moment later.
+    auto gone = x;
+    gone.body = wire::tombstone{.expired = true};
+    return hand_over(c, gone);
+  }
   if (c.unopened.empty() && sealing::sealed_in(x) == nullptr)
     return app_.on_message(x);
   c.unopened.push_back(wire::encode_answer(0, x));
@@ -144,8 +162,10 @@ void engine::read_missing(conversation& c, steady_time now) {
   }
   c.reading = true;
   c.in.asked(now);
-  auto to = std::max(hole->to, c.in.pushed());
+  auto to = std::max(hole->to, c.in.last());
   wire::read_history what{c.id, hole->from, to, static_cast<uint32_t>(limits::page_rows)};
+  if (c.begins_late && c.in.held() == 0)
+    what.since = first_login_;
   ask(
     what,
     [this, conversation = &c, range = *hole](const wire::server_body& body) {
@@ -163,7 +183,8 @@ void engine::history_came(conversation& c, receive_order::range hole,
     if (first <= from)
       return;
     c.in.begins_at(first, now);
-    app_.on_gap(c.id, from, first - 1);
+    if (from != 1 || !c.begins_late) // What is older than the device was never due to it.
+      app_.on_gap(c.id, from, first - 1);
   };
   if (auto page = std::get_if<wire::history_page>(&body)) {
     for (auto record : page->records) {

@@ -126,6 +126,7 @@ void engine::on_connected() {
             credit_bytes_ = welcome->credit_bytes;
             features_.assign(welcome->features.begin(), welcome->features.end());
             here_.deployment = welcome->deployment;
+            meet_deployment(welcome->deployment);
             learn(welcome->nodes);
             if (follow(welcome->home))
               return;
@@ -205,6 +206,7 @@ void engine::logged_in(const wire::session& x) {
     std::chrono::microseconds{x.time}
     - std::chrono::duration_cast<std::chrono::microseconds>(received_at_.time_since_epoch());
   take_over(std::exchange(device_, x.device));
+  catch_up(x.time);
   if (!x.token.empty())
     token_ = x.token;
   token_accepted();

@@ -63,7 +63,8 @@ public:
   /// The next message of its conversation, from anyone but this device; or a change
   /// of an earlier one, or a tombstone (wire::message::body). Being
   /// called is the delivery: it is acknowledged afterwards. A sealed message comes decrypted;
-  /// `client::protection_of` says how far to believe it.
+  /// `client::protection_of` says how far to believe it. A message that arrives after its
+  /// `expires` comes as a tombstone.
   virtual void on_message(const wire::message&) {}
 
   /// An own message is stored, and stands at this place; or is told in a live room.

@@ -31,7 +31,7 @@ std::string json_texts::take() {
   return result + "]";
 }
 
-void json_texts::read(std::vector<char>& bytes) {
+bool json_texts::read(std::vector<char>& bytes) try {
   unfinished_.append(bytes.data(), bytes.size());
   bytes.clear();
   auto add = [&bytes](const nlohmann::json& x) {
@@ -47,6 +47,9 @@ void json_texts::read(std::vector<char>& bytes) {
       for (auto& x : said)
         add(x);
   }
+  return true;
+} catch (const std::exception&) {
+  return false;
 }
 
 } // namespace parley::client

@@ -21,7 +21,8 @@ public:
   std::string take();
 
   /// `bytes`: texts, each with a zero byte behind it. They become the frames that they say.
-  void read(std::vector<char>& bytes);
+  /// Returns false if one of them is no frame.
+  bool read(std::vector<char>& bytes);
 
 private:
   std::vector<std::string> written_;

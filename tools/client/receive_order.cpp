@@ -18,7 +18,7 @@ receive_order::verdict receive_order::read(seq_t seq, std::string_view bytes, st
     return verdict::duplicate;
   auto result = accept(seq, bytes, now);
   if (result == verdict::deliver)
-    overdue_ = pushed_;
+    overdue_ = last();
   return result;
 }
 
@@ -60,6 +60,7 @@ void receive_order::stay_begins(seq_t first, steady_time now) {
   if (!held_)
     return begins_at(first, now);
   auto known = std::max(*held_, pushed_ < first ? pushed_ : 0);
+  known = std::max(known, std::min(head_, first - 1));
   for (auto& [seq, bytes] : waiting_)
     if (seq < first)
       known = std::max(known, seq);
@@ -67,6 +68,12 @@ void receive_order::stay_begins(seq_t first, steady_time now) {
     return;
   between_ = {between_.to != 0 ? between_.from : known + 1, first - 1};
   hold(*held_);
+  look_for_hole(now);
+}
+
+void receive_order::reaches(seq_t head, steady_time now) {
+  head_ = std::max(head_, head);
+  overdue_ = std::max(overdue_, head);
   look_for_hole(now);
 }
 
@@ -95,7 +102,7 @@ std::optional<frame> receive_order::next(steady_time now) {
 std::optional<receive_order::range> receive_order::missing(steady_time now) const {
   if (!hole_since_)
     return std::nullopt;
-  range hole{*held_ + 1, waiting_.empty() ? pushed_ : waiting_.begin()->first - 1};
+  range hole{*held_ + 1, waiting_.empty() ? last() : waiting_.begin()->first - 1};
   auto suspected = hole.from <= overdue_ || (hole.from <= suspect_ && suspect_ <= hole.to);
   if (!suspected && waiting_.size() < reorder_limit && now < *hole_since_ + hole_patience)
     return std::nullopt;
@@ -133,7 +140,7 @@ bool receive_order::hole() const {
   if (!held_)
     return false;
   if (waiting_.empty())
-    return pushed_ > *held_;
+    return last() > *held_;
   return waiting_.begin()->first > *held_ + 1;
 }
 

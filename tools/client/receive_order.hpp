@@ -4,6 +4,7 @@
 #include "schema/ids.hpp"
 #include "tools/client/send_queue.hpp"
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <string_view>
@@ -65,16 +66,35 @@ public:
   /// still waits of the earlier one is.
   void stay_begins(seq_t first, steady_time now);
 
+  /// The conversation goes up to `head`, and the server need not push any of that: what is missing
+  /// is read without patience. The conversation must have begun.
+  void reaches(seq_t head, steady_time now);
+
+  /// Whether it is known where the conversation begins for this device.
+  bool has_begun() const noexcept {
+    return held_.has_value();
+  }
+
+  /// Whether something up to the head of `reaches` is still missing.
+  bool is_behind() const noexcept {
+    return head_ > held();
+  }
+
   /// The next message that waited and may be handed over now.
   std::optional<frame> next(steady_time now);
 
   /// What is missing for too long and must be read from history, best up to
-  /// `pushed()`. The caller reports `asked`, then `read` or `begins_at`.
+  /// `last()`. The caller reports `asked`, then `read` or `begins_at`.
   std::optional<range> missing(steady_time now) const;
 
   /// The last that was pushed on this connection.
   seq_t pushed() const noexcept {
     return pushed_;
+  }
+
+  /// The last place that is known to exist, from a push or from `reaches`.
+  seq_t last() const noexcept {
+    return std::max(pushed_, head_);
   }
 
   /// Restarts the patience: history is on its way, or did not come.
@@ -104,6 +124,7 @@ private:
   std::optional<seq_t> held_;
   std::map<seq_t, frame> waiting_; ///< Empty frames stand for own messages.
   seq_t pushed_ = 0;               ///< Highest on this connection.
+  seq_t head_ = 0;                 ///< Highest of `reaches`.
   seq_t acknowledged_ = 0;
   seq_t suspect_ = 0;
   seq_t overdue_ = 0; ///< Holes before it need no patience.

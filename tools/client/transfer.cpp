@@ -17,7 +17,7 @@ namespace {
 constexpr size_t pieces_in_flight = limits::credit_bytes / limits::file_piece_bytes / 2;
 
 /// No retry is sooner than this, whatever the server advises.
-constexpr auto shortest_retry = std::chrono::milliseconds{20};
+constexpr auto shortest_piece_retry = std::chrono::milliseconds{20};
 
 wire::error local_error(std::string_view text) {
   return wire::make_error(ec::internal, text);
@@ -33,7 +33,7 @@ void transfer::heard(const wire::error& error) {
   if (!is_waited_out(error))
     return finish(error);
   wait(std::max<std::chrono::milliseconds>(std::chrono::milliseconds{error.retry_after_ms},
-                                           shortest_retry));
+                                           shortest_piece_retry));
 }
 
 /// What else was on its way is refused as well, or its answer helps.

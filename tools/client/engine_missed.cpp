@@ -1,0 +1,90 @@
+#include "tools/client/engine.hpp"
+
+#include "schema/limits.hpp"
+
+#include <algorithm>
+#include <utility>
+
+// A login by password or JSON Web Token starts at the end of each conversation that it does not
+// name, so the client reads from history what came while it was logged out. Its places hold for one
+// deployment only (docs/build/clients.md, R12 and R13).
+
+namespace parley::client {
+
+namespace {
+
+/// After the conversations could not be listed.
+constexpr auto listing_pause = std::chrono::seconds{1};
+
+} // namespace
+
+/// An older node names no deployment, and counts as the same one.
+void engine::meet_deployment(std::string_view deployment) {
+  if (deployment.empty() || deployment == deployment_)
+    return;
+  if (std::exchange(deployment_, deployment).empty())
+    return;
+  std::erase_if(requests_, [](const waiting_request& x) { return x.how.internal; });
+  for (auto& [id, c] : conversations_) {
+    c->in = {};
+    c->begins_late = false;
+    c->peer = c->with; // The chat may not exist there.
+  }
+}
+
+/// At each login, before its token is kept: a catch-up that lost its connection goes on.
+void engine::catch_up(time_us now) {
+  if (first_login_ == 0)
+    first_login_ = now;
+  else if (token_.empty())
+    behind_ = true;
+  if (behind_)
+    list_missed({});
+  for (auto& [id, c] : conversations_)
+    if (c->in.is_behind())
+      read_missing(*c, received_at_);
+}
+
+void engine::list_missed(conversation_id after) {
+  ask(
+    wire::list_conversations{after, static_cast<uint32_t>(limits::page_rows)},
+    [this, after](const wire::server_body& body) { missed_listed(after, body); }, true);
+}
+
+void engine::missed_listed(conversation_id after, const wire::server_body& body) {
+  if (auto error = std::get_if<wire::error>(&body)) {
+    if (error->retryable)
+      return later(listing_pause, [this, after, link = std::weak_ptr{link_}] {
+        if (link_ && link.lock() == link_)
+          list_missed(after);
+      });
+    behind_ = false;
+    return app_.on_error(*error);
+  }
+  auto page = std::get_if<wire::conversations_page>(&body);
+  if (page == nullptr)
+    return lose("no list of conversations");
+  std::vector<conversation_id> sealed;
+  for (auto& row : page->conversations)
+    note(row, sealed);
+  keys_.saw_sealed(sealed);
+  for (auto& row : page->conversations)
+    if (row.active >= first_login_ || held(row.id) != 0)
+      missed_up_to(conversation_of(row.id),
+                   row.last_seq == 0 ? row.head : std::min(row.head, row.last_seq));
+  if (page->more && !page->conversations.empty())
+    return list_missed(page->conversations.back().id);
+  behind_ = false;
+}
+
+void engine::missed_up_to(conversation& c, seq_t head) {
+  if (!c.in.has_begun()) {
+    c.begins_late = true;
+    c.in.begins_at(1, received_at_);
+  }
+  c.in.reaches(head, received_at_);
+  deliver_waiting(c);
+  read_missing(c, received_at_);
+}
+
+} // namespace parley::client
