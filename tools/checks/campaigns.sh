@@ -86,10 +86,10 @@ sdks() {
   tools/sdk/kotlin/install.sh
   echo "campaign: the tests of the library for Kotlin"
   tools/sdk/kotlin/test.sh
-  echo "campaign: all scenarios for $libraries"
-  PARLEY_LONG=yes web/conformance/run.sh $libraries
+  echo "campaign: all scenarios for $libraries,cpp"
+  PARLEY_LONG=yes tests/clients/run.sh $libraries,cpp
   echo "campaign: $cuts cuts for $libraries in one room"
-  PARLEY_CUTS=$cuts web/conformance/run.sh $libraries trial
+  PARLEY_CUTS=$cuts tests/clients/run.sh $libraries trial
   echo "campaign: fresh installations of the last commit"
   web/test/run.sh client/test/fresh.ts
   tools/sdk/fresh.sh

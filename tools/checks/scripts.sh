@@ -12,6 +12,7 @@ mypy --config-file tools/setup.cfg --no-error-summary packaging tools web/exampl
 web/openapi/test/generate.sh || status=1 # The tours in web/openapi import generated clients.
 web/openapi/test/mypy.sh || status=1
 web/test/check.sh || status=1
+tests/clients/check.sh || status=1
 tools/sdk/check.sh || status=1
 shellcheck packaging/debian/*.config packaging/debian/*.post* || status=1
 find packaging tests tools web -name node_modules -prune -o -name '*.sh' \

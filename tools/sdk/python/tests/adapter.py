@@ -1,4 +1,4 @@
-"""Lets the conformance suite drive the library (web/conformance/README.md)."""
+"""Lets the conformance suite drive the library (tests/clients/README.md)."""
 
 import asyncio
 import contextlib
@@ -8,11 +8,11 @@ import sys
 from collections.abc import AsyncIterator
 from typing import Any
 
-from parley_chat import Chat, ClosedError, Jwt, Live, ParleyError, State, connect
+from parley_chat import Chat, ClosedError, Jwt, Live, ParleyError, Refused, State, connect
 from parley_chat.models import ContentMessage
 
 Json = dict[str, Any]
-FEATURES = ["views", "grow", "growing", "background", "stall"]
+FEATURES = ["store", "views", "grow", "growing", "background", "stall", "surrogates"]
 
 
 def write(**line: object) -> None:
@@ -64,6 +64,9 @@ class Adapter:
                                self.chat.view(to) if name == "view" else self.chat.growing(to))
         return (await self.lives[key].loaded()).items
 
+    def refused_in(self, to: str) -> list[Refused]:
+        return [x for x in self.chat.refused if x.conversation == self.chat.id_of(to)]
+
     async def run(self, number: int, name: str, x: Json) -> Json | None:
         match name:
             case "open":
@@ -85,6 +88,12 @@ class Adapter:
                 answer: Json = next(iter(
                     frame.model_dump(exclude_none=True, exclude={"id"}).values()), {})
                 return answer
+            case "refused":
+                return {"messages": [{"text": y.text, "code": y.refusal.code}
+                                     for y in self.refused_in(x["to"])]}
+            case "discard":
+                for y in self.refused_in(x["to"]):
+                    await self.chat.discard(y.key)
             case "view" | "list":
                 items = await self.items(name, x.get("to", ""))
                 rows = [y.model_dump(exclude_none=True) for y in items]

@@ -29,7 +29,7 @@ import parley.chat.model.ContentMessage
 import parley.chat.model.SendMessageBody
 import java.io.File
 
-// Lets the conformance suite drive the library (web/conformance/README.md).
+// Lets the conformance suite drive the library (tests/clients/README.md).
 
 private val empty = JsonObject(emptyMap())
 
@@ -43,6 +43,8 @@ private fun write(line: Map<String, JsonElement>) {
 }
 
 private fun JsonObject.text(name: String) = getValue(name).jsonPrimitive.content
+
+private fun Unsent.asRefused() = mapOf("text" to text, "code" to refusal?.code)
 
 private class Adapter(val chat: Chat, val scope: CoroutineScope) {
     private val isStalled = MutableStateFlow(false)
@@ -68,6 +70,9 @@ private class Adapter(val chat: Chat, val scope: CoroutineScope) {
         MutableStateFlow<JsonElement?>(null).also { last -> scope.launch { flow.collect(last) } }
     }.filterNotNull().first()
 
+    private fun refusedIn(to: String) =
+        chat.unsent.value.filter { it.conversation == chat.idOf(to) && it.refusal != null }
+
     suspend fun carryOut(name: String, x: JsonObject, onQueued: () -> Unit): JsonElement {
         val to = x["to"]?.jsonPrimitive?.content.orEmpty()
         val key = "$name ${chat.idOf(to)}"
@@ -81,6 +86,8 @@ private class Adapter(val chat: Chat, val scope: CoroutineScope) {
                 val frame = chat.request(x.text("name"), x["fields"]?.jsonObject ?: empty)
                 return (parleyJson.encodeToJsonElement(frame).jsonObject - "id").values.firstOrNull() ?: empty
             }
+            "refused" -> return named("messages", refusedIn(to).map { it.asRefused() })
+            "discard" -> refusedIn(to).forEach { chat.discard(it.key) }
             "view" -> return present(key, chat.view(to).map { named("messages", it) })
             "list" -> return present(key, chat.conversations.map { named("conversations", it) })
             "growing" -> return present(key, chat.growing(to).map { all -> named("texts", all.map { it.text }) })
@@ -111,7 +118,7 @@ private suspend fun answer(id: JsonElement, command: suspend (onQueued: () -> Un
 }
 
 fun main(): Unit = runBlocking {
-    val features = """["views", "grow", "growing", "background", "stall"]"""
+    val features = """["store", "views", "grow", "growing", "background", "stall", "surrogates"]"""
     write(Json.parseToJsonElement("""{"adapter": {"name": "Kotlin", "features": $features}}""").jsonObject)
     val input = System.`in`.bufferedReader()
     var adapter: Adapter? = null

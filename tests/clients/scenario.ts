@@ -1,7 +1,7 @@
 // The form of a scenario, and the stage on which it runs.
 
-import type { Node } from "../test/node.js";
-import { User } from "../test/users.js";
+import type { Node } from "../../web/test/node.js";
+import { User } from "../../web/test/users.js";
 import type { Adapters } from "./adapter.js";
 import { addressOf, Client } from "./client.js";
 import { FrameProxy } from "./frame_proxy.js";

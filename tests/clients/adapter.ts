@@ -5,19 +5,9 @@ import { once } from "node:events";
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
 
-import { timeout } from "../test/wait.js";
+import { timeout } from "../../web/test/wait.js";
+import { libraries } from "./libraries.js";
 import type { Commands, Feature, Line } from "./protocol.js";
-
-/** The commands that start the adapters, from web/. */
-export const libraries: Record<string, string[]> = {
-  javascript: ["conformance/adapters/start.sh", "javascript"],
-  native: ["conformance/adapters/start.sh", "native"],
-  python: ["../tools/sdk/python/adapter.sh"],
-  kotlin: ["../tools/sdk/kotlin/adapter.sh"],
-};
-
-/** Those that this run tests. Any other name is the path of an adapter. */
-export const chosenLibraries = (process.env.PARLEY_LIBRARIES ?? "javascript,python").split(",");
 
 export interface Call<T> {
   /** Resolves with false if the command ended without `queued`. */
@@ -49,7 +39,7 @@ export class Adapter {
   }
 
   static async start(library: string): Promise<Adapter> {
-    const adapter = new Adapter(libraries[library] ?? [library]);
+    const adapter = new Adapter(libraries[library]?.() ?? [library]);
     const { name, features } = await adapter.#expect<Required<Line>["adapter"]>("hello", library).done;
     return Object.assign(adapter, { name, features });
   }

@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import type { User } from "../test/users.js";
-import { becomes, eventually } from "../test/wait.js";
+import type { User } from "../../web/test/users.js";
+import { becomes, eventually } from "../../web/test/wait.js";
 import type { Adapter, Adapters, Call } from "./adapter.js";
 import type { FrameProxy } from "./frame_proxy.js";
 import type { Commands, Delivery, Line, Place, Row } from "./protocol.js";

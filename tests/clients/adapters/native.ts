@@ -1,14 +1,14 @@
 // The JavaScript library as React Native gets it, but in Node: the entry for browsers, and AsyncStorage.
 
-import "../../client/test/support/like_native.js";
+import "../../../web/client/test/support/like_native.js";
 
 import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 
-import { connect } from "../../client/src/index.js";
-import { lock } from "../../client/src/journal/file_lock.js";
-import { storeFailed } from "../../client/src/journal/journal.js";
-import { asyncStorageStore, type AsyncStorage, type JournalStore } from "../../client/src/store.js";
+import { connect } from "../../../web/client/src/index.js";
+import { lock } from "../../../web/client/src/journal/file_lock.js";
+import { storeFailed } from "../../../web/client/src/journal/journal.js";
+import { asyncStorageStore, type AsyncStorage, type JournalStore } from "../../../web/client/src/store.js";
 import { serve } from "./serve.js";
 
 /** A double of AsyncStorage, with a file for each item. */

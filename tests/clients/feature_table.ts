@@ -1,11 +1,11 @@
-// The table of optional features in README.md. Each row comes from the first line of an adapter.
+// The table of optional features in tools/sdk/README.md. Each row comes from the first line of an adapter.
 
 import { readFileSync, writeFileSync } from "node:fs";
 
 import type { Adapter } from "./adapter.js";
 import { features, type Feature } from "./protocol.js";
 
-const readme = "conformance/README.md";
+const readme = "../tools/sdk/README.md";
 
 const lineOf = (cells: string[]) => `| ${cells.join(" | ")} |\n`;
 

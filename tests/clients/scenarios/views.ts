@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 
-import { becomes } from "../../test/wait.js";
+import { becomes } from "../../../web/test/wait.js";
 import type { Client } from "../client.js";
 import { write, type Scenario, type Stage } from "../scenario.js";
 

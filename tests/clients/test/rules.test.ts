@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { startJwtNode, User } from "../../test/users.js";
+import { startJwtNode, User } from "../../../web/test/users.js";
 import { write } from "../scenario.js";
 import { scenarios } from "../scenarios/all.js";
 

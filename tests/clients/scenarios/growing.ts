@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 
-import { becomes } from "../../test/wait.js";
+import { becomes } from "../../../web/test/wait.js";
 import { refusal, write, type Scenario, type Stage } from "../scenario.js";
 
 /** Begins a growing message with one piece. Returns the function that ends it, and waits until it is stored. */

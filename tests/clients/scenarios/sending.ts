@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 
-import { becomes } from "../../test/wait.js";
-import { allStored } from "../client.js";
+import { becomes } from "../../../web/test/wait.js";
+import { addressOf, allStored } from "../client.js";
 import type { Frame } from "../frame_proxy.js";
 import { refusal, write, type Scenario } from "../scenario.js";
 
 export const sending: Scenario[] = [{
-  rule: "S1", claim: "messages survive a kill, and the one that had left keeps its counter",
+  rule: "S1", claim: "messages survive a kill, and the one that had left keeps its counter", needs: "store",
   async run({ ada, proxy, bob }) {
     const answers = proxy.hold("< sent");
     await ada.queue(bob, "left");
@@ -114,7 +114,7 @@ export const sending: Scenario[] = [{
     assert.deepEqual(await bob.textsWith(ada), ["2"]);
   },
 }, {
-  rule: "S9", claim: "half of an emoji leaves as U+FFFD",
+  rule: "S9", claim: "half of an emoji leaves as U+FFFD", needs: "surrogates",
   async run({ ada, proxy, bob }) {
     await ada.send(bob, "🙂 \ud83d");
     assert.equal((await proxy.seen("> send")).value.text, "🙂 \ufffd");
@@ -143,5 +143,28 @@ export const sending: Scenario[] = [{
     await ada.online();
     await ada.send(bob, "last");
     await becomes(() => bob.textsWith(ada), ["stored", "lost", "last"]);
+  },
+}, {
+  rule: "S12", claim: "a message that is refused after a restart stays, unsent, until it is discarded", needs: "store",
+  async run({ ada, proxy, bob }) {
+    const to = addressOf(bob);
+    const refused = async () => (await ada.call("refused", { to })).messages.map(x => [x.text, x.code]);
+    await ada.goOffline();
+    await ada.queue(bob, "refused");
+    await ada.call("close", {});
+    proxy.takeNext("> send", frame => frame.answer("error", refusal("muted")));
+    proxy.down = false;
+    await ada.open();
+    await ada.send(bob, "later");
+    await becomes(refused, [["refused", "muted"]]);
+    await ada.reopen();
+    await ada.send(bob, "after a restart");
+    await becomes(refused, [["refused", "muted"]]);
+    await ada.call("discard", { to });
+    await becomes(refused, []);
+    await ada.reopen();
+    await ada.send(bob, "last");
+    assert.deepEqual(await refused(), []);
+    assert.deepEqual(await bob.textsWith(ada), ["later", "after a restart", "last"]);
   },
 }];

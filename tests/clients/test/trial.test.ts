@@ -2,11 +2,12 @@
 
 import { test } from "node:test";
 
-import { wantedCuts } from "../../client/test/support/trial.js";
-import { startJwtNode, User } from "../../test/users.js";
-import { Adapters, chosenLibraries } from "../adapter.js";
+import { wantedCuts } from "../../../web/client/test/support/trial.js";
+import { startJwtNode, User } from "../../../web/test/users.js";
+import { Adapters } from "../adapter.js";
 import { Client } from "../client.js";
 import { FrameProxy } from "../frame_proxy.js";
+import { chosenLibraries } from "../libraries.js";
 import { MixedTrial } from "../trial.js";
 
 test(`programs of ${chosenLibraries.join(", ")} lose, duplicate and reorder nothing`, async t => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 
-import { becomes, timeout, until } from "../../test/wait.js";
+import { becomes, timeout, until } from "../../../web/test/wait.js";
 import type { FrameProxy } from "../frame_proxy.js";
 import { refusal, type Scenario } from "../scenario.js";
 

@@ -8,8 +8,8 @@ import { setTimeout as delay } from "node:timers/promises";
 
 import { WebSocket, WebSocketServer } from "ws";
 
-import type { ClientFrame, ServerFrame } from "../client/src/wire/json.js";
-import { eventually } from "../test/wait.js";
+import type { ClientFrame, ServerFrame } from "../../web/client/src/wire/json.js";
+import { eventually } from "../../web/test/wait.js";
 
 type Members<F, Arrow extends string> = { [M in Exclude<keyof F, "id"> & string as `${Arrow} ${M}`]-?: F[M] & object };
 
@@ -52,6 +52,9 @@ export interface Held<K extends Kind> {
 
 const protocol = "parley.json.1";
 const ignore = () => undefined;
+
+/** JavaScript rounds the time "for ever", which is 2^63 - 1, to a number that does not fit into 64 signed bits. */
+const textOf = (frame: object) => JSON.stringify(frame).replaceAll(`":${2 ** 63}`, `":${2n ** 63n - 1n}`);
 
 async function atLeast<T>(wanted: number, what: string, all: () => T[]): Promise<T[]> {
   return eventually(() => {
@@ -218,7 +221,7 @@ export class FrameProxy {
         const frame: Frame = {
           kind: `${arrow} ${name}` as Kind, id, value, link, time: performance.now(),
           pass: () => {
-            const text = JSON.stringify({ id, [name]: frame.value });
+            const text = textOf({ id, [name]: frame.value });
             if (Math.random() < this.delayed)
               queue = queue.then(() => delay(Math.random() * 30));
             queue = queue.then(() => to.send(text));

@@ -3,13 +3,13 @@
 import { EventEmitter, on } from "node:events";
 import { createInterface } from "node:readline";
 
-import { grow, Growing } from "../../client/src/growing.js";
-import type { Chat, Conversation, Options, ParleyError, View } from "../../client/src/index.js";
-import { LiveList } from "../../client/src/list.js";
-import { followAppState } from "../../client/src/native.js";
-import type { JournalStore } from "../../client/src/store.js";
-import { getOrAdd, ignore } from "../../client/src/util/basics.js";
-import type { Commands, Line } from "../protocol.js";
+import { grow, Growing } from "../../../web/client/src/growing.js";
+import type { Chat, Conversation, Options, ParleyError, View } from "../../../web/client/src/index.js";
+import { LiveList } from "../../../web/client/src/list.js";
+import { followAppState } from "../../../web/client/src/native.js";
+import type { JournalStore } from "../../../web/client/src/store.js";
+import { getOrAdd, ignore } from "../../../web/client/src/util/basics.js";
+import type { Commands, Feature, Line } from "../protocol.js";
 
 export interface Platform {
   name: string;
@@ -39,6 +39,9 @@ async function open(platform: Platform, fields: Commands["open"][0]): Promise<[H
   const [app, views, list] = [new EventEmitter(), new Map<Conversation, View>(), new LiveList(chat)];
   const growing = new Growing(chat);
   const find = (to: string) => to.startsWith("@") ? chat.with(to) : chat.conversation(to);
+  const rowsOf = (to: string) => getOrAdd(views, find(to), () => find(to).view()).get();
+  const refusedIn = (to: string) => rowsOf(to).flatMap(({ text, waiting }) =>
+    waiting?.refused ? { text, code: waiting.refused.code, key: waiting.key } : []);
   const stops = [
     chat.on("state", ({ name, code }) => say({ state: { name, code } })),
     chat.on("message", ({ conversation, seq, sender, text }) => say({ message: { conversation, seq, sender, text } })),
@@ -60,7 +63,9 @@ async function open(platform: Platform, fields: Commands["open"][0]): Promise<[H
     },
     request: ({ name, fields }) => chat.request<object>(name, fields),
     logout: () => chat.logout(),
-    view: ({ to }) => ({ messages: [...getOrAdd(views, find(to), () => find(to).view()).get()] }),
+    refused: ({ to }) => ({ messages: refusedIn(to) }),
+    discard: ({ to }) => refusedIn(to).forEach(({ key }) => chat.drop(key)),
+    view: ({ to }) => ({ messages: [...rowsOf(to)] }),
     list() {
       stops.push(list.subscribe(ignore));
       return { conversations: list.get().conversations.map(({ id, unread }) => ({ conversation: id, unread })) };
@@ -86,7 +91,8 @@ export async function serve(platform: Platform): Promise<void> {
     else
       return command === "close" ? close?.() : handlers![command as keyof Handlers](fields, id);
   };
-  say({ adapter: { name: platform.name, features: ["views", "grow", "growing", "background"] } });
+  const features: Feature[] = ["store", "views", "grow", "growing", "background", "surrogates"];
+  say({ adapter: { name: platform.name, features } });
   for await (const line of createInterface(process.stdin)) {
     const { id, ...rest } = JSON.parse(line) as { id: number };
     const [command, fields] = Object.entries(rest)[0] as [string, never];

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 
-import { startJwtNode, User } from "../../test/users.js";
-import { becomes } from "../../test/wait.js";
+import { startJwtNode, User } from "../../../web/test/users.js";
+import { becomes } from "../../../web/test/wait.js";
 import type { FrameProxy } from "../frame_proxy.js";
 import { createRoom, write, type Scenario, type Stage } from "../scenario.js";
 
@@ -30,7 +30,17 @@ export const receiving: Scenario[] = [{
     await ada.gets("1", "2", "3", "4", "5");
   },
 }, {
-  rule: "R1", claim: "an own message fills its place, and a restart repeats nothing",
+  rule: "R1", claim: "an own message fills its place without history",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    await begin(stage);
+    await ada.send(bob, "own");
+    proxy.hold("> history");
+    await write(bob, ada, "3");
+    await ada.gets("1", "3");
+  },
+}, {
+  rule: "R1", claim: "an own message fills its place, and a restart repeats nothing", needs: "store",
   async run(stage) {
     const { ada, proxy, bob } = stage;
     await begin(stage);

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { becomes, until } from "../../test/wait.js";
+import { becomes, until } from "../../../web/test/wait.js";
 import type { Client } from "../client.js";
 import { write, type Scenario, type Stage } from "../scenario.js";
 
@@ -19,7 +19,7 @@ async function isRevoked({ ada, proxy, node }: Stage): Promise<void> {
 }
 
 export const device: Scenario[] = [{
-  rule: "D1", claim: "a store has one word for its device, and another store another",
+  rule: "D1", claim: "a store has one word for its device, and another store another", needs: "store",
   async run({ ada, another }) {
     await ada.call("close", {});
     await ada.user.revokeDevices();
@@ -34,7 +34,7 @@ export const device: Scenario[] = [{
     assert.notEqual(wordsOf(other)[0], first);
   },
 }, {
-  rule: "D2", claim: "a second process cannot open the store until the first has died",
+  rule: "D2", claim: "a second process cannot open the store until the first has died", needs: "store",
   async run({ ada, bob, another }) {
     const second = await another();
     second.folder = ada.folder;
@@ -47,7 +47,7 @@ export const device: Scenario[] = [{
     await second.call("close", {});
   },
 }, {
-  rule: "D3", claim: "a damaged store is reported and kept, and its copy goes on without a loss",
+  rule: "D3", claim: "a damaged store is reported and kept, and its copy goes on without a loss", needs: "store",
   async run({ ada, proxy, bob }) {
     await ada.goOffline();
     await ada.queue(bob, "unsent");
@@ -67,7 +67,7 @@ export const device: Scenario[] = [{
     await becomes(() => bob.textsWith(ada), ["missed", "unsent"]);
   },
 }, {
-  rule: "D3", claim: "a full store is reported, and a restart loses nothing and stores nothing twice",
+  rule: "D3", claim: "a full store is reported, and a restart loses nothing and stores nothing twice", needs: "store",
   async run({ ada, proxy, bob }) {
     await write(bob, ada, "1");
     await ada.gets("1");
@@ -86,7 +86,7 @@ export const device: Scenario[] = [{
     assert.deepEqual(stored.filter(text => text === "queued" || text === "last"), ["queued", "last"]);
   },
 }, {
-  rule: "D4", claim: "a logout revokes the token",
+  rule: "D4", claim: "a logout revokes the token", needs: "store",
   async run(stage) {
     await stage.ada.call("logout", {});
     await stage.ada.reopen(); // On a busy machine the logout may have given up waiting for the node.
@@ -94,6 +94,7 @@ export const device: Scenario[] = [{
   },
 }, {
   rule: "D4", claim: "after an offline logout the next start revokes the token, and sends nothing of before",
+  needs: "store",
   async run(stage) {
     const { ada, proxy, bob } = stage;
     await ada.goOffline();

@@ -1,11 +1,13 @@
 // The lines between the suite and an adapter. README.md explains them.
 
 export const features = {
+  store: "keeps outbox and cursors on disk",
   views: "live views and list",
   grow: "writes growing messages",
   growing: "shows growing messages",
   background: "follows the app into the background",
   stall: "lets a slow consumer lag",
+  surrogates: "repairs lone surrogates",
 };
 
 export type Feature = keyof typeof features;
@@ -29,6 +31,8 @@ export interface Commands {
   request: [{ name: string; fields: object }, object];
   logout: [object, object];
   close: [object, object];
+  refused: [{ to: string }, { messages: { text?: string; code: string }[] }];
+  discard: [{ to: string }, object];
   view: [{ to: string }, { messages: Row[] }];
   list: [object, { conversations: { conversation: string; unread: number }[] }];
   grow: [{ to: string }, Place];

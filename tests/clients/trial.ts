@@ -4,10 +4,10 @@
 import assert from "node:assert/strict";
 import { setTimeout as delay } from "node:timers/promises";
 
-import { chatOf, type Observation } from "../client/test/support/bot.js";
-import { judge, type Witness } from "../client/test/support/judge.js";
-import { anyOf } from "../client/test/support/trial.js";
-import { eventually } from "../test/wait.js";
+import { chatOf, type Observation } from "../../web/client/test/support/bot.js";
+import { judge, type Witness } from "../../web/client/test/support/judge.js";
+import { anyOf } from "../../web/client/test/support/trial.js";
+import { eventually } from "../../web/test/wait.js";
 import type { Client } from "./client.js";
 import type { Delivery, Place } from "./protocol.js";
 

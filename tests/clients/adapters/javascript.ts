@@ -1,7 +1,7 @@
 // The JavaScript library in Node, with its store in a file.
 
-import { connect } from "../../client/src/node.js";
-import { fileStore } from "../../client/src/store_node.js";
+import { connect } from "../../../web/client/src/node.js";
+import { fileStore } from "../../../web/client/src/store_node.js";
 import { serve } from "./serve.js";
 
 await serve({ name: "JavaScript", connect, openStore: fileStore });

@@ -1,13 +1,14 @@
-// Runs the scenarios against each chosen library. PARLEY_RULES picks some rules, and PARLEY_LONG adds the slow ones.
+// Runs the scenarios against a library. PARLEY_RULES picks some rules, and PARLEY_LONG adds the slow ones.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { startJwtNode } from "../../test/users.js";
-import { Adapters, chosenLibraries, libraries } from "../adapter.js";
-import { readTable, rowOf } from "../feature_table.js";
-import { play } from "../scenario.js";
-import { scenarios } from "../scenarios/all.js";
+import { startJwtNode } from "../../web/test/users.js";
+import { Adapters } from "./adapter.js";
+import { readTable, rowOf } from "./feature_table.js";
+import { libraries } from "./libraries.js";
+import { play } from "./scenario.js";
+import { scenarios } from "./scenarios/all.js";
 
 const rules = process.env.PARLEY_RULES?.match(/\w+/g);
 const unknown = rules?.filter(rule => !scenarios.some(x => x.rule === rule)) ?? [];
@@ -17,7 +18,7 @@ assert.deepEqual(unknown, [], `there are no rules called ${unknown.join(", ")}`)
 const chosen = scenarios.filter(x => (!rules || rules.includes(x.rule)) && (!x.slow || process.env.PARLEY_LONG))
   .sort((a, b) => Number(b.slow ?? false) - Number(a.slow ?? false));
 
-for (const library of chosenLibraries)
+export function testLibrary(library: string): void {
   test(library, { concurrency: process.env.PARLEY_LONG ? 5 : 3 }, async t => {
     const [node, adapters] = [await startJwtNode(), new Adapters(library)];
     t.after(() => Promise.all([adapters.end(), node.remove()]));
@@ -29,6 +30,7 @@ for (const library of chosenLibraries)
         return t.test(`${scenario.rule}: ${scenario.claim}`, { skip }, () => play(scenario, node, adapters));
       }),
       library in libraries && !rules && t.test("the table of features has what the adapter declares", () =>
-        assert.ok(readTable().includes(rowOf(adapter)), "run web/conformance/run.sh features")),
+        assert.ok(readTable().includes(rowOf(adapter)), "run tests/clients/run.sh features")),
     ]);
   });
+}

@@ -1,0 +1,10 @@
+#!/bin/sh
+# Runs the type checker and the linter of web/ on the suite. web/test/install.sh must have run.
+set -eu
+cd "$(dirname "$0")"
+web=$(realpath ../../web)
+status=0
+"$web/node_modules/.bin/tsc" -p . || status=1
+"$web/node_modules/.bin/eslint" --config "$web/eslint.config.js" \
+  --parser-options "project:$PWD/tsconfig.json" . || status=1
+exit $status

@@ -1,0 +1,3 @@
+import { testLibrary } from "../suite.js";
+
+testLibrary("javascript");
