@@ -2,6 +2,8 @@
 
 import { h, render } from "preact";
 
+import { PartsContext } from "./parts/contract.js";
+import { parts } from "./parts/loaders.js";
 import { App } from "./shell/app.js";
 import { account } from "./state/account.js";
 import { preferences } from "./state/preferences.js";
@@ -16,5 +18,7 @@ const surface = new Surface(document, {
 surface.attach();
 account.start();
 addEventListener("hashchange", redraw);
-void setLanguage(preferences.language)
-  .then(() => render(<SurfaceContext.Provider value={surface}><App /></SurfaceContext.Provider>, document.body));
+void setLanguage(preferences.language).then(() => render(
+  <SurfaceContext.Provider value={surface}>
+    <PartsContext.Provider value={parts}><App /></PartsContext.Provider>
+  </SurfaceContext.Provider>, document.body));

@@ -3,6 +3,8 @@ import { useEffect } from "preact/hooks";
 
 import type { Conversation } from "../client.js";
 import { chatItems } from "../list/chat_menu.js";
+import { useParts } from "../parts/contract.js";
+import { openPart } from "../parts/on_demand.js";
 import { ChatAvatar } from "../people/avatar.js";
 import { describePresence, opensCard } from "../people/card.js";
 import { deletedName, handleOf } from "../people/names.js";
@@ -14,7 +16,6 @@ import { duration, secondsOptions } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Icon, IconButton } from "../ui/icon.js";
 import { openChoice, openMenu, pointOf, type Point } from "../ui/menu.js";
-import { openPart } from "../ui/on_demand.js";
 import { attempt } from "../ui/overlays.js";
 import { useSurface } from "../ui/surface.js";
 import { PinBar } from "./pins.js";
@@ -29,6 +30,7 @@ const isStored = ({ info }: Conversation): boolean => info !== undefined && info
 export function Header({ room, writable, panel, toggle }:
   { room: Room; writable: boolean; panel: Panel | undefined; toggle: (panel: Panel) => void }) {
   const session = useSession();
+  const parts = useParts();
   const { host, layout } = useSurface();
   const { conversation, details, disappearing } = room;
   const { peer, info, sealed } = conversation;
@@ -41,7 +43,7 @@ export function Header({ room, writable, panel, toggle }:
       : [isMember && details && t("memberCount", details.total), isLive && t("liveRoom")],
     disappearing > 0 && t("disappearAfter", duration(disappearing)),
   ];
-  const openDetails = () => openPart(import("../parts/room.js"), ({ RoomDetails }) => <RoomDetails room={room} />);
+  const openDetails = () => openPart(parts.room(), ({ RoomDetails }) => <RoomDetails room={room} />);
   const chooseTimer = (at: Point) => openChoice(at, t(peer ? "disappearingOwn" : "disappearingAll"),
     secondsOptions("off", [hour, day, 7 * day, 30 * day], room.disappearing), room.disappearing,
     seconds => attempt(conversation.setDisappearing(seconds).then(() => room.loadDisappearing())));

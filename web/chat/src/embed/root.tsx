@@ -1,6 +1,8 @@
 import { h } from "preact";
 
 import type { Chat } from "../client.js";
+import { PartsContext } from "../parts/contract.js";
+import { parts } from "../parts/loaders.js";
 import { Shell } from "../shell/shell.js";
 import { useRedraw } from "../state/redraw.js";
 import { Session, SessionContext } from "../state/session.js";
@@ -49,7 +51,9 @@ export function Root({ surface, chat, failure, retry }: Props) {
     <SurfaceContext.Provider value={surface}>
       <div class="surface" lang={locale()} dir={direction()} onClick={onClick}>
         {chat && !hasEnded
-          ? <SessionContext.Provider key={chat} value={sessionOf(chat)}><Shell /></SessionContext.Provider>
+          ? <SessionContext.Provider key={chat} value={sessionOf(chat)}>
+            <PartsContext.Provider value={parts}><Shell /></PartsContext.Provider>
+          </SessionContext.Provider>
           : <div class="placeholder" role="status">
             <Empty text={t(hasEnded ? "error_logged_out" : failure ? "notConnected" : "connecting")}>
               {failure && <small lang="en">{failure}</small>}

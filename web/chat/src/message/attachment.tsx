@@ -4,13 +4,14 @@ import { createContext, Fragment, h } from "preact";
 import { useContext, useEffect, useRef, useState } from "preact/hooks";
 
 import type { FileRef, Said, Shown, View } from "../client.js";
+import { useParts } from "../parts/contract.js";
+import { openPart } from "../parts/on_demand.js";
 import { inPlainOrder } from "../people/names.js";
 import { useSession } from "../state/session.js";
 import { fileSize } from "../texts/format.js";
 import { isVoiceNote } from "../texts/summary.js";
 import { ErrorLine } from "../ui/form.js";
 import { Icon } from "../ui/icon.js";
-import { openPart } from "../ui/on_demand.js";
 import { isPicture, previewUrl } from "../ui/pictures.js";
 import { useSource } from "./source.js";
 import { VoiceNote } from "./voice_note.js";
@@ -30,10 +31,11 @@ export const showsAsPicture = (file: FileRef): boolean =>
 
 export function Attachments({ message, tabIndex }: { message: Shown & Said; tabIndex?: number }) {
   const view = useContext(Gallery);
+  const parts = useParts();
   const [broken, setBroken] = useState<string[]>([]);
   const files = filesOf(message);
   const pictures = files.filter(file => showsAsPicture(file) && !broken.includes(file.url ?? ""));
-  const open = (file: FileRef) => openPart(import("../parts/viewer.js"),
+  const open = (file: FileRef) => openPart(parts.viewer(),
     ({ Viewer }) => <Viewer view={view!} message={message} index={files.indexOf(file)} />);
   return <>
     {pictures.length > 0 && <div class={pictures.length > 1 ? "pictures album" : "pictures"}>

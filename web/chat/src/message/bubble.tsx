@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useContext } from "preact/hooks";
 
-import type { Conversation, Message, Said, Shown } from "../client.js";
+import type { Message, Said, Shown } from "../client.js";
 import { lacksKey, OpenEncryption } from "../sealed/hooks.js";
 import { chatPath } from "../state/route.js";
 import { useSession, type Task } from "../state/session.js";
@@ -16,13 +16,8 @@ import { CustomMessage } from "./custom.js";
 import { openVersions } from "./dialogs.js";
 import { useUnexpired } from "./expiry.js";
 import { withoutMarkup } from "./markdown.js";
+import type { MessageProps } from "./props.js";
 import { RichText } from "./rich_text.js";
-
-export interface MessageProps {
-  conversation: Conversation;
-  message: Shown & Said;
-  tabIndex?: number;
-}
 
 const stateIcons = { refused: "alert", waiting: "clock", sent: "check", delivered: "checks", read: "checks" } as const;
 

@@ -12,8 +12,8 @@ import { Dialog } from "../ui/dialog.js";
 import { ErrorLine } from "../ui/form.js";
 import { useLoad } from "../ui/hooks.js";
 import { openOverlay } from "../ui/overlays.js";
-import type { MessageProps } from "./bubble.js";
 import { useUnexpired } from "./expiry.js";
+import type { MessageProps } from "./props.js";
 import { RichText } from "./rich_text.js";
 
 export function openVersions(props: MessageProps): void {

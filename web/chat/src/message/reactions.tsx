@@ -13,7 +13,7 @@ import { Dialog } from "../ui/dialog.js";
 import { ErrorLine } from "../ui/form.js";
 import { useLoad } from "../ui/hooks.js";
 import { attempt, useClose } from "../ui/overlays.js";
-import type { MessageProps } from "./bubble.js";
+import type { MessageProps } from "./props.js";
 
 const namesInTitle = 20;
 

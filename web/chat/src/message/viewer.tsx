@@ -3,7 +3,8 @@
 import { h } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
-import type { FileRef, Said, Shown, View } from "../client.js";
+import type { FileRef } from "../client.js";
+import type { ViewerProps } from "../parts/contract.js";
 import { inPlainOrder } from "../people/names.js";
 import { useSession } from "../state/session.js";
 import { dateAndTime, fileSize } from "../texts/format.js";
@@ -21,8 +22,7 @@ import { useSource } from "./source.js";
 const maxZoom = 8;
 const swipePixels = 50;
 
-/** `index` is the place of the first picture among the files of `message`. */
-export function Viewer({ view, message, index }: { view: View; message: Shown & Said; index: number }) {
+export function Viewer({ view, message, index }: ViewerProps) {
   const { people } = useSession();
   const modal = useModal();
   useBackButton();

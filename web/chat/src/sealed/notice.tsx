@@ -1,19 +1,18 @@
 import { h } from "preact";
 import { useContext } from "preact/hooks";
 
-import type { Conversation } from "../client.js";
+import type { EncryptionProps } from "../parts/contract.js";
 import { useSession } from "../state/session.js";
 import { listOf } from "../texts/format.js";
 import { errorText, t } from "../texts/index.js";
 import { Button } from "../ui/controls.js";
-import { OpenEncryption, type Encryption } from "./hooks.js";
+import { OpenEncryption } from "./hooks.js";
 import { Repair } from "./panel.js";
 
 const namesShown = 3;
 
 /** Above the composer of a sealed conversation: what keeps somebody from reading or writing, and the way out. */
-export function EncryptionNotice({ conversation, encryption: { status, group, error } }:
-  { conversation: Conversation; encryption: Encryption }) {
+export function EncryptionNotice({ conversation, encryption: { status, group, error } }: EncryptionProps) {
   const openPanel = useContext(OpenEncryption);
   const { people, online } = useSession();
   const named = (names: string[]) => listOf([...names.slice(0, namesShown).map(people.nameOf),

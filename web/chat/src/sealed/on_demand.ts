@@ -1,7 +1,5 @@
-import { onDemand } from "../ui/on_demand.js";
+import { onDemand } from "../parts/on_demand.js";
 
-const part = () => import("../parts/encryption.js");
-
-export const EncryptionNotice = onDemand(async () => (await part()).EncryptionNotice);
-export const EncryptionPanel = onDemand(async () => (await part()).EncryptionPanel);
-export const EncryptionSettings = onDemand(async () => (await part()).EncryptionSettings);
+export const EncryptionNotice = onDemand(async parts => (await parts.encryption()).EncryptionNotice);
+export const EncryptionPanel = onDemand(async parts => (await parts.encryption()).EncryptionPanel);
+export const EncryptionSettings = onDemand(async parts => (await parts.encryption()).EncryptionSettings);

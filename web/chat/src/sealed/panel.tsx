@@ -4,6 +4,7 @@ import { Fragment, h } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 
 import type { Conversation } from "../client.js";
+import type { EncryptionPanelProps } from "../parts/contract.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { ErrorLine, Form } from "../ui/form.js";
@@ -11,20 +12,12 @@ import { IconButton } from "../ui/icon.js";
 import { isComposing } from "../ui/keyboard.js";
 import { toast } from "../ui/overlays.js";
 import { OwnFingerprint, Readers } from "./fingerprints.js";
-import type { Encryption } from "./hooks.js";
 import { Heading, Limits } from "./limits.js";
 import { SetUp } from "./recovery.js";
 import { OldMessages } from "./settings.js";
 
-interface Props {
-  conversation: Conversation;
-  encryption: Encryption;
-  /** A message on the page has a key that this device lacks. */
-  lacksOldKeys: boolean;
-  close: () => void;
-}
-
-export function EncryptionPanel({ conversation, encryption: { status, group, error }, lacksOldKeys, close }: Props) {
+export function EncryptionPanel({ conversation, encryption: { status, group, error }, lacksOldKeys, close }:
+  EncryptionPanelProps) {
   const panel = useRef<HTMLElement>(null);
   const { sealed } = conversation;
   const ready = status?.state === "ready";

@@ -1,11 +1,12 @@
-// Loads the modules of parts/, which the first view does not need.
+// Shows a part once it has loaded, or says that it could not be loaded.
 
 import { h, type ComponentChild, type FunctionComponent } from "preact";
 
 import { pageError } from "../texts/index.js";
-import { ErrorLine } from "./form.js";
-import { useLoad } from "./hooks.js";
-import { attempt, openOverlay } from "./overlays.js";
+import { ErrorLine } from "../ui/form.js";
+import { useLoad } from "../ui/hooks.js";
+import { attempt, openOverlay } from "../ui/overlays.js";
+import { useParts, type Parts } from "./contract.js";
 
 const notLoaded = (): never => {
   throw pageError("part_missing");
@@ -16,10 +17,11 @@ export function openPart<Part>(loading: Promise<Part>, render: (part: Part) => C
 }
 
 /** Returns a component that shows nothing until the real one is loaded. */
-export function onDemand<Props extends object>(load: () => Promise<FunctionComponent<Props>>) {
+export function onDemand<Props extends object>(load: (parts: Parts) => Promise<FunctionComponent<Props>>) {
   let Loaded: FunctionComponent<Props> | undefined;
   return (props: Props) => {
-    const { error } = useLoad(async () => void (Loaded ??= await load().catch(notLoaded)));
+    const parts = useParts();
+    const { error } = useLoad(async () => void (Loaded ??= await load(parts).catch(notLoaded)));
     return Loaded ? <Loaded {...props} /> : <ErrorLine error={error} />;
   };
 }

@@ -1,0 +1,42 @@
+// The screens that load on demand, as the first view knows them. The page and the element supply their loaders.
+
+import { createContext, type FunctionComponent } from "preact";
+import { useContext } from "preact/hooks";
+
+import type { Conversation, Said, Shown, View } from "../client.js";
+import type { Encryption } from "../sealed/hooks.js";
+import type { Room } from "../state/room.js";
+
+export interface ViewerProps {
+  view: View;
+  message: Shown & Said;
+  /** The place of the first picture among the files of `message`. */
+  index: number;
+}
+
+export interface EncryptionProps {
+  conversation: Conversation;
+  encryption: Encryption;
+}
+
+export interface EncryptionPanelProps extends EncryptionProps {
+  /** A message on the page has a key that this device lacks. */
+  lacksOldKeys: boolean;
+  close: () => void;
+}
+
+export interface Parts {
+  room(): Promise<{ RoomDetails: FunctionComponent<{ room: Room }> }>;
+  viewer(): Promise<{ Viewer: FunctionComponent<ViewerProps> }>;
+  encryption(): Promise<{
+    EncryptionNotice: FunctionComponent<EncryptionProps>;
+    EncryptionPanel: FunctionComponent<EncryptionPanelProps>;
+    EncryptionSettings: FunctionComponent;
+  }>;
+}
+
+export const PartsContext = createContext<Parts | undefined>(undefined);
+
+export function useParts(): Parts {
+  return useContext(PartsContext)!;
+}

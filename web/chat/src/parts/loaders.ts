@@ -1,0 +1,7 @@
+import type { Parts } from "./contract.js";
+
+export const parts: Parts = {
+  room: () => import("./room.js"),
+  viewer: () => import("./viewer.js"),
+  encryption: () => import("./encryption.js"),
+};
