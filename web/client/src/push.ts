@@ -1,15 +1,11 @@
 // The entry point `parley-chat/push`: keeps a browser's subscription to Web Push and the node's record of it alike.
 
 import { ParleyError, type Chat, type PushState, type PushTarget } from "./index.js";
+import { subscribe, unsubscribe, type Registration } from "./push/subscription.js";
 import { ignore } from "./util/basics.js";
-import { keyOf } from "./util/push_key.js";
 
 /** `app` is the name of a push app of the node; by default its first one for Web Push. */
 export type WebPushOptions = Partial<Pick<PushTarget, "app" | "words" | "hide_text">>;
-
-type Registration = Pick<ServiceWorkerRegistration, "pushManager">;
-
-const unsubscribe = async ({ pushManager }: Registration) => (await pushManager.getSubscription())?.unsubscribe();
 
 /**
  * Subscribes the browser, unless it has a subscription for the node's present key, and gives that to the node. Call it
@@ -21,12 +17,7 @@ export async function enablePush(chat: Chat, registration: Registration, options
   const app = apps.find(({ name, provider }) => provider === "web" && name === (options.app ?? name));
   if (!app)
     throw new ParleyError("unsupported", `the node has no Web Push app${options.app ? ` called ${options.app}` : ""}`);
-  const { pushManager } = registration;
-  let subscription = await pushManager.getSubscription();
-  if (!subscription || keyOf(subscription) !== app.public_key) {
-    await subscription?.unsubscribe();
-    subscription = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: app.public_key });
-  }
+  const subscription = await subscribe(registration, app.public_key!);
   const stop = chat.on("state", ({ code }) => {
     if (code === "logged_out" || code === "revoked") {
       stop();

@@ -1,6 +1,6 @@
 // The browser's side of push: the service worker, its subscription, its notifications and the badge.
 
-import { keyOf } from "../../../client/src/util/push_key.js";
+import * as subscription from "../../../client/src/push/subscription.js";
 import { alone, type WorkerNews } from "../../worker/contract.js";
 import { pageError } from "../texts/index.js";
 
@@ -33,12 +33,7 @@ export function onWorkerNews(listener: (news: WorkerNews) => void): () => void {
 /** Keeps the present subscription if it is for this key, unless `anew`. */
 export async function subscribe(key: string, anew: boolean): Promise<PushSubscription> {
   try {
-    const { pushManager } = await installWorker();
-    const present = await pushManager.getSubscription();
-    if (present && !anew && keyOf(present) === key)
-      return present;
-    await present?.unsubscribe();
-    return await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: key });
+    return await subscription.subscribe(await installWorker(), key, anew);
   } catch {
     throw pageError("push_failed");
   }
@@ -55,9 +50,8 @@ export async function setBadge(count: number): Promise<void> {
 
 /** Ends the subscription, and removes what it has shown. It needs no node, and never rejects. */
 export async function unsubscribe(): Promise<void> {
-  await workers?.getRegistration().then(async registration => {
-    await (await registration?.pushManager.getSubscription())?.unsubscribe();
-  }).catch(() => undefined);
+  await workers?.getRegistration()
+    .then(registration => registration && subscription.unsubscribe(registration)).catch(() => undefined);
   await shownNotifications().then(all => all.forEach(notification => notification.close()), () => undefined);
   await setBadge(0);
 }
