@@ -6,6 +6,7 @@ import { suite } from "../../test/suite.js";
 import { becomes } from "../../test/wait.js";
 import type { TextKey } from "../src/texts/en.js";
 import { Fixture, times } from "./fixture.js";
+import { Gate } from "./gate.js";
 
 const fixture = await Fixture.start();
 
@@ -28,22 +29,14 @@ suite("rooms", fixture.stop, () => {
   test("a menu that opens before the room has loaded gets its items, and keeps the focus", async () => {
     const [uma, phone] = await Promise.all([fixture.signedIn("uma"), fixture.client("uma")]);
     const room = await phone.createRoom("Slow", []);
-    let answerMembers = () => {};
-    const mayAnswer = new Promise<void>(resolve => answerMembers = resolve);
-    await uma.page.routeWebSocket(/stream/, socket => {
-      const server = socket.connectToServer();
-      socket.onMessage(async frames => {
-        if (frames.includes('"members"'))
-          await mayAnswer;
-        server.send(frames);
-      });
-    });
+    const members = await Gate.before(uma.page, "members");
+    members.hold();
     await uma.page.reload();
     await uma.row("Slow").click();
     await uma.click("chatOptions");
     await uma.sees(".menu :focus", uma.text("threads"));
     await uma.seesNo(".menu", uma.text("encryptChat"));
-    answerMembers();
+    members.release();
     await uma.sees(".menu", uma.text("encryptChat"));
     await uma.sees(".menu", uma.text("disappearing"));
 

@@ -7,6 +7,7 @@ import type { Conversation } from "../../client/src/index.js";
 import { suite } from "../../test/suite.js";
 import { becomes, until } from "../../test/wait.js";
 import { Fixture, times } from "./fixture.js";
+import { Gate } from "./gate.js";
 import type { Visitor } from "./visitor.js";
 
 const fixture = await Fixture.start();
@@ -194,37 +195,22 @@ suite("the timeline", fixture.stop, () => {
     await bob.with("ada").send("hello");
     await times(pageRows + 10, number => bob.with("ada").send(`line ${number}`));
     await phone.with("bob").send("read it all");
-    let reconnect = () => Promise.resolve();
-    let mayRead = Promise.resolve();
-    let reads = 0;
-    await ada.page.routeWebSocket(/stream/, socket => {
-      const server = socket.connectToServer();
-      reconnect = () => socket.close();
-      socket.onMessage(async requests => {
-        if (requests.includes('"history"')) {
-          ++reads;
-          await mayRead;
-        }
-        server.send(requests);
-      });
-    });
+    const history = await Gate.before(ada.page, "history");
     await ada.page.reload();
     await ada.signIn("ada");
     await ada.openChat("bob");
     await becomes(async () => (await rowsOf(ada)).all.length, pageRows);
 
-    let answerReads = () => {};
-    mayRead = new Promise(resolve => answerReads = resolve);
-    reads = 0;
-    await reconnect();
-    await until(() => reads > 0);
+    history.hold();
+    await history.cut();
+    await history.untilHeld();
     await ada.page.locator(".timeline .scroller").evaluate(async box => {
       for (const top of [box.scrollTop - 20, 0]) {
         box.scrollTop = top;
         await new Promise(resolve => box.addEventListener("scroll", resolve, { once: true }));
       }
     });
-    answerReads();
+    history.release();
     await ada.message("hello").waitFor();
   });
 });
