@@ -1,4 +1,5 @@
 # For Prometheus: rule_files: [alerts.yml]. docs/operate/monitoring.md says what to do about each.
+# Generated from web/dashboard/src/figures/rules.ts by `npm run generate` in web/.
 groups:
   - name: parley
     rules:
@@ -107,7 +108,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has deleted events that their receiver never took"
       - alert: ParleyBeforeSendFails
-        expr: rate(parley_before_send_total{outcome=~"failed_.*"}[5m]) > 0
+        expr: increase(parley_before_send_total{outcome=~"failed_.*"}[5m]) > 0
         for: 10m
         labels: {severity: page}
         annotations:
@@ -125,9 +126,7 @@ groups:
         annotations:
           summary: "push notifications have waited at {{ $labels.instance }} for more than five minutes"
       - alert: ParleyPushRefused
-        expr: >
-          sum without (outcome) (rate(parley_push_results_total{outcome="refused"}[5m]))
-          > sum without (outcome) (rate(parley_push_results_total{outcome=~"sent|gone"}[5m]))
+        expr: sum without (outcome) (rate(parley_push_results_total{outcome="refused"}[5m])) > sum without (outcome) (rate(parley_push_results_total{outcome=~"sent|gone"}[5m]))
         for: 5m
         labels: {severity: ticket}
         annotations:

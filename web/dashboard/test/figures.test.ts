@@ -3,8 +3,10 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
+import { alertsFile, alertsPath } from "../generator/alerts_file.js";
 import type { Facts } from "../src/answers.js";
-import { alertsOf, rules } from "../src/figures/alerts.js";
+import { alertsOf } from "../src/figures/alerts.js";
+import { rules } from "../src/figures/rules.js";
 import { perSecond, quantile, sampleBetween, timeUntilFull, type Sample, type Stage } from "../src/figures/samples.js";
 import { slowestStage } from "../src/figures/slowest.js";
 import { command } from "../src/format.js";
@@ -44,12 +46,50 @@ test("the time until a disk is full needs five minutes of samples", () => {
 });
 
 test("the page knows each alert of Prometheus", () => {
-  const names = readFileSync("../docs/monitoring/alerts.yml", "utf8").match(/(?<=- alert: )\w+/g);
-  assert.deepEqual(["ParleyNodeDown", ...Object.keys(rules)], names);
+  const text = readFileSync(alertsPath, "utf8");
+  assert.deepEqual(Object.keys(rules), text.match(/(?<=- alert: )\w+/g));
+  assert.equal(text, alertsFile(), `${alertsPath} is out of date: run \`npm run generate\` in web/`);
+});
+
+test("each alert fires in the page for its own trouble, and for no other", () => {
+  const now = 1e15;
+  const well = { parley_ready: 1, parley_store_writable: 1, parley_backup_last_timestamp_seconds: now / 1e6 };
+  const firing = (figures: Facts | undefined, hour: Sample[] = []) =>
+    alertsOf(new Map([[1, { figures: figures && { ...well, ...figures }, hour, now }]])).map(x => x.name);
+  const grown = (figures: Facts, minutesAgo = 0) =>
+    firing({}, [{ ...sample(1, {}, figures), time: now - minutesAgo * 60e6 }]);
+  const free = (time: number, freeBytes: number) => ({ ...sample(1, {}), time, freeBytes });
+  const found = {
+    ParleyNodeDown: firing(undefined),
+    ParleyNotReady: firing({ parley_ready: 0 }),
+    ParleyCannotWrite: firing({ parley_store_writable: 0 }),
+    ParleyDiskFails: grown({ parley_requests_refused_total: { storage_failed: 1 } }, 9),
+    ParleyDiskFillsUp: firing({}, [free(now - 300e6, 110), free(now, 100)]),
+    ParleyAnswersSlowly: grown({ parley_stage_duration_seconds: { answer: { 1e6: 0, 2e6: 100 } } }),
+    ParleyOverloaded: grown({ parley_requests_refused_total: { overloaded: 6, no_credit: 6 } }),
+    ParleyFewFilesLeft: firing({ process_open_fds: 95, process_max_fds: 100 }),
+    ParleyBackupOld: firing({ parley_backup_last_timestamp_seconds: now / 1e6 - 3 * 86_400 }),
+    ParleyBackupNotVerified: firing({ parley_backup_verify_failed: 1 }),
+    ParleyCertificateEnds: firing({ parley_certificate_expires_timestamp_seconds: { clients: now / 1e6 + 86_400 } }),
+    ParleyWithoutLeader: firing({ parley_groups_without_leader: 2 }),
+    ParleyFilesMissing: firing({ parley_files_missing: 1 }),
+    ParleyFilesLost: firing({ parley_files_lost: 1 }),
+    ParleyBucketFails: grown({ parley_files_bucket_failures_total: 1 }),
+    ParleyWebhookBehind: firing({ parley_webhook_oldest_seconds: 301 }),
+    ParleyWebhookRefuses: grown({ parley_webhook_events_total: { refused: 1 } }, 59),
+    ParleyWebhookEventsLost: grown({ parley_webhook_events_total: { lost: 1 } }, 59),
+    ParleyBeforeSendFails: grown({ parley_before_send_total: { failed_open: 1 } }),
+    ParleyPushPaused: firing({ parley_push_lanes_paused: { ios: 1 } }),
+    ParleyPushWaiting: firing({ parley_push_oldest_seconds: 61 }),
+    ParleyPushRefused: grown({ parley_push_results_total: { "ios refused": 2, "ios sent": 1 } }),
+  };
+  assert.deepEqual(found, Object.fromEntries(Object.keys(rules).map(name => [name, [name]])));
+  assert.deepEqual(grown({ parley_files_bucket_failures_total: 1 }, 6), []);
+  assert.deepEqual(grown({ parley_push_results_total: { "ios refused": 2, "ios sent": 2 } }), []);
 });
 
 test("nodes with the same trouble share an alert, and a silent node comes first", () => {
-  const seen = (figures?: Facts) => ({ figures, recent: [], hour: [], now: 1e15 });
+  const seen = (figures?: Facts) => ({ figures, hour: [], now: 1e15 });
   const well = { parley_ready: 1, parley_store_writable: 1 };
   assert.deepEqual(alertsOf(new Map([[1, seen(well)], [2, seen(well)], [3, seen()]])).map(x => x.text),
     ["Node 3: no answer.", "Nodes 1, 2: there is no backup of the last two days."]);

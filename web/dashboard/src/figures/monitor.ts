@@ -37,10 +37,8 @@ function take({ nodes }: OfNodes<object>): Watched {
     if (sample)
       next.samples.push(sample);
   }
-  const seenOf = (node: number) => {
-    const [recent, hour] = [300, 3600].map(seconds => lastSeconds(next, seconds).filter(x => x.node === node));
-    return { figures: figures.get(node), recent: recent!, hour: hour!, now };
-  };
+  const seenOf = (node: number) =>
+    ({ figures: figures.get(node), hour: next.samples.filter(x => x.node === node), now });
   return { ...next, alerts: alertsOf(new Map(next.nodes.map(node => [node, seenOf(node)]))) };
 }
 

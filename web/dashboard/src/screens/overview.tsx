@@ -55,7 +55,7 @@ function Alerts({ seen }: { seen: Watched }) {
     <section aria-label="Alerts">
       {seen.alerts?.map(x => <p key={x.text} class="notice bad">{x.text} <small>{x.name}</small></p>)}
       {slowest.slow && <p class="notice">{slowest.text} <a href={hrefOf("latency")}>See the latency</a></p>}
-      {seen.alerts?.length === 0 && <p class="good">No alert rings.</p>}
+      {seen.alerts?.length === 0 && <p class="good">No alert fires.</p>}
     </section>
   );
 }

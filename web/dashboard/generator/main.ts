@@ -1,0 +1,7 @@
+// `npm run generate` in web/ runs this, after a change of the alerts.
+
+import { writeFileSync } from "node:fs";
+
+import { alertsFile, alertsPath } from "./alerts_file.js";
+
+writeFileSync(alertsPath, alertsFile());
