@@ -1,3 +1,5 @@
+import { readdirSync } from "node:fs";
+
 import js from "@eslint/js";
 import ts from "typescript-eslint";
 
@@ -5,8 +7,12 @@ export default ts.config(
   { ignores: ["vendor", "**/dist", "eslint.config.js"] },
   js.configs.recommended,
   ts.configs.recommendedTypeChecked,
+  // A folder names only its own projects, because the parser loads one after the other until it finds a file.
+  readdirSync(new URL(".", import.meta.url)).map(folder => ({
+    files: [`${folder}/**`],
+    languageOptions: { parserOptions: { project: [`${folder}/tsconfig*.json`, `${folder}/*/tsconfig.json`] } },
+  })),
   {
-    languageOptions: { parserOptions: { project: ["*/tsconfig.json", "*/{test,worker}/tsconfig.json"] } },
     rules: {
       "max-len": ["error", 120],
       "no-undef": "off", // The type checker finds these, in JavaScript too.
