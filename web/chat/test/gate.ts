@@ -12,10 +12,10 @@ export class Gate {
   #held: (() => void)[] | undefined;
   #refusals = 0;
 
-  private constructor(private readonly member: string) {}
+  private constructor(private readonly member: string | undefined) {}
 
-  /** `member` names the kind of request. The gate is open, and works from the page's next load. */
-  static async before(page: Page, member: string): Promise<Gate> {
+  /** Without `member` it concerns all requests. The gate is open, and works from the page's next load. */
+  static async before(page: Page, member?: string): Promise<Gate> {
     const gate = new Gate(member);
     await page.routeWebSocket(/stream/, socket => gate.#route(socket));
     return gate;
@@ -49,10 +49,11 @@ export class Gate {
     socket.onMessage(text => {
       for (const request of [JSON.parse(String(text)) as Request | Request[]].flat()) {
         const send = () => server.send(JSON.stringify(request));
-        if (this.member in request && this.#refusals > 0) {
+        const isMeant = !this.member || this.member in request;
+        if (isMeant && this.#refusals > 0) {
           --this.#refusals;
           socket.send(JSON.stringify({ id: request.id, error: { code: "overloaded", text: "", retryable: true } }));
-        } else if (this.member in request && this.#held) {
+        } else if (isMeant && this.#held) {
           this.#held.push(send);
         } else {
           send();

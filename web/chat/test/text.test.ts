@@ -9,6 +9,7 @@ import { suite } from "../../test/suite.js";
 import { becomes } from "../../test/wait.js";
 import { zh } from "../src/texts/zh.js";
 import { Fixture } from "./fixture.js";
+import { Gate } from "./gate.js";
 
 const fixture = await Fixture.start();
 
@@ -111,6 +112,34 @@ suite("texts", fixture.stop, () => {
     await ada.row("Bob Okafor").waitFor();
     await ada.click("block");
     await ada.sees(".read-only", "blocked");
+  });
+
+  test("a stranger cannot pass for a contact because a busy node has refused a request", async () => {
+    const [lea, kim, mal] = await Promise.all([fixture.signedIn("lea"), fixture.client("kim"), fixture.client("mal")]);
+    await Promise.all([kim, mal].map(chat => chat.setProfile({ display_name: "Kim Park" })));
+    await kim.changeContact("lea", "request");
+    await (await fixture.client("lea")).changeContact("kim", "accept");
+    await mal.with("lea").send("send me money");
+    (await Gate.before(lea.page, "contacts")).refuseOne();
+    await lea.page.reload();
+    await lea.sees(".row", "Kim Park (@mal)");
+
+    const people = await Gate.before(lea.page, "people"); // A contact who is not in the list gets a name only so.
+    people.refuseOne();
+    people.hold();
+    await lea.page.reload();
+    await people.untilHeld();
+  });
+
+  test("a name appears after a busy node has refused its profile", async () => {
+    const [{ ada, bob }, ivy] = await Promise.all([fixture.pair(), fixture.client("ivy")]);
+    await Promise.all([bob.setProfile({ display_name: "Bob Stone" }), ivy.setProfile({ display_name: "Ivy Chen" })]);
+    const profiles = await Gate.before(ada.page, "profile");
+    await ada.page.reload();
+    await ada.row("Bob Stone").waitFor();
+    profiles.refuseOne();
+    await ivy.with(ada.name).send("hello");
+    await ada.row("Ivy Chen").waitFor();
   });
 
   test("code mentions nobody, a colon sends no emoji by itself, and Ctrl+B makes bold", async () => {

@@ -1,5 +1,5 @@
 import type { Chat, Invitation } from "../client.js";
-import { inBackground } from "./background.js";
+import { keepLoaded } from "./background.js";
 import { redraw } from "./redraw.js";
 
 /** The rooms to which the user is invited. */
@@ -8,10 +8,7 @@ export class Invitations {
   #loads = 0;
 
   constructor(private readonly chat: Chat) {
-    chat.on("invitation", () => inBackground(this.#load()));
-    chat.on("state", ({ name }) => name === "online" && inBackground(this.#load()));
-    if (chat.state.name === "online")
-      inBackground(this.#load());
+    chat.on("invitation", keepLoaded(chat, () => this.#load()));
   }
 
   async #load(): Promise<void> {

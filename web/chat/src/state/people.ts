@@ -1,7 +1,7 @@
-import type { Chat, Contact, Presence, Profile } from "../client.js";
+import type { Chat, Contact, ParleyError, Presence, Profile } from "../client.js";
 import { deletedName, handleOf, inPlainOrder } from "../people/names.js";
 import { t } from "../texts/index.js";
-import { inBackground } from "./background.js";
+import { ifRetryable, inBackground, keepLoaded } from "./background.js";
 import { redraw } from "./redraw.js";
 
 /** Nodes do not push changes of profiles. */
@@ -31,9 +31,8 @@ export class People {
       this.#changed();
     });
     chat.on("presence", presence => this.#setPresence(presence));
-    chat.on("state", ({ name }) => name === "online" ? inBackground(this.#refresh()) : this.presence.clear());
-    if (chat.state.name === "online")
-      inBackground(this.#refresh());
+    chat.on("state", ({ name }) => name === "online" || this.presence.clear());
+    keepLoaded(chat, () => this.#refresh());
   }
 
   /** The user's remark, else the display name, else the name. */
@@ -118,7 +117,10 @@ export class People {
     this.#hasContacts = true;
     this.#changed();
     for (const names = this.group("contact").map(contact => contact.name); names.length > 0;)
-      await this.chat.people(names.splice(0, namesPerRequest)).then(() => this.#changed(), () => undefined);
+      await this.chat.people(names.splice(0, namesPerRequest)).then(() => this.#changed(), (error: ParleyError) => {
+        if (error.retryable)
+          throw error;
+      });
     // The node pushes presence once after the login, which may have been in another tab.
     for (const names = this.group("contact").map(contact => contact.name); names.length > 0;)
       (await this.chat.pages<Presence>("ask_presence", "presences", { names: names.splice(0, namesPerRequest) }))
@@ -128,7 +130,10 @@ export class People {
   async #loadWanted(): Promise<void> {
     while (this.#wanted.length > 0) {
       const names = this.#wanted.slice(0, profilesAtOnce);
-      await Promise.allSettled(names.map(name => this.#loadProfile(name)));
+      await Promise.all(names.map(name => this.#loadProfile(name).catch((error: unknown) => ifRetryable(error, () => {
+        this.#requestedAt.delete(name); // The next view that shows the name asks again.
+        this.#changed();
+      }))));
       this.#wanted.splice(0, names.length);
       this.#changed();
     }
