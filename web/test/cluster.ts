@@ -1,21 +1,12 @@
 import { randomBytes } from "node:crypto";
-import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import type { Node } from "./node.js";
+import { takePort } from "./ports.js";
 import { startJwtNode } from "./users.js";
 import { until } from "./wait.js";
-
-async function freePorts(count: number): Promise<number[]> {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, "127.0.0.1"));
-  await Promise.all(servers.map(x => once(x, "listening")));
-  const ports = servers.map(x => (x.address() as AddressInfo).port);
-  await Promise.all(servers.map(x => once(x.close(), "close")));
-  return ports;
-}
 
 /** Founds a cluster of three, and waits until each node offers `feature`. */
 export async function startCluster(feature: string, ...options: string[]): Promise<Node[]> {
@@ -23,7 +14,8 @@ export async function startCluster(feature: string, ...options: string[]): Promi
   process.once("exit", () => rmSync(folder, { recursive: true }));
   const key = join(folder, "cluster.key");
   writeFileSync(key, randomBytes(32).toString("hex"), { mode: 0o600 });
-  const all = (await freePorts(3)).map((port, i) => `${i + 1}=127.0.0.1:${port}`).join();
+  const ports = await Promise.all([takePort(), takePort(), takePort()]);
+  const all = ports.map((port, i) => `${i + 1}=127.0.0.1:${port}`).join();
   const nodes = await Promise.all(["1", "2", "3"].map(number =>
     startJwtNode(...options, "--node", number, "--nodes", all, "--cluster-key", key)));
   for (const { url } of nodes)

@@ -6,10 +6,11 @@ import { readFileSync } from "node:fs";
 import { connect } from "node:net";
 import { it } from "node:test";
 
+import { takePort } from "../../../test/ports.js";
 import { defer, suite } from "../../../test/suite.js";
 import { startJwtNode, User } from "../../../test/users.js";
 import { becomes, eventually } from "../../../test/wait.js";
-import { addWebhook, batch, freePort, newSecret, parleyctl, post, sign, startReceiver } from "./support.js";
+import { addWebhook, batch, newSecret, parleyctl, post, sign, startReceiver } from "./support.js";
 import type { Event, Signed } from "./support.js";
 
 // The test vector that Standard Webhooks publishes. Receivers that are fed by hand run at its time.
@@ -43,7 +44,7 @@ const parse = (lines: string[]) => lines.map(line => JSON.parse(line) as Event);
 suite("webhook receivers", () => undefined, () => {
   for (const { file, fence, interpreter, stopClock } of receivers) {
     const start = async (key = secret) => {
-      const port = await freePort();
+      const port = await takePort();
       const lines = await startReceiver([interpreter, ...stopClock, file, `${port}`], port, key);
       const status = async (request: Signed) => (await post(`http://127.0.0.1:${port}`, request)).status;
       return { port, lines, status };
@@ -96,7 +97,7 @@ suite("webhook receivers", () => undefined, () => {
     const [ada, bob] = await Promise.all([User.create(node), User.create(node)]);
     const printed: string[][] = [];
     for (const { file, interpreter } of receivers) {
-      const port = await freePort();
+      const port = await takePort(); // The receiver needs the secret, which comes with a webhook for this port.
       const { id, secret } = await addWebhook(node, port, "--events", "message.*");
       printed.push(await startReceiver([interpreter, file, `${port}`], port, secret));
       await parleyctl(node, "webhook", "test", `${id}`);

@@ -3,7 +3,7 @@
 import { execFile, spawn } from "node:child_process";
 import { createHmac, randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { connect, createServer, type AddressInfo } from "node:net";
+import { connect } from "node:net";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
 
@@ -42,15 +42,6 @@ export async function post(url: string, { headers, body }: Signed): Promise<Resp
     await fetch(url, { method: "POST", headers: { "Content-Type": "application/json", ...headers }, body });
   await response.arrayBuffer();
   return response;
-}
-
-/** A receiver needs its secret to start, and the secret comes with the webhook, which needs the port. */
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
 }
 
 /** Runs a receiver until the test ends. Returns, once it listens, the growing list of the lines that it prints. */
