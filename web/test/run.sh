@@ -8,7 +8,8 @@ source=$1
 shift
 program=node_modules/.tests/${source%.ts}.mjs # From there it finds the packages.
 esbuild "$source" --bundle --packages=external --format=esm --platform=node --sourcemap=inline \
-  --log-level=warning --outfile="$program"
+  --log-level=warning --outfile="$program.$$"
+mv "$program.$$" "$program" # Another run of this file may be reading the program.
 case $(node --version) in
   # Node 18 parses the source map anew for each Error, which takes most of a bot's time.
   v18.*) set -- --experimental-global-webcrypto "$@" ;;

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
@@ -18,8 +18,13 @@ process.once("exit", () => rmSync(folder, { recursive: true }));
 mkdirSync(join(folder, "node_modules"));
 for (const name of ["react", "react-dom"])
   symlinkSync(resolve("node_modules", name), join(folder, "node_modules", name));
-symlinkSync(resolve("client"), join(folder, "node_modules/parley-chat"));
-execFileSync(process.execPath, ["client/pack/main.mjs"]);
+// The package is built in a copy, because the test of the package builds client/dist at the same time.
+for (const path of ["client/package.json", "client/tsconfig.json", "client/src", "chat", "vendor"])
+  cpSync(path, join(folder, path), { recursive: true });
+symlinkSync(join(folder, "client"), join(folder, "node_modules/parley-chat"));
+execFileSync(process.execPath, ["--input-type=module", "--eval",
+  `await (await import(${JSON.stringify(resolve("client/pack/bundles.mjs"))})).bundleAll("client/dist")`,
+], { cwd: folder });
 
 const [node, browser] = await Promise.all([startJwtNode(), openBrowser()]);
 

@@ -7,6 +7,9 @@ PATH=$PWD/build/venv/bin:$PWD/web/node_modules/.bin:$PATH
 document=docs/reference/openapi.json
 out=build/openapi
 inputs=$(cksum $document web/package-lock.json web/openapi/test/requirements.txt web/openapi/test/generate.sh)
+mkdir -p build
+exec 9>$out.lock # The linters and a test may run this at the same time.
+flock 9
 [ "$inputs" = "$(cat $out/inputs 2>/dev/null)" ] && exit 0
 rm -rf $out
 mkdir -p $out
