@@ -4,10 +4,19 @@ import { execSync } from "node:child_process";
 
 import playwright, { chromium, type Browser, type BrowserContext, type BrowserType, type Page } from "playwright-core";
 
+const disabledFeatures = [
+  // Each new window would load two pages for its address bar, and start a renderer that no test uses.
+  "WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "SpareRendererForSitePerProcess",
+  // Playwright's own list, which this one replaces.
+  "AcceptCHFrame", "AvoidUnnecessaryBeforeUnloadCheckSync", "DestroyProfileOnBrowserClose", "DialMediaRouteProvider",
+  "GlobalMediaControls", "HttpsUpgrades", "LensOverlay", "MediaRouter", "PaintHolding", "ThirdPartyStoragePartitioning",
+  "Translate", "AutoDeElevate", "RenderDocument",
+];
+
 const launchOptions = () => ({
   executablePath: process.env.CHROMIUM ?? execSync("command -v chromium", { encoding: "utf8" }).trim(),
   // Tests need this machine only.
-  args: ["--disable-gpu", "--disable-quic",
+  args: ["--disable-gpu", "--disable-quic", `--disable-features=${disabledFeatures.join()}`,
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"],
 });
 
