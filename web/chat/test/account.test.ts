@@ -9,6 +9,7 @@ import { defer, suite } from "../../test/suite.js";
 import { jwtOf, startJwtNode, User } from "../../test/users.js";
 import { becomes } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
+import { Gate } from "./gate.js";
 import { paintPicture } from "./media.js";
 import { password, Visitor } from "./visitor.js";
 
@@ -152,6 +153,18 @@ suite("the account", fixture.stop, () => {
     await fixture.restartWith("--connections", "1");
     const other = createConnection(fixture.node.port, "127.0.0.1").on("error", () => undefined);
     await once(other, "connect");
+    await ada.page.goto(fixture.node.url);
+    await ada.sees(".connection", ada.text("error_too_many_connections"));
+    other.destroy();
+  });
+
+  test("a full node has its sentence also if it closes the connection before a slow hello arrives", async () => {
+    const ada = await fixture.signedIn("noa");
+    await ada.page.goto("about:blank");
+    await fixture.restartWith("--connections", "1");
+    const other = createConnection(fixture.node.port, "127.0.0.1").on("error", () => undefined);
+    await once(other, "connect");
+    (await Gate.before(ada.page)).hold();
     await ada.page.goto(fixture.node.url);
     await ada.sees(".connection", ada.text("error_too_many_connections"));
     other.destroy();
