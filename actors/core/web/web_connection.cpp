@@ -124,6 +124,8 @@ bool web_connection::begin_stream(const http_request& x, std::vector<char>& out)
     }
   begins.append_to(out, true);
   stream_.emplace(shared_.parsers, kind);
+  if (kind == websocket_kind::text) // The node may say goodbye before the client has spoken.
+    json_ = std::make_unique<json_stream>(shared_.pushes);
   return true;
 }
 
