@@ -11,8 +11,6 @@ namespace parley {
 
 namespace {
 
-using request = admin::request_body;
-
 template <size_t Count>
 size_t index_of_word(const route_input& x, std::string_view field,
                      const std::array<std::string_view, Count>& words, std::string_view otherwise) {
@@ -25,7 +23,7 @@ size_t index_of_word(const route_input& x, std::string_view field,
   throw wire::bad_json{"'" + std::string{field} + "' must be one of " + all};
 }
 
-request read_actors(const route_input& x) {
+admin::request_body read_actors(const route_input& x) {
   auto sort = index_of_word(x, "sort", admin::worker_order_names, "rate");
   return admin::list_workers{x.text("kind"), x.text("of"), static_cast<admin::worker_order>(sort),
                              x.in.get<uint32_t>("limit", limits::listed_entries),
@@ -69,35 +67,35 @@ backup_plan read_backup_plan(const route_input& x) {
           .allow_missing_files = x.in.get<bool>("allow_missing_files")};
 }
 
-request change_settings(change_operations x) {
+admin::request_body change_settings(change_operations x) {
   return admin::give_command{admin::every_shard{}, std::move(x)};
 }
 
-request read_schedule(const route_input& x) {
+admin::request_body read_schedule(const route_input& x) {
   x.in.require("target");
   auto plan = read_backup_plan(x);
   plan.every = x.in.need<uint64_t>("every_seconds");
   return change_settings({.what = change_operations::verb::schedule, .plan = plan});
 }
 
-request read_new_operator(const route_input& x) {
+admin::request_body read_new_operator(const route_input& x) {
   x.in.require("role");
   auto role = static_cast<operator_role>(index_of_word(x, "role", operator_role_names, ""));
   return change_settings({change_operations::verb::add_operator, {x.needed_text("name"), role}});
 }
 
 template <class Request>
-request read_nothing(const route_input&) {
+admin::request_body read_nothing(const route_input&) {
   return Request{};
 }
 
 template <admin::cluster_backup::verb What>
-request read_backup_job(const route_input& x) {
+admin::request_body read_backup_job(const route_input& x) {
   return admin::cluster_backup{What, read_backup_plan(x)};
 }
 
 template <bool Audit>
-request read_log_lines(const route_input& x) {
+admin::request_body read_log_lines(const route_input& x) {
   return admin::ask_log{Audit, x.text("containing")};
 }
 
@@ -111,12 +109,18 @@ const std::array cluster_routes = std::to_array<operator_route>({
   {"GET audit", read_log_lines<true>},
   {"GET log/level", read_nothing<admin::change_log>},
   {"PUT log/level",
-   [](const route_input& x) -> request { return admin::change_log{x.needed_text("level")}; }},
+   [](const route_input& x) -> admin::request_body {
+     return admin::change_log{x.needed_text("level")};
+   }},
   {"GET cluster", read_nothing<admin::ask_cluster>},
   {"POST cluster/*",
-   [](const route_input& x) -> request { return admin::change_cluster{read_cluster_change(x)}; }},
+   [](const route_input& x) -> admin::request_body {
+     return admin::change_cluster{read_cluster_change(x)};
+   }},
   {"GET cluster/*",
-   [](const route_input& x) -> request { return admin::preview_change{read_cluster_change(x)}; }},
+   [](const route_input& x) -> admin::request_body {
+     return admin::preview_change{read_cluster_change(x)};
+   }},
   {"GET backups", read_nothing<admin::ask_backups>},
   {"POST backups", read_backup_job<admin::cluster_backup::verb::create>},
   {"POST backups/verify", read_backup_job<admin::cluster_backup::verb::verify>},

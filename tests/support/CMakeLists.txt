@@ -2,7 +2,7 @@
 # stand between it and its clients.
 
 parley_library(parley_test_support *.cpp)
-target_compile_options(parley_test_support PRIVATE ${HOT_TEST_OPTIONS})
+target_compile_options(parley_test_support PRIVATE ${LESS_OPTIMIZED})
 target_include_directories(parley_test_support PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(parley_test_support PUBLIC parley_tls Threads::Threads
   nlohmann_json::nlohmann_json PRIVATE parley_framing)

@@ -1,7 +1,5 @@
 #include "tools/client/engine.hpp"
 
-#include "schema/limits.hpp"
-
 #include <algorithm>
 #include <utility>
 

@@ -23,8 +23,8 @@ add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
 # In half of the default linker's time. Most of the debug information is names of templates.
 add_link_options(-fuse-ld=gold LINKER:--compress-debug-sections=zlib)
 
-# For the programs that wait for a person or a node, and are no part of parleyd.
-set(TOOL_OPTIONS $<$<CONFIG:RelWithDebInfo>:-O1>)
+# Compiles faster, for code that is no part of parleyd. GCC then mistakes optionals for uninitialized.
+set(LESS_OPTIMIZED $<$<CONFIG:RelWithDebInfo>:-O1> $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 
 # With ccache, a second worktree takes the objects of the first. Their paths must not differ.
 find_program(CCACHE ccache)

@@ -13,7 +13,6 @@
 
 # Most tests wait more than they compute.
 set(TEST_OPTIONS $<$<CONFIG:RelWithDebInfo>:-O0>)
-set(HOT_TEST_OPTIONS $<$<CONFIG:RelWithDebInfo>:-O1>)
 
 # ctest starts the longest tests first, and as many at a time as the cores have room for.
 set(COSTS ${PROJECT_SOURCE_DIR}/tests/costs.txt)
@@ -92,7 +91,7 @@ function(parley_test_program PROGRAM)
   cmake_parse_arguments(PARSE_ARGV 1 T "HOT;SANITIZED" "" "LIBS;DEFINES")
   add_executable(${PROGRAM})
   if(T_HOT)
-    target_compile_options(${PROGRAM} PRIVATE ${HOT_TEST_OPTIONS})
+    target_compile_options(${PROGRAM} PRIVATE ${LESS_OPTIMIZED})
   elseif(NOT T_SANITIZED)
     target_compile_options(${PROGRAM} PRIVATE ${TEST_OPTIONS})
     target_precompile_headers(${PROGRAM} REUSE_FROM parley_test_main)

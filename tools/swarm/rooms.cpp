@@ -24,7 +24,7 @@ constexpr auto change_every = 500ms;
 constexpr uint32_t page_rows = 256;
 
 /// Seconds without which no room is made.
-constexpr double patience = 60;
+constexpr double answers_within = 60;
 
 /// One room: its owner, publishers behind, and at the end two who come and go.
 struct hall {
@@ -66,7 +66,8 @@ public:
       return made;
     for (auto& x : halls_)
       create(x);
-    if (!world_.run_until([this] { return created_ == halls_.size() || !failure_.ok(); }, patience))
+    if (!world_.run_until([this] { return created_ == halls_.size() || !failure_.ok(); },
+                          answers_within))
       return {ec::retry, "making rooms takes too long"};
     return failure_;
   }
@@ -99,7 +100,7 @@ public:
       for (auto member : x.members)
         list_rooms(*member, {}, {});
     }
-    world_.run_until([this] { return questions_.all_answered(); }, patience);
+    world_.run_until([this] { return questions_.all_answered(); }, answers_within);
     world_.counted.unanswered += questions_.open();
   }
 

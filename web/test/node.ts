@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
 
-import { hasOwnPorts, releasePort, takePort } from "./ports.js";
+import { takePort } from "./ports.js";
 
 export const program = (name: string): string => join(process.env.PARLEY_BIN ?? "../build/bin", name);
 
@@ -31,8 +31,7 @@ export class Node {
   }
 
   async start(): Promise<this> {
-    if (hasOwnPorts) // A port that the kernel chooses may go to another test while this node is down.
-      this.port ||= await takePort();
+    this.port ||= await takePort(); // One that the kernel chooses may go to another test while this node is down.
     const monitoring = this.options.includes("--http-listen") ? [] : ["--http-listen", "none"];
     const { stdout } = this.process = spawn(program("parleyd"), [
       "--data-dir", this.dataDir, "--listen", `127.0.0.1:${this.port}`,
@@ -80,7 +79,6 @@ export class Node {
 
   async remove(): Promise<void> {
     await this.kill();
-    releasePort(this.port);
     rmSync(this.dataDir, { recursive: true });
   }
 }

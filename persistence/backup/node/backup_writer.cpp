@@ -27,12 +27,12 @@ namespace fs = std::filesystem;
 
 namespace {
 
-const std::string rows = "rocksdb/";
+const std::string rows_folder = "rocksdb/";
 const std::string contents = "files/contents/";
 
 /// The order of the list: rows, files of users, the rest; each by name.
 auto place_of(const std::string& name) {
-  auto part = name.starts_with(rows) ? 0 : name.starts_with(contents) ? 1 : 2;
+  auto part = name.starts_with(rows_folder) ? 0 : name.starts_with(contents) ? 1 : 2;
   return std::tuple{part, std::string_view{name}};
 }
 
@@ -226,7 +226,7 @@ status backup_writer::begin() {
   std::error_code error;
   fs::create_directories(half_made_ / contents, error);
   if (!error)
-    fs::create_directory(half_made_ / rows, error);
+    fs::create_directory(half_made_ / rows_folder, error);
   if (error)
     return {ec::storage_failed, "cannot make " + half_made_.string() + ": " + error.message()};
   sums_ = open_file{sums_path(half_made_), O_RDWR | O_CREAT};
@@ -287,10 +287,10 @@ status backup_writer::list_rows() {
     return listed;
   for (auto& x : pinned_->all()) {
     auto size = x.size + (from_.cipher ? disk_cipher::header_bytes : 0);
-    auto info = stat_of(from_.data_dir / rows / x.name);
+    auto info = stat_of(from_.data_dir / rows_folder / x.name);
     if (x.size == 0 && info) // A log that was just begun.
       size = std::min(size, static_cast<uint64_t>(info->st_size));
-    parts_.push_back({rows + x.name, size, x.contents, x.checksum});
+    parts_.push_back({rows_folder + x.name, size, x.contents, x.checksum});
     progress_.bytes += size;
   }
   return {};

@@ -142,3 +142,38 @@ export const minJournalLength = 100_000;
 export const maxStoredPart = 400_000;
 /** Bytes of a Unix socket's path on macOS. Node cuts a longer one without an error. */
 export const maxSocketPath = 103;
+
+/** These requests take a page's worth of credit for their answers. */
+export const pagedRequests = [
+  "accounts",
+  "ask_presence",
+  "blocks",
+  "chats",
+  "contacts",
+  "conversations",
+  "devices",
+  "export_page",
+  "find_people",
+  "find_rooms",
+  "get_avatar",
+  "get_file",
+  "growing",
+  "history",
+  "invitations",
+  "key_log",
+  "keys",
+  "links",
+  "members",
+  "notices",
+  "online_times",
+  "people",
+  "pull",
+  "reactions",
+  "readers",
+  "reports",
+  "room_log",
+  "rooms",
+  "search",
+  "threads",
+  "versions",
+];

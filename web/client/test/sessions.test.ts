@@ -77,6 +77,11 @@ suite("sessions", () => node.remove(), () => {
     await assert.rejects(created, { code: "retry", retryable: true });
   });
 
+  it("requests for presence and devices take the credit that the node takes for them", async () => {
+    const { chat } = await Client.online(node);
+    await Promise.all(Array.from({ length: 60 }, () => [chat.request("ask_presence", { names: [] }), chat.request("devices", {})]).flat());
+  });
+
   it("watches and away outlast a reconnect", async () => {
     const [ada, bob] = await pair(node);
     const states: string[] = [];

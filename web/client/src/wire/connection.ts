@@ -1,6 +1,6 @@
 // One WebSocket to a node: matches answers to requests, batches what leaves, and stays within the node's credit.
 
-import { maxBatch, maxDepth } from "../limits.js";
+import { maxBatch, maxDepth, pagedRequests } from "../limits.js";
 import { steadyTime } from "../util/basics.js";
 import { interrupted, ParleyError, toError } from "./errors.js";
 import { cutFallback, markUnknown, recordsIn } from "./messages.js";
@@ -20,10 +20,6 @@ export type OpenSocket = (url: string, protocol: string) => Socket;
 
 /** Gets answers as well as pushes, in the order of the wire. */
 export type OnFrame = (frame: Frame, isPush: boolean) => void;
-
-/** These requests take 64 KiB of credit for their answers. */
-const paged = new RegExp("^(history|conversations|members|search|versions|readers|contacts|room_log|invitations|links"
-  + "|reports|people|find_|key|reactions|threads)");
 
 /** A text may be cut within an emoji. A node cannot parse that, and would answer no request of the batch. */
 const wellFormed = (_: string, x: unknown) => typeof x === "string" ? x.replace(/\p{Cs}/gu, "\ufffd") : x;
@@ -77,7 +73,7 @@ export class Connection {
       if (isTooDeep(fields, maxDepth))
         throw new ParleyError("malformed", `the fields of a request have at most ${maxDepth} levels`);
       const text = JSON.stringify({ id: ++this.#lastId, [member]: fields }, wellFormed);
-      const cost = paged.test(member) ? 65 << 10 : 3 * text.length + 256; // No less than its frame.
+      const cost = pagedRequests.includes(member) ? 65 << 10 : 3 * text.length + 256; // No less than its frame.
       this.#pending.set(this.#lastId, [resolve, reject, cost]);
       this.#queue.push([text, cost]);
       queueMicrotask(() => this.#flush());

@@ -3,7 +3,6 @@
 import asyncio
 import itertools
 import json
-import re
 import time
 from collections import deque
 from collections.abc import Callable, Mapping
@@ -19,9 +18,6 @@ from ._tasks import Signal
 from .models import Closing, Error, ServerFrame
 
 Fields = Mapping[str, object]
-
-_PAGED = re.compile("history|conversations|members|search|versions|readers|contacts|room_log"
-                    "|invitations|links|reports|people|find_|key|reactions|threads")
 
 
 def refusal(x: Error | Closing) -> RefusedError:
@@ -61,7 +57,8 @@ class Connection:
                                             f"{limits.MAX_REQUEST_BYTES}")
         if _depth(json.loads(text)[name]) > limits.MAX_FIELD_DEPTH:
             raise RefusedError("malformed", f"the request has over {limits.MAX_FIELD_DEPTH} levels")
-        self._queue.append((number, text, limits.PAGE_CREDIT if _PAGED.match(name) else size + 256))
+        cost = limits.PAGE_CREDIT if name in limits.PAGED_REQUESTS else size + 256
+        self._queue.append((number, text, cost))
         self._writable.notify()
         self._answers[number] = asyncio.get_running_loop().create_future()
         return await self._answers[number]

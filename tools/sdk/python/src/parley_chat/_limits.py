@@ -60,3 +60,38 @@ GROWING_KEEPALIVE = 5
 # A node sends a piece each second while a message grows.
 GROWING_FORGOTTEN_AFTER = 10
 GROWING_ASK_AGAIN_AFTER = 1
+
+# These requests take a page's worth of credit for their answers.
+PAGED_REQUESTS = {
+    "accounts",
+    "ask_presence",
+    "blocks",
+    "chats",
+    "contacts",
+    "conversations",
+    "devices",
+    "export_page",
+    "find_people",
+    "find_rooms",
+    "get_avatar",
+    "get_file",
+    "growing",
+    "history",
+    "invitations",
+    "key_log",
+    "keys",
+    "links",
+    "members",
+    "notices",
+    "online_times",
+    "people",
+    "pull",
+    "reactions",
+    "readers",
+    "reports",
+    "room_log",
+    "rooms",
+    "search",
+    "threads",
+    "versions",
+}

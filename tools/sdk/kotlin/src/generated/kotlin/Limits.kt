@@ -89,3 +89,38 @@ internal const val GROWING_ASK_AGAIN_AFTER = 1000L
 
 /** A journal may outgrow twice its snapshot by so many bytes. */
 internal const val JOURNAL_SLACK = 262_144
+
+/** These requests take a page's worth of credit for their answers. */
+internal val PAGED_REQUESTS = setOf(
+    "accounts",
+    "ask_presence",
+    "blocks",
+    "chats",
+    "contacts",
+    "conversations",
+    "devices",
+    "export_page",
+    "find_people",
+    "find_rooms",
+    "get_avatar",
+    "get_file",
+    "growing",
+    "history",
+    "invitations",
+    "key_log",
+    "keys",
+    "links",
+    "members",
+    "notices",
+    "online_times",
+    "people",
+    "pull",
+    "reactions",
+    "readers",
+    "reports",
+    "room_log",
+    "rooms",
+    "search",
+    "threads",
+    "versions",
+)

@@ -16,11 +16,6 @@ import okhttp3.WebSocket
 import okhttp3.WebSocketListener
 import parley.chat.model.ServerFrame
 
-private val paged = Regex(
-    "history|conversations|members|search|versions|readers|contacts|room_log|invitations|links|reports|people" +
-        "|find_|key|reactions|threads",
-)
-
 internal fun refusalOf(frame: ServerFrame): RefusedException? =
     frame.error?.run { RefusedException(code, text, retryable, retryAfterMs ?: 0, stopped == true) }
         ?: frame.closing?.run { RefusedException(code, text, retryable, retryAfterMs ?: 0) }
@@ -74,7 +69,7 @@ internal class Connection(client: OkHttpClient, url: String, private val onFrame
             throw RefusedException("malformed", "the request has over $MAX_FIELD_DEPTH levels")
         }
         val answer = CompletableDeferred<ServerFrame>().also { answers[lastId] = it }
-        queue.add(Waiting(lastId, text, if (paged.matchesAt(name, 0)) PAGE_CREDIT else size + 256))
+        queue.add(Waiting(lastId, text, if (name in PAGED_REQUESTS) PAGE_CREDIT else size + 256))
         flush()
         return answer.await()
     }
