@@ -96,7 +96,7 @@ private:
 
   explicit one_of(moved_value x) noexcept;
 
-  /// Replaces the first alternative, with which a new variant begins.
+  /// Overwrites a variant that owns nothing: a new one, or one that was destroyed.
   void begin_with(moved_value x) noexcept;
 
   /// Every alternative lies at the start of the variant. `hold` checks that.
@@ -117,13 +117,11 @@ private:
     return calls[this->index()](f, value());
   }
 
-  /// `emplace` needs far fewer functions than the constructors of std::variant.
   template <class T>
-  [[gnu::flatten]] static void hold(one_of& fresh, void* x) noexcept {
-    if (fresh.index() != 0)
-      __builtin_unreachable(); // So no other alternative's destructor is looked up.
-    auto& moved = *std::launder(static_cast<T*>(x));
-    if (&fresh.template emplace<index_of<T>>(std::move(moved)) != fresh.value())
+  static void hold(variant* empty, void* x) noexcept {
+    ::new (empty)
+      variant{std::in_place_index<index_of<T>>, std::move(*std::launder(static_cast<T*>(x)))};
+    if (static_cast<void*>(std::get_if<index_of<T>>(empty)) != empty)
       std::terminate();
   }
 };
@@ -136,8 +134,8 @@ one_of<std::variant<Ts...>>::~one_of() = default;
 
 template <class... Ts>
 void one_of<std::variant<Ts...>>::begin_with(moved_value x) noexcept {
-  static constexpr void (*holds[])(one_of&, void*) noexcept = {hold<Ts>...};
-  holds[x.index](*this, x.value);
+  static constexpr void (*holds[])(variant*, void*) noexcept = {hold<Ts>...};
+  holds[x.index](this, x.value);
 }
 
 template <class... Ts>
@@ -160,7 +158,7 @@ one_of<std::variant<Ts...>>::one_of(const one_of& x)
 template <class... Ts>
 auto one_of<std::variant<Ts...>>::operator=(one_of&& x) noexcept -> one_of& {
   one_of taken{std::move(x)}; // It may be this one, or a part of it.
-  this->template emplace<0>();
+  this->~variant();
   begin_with({taken.index(), taken.value()});
   return *this;
 }
