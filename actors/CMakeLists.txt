@@ -4,7 +4,8 @@ include(core/net/libraries.cmake)
 # library of its own, so that its tests need no other one.
 parley_library(parley_mail core/base/*.cpp core/mail/*.cpp core/telemetry/*.cpp core/timeline/*.cpp)
 target_include_directories(parley_mail PRIVATE ${CMAKE_BINARY_DIR})
-target_link_libraries(parley_mail PUBLIC parley_schema PRIVATE CapnProto::capnp PkgConfig::ICU)
+target_link_libraries(parley_mail PUBLIC parley_schema
+  PRIVATE parley_sealing CapnProto::capnp PkgConfig::ICU)
 
 parley_library(parley_room)
 parley_unit(parley_room room core/room/*.cpp core/room/members/*.cpp core/room/timeline/*.cpp)

@@ -7,7 +7,7 @@ parley_test_program(room_tests LIBS parley_room parley_persistence parley_sealin
 parley_test(room_test core/room/*.cpp core/room/*/*.cpp core/timeline/search_terms_test.cpp)
 parley_unit(room_tests more core/room/room_[l-z]*.cpp) # One unit for each of two cores.
 
-parley_test_program(inbox_tests LIBS parley_inbox parley_persistence)
+parley_test_program(inbox_tests LIBS parley_inbox parley_shard parley_persistence)
 parley_test(inbox_test core/inbox/*.cpp core/inbox/*/*.cpp core/settings/*.cpp EXCEPT /nobody/)
 
 parley_test_program(core_tests
@@ -41,4 +41,5 @@ parley_test(threads_test threads/*.cpp LABEL actors)
 # Against a model, in 250 random lives of up to 1,000 steps.
 find_package(rapidcheck REQUIRED)
 parley_test_program(unread_tests LIBS parley_actors rapidcheck HOT)
-parley_test(unread_test unread_test.cpp LABEL actors ENVIRONMENT RC_PARAMS=max_success=250)
+parley_test(unread_test unread_test.cpp LABEL actors
+  ENVIRONMENT "RC_PARAMS=\${RC_PARAMS-max_success=250}")

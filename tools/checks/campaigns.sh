@@ -5,7 +5,7 @@
 #
 #   FIRST=20261220 tools/checks/campaigns.sh     the seeds of that day
 #   tools/checks/campaigns.sh fuzzers            one group; also nodes, clusters, processes, sdks,
-#                                                firefox, operating
+#                                                firefox, delays, operating
 set -eu
 cd "$(dirname "$0")/../.."
 export PARLEY_FIRST_SEED="${FIRST:-$(date +%Y%m%d)}"
@@ -53,17 +53,10 @@ processes() {
     tools/bench/promises.sh 10 100 5 $way
   done
   echo "campaign: library_test, which compiles the library anew"
-  PARLEY_LONG=yes PARLEY_BIN=$PWD/build/bin PYTHONPATH=tests/node \
-    /usr/bin/python3 tests/packaging/library_test.py
-  for test in full_list_test agents_cluster_test; do
+  PARLEY_LONG=yes build/tests/library_test
+  for test in full_list_test agents_cluster_test push_faults_test push_cluster_test; do
     echo "campaign: $test at its full size"
-    PARLEY_LONG=yes PARLEY_BIN=build/bin PYTHONPATH=tests/node \
-      /usr/bin/python3 tests/node/apps/$test.py
-  done
-  for test in push_faults_test push_cluster_test; do
-    echo "campaign: $test at its full size"
-    PARLEY_LONG=yes PARLEY_BIN=build/bin PYTHONPATH=tests/node:tests/node/apps \
-      /usr/bin/python3 tests/node/push/$test.py
+    PARLEY_LONG=yes build/tests/$test
   done
   campaign $rounds persistence_log_test
   campaign $rounds power_loss_test
@@ -77,6 +70,15 @@ firefox() {
   for test in two_people text files rich finding element; do
     echo "campaign: the web chat's $test in Firefox"
     PARLEY_BROWSER=firefox web/test/run.sh chat/test/$test.test.ts
+  done
+}
+
+delays() {
+  for delay in 40 1200; do
+    for test in web/chat/test/*.test.ts; do
+      echo "campaign: $test with requests that take $delay ms"
+      PARLEY_DELAY_MS=$delay web/test/run.sh "${test#web/}"
+    done
   done
 }
 
@@ -110,9 +112,9 @@ fuzzers() {
 }
 
 case ${1-} in
-  nodes | clusters | processes | sdks | firefox | fuzzers) "$1" ;;
+  nodes | clusters | processes | sdks | firefox | delays | fuzzers) "$1" ;;
   operating) tools/checks/operating.sh ;;
-  '') echo clusters processes nodes sdks firefox fuzzers operating |
+  '') echo clusters processes nodes sdks firefox delays fuzzers operating |
     xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
   *) echo "there are no campaigns called $1" >&2 && exit 2 ;;
 esac

@@ -53,7 +53,7 @@ function(parley_check NAME)
 
   set(SCRIPT "#!/bin/sh\n")
   foreach(SETTING PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${T_ENVIRONMENT})
-    string(APPEND SCRIPT "export '${SETTING}'\n")
+    string(APPEND SCRIPT "export \"${SETTING}\"\n")
   endforeach()
   list(TRANSFORM T_COMMAND REPLACE ".+" "'\\0'")
   list(JOIN T_COMMAND " " COMMAND)

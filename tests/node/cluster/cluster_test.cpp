@@ -1,3 +1,4 @@
+#include "tests/support/cluster_operator.hpp"
 #include "tests/support/cluster_process.hpp"
 #include "tests/support/device.hpp"
 #include "tests/support/swarm_process.hpp"
@@ -48,10 +49,6 @@ size_t count_in_log(const node_process& node, const std::string& words) {
   for (auto at = log.find(words); at != std::string::npos; at = log.find(words, at + 1))
     ++result;
   return result;
-}
-
-void wait_for_log(const node_process& node, const std::string& words) {
-  wait_until("the log has " + words, [&] { return count_in_log(node, words) > 0; });
 }
 
 /// Bodies of a chat as `reader` finds them in its history.

@@ -11,7 +11,7 @@
 #include <cstdlib>
 #include <fstream>
 
-BOOST_AUTO_TEST_SUITE(mls_vectors, *boost::unit_test::precondition(has_vectors))
+BOOST_AUTO_TEST_SUITE(vectors_test)
 
 using namespace parley::sealing;
 using nlohmann::json;
@@ -29,6 +29,8 @@ boost::test_tools::assertion_result has_vectors(boost::unit_test::test_unit_id) 
 }
 
 } // namespace
+
+BOOST_AUTO_TEST_SUITE(mls_vectors, *boost::unit_test::precondition(has_vectors))
 
 std::vector<json> vectors(const std::string& name) {
   std::vector<json> result;
@@ -183,5 +185,7 @@ BOOST_AUTO_TEST_CASE(commits_apply_unless_they_are_outside_the_profile) {
   }
   BOOST_TEST(within >= 2u);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_SUITE_END()

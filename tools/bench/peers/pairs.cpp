@@ -9,7 +9,6 @@ namespace parley::peers {
 namespace {
 
 constexpr double settle = 0.2;
-constexpr nanoseconds longest_turn = 10'000'000;
 
 /// What is finished is also counted by such stretches of the measurement.
 constexpr nanoseconds slice = 10'000'000'000;

@@ -6,8 +6,6 @@ namespace parley::peers {
 
 namespace {
 
-constexpr nanoseconds longest_turn = 10'000'000;
-
 /// One connection that makes what the protocol needs.
 class setup final : public workload {
 public:

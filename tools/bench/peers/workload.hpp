@@ -13,6 +13,9 @@
 
 namespace parley::peers {
 
+/// The loop waits for its sockets no longer than this.
+inline constexpr nanoseconds longest_turn = 10'000'000;
+
 class loop;
 
 /// What the users do. Time is the loop's.

@@ -15,7 +15,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Shows where a user is served best. */
+  /** Lists the nodes that serve a user on the shortest path. */
   async findNodes(
     options?: CallOptions & api.FindNodesQuery,
   ): Promise<api.Way> {
@@ -51,7 +51,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Logs in, and gives the token for all other requests. */
+  /** Logs in, and returns the token for all other requests. */
   async logIn(
     body: api.LogInBody, options?: CallOptions,
   ): Promise<api.Session> {
@@ -69,7 +69,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Changes your profile, and who sees whether you are online. */
+  /** Changes your profile, and the audience of your presence. */
   async changeOwnProfile(
     body: api.ChangeOwnProfileBody, options?: CallOptions,
   ): Promise<api.Profile> {
@@ -222,7 +222,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Sets when your notifications make no sound; an empty object ends that. */
+  /** Sets your quiet hours, or removes them if the object is empty. */
   async setQuietHours(
     body: api.SetQuietHoursBody, options?: CallOptions,
   ): Promise<api.PushState> {
@@ -249,7 +249,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Lists your invitations: joining the room accepts one, leaving it declines. */
+  /** Lists your invitations; join a room to accept one, or leave it to decline. */
   async listInvitations(
     options?: CallOptions & api.ListInvitationsQuery,
   ): Promise<api.InvitationsPage> {
@@ -276,7 +276,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Asks for a contact, accepts, removes or blocks one. */
+  /** Sends or answers a contact request, removes a contact, or blocks a user. */
   async changeContact(
     name: string, change: api.ContactChange, body: api.ChangeContactBody, options?: CallOptions,
   ): Promise<api.Change | undefined> {
@@ -303,7 +303,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Reads messages; without bounds the last 50. */
+  /** Reads a range of messages, by default the last 50. */
   async listMessages(
     conversation: string, options?: CallOptions & api.ListMessagesQuery,
   ): Promise<api.MessagesPage> {
@@ -339,7 +339,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Shows what an edited message said before. */
+  /** Lists the original of a message and its edits. */
   async listVersions(
     conversation: string, seq: number, options?: CallOptions,
   ): Promise<api.VersionsPage> {
@@ -348,7 +348,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Lists who has read a message. */
+  /** Lists the members who have read a message. */
   async listReaders(
     conversation: string, seq: number, options?: CallOptions & api.ListReadersQuery,
   ): Promise<api.ReadersPage> {
@@ -366,7 +366,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Lists who has reacted to a message, and how. */
+  /** Lists the users who have reacted to a message, with their reactions. */
   async listReactions(
     conversation: string, seq: number, options?: CallOptions & api.ListReactionsQuery,
   ): Promise<api.ReactionsPage> {
@@ -429,7 +429,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Pins, mutes or hides a conversation, marks it as unread, or sets what notifies. */
+  /** Pins, mutes or hides a conversation, marks it as unread, or sets its notifications. */
   async changeConversation(
     conversation: string, body: api.ChangeConversationBody, options?: CallOptions,
   ): Promise<api.Conversation> {
@@ -438,7 +438,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Sets after how long new messages disappear; in a direct chat your own. */
+  /** Makes new messages disappear after a time; in a direct chat, only your own. */
   async setDisappearing(
     conversation: string, body: api.SetDisappearingBody, options?: CallOptions,
   ): Promise<api.Change | undefined> {
@@ -447,7 +447,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Marks all messages up to this one as read. */
+  /** Marks all messages up to the given seq as read. */
   async markRead(
     conversation: string, body: api.MarkReadBody, options?: CallOptions,
   ): Promise<api.Conversation> {
@@ -456,7 +456,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Shows others that you are writing. */
+  /** Shows others that you are typing. */
   async showTyping(
     conversation: string, options?: CallOptions,
   ): Promise<void> {
@@ -492,7 +492,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Uploads a part of a file; the answer says how much is held. */
+  /** Uploads a part of a file; the answer has the number of bytes received so far. */
   async uploadPart(
     sha256: api.Bytes, body: Upload, options: CallOptions & api.UploadPartQuery,
   ): Promise<api.FileState> {
@@ -510,7 +510,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Makes a file of a message yours, so that you may send it on. */
+  /** Makes a file of a message yours, so that you may send it in other messages. */
   async keepFile(
     conversation: string, seq: number, options?: CallOptions & api.KeepFileQuery,
   ): Promise<api.FileState> {
@@ -555,7 +555,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Dissolves a room: it can be read, and nothing more. */
+  /** Dissolves a room, so that members can only read it and leave it. */
   async dissolveRoom(
     room: string, options?: CallOptions,
   ): Promise<api.Change | undefined> {
@@ -618,7 +618,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Appoints or mutes a member, or changes the data of the membership. */
+  /** Changes a member's role, mute or data. */
   async changeMember(
     room: string, member: string, body: api.ChangeMemberBody, options?: CallOptions,
   ): Promise<api.Change> {
@@ -636,7 +636,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Bans a user, and recalls what the user wrote lately. */
+  /** Bans a user, and can recall the user's recent messages. */
   async ban(
     room: string, member: string, body: api.BanBody, options?: CallOptions,
   ): Promise<api.Change | undefined> {
@@ -654,7 +654,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Lets in a user who has asked. */
+  /** Admits a user who has asked to join. */
   async approveRequest(
     room: string, member: string, options?: CallOptions,
   ): Promise<api.Change | undefined> {
@@ -663,7 +663,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Refuses a user who has asked. */
+  /** Refuses a user who has asked to join. */
   async refuseRequest(
     room: string, member: string, options?: CallOptions,
   ): Promise<api.Change | undefined> {
@@ -672,7 +672,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Shows admins what was done to people in a room, newest first. */
+  /** Shows admins the room's log of invitations, bans and mutes, newest first. */
   async getRoomLog(
     room: string, options?: CallOptions & api.GetRoomLogQuery,
   ): Promise<api.RoomLogPage> {
@@ -690,7 +690,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Lists your links into a room; for admins all links. */
+  /** Lists your links into a room; admins get all of its links. */
   async listLinks(
     room: string, options?: CallOptions,
   ): Promise<api.LinkList> {
@@ -699,7 +699,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Enters a room by a link, or shows what the link leads to. */
+  /** Joins a room by a link, or shows the room to which the link leads. */
   async enterByLink(
     room: string, body: api.EnterByLinkBody, options?: CallOptions,
   ): Promise<api.Change | api.Invitation> {
@@ -717,7 +717,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Enters a room, or asks to be let in (202). */
+  /** Joins a room, or asks an admin for admission and answers 202. */
   async joinRoom(
     room: string, options?: CallOptions,
   ): Promise<api.Change | undefined> {
@@ -735,7 +735,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Creates an account without a password, if there is none, and a token for it. */
+  /** Makes a device token, and the account without a password if it does not exist. */
   async importAccount(
     name: string, body: api.ImportAccountBody = {}, options?: CallOptions,
   ): Promise<api.Session> {
@@ -744,7 +744,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Makes a short token for a user, and the account if there is none. */
+  /** Issues a short token for a user, and creates the account if it does not exist. */
   async issueToken(
     name: string, body: api.IssueTokenBody, options?: CallOptions,
   ): Promise<api.ShortToken> {
@@ -753,7 +753,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Lists whom a user has blocked. */
+  /** Lists the users whom a user has blocked. */
   async listBlocks(
     name: string, options?: CallOptions & api.ListBlocksQuery,
   ): Promise<api.ContactsPage> {
@@ -762,7 +762,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Brings a part of a conversation from another system. */
+  /** Imports a part of a conversation from another system. */
   async importBatch(
     body: api.ImportBatchBody, options?: CallOptions,
   ): Promise<api.Imported> {
@@ -807,7 +807,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Writes to everybody. */
+  /** Sends a message to every account. */
   async broadcast(
     body: api.BroadcastBody = {}, options?: KeyedOptions,
   ): Promise<api.Sent> {
@@ -816,7 +816,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Lists who was away when something was written, from one of 64 feeds. */
+  /** Lists one shard's notices about users who were offline when a message came. */
   async listNotices(
     options?: CallOptions & api.ListNoticesQuery,
   ): Promise<api.NoticesPage> {

@@ -11,24 +11,25 @@ export type * from "../wire/json.js";
 
 /** Adds members. */
 export type AddMembersBody = {
-  /** Names of users. */
+  /** The names of the users to add or remove. */
   members: string[];
 };
 
-/** Bans a user, and recalls what the user wrote lately. */
+/** Bans a user, and can recall the user's recent messages. */
 export type BanBody = {
-  /** The end of the ban; 0: for ever. */
+  /** The time at which the ban ends, or 0 if it never ends. */
   until?: TimeInput;
-  /** Admins and the banned user see it. */
+  /** The reason for the ban. Admins and the banned users see it. */
   reason?: string;
-  /** What they wrote in the last so many seconds is recalled, soon after the answer. */
+  /** The node recalls the users' messages of the last so many seconds, soon after it answers. */
   wipe?: number;
 };
 
-/** Writes to everybody. */
+/** Sends a message to every account. */
 export type BroadcastBody = {
   /**
-   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
    */
   text?: string;
   location?: LocationInput;
@@ -36,102 +37,119 @@ export type BroadcastBody = {
   kind?: string;
   /** The body of a custom message. The node does not look into it. */
   body?: Bytes;
-  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
   forwarded?: string;
-  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
 };
 
-/** Asks for a contact, accepts, removes or blocks one. */
+/** Sends or answers a contact request, removes a contact, or blocks a user. */
 export type ChangeContactBody = {
-  /** The greeting of a request, or the remark. */
+  /** The greeting of a contact request, or the text of a remark. */
   text?: string;
 };
 
-/** Pins, mutes or hides a conversation, marks it as unread, or sets what notifies. */
+/** Pins, mutes or hides a conversation, marks it as unread, or sets its notifications. */
 export type ChangeConversationBody = {
-  /** Pinned conversations stand before others. */
+  /** A pinned conversation comes before the others in the user's list. */
   pinned?: boolean;
-  /** The end of the mute; 0 lifts it. The largest number is for ever. */
+  /** The time at which the mute ends. With 0 the mute is lifted, and with the largest number it never ends. */
   muted_until?: TimeInput;
-  /** A hidden conversation is shown again when something is written in it. */
+  /** A hidden conversation leaves the list of shown ones until somebody writes in it. */
   hidden?: boolean;
-  /** Marks it as unread from this seq on, until the next `read`; 0 lifts the mark. No other user learns of it. */
+  /**
+   * The conversation is marked as unread from this seq on, until the next `read`. With 0 the mark is removed. No other
+   * user sees the mark.
+   */
   unread_from?: number;
   notify?: Notify;
 };
 
-/** Appoints or mutes a member, or changes the data of the membership. */
+/** Changes a member's role, mute or data. */
 export type ChangeMemberBody = {
-  /** Member or admin. `change_room` offers the room to another owner. */
+  /** The new role, which is `member` or `admin`. To change the owner, offer the room with `change_room`. */
   role?: Role;
-  /** The end of the mute; 0 lifts it. */
+  /** The time at which the mute ends. With 0 the mute is lifted. */
   muted_until?: TimeInput;
-  /** For API keys: a merge patch (RFC 7396) for the data of their memberships, up to 512 bytes. */
+  /**
+   * A merge patch (RFC 7396) for the data of the users' memberships, which has up to 512 bytes. This field needs an API
+   * key.
+   */
   data?: AppData;
 };
 
-/** Changes your profile, and who sees whether you are online. */
+/** Changes your profile, and the audience of your presence. */
 export type ChangeOwnProfileBody = {
-  /** The name that people see; may be empty. */
+  /** The name that people see. It may be empty. */
   display_name?: string;
-  /** Where the user's picture is. file:SHA256 names a file that the user has uploaded. */
+  /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
   avatar?: string;
   visibility?: Visibility;
 };
 
 /** Changes your password; all your other devices are logged out. */
 export type ChangePasswordBody = {
-  /** The password until now. */
+  /** The current password. */
   old: string;
-  /** 8 to 256 bytes. */
+  /** The new password, of 8 to 256 bytes. */
   new: string;
 };
 
 /** Sets who may write to you, add you to rooms and mention you. */
 export type ChangePrivacyBody = {
-  /** Who may begin a direct chat. */
+  /** The people who may begin a direct chat with the user. */
   write?: Audience;
-  /** Who may add the user to rooms. Others can only invite. */
+  /** The people who may add the user to rooms. Others can only invite the user. */
   add?: Audience;
-  /** Whose mentions count and notify. */
+  /** The people whose mentions of the user count and notify. */
   mention?: Audience;
-  /** Whether others see what the user read, and the user what they read. */
+  /** Others see how far the user has read, and the user sees how far they have read. */
   receipts?: boolean;
-  /** Whether others find the user in the public directory. */
+  /** Other users can find the user in the public directory. */
   listed?: boolean;
 };
 
 /** Changes the settings of a room. */
 export type ChangeRoomBody = {
   title?: string;
-  /** A text that all members see. An empty one removes it. */
+  /** A text that all members see. An empty text removes the announcement. */
   announcement?: string;
   access?: Access;
-  /** Only admins may write. */
+  /** In a quiet room only admins may write. */
   quiet?: boolean;
-  /** How long messages are kept, if the deployment does not delete them sooner. */
+  /** The room's retention. The operator's retention applies too, and may delete messages sooner. */
   keep?: RetentionInput;
-  /** Offers the room to this member, who may claim it for 7 days. The owner's own name takes the offer back. */
+  /**
+   * The name of the member to whom the owner offers the room. The member may claim it for 7 days. The owner's own name
+   * withdraws the offer.
+   */
   owner?: string;
-  /** Takes a room that was offered to the user, or has no owner. The former owner becomes an admin. */
+  /**
+   * Makes the user the owner of a room that was offered to the user or has no owner. The former owner becomes an admin.
+   */
   claim?: true;
   /** The lowest role that may invite. */
   inviters?: Role;
-  /** Seconds between two messages of a member. */
+  /** The number of seconds that a member must wait between two messages. */
   slow?: number;
-  /** Seconds after joining in which a member may not write. */
+  /** The number of seconds that a new member must wait before writing. */
   newcomers?: number;
   history?: HistoryAccess;
-  /** For API keys: the room has no owner any more. The key's own account leaves; another owner becomes an admin. */
+  /**
+   * Makes the room a managed room, which has no owner. If the key's own account was the owner, it leaves the room;
+   * another owner becomes an admin. This field needs an API key.
+   */
   managed?: true;
-  /** For API keys: a merge patch (RFC 7396) for the room's data. */
+  /** A merge patch (RFC 7396) for the room's data. This field needs an API key. */
   data?: AppData;
-  /** For API keys: all tags of the room. */
+  /** The new tags, which replace all tags of the room. This field needs an API key. */
   tags?: string[];
-  /** For API keys: the directory in which the room is listed unless it is closed; empty: none. */
+  /**
+   * The directory in which the room is listed, unless its access is `closed`. An empty name removes the room from the
+   * directory. This field needs an API key.
+   */
   directory?: string;
-  /** For API keys: any member may seal the managed room. A room that is sealed stays so. */
+  /** Any member may seal the managed room. A room that is already sealed stays sealed. This field needs an API key. */
   sealable?: boolean;
   /** Every member may send with `mention_all`, and not only admins. */
   members_mention_all?: boolean;
@@ -139,21 +157,24 @@ export type ChangeRoomBody = {
 
 /** Marks the replies to a message as read, or follows or unfollows them. */
 export type ChangeThreadBody = {
-  /** Whether `threads` lists it. After false, no reply or mention makes the user follow it again. */
+  /**
+   * The user follows the thread, so `threads` lists it. Once this is set to false, no reply or mention makes the user
+   * follow the thread again.
+   */
   following?: boolean;
   /** The user has read the replies up to this seq. */
   read?: number;
 };
 
-/** An account is closed, and its data is being erased. */
+/** The account is closed, and the node is erasing its data. */
 export type ClosedAccount = {
-  /** What is not erased, for people. */
+  /** The kinds of data that are not erased, in English words. */
   remains: string[];
 };
 
 /** Confirms notices, so that they do not come again. */
 export type ConfirmNoticesBody = {
-  /** All of one feed. */
+  /** The notices to confirm. They must all come from the same shard. */
   notices: NoticePlaceInput[];
 };
 
@@ -163,30 +184,34 @@ export type CreateRoomBody = {
   /** The names of the users to add. The creator is a member too, unless the room is managed. */
   members?: string[];
   access?: Access;
-  /** Messages are not stored: members who are online get them, or are told how many they missed. */
+  /** A live room stores no messages. Members who are online get them, or are told how many they missed. */
   live?: boolean;
   /**
-   * For API keys: the room has no owner, and only backends invite. A room is also managed if the list of the key's
-   * account is full.
+   * A managed room has no owner, and only backends invite. This field needs an API key. A room also becomes managed if
+   * the conversation list of the key's account is full.
    */
   managed?: boolean;
   history?: HistoryAccess;
-  /** For API keys: a JSON object of up to 2 KiB, which current members read. */
+  /** The app's own JSON object of up to 2 KiB, which current members can read. This field needs an API key. */
   data?: AppData;
-  /** For API keys: up to 8 words of 32 bytes, by which members filter their lists. */
+  /** The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field needs an API key. */
   tags?: string[];
-  /** For API keys: the directory in which the room is listed unless it is closed. */
+  /** The directory in which the room is listed, unless its access is `closed`. This field needs an API key. */
   directory?: string;
-  /** For API keys: the answer is `blocked` if one of the members, of whom there are up to 8, has blocked another. */
+  /**
+   * The node refuses the room with `blocked` if one of its members has blocked another. The room may then have up to 8
+   * members. This field needs an API key.
+   */
   unless_blocked?: boolean;
-  /** For API keys: any member may seal the managed room. */
+  /** Any member may seal the managed room. This field needs an API key. */
   sealable?: boolean;
 };
 
 /** Edits a message of yours. */
 export type EditMessageBody = {
   /**
-   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
    */
   text?: string;
   file?: FileInput;
@@ -200,92 +225,98 @@ export type EditMessageBody = {
   reply_to?: number;
   /** The names of the members who are mentioned. */
   mentions?: string[];
-  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
   forwarded?: string;
-  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
-  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  /**
+   * The files that go with the text, up to 10. An edit does not change them. A single attachment without a text is
+   * stored as `file`, which an edit replaces.
+   */
   attachments?: FileInput[];
-  /** The seq of the message in whose thread this one is a reply. */
+  /** The seq of the thread's root, if this message is a reply in a thread. */
   thread?: number;
   /** All members of the room are mentioned. */
   mention_all?: boolean;
   alert?: Alert;
 };
 
-/** Enters a room by a link, or shows what the link leads to. */
+/** Joins a room by a link, or shows the room to which the link leads. */
 export type EnterByLinkBody = {
-  /** The secret of the link. */
+  /** The secret code of the link. */
   code: Bytes;
-  /** Only asks what the link leads to. The answer is `invitation`. */
+  /** The request only shows the room to which the link leads, and does not join it. The answer is `invitation`. */
   look?: boolean;
 };
 
-/** Creates an account without a password, if there is none, and a token for it. */
+/** Makes a device token, and the account without a password if it does not exist. */
 export type ImportAccountBody = {
-  /** The token is for one visit: its device is forgotten an hour after it was used last, and before lasting ones. */
+  /** The token is for one visit. The node deletes its device an hour after its last use. */
   temporary?: boolean;
 };
 
-/** Brings a part of a conversation from another system. */
+/** Imports a part of a conversation from another system. */
 export type ImportBatchBody = {
-  /** Exactly one of `room`, `key` and `users` names the conversation. */
+  /** The id of the room. A batch names its conversation with exactly one of `room`, `key` and `users`. */
   room?: Id;
   /** The app's key of a room. */
   key?: string;
   /** The two users of a direct chat. */
   users?: string[];
-  /** A hash of all that the conversation is to get. A batch with another one is a `conflict`. */
+  /**
+   * A hash of everything that will be imported into the conversation. A later batch with another fingerprint gets
+   * `conflict`.
+   */
   fingerprint: CounterInput;
   /**
-   * The seq of the first message of this batch, or the one behind all messages. Messages begin at 2 in a room and at 1
-   * in a direct chat, and each reaction takes a seq behind its message. A batch that does not start at the `next` of
-   * the conversation is ignored.
+   * The seq of this batch's first message, or the seq after all messages if the batch has none. Messages begin at 2 in
+   * a room and at 1 in a direct chat, and each reaction takes a seq after its message. The node ignores a batch that
+   * does not start at the `next` of the conversation.
    */
   start: number;
-  /** The first batch needs it. */
+  /** The settings of the conversation. The first batch must have them. */
   head?: ConversationHeadInput;
-  /** Oldest first. With their reactions they are at most 256. */
+  /** The messages, oldest first. A batch has at most 256 messages and reactions together. */
   messages?: ImportedMessageInput[];
   members?: MemberStateInput[];
   bans?: ImportedBanInput[];
-  /** The import ends with this batch, and the members' lists get the conversation. */
+  /** The import ends with this batch, and the conversation appears in its members' lists. */
   last?: boolean;
-  /** With `last`: the room can only be read. */
+  /** The room is imported as dissolved, so it can only be read. This field goes with `last`. */
   dissolved?: boolean;
 };
 
-/** Makes a short token for a user, and the account if there is none. */
+/** Issues a short token for a user, and creates the account if it does not exist. */
 export type IssueTokenBody = {
-  /** How long the token holds, up to a day; 0: an hour. */
+  /** The lifetime of the token in seconds, up to a day. The default is an hour. */
   seconds?: number;
-  /** The app's word for the device. Without it the device is temporary. */
+  /** The app's name for the device. Without a name the device is temporary. */
   device?: string;
 };
 
-/** What a node offers, and how much. */
+/** The features and limits of a node. */
 export type Limits = {
   /** The node's program and its version. */
   agent: string;
   features: string[];
   max_text_bytes: number;
-  /** The size of a request's body in JSON. */
+  /** The greatest size of a request's JSON body in bytes. */
   max_body_bytes: number;
-  /** The greatest `limit`. */
+  /** The greatest `limit` that a request for a page may have. */
   max_page: number;
-  /** The users of one POST /v1/messages. */
+  /** The greatest number of receivers of one POST /v1/messages. */
   max_receivers: number;
-  /** Where the web chat sends people to log in. */
+  /** The address to which the web chat sends people to log in. */
   sign_in_url?: string;
-  /** What an operator should change about the proxy through which the request came. */
+  /** Advice to the operator, if the proxy through which the request came needs another setting. */
   advice?: string;
 };
 
-/** Logs in, and gives the token for all other requests. */
+/** Logs in, and returns the token for all other requests. */
 export type LogInBody = {
   /** The name of the user. It may be left out with a JSON Web Token. */
   name?: string;
-  /** Exactly one of `password`, `token` and `jwt` is given. */
+  /** The user's password. A login has exactly one of `password`, `token` and `jwt`. */
   password?: string;
   /**
    * A JSON Web Token of an issuer that the node trusts, with the user as its subject. It creates the account if there
@@ -293,101 +324,107 @@ export type LogInBody = {
    */
   jwt?: string;
   /**
-   * The program's word for this device. With a password or a JSON Web Token, the same word is the same device, with
-   * another token. Without a word a new device is created.
+   * The program's name for this device. A login with a password or a JSON Web Token and the same name gets the same
+   * device, with a new token. Without a name the login creates a new device.
    */
   device?: string;
-  /** For the list of devices. If it is not given, it stays as it was. */
+  /** The kind of the device, for the list of devices. If it is left out, the kind stays as it was. */
   kind?: DeviceKind;
-  /** What the user calls this device. If it is not given, it stays as it was. */
+  /** The user's name for this device. If it is left out, the label stays as it was. */
   label?: string;
-  /** The program cannot keep a token: the device is forgotten an hour after it was used last. */
+  /**
+   * The device is temporary, for a program that cannot store a token. The node deletes the device an hour after its
+   * last use.
+   */
   temporary?: boolean;
 };
 
-/** What became of a message to several users. */
+/** The outcome of a message to several users. */
 export type Mailing = {
-  /** In the order of `to`. */
+  /** One result for each receiver, in the order of `to`. */
   results: MailingResult[];
 };
 
-/** Has either the place of the stored message, or the code of its refusal. */
+/** The result for one receiver has either the place of the stored message or the code of its refusal. */
 export type MailingResult = {
   to: string;
   conversation?: Id;
   seq?: number;
   time?: Time;
-  /** It had been stored before. */
+  /** The request was a repeat, and the message had been stored before. */
   repeated?: boolean;
   code?: ErrorCode;
 };
 
 /** Makes a link into a room; only this answer has its code. */
 export type MakeLinkBody = {
-  /** How long a new link holds; by default 7 days. */
+  /** The lifetime of a new link in seconds. The default is 7 days. */
   seconds?: number;
-  /** How many may come in by a new link; by default 100. */
+  /** The number of times that a new link can be used. The default is 100. */
   uses?: number;
-  /** Of a new link: 16 random bytes. Without them the node draws some. */
+  /** The code of a new link, which is 16 random bytes. If it is left out, the node chooses one. */
   code?: Bytes;
 };
 
-/** Marks all messages up to this one as read. */
+/** Marks all messages up to the given seq as read. */
 export type MarkReadBody = {
-  /** The number of a message. */
+  /** The seq of the message, which is its number in the conversation. */
   seq: number;
 };
 
-/** Some messages of a conversation, oldest first. */
+/** One page of the messages of a conversation, oldest first. */
 export type MessagesPage = {
   conversation: Id;
   /** The seq of the last message of the conversation. */
   head: number;
-  /** Messages before this seq were deleted because of their age; 0: none were. */
+  /** Retention has deleted the messages before this seq. It is 0 if none were deleted. */
   first: number;
   messages: Message[];
-  /** The `page` of the next request; none: that was all. */
+  /** The `page` of the next request. It is left out on the last page. */
   next?: string;
-  /** The profiles of the users whom this page names, if they were asked for. */
+  /** The profiles of the users whom this page names, if the request asked for them. */
   people?: Profile[];
 };
 
-/** A refusal over HTTP (RFC 9457). */
+/** The body of a refusal over HTTP, as in RFC 9457. */
 export type Problem = {
-  /** urn:parley:error: and the code. */
+  /** The type of the problem, which is urn:parley:error: followed by the code. */
   type: string;
-  /** The cause, for people. */
+  /** The cause in English words, for people to read. */
   title: string;
   status: number;
   code: ErrorCode;
-  /** Whether the same request, with the same Idempotency-Key, may succeed later. */
+  /** This is true if the same request, with the same Idempotency-Key, may succeed later. */
   retryable?: boolean;
-  /** Names the request in the node's log. */
+  /** The id under which the node's log has the request. */
   request?: string;
-  /** Of a PATCH: the fields that were changed before the refusal. */
+  /** The fields that a PATCH request had changed before the refusal. */
   done?: string[];
-  /** With `conflict`: a reader has stopped the growing message. */
+  /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
   stopped?: boolean;
 };
 
 /** Confirms batches of a feed, and leases the next ones. */
 export type PullFeedBody = {
-  /** The cursors of batches that are handled. With those of `keep` there are at most 32. */
+  /** The cursors of the batches that the worker has handled. `done` and `keep` together have at most 32 cursors. */
   done?: string[];
-  /** The cursors of batches whose leases begin again. */
+  /** The cursors of the batches whose leases start again. */
   keep?: string[];
-  /** Seconds for which no other worker gets these conversations, 5 to 600; by default 60. */
+  /**
+   * The length of a lease in seconds, from 5 to 600; the default is 60. No other worker gets these conversations during
+   * the lease.
+   */
   lease?: number;
-  /** Seconds for which the request waits for events, up to 30. */
+  /** The longest time in seconds that the request waits for events, up to 30. */
   wait?: number;
-  /** At most so many batches, up to 16; by default 8. */
+  /** The greatest number of batches in the answer, up to 16. The default is 8. */
   limit?: number;
 };
 
-/** Events of a feed, which are leased to the worker that asked. */
+/** The batches of a feed's events that are now leased to the worker that asked. */
 export type PulledFeed = {
   batches: FeedBatch[];
-  /** Cursors whose leases were over: another worker has their events, or they were confirmed before. */
+  /** The cursors whose leases had ended. Another worker has their events, or they were confirmed before. */
   conflicts: string[];
 };
 
@@ -397,32 +434,38 @@ export type PutRoomBody = {
   /** The names of the users to add. The creator is a member too, unless the room is managed. */
   members?: string[];
   access?: Access;
-  /** Messages are not stored: members who are online get them, or are told how many they missed. */
+  /** A live room stores no messages. Members who are online get them, or are told how many they missed. */
   live?: boolean;
   history?: HistoryAccess;
-  /** For API keys: a JSON object of up to 2 KiB, which current members read. */
+  /** The app's own JSON object of up to 2 KiB, which current members can read. This field needs an API key. */
   data?: AppData;
-  /** For API keys: up to 8 words of 32 bytes, by which members filter their lists. */
+  /** The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field needs an API key. */
   tags?: string[];
-  /** For API keys: the directory in which the room is listed unless it is closed. */
+  /** The directory in which the room is listed, unless its access is `closed`. This field needs an API key. */
   directory?: string;
-  /** For API keys: the answer is `blocked` if one of the members, of whom there are up to 8, has blocked another. */
+  /**
+   * The node refuses the room with `blocked` if one of its members has blocked another. The room may then have up to 8
+   * members. This field needs an API key.
+   */
   unless_blocked?: boolean;
-  /** For API keys: any member may seal the managed room. */
+  /** Any member may seal the managed room. This field needs an API key. */
   sealable?: boolean;
 };
 
 /** Creates an account without a password, or changes the given fields. */
 export type PutUserBody = {
-  /** The name that people see; may be empty. */
+  /** The name that people see. It may be empty. */
   display_name?: string;
-  /** Where the user's picture is. file:SHA256 names a file that the user has uploaded. */
+  /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
   avatar?: string;
-  /** The user cannot log in. A lock of an operator is not changed by this. */
+  /** A locked user cannot log in. This field does not change a lock that an operator has set. */
   locked?: boolean;
-  /** The user takes part in the conversations that a backend opens, and reaches nobody else. */
+  /** A confined user takes part in the conversations that a backend opens, and reaches nobody else. */
   confined?: boolean;
-  /** The directory in which the user is listed and searches, up to 64 bytes; empty: none. */
+  /**
+   * The directory in which the user is listed and searches, of up to 64 bytes. An empty name removes the user from the
+   * directory.
+   */
   directory?: string;
   /** A merge patch (RFC 7396) for the user's data. */
   data?: AppData;
@@ -430,27 +473,30 @@ export type PutUserBody = {
 
 /** Creates an account. */
 export type RegisterBody = {
-  /** 1 to 64 of a-z 0-9 . _ - */
+  /** The name of the new user, which has 1 to 64 of the characters a-z, 0-9, full stop, underscore and hyphen. */
   name: string;
-  /** 8 to 256 bytes. */
+  /** The password, of 8 to 256 bytes. */
   password: string;
 };
 
 /**
- * For whom a message is removed.
- * - `all`: It is recalled. This is the default.
- * - `me`: It is hidden from the user.
+ * The people for whom a message is removed.
+ * - `all`: The message is recalled for all members. This is the default.
+ * - `me`: The message is hidden from the user only.
  */
 export type RemovalScope = "all" | "me";
 
 /** Reports messages, a conversation or a user. */
 export type ReportBody = {
   reason: Reason;
-  /** Without it the user is reported. */
+  /**
+   * The conversation that is reported, or that has the reported messages. Without a conversation the report is about
+   * the user.
+   */
   conversation?: ConversationInput;
-  /** Up to 20 messages. Without any the conversation is reported. */
+  /** The seqs of up to 20 reported messages. Without any, the report is about the conversation. */
   seqs?: number[];
-  /** The reported user. In a live room: who wrote what the text quotes. */
+  /** The reported user. In a live room, this is the author of the words that `text` quotes. */
   user?: string;
   /** A comment for the moderators. */
   text?: string;
@@ -458,20 +504,23 @@ export type ReportBody = {
 
 /** Finds messages that have all of the words. */
 export type SearchMessagesBody = {
-  /** The words. */
+  /** The words to find. A message must have all of them. */
   text: string;
-  /** Only messages with a lower seq; 0: from the head on. */
+  /** The page has only messages with a lower seq than this. With 0 the search begins at the newest message. */
   before?: number;
-  /** At most so many. */
+  /** The greatest number of messages on the page, up to 50. */
   limit?: number;
-  /** The last word may be the beginning of one. The node needs --search-prefixes. */
+  /**
+   * The last word of `text` also matches longer words that begin with it. The node must run with `--search-prefixes`.
+   */
   prefix?: boolean;
 };
 
 /** Sends a message, and answers once it is durable. */
 export type SendMessageBody = {
   /**
-   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
    */
   text?: string;
   file?: FileInput;
@@ -485,13 +534,16 @@ export type SendMessageBody = {
   reply_to?: number;
   /** The names of the members who are mentioned. */
   mentions?: string[];
-  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
   forwarded?: string;
-  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
-  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  /**
+   * The files that go with the text, up to 10. An edit does not change them. A single attachment without a text is
+   * stored as `file`, which an edit replaces.
+   */
   attachments?: FileInput[];
-  /** The seq of the message in whose thread this one is a reply. */
+  /** The seq of the thread's root, if this message is a reply in a thread. */
   thread?: number;
   /** All members of the room are mentioned. */
   mention_all?: boolean;
@@ -500,10 +552,11 @@ export type SendMessageBody = {
 
 /** Sends a message to each of several users. */
 export type SendToManyBody = {
-  /** Up to 256 users, each with @ before the name. */
+  /** The receivers: up to 256 users, each as @ and the name. */
   to: string[];
   /**
-   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
    */
   text?: string;
   file?: FileInput;
@@ -514,184 +567,196 @@ export type SendToManyBody = {
   body?: Bytes;
   /** The names of the members who are mentioned. */
   mentions?: string[];
-  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
   forwarded?: string;
-  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
-  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  /**
+   * The files that go with the text, up to 10. An edit does not change them. A single attachment without a text is
+   * stored as `file`, which an edit replaces.
+   */
   attachments?: FileInput[];
   alert?: Alert;
 };
 
-/** Sets after how long new messages disappear; in a direct chat your own. */
+/** Makes new messages disappear after a time; in a direct chat, only your own. */
 export type SetDisappearingBody = {
-  /** From 10 seconds to a year, counted from sending; 0: messages stay. */
+  /**
+   * The number of seconds from sending until a message disappears, from 10 seconds to a year. With 0, messages stay.
+   */
   seconds: number;
 };
 
 /** Gives the node the push token of this device. */
 export type SetPushBody = {
-  /** The name that the operator has given to the credentials. */
+  /** The name of the push app, which the operator chose when adding its credentials. */
   app: string;
   /**
-   * The token of APNs in hexadecimal digits, or that of FCM. A request has exactly one of `token`, `fid` and
-   * `subscription`.
+   * The device token of APNs in hexadecimal digits, or the registration token of FCM. A request has exactly one of
+   * `token`, `fid` and `subscription`.
    */
   token?: string;
-  /** A Firebase installation id. */
+  /** The Firebase installation id of the device. */
   fid?: string;
   subscription?: PushSubscriptionInput;
-  /** The token is one of PushKit. It gets only rings, and the device keeps its other token. */
+  /** The token is a PushKit token. It gets only calls, and the device keeps its other token. */
   voip?: boolean;
-  /** Notifications have no text of a message, whatever the app allows. */
+  /** Notifications to this device never contain the text of a message, even if the push app allows that. */
   hide_text?: boolean;
-  /** FCM sends data messages, which the app shows itself. */
+  /** FCM sends data messages to this device, and the app shows the notifications itself. */
   data_only?: boolean;
   words?: PushWordsInput;
 };
 
-/** Sets when your notifications make no sound; an empty object ends that. */
+/** Sets your quiet hours, or removes them if the object is empty. */
 export type SetQuietHoursBody = {
-  /** As in 22:00. */
+  /** The time of day at which the quiet hours begin, such as 22:00. */
   from?: string;
+  /** The time of day at which the quiet hours end, such as 07:00. */
   to?: string;
-  /** An IANA time zone, such as Europe/Berlin. */
+  /** The IANA time zone of both times, such as Europe/Berlin. */
   zone?: string;
 };
 
 /** Confirms batches of a feed, or extends their leases. */
 export type SettleFeedBody = {
-  /** The cursors of batches that are handled. With those of `keep` there are at most 32. */
+  /** The cursors of the batches that the worker has handled. `done` and `keep` together have at most 32 cursors. */
   done?: string[];
-  /** The cursors of batches whose leases begin again. */
+  /** The cursors of the batches whose leases start again. */
   keep?: string[];
-  /** Seconds for which no other worker gets these conversations, 5 to 600; by default 60. */
+  /**
+   * The length of a lease in seconds, from 5 to 600; the default is 60. No other worker gets these conversations during
+   * the lease.
+   */
   lease?: number;
 };
 
-/** What became of the cursors of a request. */
+/** The outcome for the cursors that a request confirmed or extended. */
 export type SettledFeed = {
-  /** Cursors whose leases were over: another worker has their events, or they were confirmed before. */
+  /** The cursors whose leases had ended. Another worker has their events, or they were confirmed before. */
   conflicts: string[];
 };
 
 /** Stops a growing message whose writer allows that. */
 export type StopGrowingBody = {
   sender_id: Id;
-  /** As in the pieces. */
+  /** The counter of the growing message, as its pieces have it. */
   counter: CounterInput;
 };
 
-/** A file is durable, and messages may name it. */
+/** The file is now durable, and messages may name it. */
 export type Upload = {
   sha256: Bytes;
-  /** In bytes. */
+  /** The size of the file in bytes. */
   size: number;
 };
 
-/** Where a user is served best. */
+/** The nodes that serve a user on the shortest path. */
 export type Way = {
-  /** Addresses of nodes, best first. An empty list means: stay. */
+  /** The addresses of nodes, best first. If the list is empty, the client should stay with this node. */
   nodes: string[];
 };
 
 export type FindNodesQuery = {
-  /** Who is going to log in. */
+  /** The name of the user who is about to log in. */
   user?: string;
 };
 
 export type ListAccountsQuery = {
-  /** The `next` of the answer before; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of entries on the page, up to 256. */
   limit?: number;
 };
 
 export type DownloadAvatarQuery = {
-  /** From the `url` of a file or an `avatar_url`. It takes the place of a token. */
+  /** The ticket from the `url` of a file or from an `avatar_url`. It takes the place of a token. */
   ticket?: string;
-  /** From an `avatar_url`. The node ignores it; it gives each picture an address of its own. */
+  /** A value from an `avatar_url` that gives each picture an address of its own. The node ignores it. */
   v?: string;
 };
 
 export type ListPeopleQuery = {
-  /** Names of users. */
+  /** The names of the users whose profiles are wanted. */
   names: string[];
-  /** `data` adds the data of the users. */
+  /** With `data` in this list, the profiles include the users' data. */
   with?: string[];
 };
 
 export type FindPeopleQuery = {
-  /** The beginnings of words. One has at least 2 characters. */
+  /** The beginnings of the words to find. At least one of them must have 2 characters or more. */
   prefix: string;
-  /** Services name the directory. Users search their own. */
+  /** The directory to search. Only services name one; users search the directory in which they are listed. */
   directory?: string;
 };
 
 export type FindRoomsQuery = {
-  /** The beginnings of words. One has at least 2 characters. */
+  /** The beginnings of the words to find. At least one of them must have 2 characters or more. */
   prefix: string;
-  /** Services name the directory. Users search their own. */
+  /** The directory to search. Only services name one; users search the directory in which they are listed. */
   directory?: string;
 };
 
 export type GetPresenceQuery = {
-  /** Names of users. */
+  /** The names of the users whose presence is wanted. */
   names: string[];
 };
 
 export type RevokeOtherDevicesQuery = {
-  /** All devices but the one that asks. */
+  /** The request logs out all devices but the one that sends it. */
   others: boolean;
 };
 
 export type GetOwnOnlineTimesQuery = {
-  /** From this time on. */
+  /** The start of the period. */
   since?: TimeInput;
-  /** Up to this time, which is not included; 0: now. */
+  /** The end of the period, which is not included. The default is now. */
   until?: TimeInput;
 };
 
 export type GetOnlineTimesQuery = {
-  /** From this time on. */
+  /** The start of the period. */
   since?: TimeInput;
-  /** Up to this time, which is not included; 0: now. */
+  /** The end of the period, which is not included. The default is now. */
   until?: TimeInput;
 };
 
 export type ListInvitationsQuery = {
-  /** The `next` of the answer before; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of entries on the page, up to 256. */
   limit?: number;
 };
 
 export type ListContactsQuery = {
   which?: ContactList;
-  /** Where the page before ended; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of users on the page, up to 256. */
   limit?: number;
 };
 
 export type ListMessagesQuery = {
-  /** Only messages with a lower seq. The page has the last ones of these. */
+  /** The page has the last messages whose seq is lower than this. */
   before?: number;
-  /** Only messages with a higher seq. The page has the first ones of these. */
+  /** The page has the first messages whose seq is higher than this. */
   after?: number;
-  /** Only messages from this time on. */
+  /** The page has only messages from this time on. */
   since?: TimeInput;
-  /** Only messages up to this time. */
+  /** The page has only messages up to this time. */
   until?: TimeInput;
-  /** At most so many, up to 256; by default 50. */
+  /** The greatest number of messages on the page, up to 256. The default is 50. */
   limit?: number;
-  /** The `next` of the answer before. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** With false, the messages that the room shares with members who joined later are left out. */
+  /** If this is false, the page leaves out the messages that the room shares with members who joined later. */
   shared?: boolean;
-  /** `people` adds the profiles of the users whom the page names. `data` adds their data. */
+  /**
+   * With `people` in this list, the page includes the profiles of the users whom it names. With `data`, the profiles
+   * include the users' data.
+   */
   with?: string[];
-  /** Only the replies in the thread of the message with this seq. A page has up to 64. */
+  /** The page has only the replies in the thread whose root has this seq, and at most 64 of them. */
   thread?: number;
 };
 
@@ -700,148 +765,161 @@ export type RemoveMessageQuery = {
 };
 
 export type ListReadersQuery = {
-  /** Where the page before ended; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of readers on the page, up to 256. */
   limit?: number;
 };
 
 export type AddReactionQuery = {
-  /** An emoji or a word. */
+  /** The reaction, which is an emoji or a word. */
   reaction: string;
 };
 
 export type ListReactionsQuery = {
-  /** Where the page before ended; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many users, up to 256. */
+  /** The greatest number of users on the page, up to 256. */
   limit?: number;
 };
 
 export type RemoveReactionQuery = {
-  /** An emoji or a word. */
+  /** The reaction, which is an emoji or a word. */
   reaction: string;
 };
 
 export type ListThreadsQuery = {
-  /** The `next` of the answer before. It takes the place of `before`. */
+  /** The `next` of the previous answer. It takes the place of `before`. */
   page?: number;
-  /** At most so many, up to 50. */
+  /** The greatest number of threads on the page, up to 50. */
   limit?: number;
 };
 
 export type GrowMessageQuery = {
   /** The seq of the message that this one answers. */
   reply_to?: number;
-  /** Readers may stop the message. The first piece decides. */
+  /** Readers may stop the message. Only the value in the first piece counts. */
   stoppable?: boolean;
-  /** The seq of the message in whose thread this one is a reply. */
+  /** The seq of the thread's root, if this message is a reply in a thread. */
   thread?: number;
 };
 
 export type ListConversationsQuery = {
-  /** By default those that are shown. */
+  /** The list to read. The default is `shown`. */
   which?: ConversationList;
-  /** The `next` of the answer before. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of conversations on the page, up to 256. */
   limit?: number;
-  /** Only rooms with this tag. The totals follow the filters. */
+  /** The list has only rooms with this tag. The totals count only the conversations that pass the filters. */
   tag?: string;
-  /** Only conversations that have unread messages, or are marked as unread. */
+  /** The list has only conversations that have unread messages or are marked as unread. */
   unread?: boolean;
-  /** `people` adds the profiles of the users whom the page names. `data` adds all data. */
+  /**
+   * With `people` in this list, the page includes the profiles of the users whom it names. With `data`, it includes the
+   * app's data of rooms, memberships and profiles.
+   */
   with?: string[];
 };
 
 export type SearchMessagesQuery = {
-  /** The `next` of the answer before. It takes the place of `before`. */
+  /** The `next` of the previous answer. It takes the place of `before`. */
   page?: number;
-  /** At most so many. */
+  /** The greatest number of messages on the page, up to 50. */
   limit?: number;
-  /** `people` adds the profiles of the users whom the page names. `data` adds their data. */
+  /**
+   * With `people` in this list, the page includes the profiles of the users whom it names. With `data`, the profiles
+   * include the users' data.
+   */
   with?: string[];
 };
 
 export type UploadPartQuery = {
-  /** The bytes of the whole file. */
+  /** The size of the whole file in bytes. */
   size: number;
-  /** How many bytes stand before this part. */
+  /** The number of bytes of the file that come before this part. */
   from?: number;
 };
 
 export type DownloadFileQuery = {
-  /** From the `url` of a file or an `avatar_url`. It takes the place of a token. */
+  /** The ticket from the `url` of a file or from an `avatar_url`. It takes the place of a token. */
   ticket?: string;
-  /** Which of the message's attachments, from 0 on. */
+  /** The position of the file among the message's attachments. The first is 0. */
   index?: number;
-  /** Downloads the thumbnail of that file. */
+  /** The request downloads the thumbnail of the file, and not the file itself. */
   thumbnail?: boolean;
 };
 
 export type KeepFileQuery = {
+  /** The position of the file among the message's attachments. The first is 0. */
   index?: number;
-  /** As in `get_file`. */
+  /** The request keeps the thumbnail of the file, and not the file itself. */
   thumbnail?: boolean;
 };
 
 export type ListRoomsQuery = {
-  /** The `next` of the answer before; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of entries on the page, up to 256. */
   limit?: number;
 };
 
 export type ListPinsQuery = {
-  /** At most so many, up to 256; by default 50. */
+  /** The greatest number of messages on the page, up to 256. The default is 50. */
   limit?: number;
-  /** The `next` of the answer before. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** `people` adds the profiles of the users whom the page names. `data` adds their data. */
+  /**
+   * With `people` in this list, the page includes the profiles of the users whom it names. With `data`, the profiles
+   * include the users' data.
+   */
   with?: string[];
 };
 
 export type ListMembersQuery = {
   which?: MemberList;
-  /** Where the page before ended; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of users on the page, up to 256. */
   limit?: number;
-  /** `people` adds the profiles of the users whom the page names. `data` adds all data. */
+  /**
+   * With `people` in this list, the page includes the profiles of the users whom it names. With `data`, it includes the
+   * app's data of memberships and profiles.
+   */
   with?: string[];
 };
 
 export type GetRoomLogQuery = {
-  /** Only entries with a lower number; 0: from the last entry on. */
+  /** The page has only entries with a lower number than this. With 0 it begins at the newest entry. */
   before?: number;
-  /** The `next` of the answer before. It takes the place of `before`. */
+  /** The `next` of the previous answer. It takes the place of `before`. */
   page?: number;
-  /** At most so many, up to 256. */
+  /** The greatest number of entries on the page, up to 256. */
   limit?: number;
 };
 
 export type ListBlocksQuery = {
-  /** Where the page before ended; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of users on the page, up to 256. */
   limit?: number;
 };
 
 export type ExportConversationQuery = {
-  /** Where the page before ended; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
 };
 
 export type ListChatsQuery = {
-  /** The `next` of the answer before; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of entries on the page, up to 256. */
   limit?: number;
 };
 
 export type ListNoticesQuery = {
-  /** 0 to 63: each shard has a feed of its own. */
+  /** The number of the shard whose notices are wanted, from 0 to 63. Each shard has its own list of notices. */
   feed?: number;
-  /** At most so many, up to 256. */
+  /** The greatest number of notices in the answer, up to 256. */
   limit?: number;
 };

@@ -1,23 +1,23 @@
 // Generated from openapi.json by `npm run generate`. Do not edit.
 
-/** A message for a user who was away. */
+/** A message was written for a user who was offline. */
 export type AbsenceData = {
   /** The name of the user. */
   user: string;
-  /** With `people`: the users whom the event is about. */
+  /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
   people?: Profile[];
   conversation: Id;
   kind: ConversationKind;
-  /** As in the user's list. */
+  /** The title of the room, or the name of the other user of a direct chat. */
   title?: string;
   /** The name of the sender. */
   sender: string;
   /** The seq of the message. */
   seq: number;
   time: Time;
-  /** The unread messages of the conversation at that time, with this one. */
+  /** The number of unread messages in the conversation at that time, including this one. */
   unread: number;
-  /** How many of them mention the user. */
+  /** The number of those unread messages that mention the user. */
   mentions: number;
   /** This message mentions the user. */
   mentioned: boolean;
@@ -26,22 +26,22 @@ export type AbsenceData = {
 };
 
 /**
- * How users enter a room.
- * - `closed`: By invitation only.
- * - `open`: By themselves.
- * - `by_request`: They ask, and an admin approves.
+ * The way in which users enter a room.
+ * - `closed`: Users enter only by an invitation or a link.
+ * - `open`: Users join by themselves.
+ * - `by_request`: Users ask to join, and an admin approves.
  */
 export type Access = "closed" | "open" | "by_request";
 
 /** An account, as services see it. */
 export type Account = {
   name: string;
-  /** It belongs to a program, not to a person. */
+  /** The account belongs to a program, and not to a person. */
   service: boolean;
   created: Time;
-  /** When the last device left; 0: none ever did. */
+  /** The time at which the user's last device went offline, or 0 if none ever did. */
   last_seen: Time;
-  /** An operator or a backend lets nobody log in. */
+  /** An operator or a backend has locked the account, so nobody can log in to it. */
   locked: boolean;
   /** The app's id of the user. */
   id?: string;
@@ -49,93 +49,97 @@ export type Account = {
   directory?: string;
 };
 
-/** Some accounts. */
+/** One page of all accounts. */
 export type AccountsPage = {
   accounts: Account[];
-  /** Where the next page begins; none: that was all. There may be more though this page is empty. */
+  /**
+   * The `page` of the next request. It is left out on the last page. An empty page may still be followed by others.
+   */
   next?: Id;
 };
 
 /** Lists all accounts, ordered by id. */
 export type AccountsRequest = {
-  /** The `next` of the answer before; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of entries on the page, up to 256. */
   limit?: number;
 };
 
 /** Acknowledges pushed messages. */
 export type AckRequest = {
-  /** This device holds everything up to these places. */
+  /** The device holds all messages of each conversation up to its cursor. */
   cursors?: CursorInput[];
 };
 
-/** For API keys, after a `quiet_login`: the requests that follow are those of the named user. */
+/** Makes the following requests those of the named user. It needs a `quiet_login` with an API key. */
 export type ActForRequest = {
   name?: string;
 };
 
 /**
- * How a message notifies the devices of those who have not read it.
- * - `none`: It notifies nobody.
- * - `ring`: A call: it notifies at once, even if it is read, and expires after 45 seconds.
+ * The way in which a message notifies the devices of members who have not read it.
+ * - `none`: The message notifies nobody.
+ * - `ring`: The message is a call. It notifies at once, even if it has been read, and the notification expires after 45
+ * seconds.
  */
 export type Alert = "normal" | "none" | "ring";
 
 /** The app's own JSON object. */
 export type AppData = Record<string, unknown>;
 
-/** Asks for the presence of users, and watches it. */
+/** Reads the presence of users, or starts or stops watching it. */
 export type AskPresenceRequest = {
-  /** Names of users. */
+  /** The names of the users whose presence is wanted. */
   names: string[];
   wish?: PresenceWish;
 };
 
-/** Who may do something to a user. */
+/** The people to whom a privacy setting gives a right. */
 export type Audience = "everybody" | "contacts" | "nobody";
 
-/** Bytes in base64. */
+/** A string of bytes in base64. */
 export type Base64 = string;
 
-/** Events of a feed, which are leased to the worker that asked. */
+/** The batches of a feed's events that are now leased to the worker that asked. */
 export type BatchesPage = {
   batches: FeedBatch[];
-  /** The shards for which this answer holds, a bit for each. Other nodes have the events of the others. */
+  /** The shards that this answer covers, with one bit for each. Other nodes have the events of the other shards. */
   shards: Counter;
   waited_ms: number;
 };
 
-/** A block, which the other user is not told of. */
+/** A user has blocked or unblocked another user, who is not told of it. */
 export type BlockData = {
   /** The name of the user. */
   user: string;
-  /** With `people`: the users whom the event is about. */
+  /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
   people?: Profile[];
-  /** The name of the user who is blocked, or was. */
+  /** The name of the user who was blocked or unblocked. */
   other: string;
 };
 
-/** Lists whom a user has blocked, ordered by id. */
+/** Lists the users whom a user has blocked, ordered by id. */
 export type BlocksRequest = {
   name: string;
-  /** Where the page before ended; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of users on the page, up to 256. */
   limit?: number;
 };
 
 /**
- * Writes to everybody who has an account, each in the direct chat with the service. The content is a text, a location
- * or a custom body, without a reply or mentions.
+ * Sends a message to every account. Each user gets it in the direct chat with the service. The content is a text, a
+ * location or a custom body, without a reply or mentions.
  */
 export type BroadcastRequest = {
-  /** As in `send`, among the broadcasts of a device. */
+  /** The client message id. It works as in `send`, and rises with each broadcast of this device. */
   counter?: CounterInput;
-  /** As in `send`. */
+  /** The counter of the previous broadcast if that one may still be on its way, and otherwise 0. */
   previous?: CounterInput;
   /**
-   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
    */
   text?: string;
   file?: FileInput;
@@ -148,94 +152,107 @@ export type BroadcastRequest = {
   reply_to?: number;
   /** The names of the members who are mentioned. */
   mentions?: string[];
-  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
   forwarded?: string;
-  /** The text grew and was not finished. Only the node sets it. */
+  /** The message was a growing message that its writer did not finish. Only the node sets this field. */
   interrupted?: boolean;
-  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
   sealed?: SealedInput;
-  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  /**
+   * The files that go with the text, up to 10. An edit does not change them. A single attachment without a text is
+   * stored as `file`, which an edit replaces.
+   */
   attachments?: FileInput[];
-  /** The seq of the message in whose thread this one is a reply. */
+  /** The seq of the thread's root, if this message is a reply in a thread. */
   thread?: number;
   /** All members of the room are mentioned. */
   mention_all?: boolean;
-  /** When the message disappears. Only the node sets it. */
+  /** The time at which the message disappears. Only the node sets this field. */
   expires?: TimeInput;
   /**
-   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose `hello` lacks
+   * `rich` gets this field.
    */
   fallback?: number;
   alert?: Alert;
 };
 
-/** Bytes in hexadecimal digits. */
+/** A string of bytes, written as two hexadecimal digits each. */
 export type Bytes = string;
 
 /** A room was created or changed, or its members have changed. */
 export type Change = {
   room: Id;
-  /** The number of the event in the room. */
+  /** The seq of the event in the room. */
   seq: number;
-  /** The change is durable, but some members learn of it a little later, or were invited and have to accept. */
+  /** The change is durable, but some members will get it a little later, or were invited and have yet to accept. */
   pending: boolean;
-  /** In the answer to `join`: an admin has to approve. */
+  /** The user has asked to join, and an admin has yet to approve. Only the answer to `join` sets this field. */
   asked: boolean;
 };
 
 /**
- * Asks for a contact, accepts, removes or blocks one. The answer names the direct chat of the two. The devices of each
- * are pushed the new state.
+ * Sends, withdraws or answers a contact request, removes a contact, blocks or unblocks a user, or sets a remark. The
+ * answer names the direct chat of the two users. The node pushes the new state to the devices whose view of it changes.
  */
 export type ChangeContactRequest = {
-  /** The other user. */
+  /** The name of the other user. */
   name?: string;
   change: ContactChange;
-  /** The greeting of a request, or the remark. */
+  /** The greeting of a contact request, or the text of a remark. */
   text?: string;
 };
 
 /**
- * Pins, mutes or hides a conversation, or marks it as unread. It does exactly one of these, and the user's other
- * devices are told.
+ * Pins, mutes or hides a conversation, marks it as unread, or sets which of its messages notify. A request does exactly
+ * one of these, and the node pushes the change to the user's other devices.
  */
 export type ChangeConversationRequest = {
   conversation: ConversationInput;
-  /** Pinned conversations stand before others. */
+  /** A pinned conversation comes before the others in the user's list. */
   pinned?: boolean;
-  /** The end of the mute; 0 lifts it. The largest number is for ever. */
+  /** The time at which the mute ends. With 0 the mute is lifted, and with the largest number it never ends. */
   muted_until?: TimeInput;
-  /** A hidden conversation is shown again when something is written in it. */
+  /** A hidden conversation leaves the list of shown ones until somebody writes in it. */
   hidden?: boolean;
-  /** Marks it as unread from this seq on, until the next `read`; 0 lifts the mark. No other user learns of it. */
+  /**
+   * The conversation is marked as unread from this seq on, until the next `read`. With 0 the mark is removed. No other
+   * user sees the mark.
+   */
   unread_from?: number;
   notify?: Notify;
 };
 
-/** Bans, unbans, appoints, mutes, lets in or refuses users. It does exactly one of these. */
+/**
+ * Bans or unbans users, changes their role or data, mutes them, or decides their requests to join. A request does
+ * exactly one of these.
+ */
 export type ChangeMembersRequest = {
   room: Id;
-  /** Names of users. */
+  /** The names of the users whom the change concerns. */
   members: string[];
   /**
-   * `ban`: Bans them, whether they are members or not. `unban`: Ends their ban. `approve`: Lets in users who have
-   * asked. `refuse`: Refuses users who have asked.
+   * `ban`: Bans the users, whether they are members or not. `unban`: Lifts the ban of the users. `approve`: Admits
+   * users who have asked to join. `refuse`: Refuses users who have asked to join.
    */
   change?: "ban" | "unban" | "approve" | "refuse";
-  /** Member or admin. `change_room` offers the room to another owner. */
+  /** The new role, which is `member` or `admin`. To change the owner, offer the room with `change_room`. */
   role?: Role;
-  /** The end of the mute; 0 lifts it. */
+  /** The time at which the mute ends. With 0 the mute is lifted. */
   muted_until?: TimeInput;
-  /** For API keys: a merge patch (RFC 7396) for the data of their memberships, up to 512 bytes. */
+  /**
+   * A merge patch (RFC 7396) for the data of the users' memberships, which has up to 512 bytes. This field needs an API
+   * key.
+   */
   data?: AppData;
 };
 
 /** Changes the password, and logs all other devices out. */
 export type ChangePasswordRequest = {
-  /** The password until now. */
+  /** The current password. */
   old: string;
-  /** 8 to 256 bytes. */
+  /** The new password, of 8 to 256 bytes. */
   new: string;
 };
 
@@ -243,43 +260,54 @@ export type ChangePasswordRequest = {
 export type ChangeRoomRequest = {
   room: Id;
   title?: string;
-  /** A text that all members see. An empty one removes it. */
+  /** A text that all members see. An empty text removes the announcement. */
   announcement?: string;
   access?: Access;
-  /** Only admins may write. */
+  /** In a quiet room only admins may write. */
   quiet?: boolean;
-  /** Offers the room to this member, who may claim it for 7 days. The owner's own name takes the offer back. */
+  /**
+   * The name of the member to whom the owner offers the room. The member may claim it for 7 days. The owner's own name
+   * withdraws the offer.
+   */
   owner?: string;
-  /** Ends the room. It can be read, and nothing more. */
+  /** Dissolves the room. Members can then only read it and leave it. */
   dissolve?: true;
-  /** How long messages are kept, if the deployment does not delete them sooner. */
+  /** The room's retention. The operator's retention applies too, and may delete messages sooner. */
   keep?: RetentionInput;
-  /** Takes a room that was offered to the user, or has no owner. The former owner becomes an admin. */
+  /**
+   * Makes the user the owner of a room that was offered to the user or has no owner. The former owner becomes an admin.
+   */
   claim?: true;
   /** The lowest role that may invite. */
   inviters?: Role;
-  /** Seconds between two messages of a member. */
+  /** The number of seconds that a member must wait between two messages. */
   slow?: number;
-  /** Seconds after joining in which a member may not write. */
+  /** The number of seconds that a new member must wait before writing. */
   newcomers?: number;
   history?: HistoryAccess;
-  /** For API keys: the room has no owner any more. The key's own account leaves; another owner becomes an admin. */
+  /**
+   * Makes the room a managed room, which has no owner. If the key's own account was the owner, it leaves the room;
+   * another owner becomes an admin. This field needs an API key.
+   */
   managed?: true;
-  /** For API keys: a merge patch (RFC 7396) for the room's data. */
+  /** A merge patch (RFC 7396) for the room's data. This field needs an API key. */
   data?: AppData;
-  /** For API keys: all tags of the room. */
+  /** The new tags, which replace all tags of the room. This field needs an API key. */
   tags?: string[];
-  /** For API keys: the directory in which the room is listed unless it is closed; empty: none. */
+  /**
+   * The directory in which the room is listed, unless its access is `closed`. An empty name removes the room from the
+   * directory. This field needs an API key.
+   */
   directory?: string;
-  /** For API keys: any member may seal the managed room. A room that is sealed stays so. */
+  /** Any member may seal the managed room. A room that is already sealed stays sealed. This field needs an API key. */
   sealable?: boolean;
   /** Every member may send with `mention_all`, and not only admins. */
   members_mention_all?: boolean;
 };
 
 /**
- * Marks replies of a thread as read, or follows or unfollows it. It does exactly one of these, and the user's devices
- * are told.
+ * Marks the replies of a thread as read, or follows or unfollows the thread. A request does exactly one of these, and
+ * the node pushes the change to the user's devices.
  */
 export type ChangeThreadRequest = {
   conversation: ConversationInput;
@@ -287,29 +315,32 @@ export type ChangeThreadRequest = {
   root: number;
   /** The user has read the replies up to this seq. */
   read?: number;
-  /** Whether `threads` lists it. After false, no reply or mention makes the user follow it again. */
+  /**
+   * The user follows the thread, so `threads` lists it. Once this is set to false, no reply or mention makes the user
+   * follow the thread again.
+   */
   following?: boolean;
 };
 
 /** Lists all direct chats, ordered by id. They have no titles. */
 export type ChatsRequest = {
-  /** The `next` of the answer before; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of entries on the page, up to 256. */
   limit?: number;
 };
 
-/** What a client sends: a request id and exactly one request. */
+/** A frame from a client has a request id and exactly one request. */
 export type ClientFrame = {
-  /** Any number but 0, which the answer repeats. `ack` and `pong` need none. */
+  /** The request id is any number but 0, and the answer repeats it. `ack` and `pong` need none. */
   id?: number;
-  /** Begins the connection. */
+  /** Opens the protocol. It must be the first frame of a connection. */
   hello?: HelloRequest;
   /** Creates an account. */
   register?: RegisterRequest;
   /** Logs a device in, or creates a new one. */
   login?: LoginRequest;
-  /** Removes this device. Then the connection ends. */
+  /** Logs this device out and removes it. The node then closes the connection. */
   logout?: LogoutRequest;
   /** Changes the password, and logs all other devices out. */
   change_password?: ChangePasswordRequest;
@@ -319,64 +350,67 @@ export type ClientFrame = {
   send?: SendRequest;
   /** Acknowledges pushed messages. */
   ack?: AckRequest;
-  /** Marks all messages up to this one as read. */
+  /** Marks all messages of a conversation up to the given seq as read. */
   read?: ReadRequest;
   /** Lists the user's conversations. */
   conversations?: ConversationsRequest;
-  /** Reads messages by number or time, oldest first. */
+  /** Reads a range of messages by seq or by time, oldest first. */
   history?: HistoryRequest;
   /** Creates a room. */
   create_room?: CreateRoomRequest;
-  /** Adds members to a room, or invites those who do not let the user add them. */
+  /** Adds users to a room. Users whose privacy settings forbid that get an invitation instead. */
   invite?: InviteRequest;
   /** Removes members from a room. */
   kick?: KickRequest;
-  /** Enters a room, accepts an invitation, or asks to be let in. */
+  /** Joins a room, accepts an invitation, or asks an admin for admission. */
   join?: JoinRequest;
   /** Leaves a room, or declines an invitation. */
   leave?: LeaveRequest;
   /** Lists the members of a room, and shows its settings. */
   members?: MembersRequest;
-  /** Asks for a sign of life. */
+  /** Asks the node for a `pong`, to test the connection. */
   ping?: PingRequest;
   /** Answers the node's `ping`. */
   pong?: PongRequest;
   /** Edits or recalls a message, or reacts to it. */
   revise?: ReviseRequest;
-  /** Shows what a message said before it was edited. */
+  /** Lists the original of a message and its edits. */
   versions?: VersionsRequest;
   /** Hides messages from this user, on all devices. */
   hide?: HideRequest;
-  /** Shows others that the user is writing. It is stored nowhere, and dropped under load. */
+  /** Shows other members that the user is typing. The node does not store this, and drops it under load. */
   typing?: TypingRequest;
   /** Changes exactly one setting of a room. An event tells the members. */
   change_room?: ChangeRoomRequest;
-  /** Bans, unbans, appoints, mutes, lets in or refuses users. It does exactly one of these. */
+  /**
+   * Bans or unbans users, changes their role or data, mutes them, or decides their requests to join. A request does
+   * exactly one of these.
+   */
   change_members?: ChangeMembersRequest;
   /** Uploads a piece of a file. */
   put_file?: PutFileRequest;
   /** Downloads a piece of the file of a message or an edit that the user can see. */
   get_file?: GetFileRequest;
-  /** Makes the file of a message the user's own, so that the user may send it elsewhere. */
+  /** Makes the file of a message the user's own, so that the user may send it in other messages. */
   keep_file?: KeepFileRequest;
-  /** Asks for a contact, accepts, removes or blocks one. */
+  /** Sends, withdraws or answers a contact request, removes a contact, blocks or unblocks a user, or sets a remark. */
   change_contact?: ChangeContactRequest;
   /** Lists contacts, contact requests or blocked users, ordered by id. */
   contacts?: ContactsRequest;
   /** Sets either the state of this device, or who may see the user's presence. */
   set_presence?: SetPresenceRequest;
-  /** Asks for the presence of users, and watches it. */
+  /** Reads the presence of users, or starts or stops watching it. */
   ask_presence?: AskPresenceRequest;
   /**
-   * Pins, mutes or hides a conversation, or marks it as unread. It does exactly one of these, and the user's other
-   * devices are told.
+   * Pins, mutes or hides a conversation, marks it as unread, or sets which of its messages notify. A request does
+   * exactly one of these, and the node pushes the change to the user's other devices.
    */
   change_conversation?: ChangeConversationRequest;
-  /** Lists who has read a message, ordered by id. */
+  /** Lists the members who have read a message, ordered by id. */
   readers?: ReadersRequest;
   /** Lists the user's devices. */
   devices?: DevicesRequest;
-  /** Logs devices out for good: their tokens end, and their connections are closed. */
+  /** Logs devices out for good. Their tokens become invalid, and their connections are closed. */
   revoke?: RevokeRequest;
   /** Sets the user's display name and picture. */
   set_profile?: SetProfileRequest;
@@ -386,30 +420,32 @@ export type ClientFrame = {
   online_times?: OnlineTimesRequest;
   /** Finds the messages of a conversation that have all of the words, newest first. */
   search?: SearchRequest;
-  /** Writes to everybody who has an account, each in the direct chat with the service. */
+  /** Sends a message to every account. Each user gets it in the direct chat with the service. */
   broadcast?: BroadcastRequest;
   /**
-   * Lists who was away when something was written for them, oldest first. A notice comes again until it is confirmed.
+   * Lists notices about users who were offline when a message was written for them, oldest first. A notice is listed
+   * again until it is confirmed.
    */
   notices?: NoticesRequest;
-  /** Confirms notices. */
+  /** Confirms notices, so that they are not listed again. */
   confirm_notices?: ConfirmNoticesRequest;
-  /** Asks the node to show that it knows a device's token, before the client sends the token there. */
+  /** Asks the node to prove that it has the hash of a device's token, before the client sends it the token. */
   prove?: ProveRequest;
   /**
-   * Logs in for requests only, over any number of connections: the device is not shown online and gets no pushes.
-   * Another one may follow; from then on requests are those of that user. What is sent then is named by its `counter`:
-   * any number, which need not rise and holds for a day at least.
+   * Logs in for requests only. The device is not shown as online, gets no pushes, and may have any number of such
+   * connections. A later `quiet_login` on the same connection changes the user. After this login the `counter` of a
+   * send is an idempotency key: it may be any number, need not rise, and is remembered for at least a day.
    */
   quiet_login?: QuietLoginRequest;
-  /** For API keys, after a `quiet_login`: the requests that follow are those of the named user. */
+  /** Makes the following requests those of the named user. It needs a `quiet_login` with an API key. */
   act_for?: ActForRequest;
   /** Lists all accounts, ordered by id. */
   accounts?: AccountsRequest;
   /** Lists all rooms, ordered by id. */
   rooms?: RoomsRequest;
   /**
-   * Closes the named account, or without a name the user's own. Nobody logs in any more, and the user leaves all rooms.
+   * Closes the named account, or without a name the user's own. Nobody can log in to it any more, and the user leaves
+   * all rooms.
    */
   close_account?: CloseAccountRequest;
   /** Downloads a piece of the file that a user's profile names. */
@@ -418,13 +454,13 @@ export type ClientFrame = {
   set_privacy?: SetPrivacyRequest;
   /** Shows the user's privacy settings. */
   privacy?: PrivacyRequest;
-  /** Bans users for a time and with a reason, and recalls what they wrote. They need not be members. */
+  /** Bans users for a time and with a reason, and can recall their recent messages. The users need not be members. */
   expel?: ExpelRequest;
   /** Joins a room by a link. */
   enter?: EnterRequest;
   /** Makes, revokes or lists links into a room. Admins see all links, and other members their own. */
   links?: LinksRequest;
-  /** For admins: shows what was done to people in a room, newest first. */
+  /** Shows an admin the room's log of invitations, bans, mutes and similar acts, newest first. */
   room_log?: RoomLogRequest;
   /** Lists the user's invitations, ordered by the ids of the rooms. */
   invitations?: InvitationsRequest;
@@ -432,20 +468,24 @@ export type ClientFrame = {
   report?: ReportRequest;
   /** Lists the reports that the user made. */
   reports?: ReportsRequest;
-  /** Writes a text in pieces while members read along. Only the finished message is stored. */
+  /**
+   * Writes a text in pieces while members read along. The node stores the message only when it ends or is interrupted.
+   */
   grow?: GrowRequest;
-  /** Asks for the text so far of a growing message, for a reader that lacks a part. */
+  /** Reads the text that a growing message has so far, for a reader that has missed a piece. */
   growing?: GrowingRequest;
   /**
-   * Gives the name for `id:` and an app's id of a user, or the room for `key:` and an app's key. Neither need exist.
-   * Any API key may ask.
+   * Turns `id:` and an app's id into a user's name, or `key:` and an app's key into a room's id. The user or room need
+   * not exist. Any API key may send this request.
    */
   resolve?: ResolveRequest;
-  /** Shows a room to its members and to backends. */
+  /** Shows a room and its settings to a member or a backend. */
   get_room?: GetRoomRequest;
-  /** Creates an account without a password or a device, if there is none, and changes it. */
+  /** Changes an account. If the account does not exist, it is first created, without a password or a device. */
   put_user?: PutUserRequest;
-  /** Makes a short token for a user, and the account if there is none. The node does not store the token. */
+  /**
+   * Issues a short token for a user, and creates the account if it does not exist. The node does not store the token.
+   */
   issue_token?: IssueTokenRequest;
   /** Reads the profiles of several users. Unknown names are left out. */
   people?: PeopleRequest;
@@ -453,12 +493,13 @@ export type ClientFrame = {
   find_people?: FindPeopleRequest;
   /** Finds rooms in a directory by the beginnings of the words of their titles. */
   find_rooms?: FindRoomsRequest;
-  /** Lists whom a user has blocked, ordered by id. */
+  /** Lists the users whom a user has blocked, ordered by id. */
   blocks?: BlocksRequest;
   /** Stops a growing message whose writer allows that. The text so far is stored as interrupted. */
   stop_growing?: StopGrowingRequest;
   /**
-   * Brings a part of a conversation from another system. Until its last batch the conversation takes no other request.
+   * Imports a part of a conversation from another system. Until its last batch the conversation accepts no other
+   * request.
    */
   import_batch?: ImportBatchRequest;
   /** Shows the settings and the current and past members of a conversation, as `import_batch` takes them. */
@@ -467,7 +508,7 @@ export type ClientFrame = {
   chats?: ChatsRequest;
   /** Leases events of a feed from the node that leads a shard. */
   pull?: PullRequest;
-  /** Confirms a batch of a feed, or extends its lease. If the lease is over, the answer is `conflict`. */
+  /** Confirms a batch of a feed, or extends its lease. If the lease has ended, the answer is `conflict`. */
   settle?: SettleRequest;
   /** Publishes the user's identity key and this device's key package. */
   set_keys?: SetKeysRequest;
@@ -477,27 +518,30 @@ export type ClientFrame = {
   commit?: CommitRequest;
   /** Reads the commits of a conversation, oldest first. */
   key_log?: KeyLogRequest;
-  /** Pins a message of a room for all members, or unpins it. An event tells them. */
+  /** Pins a message of a room for all members, or unpins it. The members get an event. */
   pin?: PinRequest;
-  /** Sets after how long new messages disappear: all in a room, or the user's own in a direct chat. */
+  /**
+   * Sets the time after which new messages disappear. In a room it applies to all messages, and in a direct chat to the
+   * user's own.
+   */
   set_disappearing?: SetDisappearingRequest;
-  /** Lists who has reacted to a message and how, ordered by id. */
+  /** Lists the users who have reacted to a message, with their reactions, ordered by id. */
   reactions?: ReactionsRequest;
   /** Lists the threads of a conversation that the user follows, newest root first. */
   threads?: ThreadsRequest;
   /**
-   * Marks replies of a thread as read, or follows or unfollows it. It does exactly one of these, and the user's devices
-   * are told.
+   * Marks the replies of a thread as read, or follows or unfollows the thread. A request does exactly one of these, and
+   * the node pushes the change to the user's devices.
    */
   change_thread?: ChangeThreadRequest;
   /**
-   * Gives the node the push token of this device. A client calls it at each start. Without an `app` it removes the
-   * device's tokens.
+   * Gives the node the push token of this device. A client sends it at each start. Without an `app` the request removes
+   * the device's tokens.
    */
   set_push?: SetPushRequest;
   /** Shows the push apps, which of them this device has a token for, and the user's quiet hours. */
   push?: PushRequest;
-  /** Sets when the user's notifications make no sound. */
+  /** Sets the hours in which the user's notifications make no sound. */
   set_quiet_hours?: SetQuietHoursRequest;
 };
 
@@ -508,46 +552,50 @@ export type ClientId = {
 };
 
 /**
- * Closes the named account, or without a name the user's own. Nobody logs in any more, and the user leaves all rooms.
+ * Closes the named account, or without a name the user's own. Nobody can log in to it any more, and the user leaves all
+ * rooms.
  */
 export type CloseAccountRequest = {
   name?: string;
 };
 
-/** Push: the node is about to close this connection, and says why. */
+/** The node pushes this before it closes the connection, with the reason. */
 export type Closing = {
   code: ErrorCode;
-  /** The cause, for people. */
+  /** The cause in English words, for people to read. */
   text: string;
-  /** Whether the same request, with the same client message id, may succeed later. */
+  /** This is true if the same request, with the same client message id, may succeed later. */
   retryable: boolean;
-  /** With `conflict`, to the writer of a growing message: a reader has stopped it. */
+  /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
   stopped?: boolean;
-  /** If the request may be repeated: after so many milliseconds. */
+  /** The number of milliseconds after which the request may be repeated, if it is retryable. */
   retry_after_ms?: number;
-  /** Where other nodes listen for clients, best first. Go there at once. */
+  /** The client addresses of other nodes, best first. The client should connect there at once. */
   elsewhere: string[];
 };
 
 /** Begins a new epoch of a sealed conversation. The first commit seals it. */
 export type CommitRequest = {
+  /** The `epoch` of the key log on which the commit builds. It is 0 if the direct chat does not exist yet. */
   base?: number;
-  /** `epoch` and `head` of the key log on which it builds. Both are 0 if there is no such direct chat yet. */
+  /** The `head` of the key log on which the commit builds. It is 0 if the direct chat does not exist yet. */
   head?: number;
-  /** An MLS commit. A new group that has a Welcome needs none. */
+  /** The MLS commit. A new group that has a Welcome needs none. */
   commit?: Base64;
-  /** An MLS Welcome, if devices are added. With the commit it has up to 116 KiB. */
+  /** The MLS Welcome, if devices are added. The commit and the Welcome together have up to 116 KiB. */
   welcome?: Base64;
   copies?: HistoryCopyInput[];
-  /** As the key log says. Then the commit has no copies. */
+  /** This field repeats `disappearing` of the key log. If it is true, the commit has no history copies. */
   disappearing?: boolean;
-  /** A conversation. The first message to @bob creates the direct chat. */
+  /**
+   * The conversation, as its id or as @ and a user's name. The first message to @bob creates the direct chat with bob.
+   */
   to: ConversationInput;
 };
 
-/** Confirms notices. */
+/** Confirms notices, so that they are not listed again. */
 export type ConfirmNoticesRequest = {
-  /** All of one feed. */
+  /** The notices to confirm. They must all come from the same shard. */
   notices?: NoticePlaceInput[];
 };
 
@@ -556,11 +604,11 @@ export type Contact = {
   user_id: Id;
   name: string;
   state: ContactState;
-  /** When the state began. */
+  /** The time at which the state began. */
   since: Time;
   /** The text of the contact request. */
   greeting: string;
-  /** The user's own note. */
+  /** The user's own note about the other user. */
   remark: string;
   /** The user has blocked the other user. */
   blocked: boolean;
@@ -568,78 +616,80 @@ export type Contact = {
 
 /** Two users have become contacts. */
 export type ContactAcceptedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "contact.accepted";
   data: ContactData;
 };
 
 /**
- * What the user does about another user.
- * - `request`: Asks to be contacts. If the other user has asked, they are contacts from now on.
- * - `withdraw`: Takes the user's request back.
- * - `block`: Nothing of the other user reaches the user in their chat. The other user is not told.
- * - `remark`: Sets a note that nobody else sees.
+ * The change that the user makes in the relation to another user.
+ * - `request`: Sends a contact request. If the other user has sent one too, the two become contacts.
+ * - `withdraw`: Withdraws the user's contact request.
+ * - `block`: Blocks the other user, whose messages in their direct chat no longer reach the user. The other user is not
+ * told.
+ * - `remark`: Sets a note about the other user that nobody else sees.
  */
 export type ContactChange =
   | "request" | "withdraw" | "accept" | "reject" | "remove" | "block" | "unblock" | "remark";
 
 /** Two users who are contacts now. */
 export type ContactData = {
-  /** The user who has accepted. */
+  /** The name of the user who accepted the contact request. */
   user: string;
-  /** The user who had asked. */
+  /** The name of the user who sent the contact request. */
   contact: string;
-  /** With `people`: both users. */
+  /** The profiles of both users. Only a webhook with `people` gets them. */
   people?: Profile[];
 };
 
 /**
- * Which people are listed.
- * - `asking`: Those whom the user has asked.
- * - `asked`: Those who have asked the user.
+ * The people that a list of contacts has.
+ * - `asking`: The list has the users to whom the user has sent a contact request.
+ * - `asked`: The list has the users who have sent the user a contact request.
  */
 export type ContactList =
   | "contacts" | "asking" | "asked" | "blocked";
 
 /**
- * Whether two users are contacts.
- * - `asking`: The user has asked.
- * - `asked`: The user was asked.
+ * The state of the contact between two users.
+ * - `asking`: The user has sent the other user a contact request.
+ * - `asked`: The other user has sent the user a contact request.
  */
 export type ContactState =
   | "none" | "asking" | "asked" | "contact";
 
-/** Some contacts, contact requests or blocked users. */
+/** One page of contacts, contact requests or blocked users. */
 export type ContactsPage = {
   contacts: Contact[];
-  /** How many people this list has on all pages. */
+  /** The number of people on all pages of this list. */
   total: number;
-  /** The `page` of the next request; none: that was all. */
+  /** The `page` of the next request. It is left out on the last page. */
   next?: string;
 };
 
 /** Lists contacts, contact requests or blocked users, ordered by id. */
 export type ContactsRequest = {
-  /** Where the page before ended; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of users on the page, up to 256. */
   limit?: number;
   which?: ContactList;
 };
 
-/** What a person or a bot wrote. */
+/** A message that a person or a bot wrote. */
 export type ContentMessage = {
   conversation: Id;
-  /** 1, 2, 3 ... without a gap in each conversation. */
+  /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
   seq: number;
   /**
-   * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+   * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
+   * message minus the ordinal at the read cursor.
    */
   ordinal: number;
-  /** When it was stored. */
+  /** The time at which the node stored the message. */
   time: Time;
   sender_id: Id;
   /** The name of the sender. */
@@ -647,7 +697,8 @@ export type ContentMessage = {
   client_id?: ClientId;
   type: "message";
   /**
-   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
    */
   text?: string;
   file?: File;
@@ -660,35 +711,39 @@ export type ContentMessage = {
   reply_to?: number;
   /** The names of the members who are mentioned. */
   mentions?: string[];
-  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
   forwarded?: string;
-  /** The text grew and was not finished. Only the node sets it. */
+  /** The message was a growing message that its writer did not finish. Only the node sets this field. */
   interrupted?: boolean;
-  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
   sealed?: Sealed;
-  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  /**
+   * The files that go with the text, up to 10. An edit does not change them. A single attachment without a text is
+   * stored as `file`, which an edit replaces.
+   */
   attachments?: File[];
-  /** The seq of the message in whose thread this one is a reply. */
+  /** The seq of the thread's root, if this message is a reply in a thread. */
   thread?: number;
   /** All members of the room are mentioned. */
   mention_all?: boolean;
-  /** When the message disappears. Only the node sets it. */
+  /** The time at which the message disappears. Only the node sets this field. */
   expires?: Time;
   /**
-   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose `hello` lacks
+   * `rich` gets this field.
    */
   fallback?: number;
   alert?: Alert;
-  /** In history: the seq of the last edit. */
+  /** The seq of the last edit. Only history has this field. */
   edited?: number;
-  /** In history: how many members react in each way. */
+  /** The number of members who have reacted, for each reaction. Only history has this field. */
   reactions?: Record<string, number>;
-  /** In history: the seq of the latest reaction of each kind, by which an admin recalls it. */
+  /** The seq of the latest reaction of each kind, by which an admin recalls it. Only history has this field. */
   reaction_records?: Record<string, number>;
-  /** In history: how many replies its thread has. */
+  /** The number of replies in the message's thread. Only history has this field. */
   replies?: number;
-  /** In history: the seq of the last one. */
+  /** The seq of the last reply in the message's thread. Only history has this field. */
   last_reply?: number;
 };
 
@@ -702,41 +757,50 @@ export type Conversation = {
   head: number;
   /** The seq up to which the user has read. */
   read: number;
-  /** How many messages are unread. */
+  /** The number of unread messages. */
   unread: number;
   /** The user sees messages from this seq on. */
   first_seq: number;
-  /** A user who has left sees messages up to this seq; 0: the user is a member. */
+  /** The last seq that a user who has left can see, or 0 while the user is a member. */
   last_seq: number;
   /** The last message. In Cap'n Proto it is a framed ServerFrame. */
   last?: Message;
-  /** How many of the unread messages mention the user, as far as they were counted. */
+  /**
+   * The number of unread messages that mention the user. The node counts up to 1,000, and in a push the number may be
+   * too small.
+   */
   mentions: number;
-  /** When something last happened in it. */
+  /** The time of the last activity in the conversation. */
   active: Time;
   pinned: boolean;
-  /** 0: it is not muted. */
+  /** The time at which the user's mute of the conversation ends, or 0 if it is not muted. */
   muted_until: TimeOrForever;
   hidden: boolean;
-  /** In a push: what lies before `first_seq` and has not come was deleted because of its age. */
+  /**
+   * Retention has deleted the messages before `first_seq` that this device has not received. Only a push has this
+   * field.
+   */
   trimmed?: boolean;
-  /** In a push: the seq with which this device goes on, unless it holds more already. */
+  /**
+   * The seq of the next message that the node pushes to this device, unless the device already holds more. Only a push
+   * has this field.
+   */
   next?: number;
   tags?: string[];
-  /** The data of the room, if it was asked for. Only current members get it. */
+  /** The app's data of the room, if the request asked for it. Only current members get it. */
   data?: AppData;
-  /** The same of the user's membership. */
+  /** The app's data of the user's membership, if the request asked for it. Only current members get it. */
   member_data?: AppData;
-  /** Its messages are encrypted end to end. */
+  /** The messages of the conversation are encrypted end to end. */
   sealed?: boolean;
-  /** The user has marked it as unread from this seq on. */
+  /** The user has marked the conversation as unread from this seq on. */
   unread_from?: number;
   notify?: Notify;
 };
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
 export type ConversationHead = {
-  /** When it was created. No message is older. */
+  /** The time at which the conversation was created. No message may be older. */
   time: Time;
   title?: string;
   announcement?: string;
@@ -749,13 +813,13 @@ export type ConversationHead = {
   data?: AppData;
   directory?: string;
   members_mention_all?: boolean;
-  /** Seconds after which new messages disappear. */
+  /** The number of seconds after which new messages disappear. */
   disappearing?: number;
 };
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
 export type ConversationHeadInput = {
-  /** When it was created. No message is older. */
+  /** The time at which the conversation was created. No message may be older. */
   time: TimeInput;
   title?: string;
   announcement?: string;
@@ -768,7 +832,7 @@ export type ConversationHeadInput = {
   data?: AppData;
   directory?: string;
   members_mention_all?: boolean;
-  /** Seconds after which new messages disappear. */
+  /** The number of seconds after which new messages disappear. */
   disappearing?: number;
 };
 
@@ -776,94 +840,109 @@ export type ConversationHeadInput = {
 export type ConversationInput = string;
 
 /**
- * What a conversation is.
- * - `live`: A room whose messages are not stored.
+ * The kind of a conversation.
+ * - `live`: A live room, which stores no messages.
  */
 export type ConversationKind = "direct" | "room" | "live";
 
 /**
- * Which conversations are listed, and in which order.
- * - `all`: Ordered by id.
- * - `shown`: Pinned ones first, then by the time of the last activity.
- * - `hidden`: In the same order.
+ * The conversations that a list has, and their order.
+ * - `all`: The list has all conversations, ordered by id.
+ * - `shown`: The list has the conversations that are not hidden. Pinned ones come first, and then the most recently
+ * active.
+ * - `hidden`: The list has the hidden conversations, in the same order as `shown`.
  */
 export type ConversationList = "all" | "shown" | "hidden";
 
-/** Some of the user's conversations. */
+/** One page of the user's conversations. */
 export type ConversationsPage = {
   conversations: Conversation[];
-  /** How many conversations this list has on all pages. */
+  /** The number of conversations on all pages of this list. */
   total: number;
-  /** The unread messages of all conversations that are shown and not muted. */
+  /** The number of unread messages in all conversations that are shown and not muted. */
   unread: number;
-  /** The unread messages of all conversations that are shown and muted. */
+  /** The number of unread messages in all conversations that are shown and muted. */
   muted_unread: number;
-  /** The mentions in all conversations that are shown. They are counted only when those are asked for. */
+  /**
+   * The number of unread mentions in all conversations that are shown. The node counts them only for the list `shown`.
+   */
   mentions: number;
-  /** The profiles of the users whom this page names, if they were asked for. */
+  /** The profiles of the users whom this page names, if the request asked for them. */
   people?: Profile[];
-  /** The number that notifications put on the app's icon. It is counted while the user has a push token. */
+  /** The number that notifications put on the app's icon. The node counts it only while the user has a push token. */
   badge?: number;
-  /** The `page` of the next request; none: that was all. */
+  /** The `page` of the next request. It is left out on the last page. */
   next?: string;
 };
 
 /** Lists the user's conversations. */
 export type ConversationsRequest = {
-  /** At most so many, up to 256. */
+  /** The greatest number of conversations on the page, up to 256. */
   limit?: number;
-  /** `people` adds the profiles of the users whom the page names. `data` adds all data. */
+  /**
+   * With `people` in this list, the page includes the profiles of the users whom it names. With `data`, it includes the
+   * app's data of rooms, memberships and profiles.
+   */
   with?: string[];
-  /** Only rooms with this tag. The totals follow the filters. */
+  /** The list has only rooms with this tag. The totals count only the conversations that pass the filters. */
   tag?: string;
-  /** Only conversations that have unread messages, or are marked as unread. */
+  /** The list has only conversations that have unread messages or are marked as unread. */
   unread?: boolean;
-  /** By default those that are shown. */
+  /** The list to read. The default is `shown`. */
   which?: ConversationList;
-  /** The `next` of the answer before. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
 };
 
 /** A 64-bit number in a string, because JavaScript would round it. */
 export type Counter = string;
 
-/** A 64-bit number, which may stand in a string. */
+/** A 64-bit number, given as a number or as a string. */
 export type CounterInput = number | string;
 
 /** Creates a room. */
 export type CreateRoomRequest = {
-  /** The same nonce of the same device makes the same room, so the request may be repeated. */
+  /**
+   * A random number that identifies the request. The same nonce from the same device gives the same room, so the
+   * request may be repeated.
+   */
   nonce?: CounterInput;
   title: string;
   /** The names of the users to add. The creator is a member too, unless the room is managed. */
   members?: string[];
-  /** Messages are not stored: members who are online get them, or are told how many they missed. */
+  /** A live room stores no messages. Members who are online get them, or are told how many they missed. */
   live?: boolean;
   /**
-   * For API keys: the room has no owner, and only backends invite. A room is also managed if the list of the key's
-   * account is full.
+   * A managed room has no owner, and only backends invite. This field needs an API key. A room also becomes managed if
+   * the conversation list of the key's account is full.
    */
   managed?: boolean;
   history?: HistoryAccess;
-  /** For API keys: the app's key of a managed room, up to 256 bytes. If a room has that key, nothing changes. */
+  /**
+   * The app's key of a managed room, of up to 256 bytes. If a room already has this key, nothing changes. This field
+   * needs an API key.
+   */
   key?: string;
-  /** For API keys: a JSON object of up to 2 KiB, which current members read. */
+  /** The app's own JSON object of up to 2 KiB, which current members can read. This field needs an API key. */
   data?: AppData;
-  /** For API keys: up to 8 words of 32 bytes, by which members filter their lists. */
+  /** The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field needs an API key. */
   tags?: string[];
-  /** For API keys: the directory in which the room is listed unless it is closed. */
+  /** The directory in which the room is listed, unless its access is `closed`. This field needs an API key. */
   directory?: string;
-  /** For API keys: the answer is `blocked` if one of the members, of whom there are up to 8, has blocked another. */
+  /**
+   * The node refuses the room with `blocked` if one of its members has blocked another. The room may then have up to 8
+   * members. This field needs an API key.
+   */
   unless_blocked?: boolean;
-  /** For API keys: any member may seal the managed room. */
+  /** Any member may seal the managed room. This field needs an API key. */
   sealable?: boolean;
   access?: Access;
 };
 
-/** A place in a conversation. */
+/** A cursor names one message by its conversation and its seq. */
 export type CursorInput = {
   conversation: ConversationInput;
-  /** The number of a message. */
+  /** The seq of the message, which is its number in the conversation. */
   seq: number;
 };
 
@@ -871,7 +950,7 @@ export type CursorInput = {
 export type DeletionData = {
   /** The name of the user. */
   user: string;
-  /** With `people`: the users whom the event is about. */
+  /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
   people?: Profile[];
   /** The app's id of the user. */
   id?: string;
@@ -881,28 +960,28 @@ export type DeletionData = {
 export type Device = {
   device: ShortId;
   kind: DeviceKind;
-  /** What the user calls it. */
+  /** The user's name for the device. */
   label: string;
-  /** 0: not known. */
+  /** The time at which the device was created, or 0 if it is unknown. */
   created: Time;
-  /** Exact to some minutes. */
+  /** The time at which the device was last used, accurate to a few minutes. */
   last_used: Time;
-  /** When its token ends unless it is used before; 0: never. */
+  /** The time at which the device's token expires unless it is used before, or 0 if it never expires. */
   expires: Time;
   online: boolean;
-  /** It is the device that asks. */
+  /** This is the device that sent the request. */
   current: boolean;
-  /** The IP address of its last login; empty: not known. */
+  /** The IP address of the device's last login. It is empty if it is unknown. */
   address: string;
-  /** It has published keys for sealed conversations. */
+  /** The device has published keys for sealed conversations. */
   has_keys?: boolean;
 };
 
 /** A device logged in for the first time. Temporary devices cause no event. */
 export type DeviceAddedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "device.added";
   data: DeviceData;
@@ -912,28 +991,28 @@ export type DeviceAddedEvent = {
 export type DeviceData = {
   /** The name of the user. */
   user: string;
-  /** With `people`: the users whom the event is about. */
+  /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
   people?: Profile[];
   device: ShortId;
   kind: DeviceKind;
   label?: string;
 };
 
-/** What a device is. The deployment decides how many of a kind may be online. */
+/** The kind of a device. The operator decides how many devices of one kind may be online. */
 export type DeviceKind =
   | "other" | "mobile" | "desktop" | "web" | "bot";
 
 /** The user's devices. */
 export type DeviceList = {
-  /** The one that was used last comes first. */
+  /** The devices, with the most recently used first. */
   devices: Device[];
 };
 
 /** A device was logged out for good. */
 export type DeviceRevokedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "device.revoked";
   data: DeviceData;
@@ -945,37 +1024,37 @@ export type DevicesRequest = object;
 /** The request was carried out. */
 export type Done = object;
 
-/** Messages of a live room that a device has missed. */
+/** A device has missed messages of a live room. */
 export type Dropped = {
   conversation: Id;
-  /** How many lie between the one shown last and the next. */
+  /** The number of messages that the device has missed since the last one that it got. */
   count: number;
 };
 
 /** Joins a room by a link. */
 export type EnterRequest = {
   room: Id;
-  /** The secret of the link. */
+  /** The secret code of the link. */
   code?: Bytes;
-  /** Only asks what the link leads to. The answer is `invitation`. */
+  /** The request only shows the room to which the link leads, and does not join it. The answer is `invitation`. */
   look?: boolean;
 };
 
-/** A refusal. */
+/** The node has refused a request, or is closing the connection. */
 export type Error = {
   code: ErrorCode;
-  /** The cause, for people. */
+  /** The cause in English words, for people to read. */
   text: string;
-  /** Whether the same request, with the same client message id, may succeed later. */
+  /** This is true if the same request, with the same client message id, may succeed later. */
   retryable: boolean;
-  /** With `conflict`, to the writer of a growing message: a reader has stopped it. */
+  /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
   stopped?: boolean;
-  /** If the request may be repeated: after so many milliseconds. */
+  /** The number of milliseconds after which the request may be repeated, if it is retryable. */
   retry_after_ms?: number;
 };
 
 /**
- * Why a request was refused or a connection was closed. DO NOT RENUMBER.
+ * The reason why a request was refused or a connection was closed. The numbers never change.
  * - `none`: There is no error.
  * - `malformed`: The request does not decode within the limits, or a field has an invalid value.
  * - `unsupported`: This node does not support the request.
@@ -1012,7 +1091,7 @@ export type Error = {
  * - `idle`: The client sent nothing for `dead_after`, or did not log in within `login_within`.
  * - `unresponsive`: The client did not acknowledge its pushes, or left more than `session_queue_bytes` unread.
  * - `stopping`: The node is stopping. Connect again later, or to another node.
- * - `internal`: The node has a defect. Its log has more.
+ * - `internal`: The node has met a defect of its own. Its log has the details.
  * - `unknown_message`: The message does not exist, was recalled, or is not visible to the user.
  * - `too_late`: The time in which the message may be changed is over (`edit_within`, `recall_within`).
  * - `unchanged`: The request would change nothing.
@@ -1026,30 +1105,30 @@ export type Error = {
  * - `quota_exceeded`: The user's files would exceed `--file-quota` or `files_per_user`.
  * - `file_damaged`: The bytes on disk differ from those that were stored.
  * - `blocked`: The user has blocked the other user.
- * - `not_contact`: Only contacts may do this.
- * - `no_request`: There is no such contact request, or it is no longer open. For operators: the case, key or webhook
+ * - `not_contact`: The request is allowed only between contacts.
+ * - `no_request`: The contact request does not exist, or is no longer open. For an operator, the case, key or webhook
  * does not exist.
- * - `too_many_contacts`: One of the two users has a full list of contacts, or the user has blocked as many
+ * - `too_many_contacts`: One of the two users has a full list of contacts, or the user's list of blocked users is full
  * (`contacts_per_user`).
  * - `too_many_requests`: The user has `contact_requests` open contact requests, or the room has `links_per_room` links.
  * - `too_many_pins`: The user has pinned `pins_per_user` conversations, or the room has `pins_per_room` pinned
  * messages.
- * - `token_expired`: The device was not used for `--token-days`. A login with the password makes a new token.
- * - `revoked`: The device was logged out: by itself, by another device or by an operator, or because the account was
- * closed.
+ * - `token_expired`: A short token or a file's ticket has expired, or the device was not used for `--token-days`. The
+ * app's backend issues a new short token, and a login with the password makes a new device token.
+ * - `revoked`: The device was logged out by itself, by another device or by an operator, or its account was closed.
  * - `kind_online`: Another device of this kind is online, and `--second-login` allows only one.
  * - `displaced`: Another device of this kind logged in, and `--second-login` allows only one.
  * - `too_many_attempts`: There were too many wrong passwords for the account or from the address, or too many new
  * accounts from the address.
- * - `too_fast`: The user did this too often, or too soon. Nothing was changed.
+ * - `too_fast`: The user made this request too often, or too soon. Nothing was changed.
  * - `too_many_connections`: The client's address has as many connections as `--connections-per-address` allows.
  * - `locked`: An operator or a backend has locked the account, so nobody can log in to it.
  * - `kicked`: An operator ended the connection. The device may connect again.
- * - `refused`: The before-send hook does not allow it.
+ * - `refused`: The before-send hook has refused the request.
  * - `stale_keys`: The conversation has another epoch, or its members have changed since the last commit. Nothing was
- * changed: follow the key log, and try again under the same client message id.
- * - `sealed_only`: The conversation is sealed. It takes no plain content, and shares no history.
- * - `no_keys`: The other user has not set up keys.
+ * changed. Read the key log, and try again with the same client message id.
+ * - `sealed_only`: The conversation is sealed, so it accepts no plain content and shares no history.
+ * - `no_keys`: The other user has not set up keys for sealed conversations.
  */
 export type ErrorCode =
   | "none" | "malformed" | "unsupported" | "too_large" | "hello_first" | "login_first" | "version" | "wrong_credentials"
@@ -1063,32 +1142,33 @@ export type ErrorCode =
   | "too_many_connections" | "locked" | "kicked" | "refused" | "stale_keys" | "sealed_only" | "no_keys";
 
 /**
- * What happened in a room.
- * - `banned`: Only in the log of a room.
- * - `unbanned`: Only in the log of a room.
- * - `asked`: A user asks to be let in. Only in the log of a room.
- * - `refused`: A user who asked is not let in. Only in the log of a room.
- * - `appointed`: A member has another role.
- * - `muted`: Only in the log of a room.
- * - `quieted`: Only admins may write.
- * - `unquieted`: Everybody may write again.
- * - `dissolved`: The last event of a room.
- * - `keep_changed`: Messages are kept for another time.
- * - `offered`: A member may claim the room. Without members: the offer is withdrawn.
- * - `invited`: Only in the log of a room.
- * - `recalled`: An admin recalled what the member wrote. Only in the log of a room.
- * - `link_made`: Only in the log of a room.
- * - `link_revoked`: Only in the log of a room.
- * - `history_shared`: Members who join later may read what is written from here on.
- * - `past_shared`: Members may read all that was ever written.
- * - `history_closed`: Members may read only what was written while they were members.
+ * The kind of change that happened in a room.
+ * - `banned`: Users were banned. This event appears only in the room's log.
+ * - `unbanned`: A ban was lifted. This event appears only in the room's log.
+ * - `asked`: A user asks to join. This event appears only in the room's log.
+ * - `refused`: An admin refused a user's request to join. This event appears only in the room's log.
+ * - `appointed`: A member was given another role.
+ * - `muted`: Members were muted, or their mute was lifted. This event appears only in the room's log.
+ * - `quieted`: The room is now quiet, so only admins may write.
+ * - `unquieted`: The room is no longer quiet, so all members may write again.
+ * - `dissolved`: The room was dissolved. This is its last event.
+ * - `keep_changed`: The room's retention has changed.
+ * - `offered`: The owner offered the room to a member, who may claim it. If the event names no member, the offer was
+ * withdrawn.
+ * - `invited`: Users were invited. This event appears only in the room's log.
+ * - `recalled`: An admin recalled a member's message. This event appears only in the room's log.
+ * - `link_made`: A link into the room was made. This event appears only in the room's log.
+ * - `link_revoked`: A link into the room was revoked. This event appears only in the room's log.
+ * - `history_shared`: Members who join later may read the messages from this event on.
+ * - `past_shared`: Current members may read the room's whole history.
+ * - `history_closed`: Members may read only the messages that were written while they were members.
  * - `managed`: Backends manage the room from now on, and it has no owner.
  * - `data_changed`: A backend has changed the data of the room, or of the named members.
  * - `sealed`: Messages are encrypted end to end from now on.
  * - `sealable_changed`: A backend has changed whether members may seal the room.
  * - `unpinned`: The recall of a pinned message unpins it without this event.
- * - `mention_all_changed`: Another role is the lowest that may mention all members.
- * - `disappearing_changed`: New messages disappear after another time, or no longer.
+ * - `mention_all_changed`: The lowest role that may mention all members has changed.
+ * - `disappearing_changed`: The time after which new messages disappear was set, changed or turned off.
  */
 export type EventKind =
   | "created" | "added" | "joined" | "left" | "removed" | "banned" | "unbanned" | "asked" | "refused" | "appointed"
@@ -1101,13 +1181,14 @@ export type EventKind =
 /** A change of a room, in its timeline or in its log. */
 export type EventMessage = {
   conversation: Id;
-  /** 1, 2, 3 ... without a gap in each conversation. */
+  /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
   seq: number;
   /**
-   * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+   * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
+   * message minus the ordinal at the read cursor.
    */
   ordinal: number;
-  /** When it was stored. */
+  /** The time at which the node stored the message. */
   time: Time;
   sender_id: Id;
   /** The name of the sender. */
@@ -1115,62 +1196,65 @@ export type EventMessage = {
   client_id?: ClientId;
   type: "event";
   event_kind: EventKind;
-  /** The names of the users whom it concerns. */
+  /** The names of the users whom the event concerns. */
   members: string[];
-  /** The new title or announcement, or the reason of a ban. */
+  /** The new title or announcement, or the reason for a ban. */
   text?: string;
-  /** The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link. */
+  /**
+   * The time at which a mute, a ban, an offer of the room or a link ends. With 0 a mute is lifted, and a ban never
+   * ends.
+   */
   until?: Time;
   /**
-   * The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of `banned`: how far back messages
-   * were recalled.
+   * The new number of seconds, in a `slow_changed`, `newcomers_changed` or `disappearing_changed` event. In a `banned`
+   * event, the user's messages of the last so many seconds were recalled.
    */
   seconds?: number;
-  /** The seq of the message in `pinned` and `unpinned`. */
+  /** The seq of the message, in a `pinned` or `unpinned` event. */
   target?: number;
-  /** The kind in English words, for people. */
+  /** The kind of the event in English words, for people to read. */
   event: string;
-  /** The role in `appointed`, `inviters_changed` and `mention_all_changed`. */
+  /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. */
   role?: Role;
-  /** Of `access_changed`. */
+  /** The new access, in an `access_changed` event. */
   access_kind?: Access;
-  /** The same in English words. */
+  /** The new access in English words, for people to read. */
   access?: string;
-  /** Of `keep_changed`. */
+  /** The new retention, in a `keep_changed` event. */
   keep?: Retention;
 };
 
-/** Retention has deleted messages before their turn. It passes every filter of event types. */
+/** Retention deleted messages before their events were sent. This event passes every filter of event types. */
 export type EventsLostEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "events.lost";
   data: LossData;
 };
 
-/** Bans users for a time and with a reason, and recalls what they wrote. They need not be members. */
+/** Bans users for a time and with a reason, and can recall their recent messages. The users need not be members. */
 export type ExpelRequest = {
   room: Id;
-  /** Names of users. */
+  /** The names of the users to ban. */
   members: string[];
-  /** The end of the ban; 0: for ever. */
+  /** The time at which the ban ends, or 0 if it never ends. */
   until?: TimeInput;
-  /** Admins and the banned user see it. */
+  /** The reason for the ban. Admins and the banned users see it. */
   reason?: string;
-  /** What they wrote in the last so many seconds is recalled, soon after the answer. */
+  /** The node recalls the users' messages of the last so many seconds, soon after it answers. */
   wipe?: number;
 };
 
 /** Shows the settings and the current and past members of a conversation, as `import_batch` takes them. */
 export type ExportPageRequest = {
   conversation: ConversationInput;
-  /** Where the page before ended; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
 };
 
-/** The settings of a conversation, and some of its current and past members. */
+/** The settings of a conversation, and one page of its current and past members. */
 export type Exported = {
   conversation: Id;
   key?: string;
@@ -1178,80 +1262,88 @@ export type Exported = {
   dissolved: boolean;
   head: ConversationHead;
   members: MemberState[];
-  /** Where the next page begins; none: that was all. */
+  /** The `page` of the next request. It is left out on the last page. */
   next?: Id;
 };
 
-/** Up to 100 events of one conversation or user, in their order. */
+/** A batch has up to 100 events of one conversation or user, in their order. */
 export type FeedBatch = {
-  /** Confirms the batch, or extends its lease. */
+  /** The cursor with which the worker confirms the batch or extends its lease. */
   cursor: Bytes;
-  /** In Cap'n Proto: a JSON array. */
+  /** The events of the batch. In Cap'n Proto they are a text that holds a JSON array. */
   events: WebhookEvent[];
 };
 
-/** Refers to a file that the sender has uploaded or keeps. */
+/** A file in a message. The sender must have uploaded the file, or kept it from another message. */
 export type File = {
   name: string;
-  /** As in MIME: image/png. May be empty. */
+  /** The media type of the file, such as image/png. It may be empty. */
   type: string;
-  /** In bytes. */
+  /** The size of the file in bytes. */
   size: number;
-  /** The SHA-256 of the bytes. */
+  /** The SHA-256 of the file's bytes. */
   sha256: Bytes;
-  /** A tiny picture to show until the file is loaded. */
+  /** A tiny picture that clients show until the file has loaded. */
   preview?: Bytes;
-  /** Decrypts the file. It stands only inside a sealed body, and nodes refuse it elsewhere. */
+  /** The key that decrypts the file. It may appear only inside a sealed body, and the node refuses it elsewhere. */
   key?: Bytes;
   thumbnail?: Thumbnail;
-  /** The length of a voice note or a film. */
+  /** The length of a voice note or a video in milliseconds. */
   duration_ms?: number;
   /** The loudness of a voice note from its start to its end, in up to 64 bytes. */
   waveform?: Bytes;
-  /** Of a picture or film, in pixels, so that clients can leave room for it. */
+  /** The width of a picture or video in pixels, so that clients can reserve space for it. */
   width?: number;
+  /** The height of a picture or video in pixels. */
   height?: number;
-  /** Where the bytes are. It opens this file only, for some hours. Requests may have it, and it is ignored. */
+  /**
+   * The address from which the file can be downloaded. It opens only this file, and expires after some hours. The node
+   * ignores it in requests.
+   */
   url?: string;
 };
 
-/** Refers to a file that the sender has uploaded or keeps. */
+/** A file in a message. The sender must have uploaded the file, or kept it from another message. */
 export type FileInput = {
   name: string;
-  /** As in MIME: image/png. May be empty. */
+  /** The media type of the file, such as image/png. It may be empty. */
   type?: string;
-  /** In bytes. */
+  /** The size of the file in bytes. */
   size: number;
-  /** The SHA-256 of the bytes. */
+  /** The SHA-256 of the file's bytes. */
   sha256?: Bytes;
-  /** A tiny picture to show until the file is loaded. */
+  /** A tiny picture that clients show until the file has loaded. */
   preview?: Bytes;
-  /** Decrypts the file. It stands only inside a sealed body, and nodes refuse it elsewhere. */
+  /** The key that decrypts the file. It may appear only inside a sealed body, and the node refuses it elsewhere. */
   key?: Bytes;
   thumbnail?: ThumbnailInput;
-  /** The length of a voice note or a film. */
+  /** The length of a voice note or a video in milliseconds. */
   duration_ms?: number;
   /** The loudness of a voice note from its start to its end, in up to 64 bytes. */
   waveform?: Bytes;
-  /** Of a picture or film, in pixels, so that clients can leave room for it. */
+  /** The width of a picture or video in pixels, so that clients can reserve space for it. */
   width?: number;
+  /** The height of a picture or video in pixels. */
   height?: number;
-  /** Where the bytes are. It opens this file only, for some hours. Requests may have it, and it is ignored. */
+  /**
+   * The address from which the file can be downloaded. It opens only this file, and expires after some hours. The node
+   * ignores it in requests.
+   */
   url?: string;
 };
 
 /** A piece of a download. */
 export type FilePiece = {
-  /** The bytes of the whole file. */
+  /** The size of the whole file in bytes. */
   size: number;
   offset: number;
-  /** Up to the end of the 64 KiB in which `offset` lies. */
+  /** The bytes from `offset` to the end of the 64 KiB block in which `offset` lies. */
   data: Bytes;
 };
 
-/** How far an upload has come. */
+/** The progress of an upload. */
 export type FileState = {
-  /** So many bytes from the first on need not be sent again. The upload goes on there. */
+  /** The number of bytes from the start of the file that the node holds. The upload continues at this offset. */
   held: number;
   /** The whole file is durable, and messages may name it. */
   stored: boolean;
@@ -1259,37 +1351,39 @@ export type FileState = {
 
 /** Finds users in a directory by the beginnings of the words of their display names. */
 export type FindPeopleRequest = {
-  /** The beginnings of words. One has at least 2 characters. */
+  /** The beginnings of the words to find. At least one of them must have 2 characters or more. */
   prefix: string;
-  /** Services name the directory. Users search their own. */
+  /** The directory to search. Only services name one; users search the directory in which they are listed. */
   directory?: string;
 };
 
 /** Finds rooms in a directory by the beginnings of the words of their titles. */
 export type FindRoomsRequest = {
-  /** The beginnings of words. One has at least 2 characters. */
+  /** The beginnings of the words to find. At least one of them must have 2 characters or more. */
   prefix: string;
-  /** Services name the directory. Users search their own. */
+  /** The directory to search. Only services name one; users search the directory in which they are listed. */
   directory?: string;
 };
 
-/** Some results of a search. */
+/** One page of the results of a search. */
 export type Found = {
   conversation: Id;
-  /** Messages as history shows them, newest first. */
+  /** The messages that were found, as history shows them, newest first. */
   messages: Message[];
-  /** The `before` of the next request; none: that was all. There may be more though this page is empty. */
+  /**
+   * The `before` of the next request. It is left out on the last page. An empty page may still be followed by others.
+   */
   next?: number;
-  /** The profiles of the users whom this page names, if they were asked for. */
+  /** The profiles of the users whom this page names, if the request asked for them. */
   people?: Profile[];
 };
 
 /** Downloads a piece of the file that a user's profile names. */
 export type GetAvatarRequest = {
   name?: string;
-  /** As in the profile, so that pieces of two pictures never mix. */
+  /** The SHA-256 that the profile names, so that pieces of two pictures never mix. */
   sha256?: Bytes;
-  /** How many bytes stand before the piece. */
+  /** The number of bytes of the file that come before the wanted piece. */
   offset?: number;
 };
 
@@ -1297,35 +1391,42 @@ export type GetAvatarRequest = {
 export type GetFileRequest = {
   conversation: ConversationInput;
   seq: number;
-  /** How many bytes stand before the piece. */
+  /** The number of bytes of the file that come before the wanted piece. */
   offset?: number;
-  /** Which of the message's attachments, or of the `files` of a sealed message, from 0 on. */
+  /**
+   * The position of the file among the message's attachments, or among the `files` of a sealed message. The first is 0.
+   */
   index?: number;
-  /** Asks for the thumbnail of that file. */
+  /** The request asks for the thumbnail of the file, and not for the file itself. */
   thumbnail?: boolean;
 };
 
-/** Shows a room to its members and to backends. */
+/** Shows a room and its settings to a member or a backend. */
 export type GetRoomRequest = {
   room: Id;
 };
 
-/** Writes a text in pieces while members read along. Only the finished message is stored. */
+/**
+ * Writes a text in pieces while members read along. The node stores the message only when it ends or is interrupted.
+ */
 export type GrowRequest = {
   /**
-   * A random number that names the message among those of the user in this conversation, for a day at least. It has
-   * nothing to do with the counters of `send`.
+   * A random number that identifies the message among this user's messages in the conversation, for at least a day. It
+   * is unrelated to the counters of `send`.
    */
   counter: CounterInput;
   step?: GrowStep;
-  /** Of a piece: how many bytes of the text stand before it. */
+  /** The number of bytes of the text that come before this piece. */
   offset?: number;
-  /** Readers may stop the message. The first piece decides. */
+  /** Readers may stop the message. Only the value in the first piece counts. */
   stoppable?: boolean;
-  /** A conversation. The first message to @bob creates the direct chat. */
+  /**
+   * The conversation, as its id or as @ and a user's name. The first message to @bob creates the direct chat with bob.
+   */
   to: ConversationInput;
   /**
-   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
    */
   text?: string;
   file?: FileInput;
@@ -1338,59 +1439,68 @@ export type GrowRequest = {
   reply_to?: number;
   /** The names of the members who are mentioned. */
   mentions?: string[];
-  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
   forwarded?: string;
-  /** The text grew and was not finished. Only the node sets it. */
+  /** The message was a growing message that its writer did not finish. Only the node sets this field. */
   interrupted?: boolean;
-  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
   sealed?: SealedInput;
-  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  /**
+   * The files that go with the text, up to 10. An edit does not change them. A single attachment without a text is
+   * stored as `file`, which an edit replaces.
+   */
   attachments?: FileInput[];
-  /** The seq of the message in whose thread this one is a reply. */
+  /** The seq of the thread's root, if this message is a reply in a thread. */
   thread?: number;
   /** All members of the room are mentioned. */
   mention_all?: boolean;
-  /** When the message disappears. Only the node sets it. */
+  /** The time at which the message disappears. Only the node sets this field. */
   expires?: TimeInput;
   /**
-   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose `hello` lacks
+   * `rich` gets this field.
    */
   fallback?: number;
   alert?: Alert;
 };
 
 /**
- * What a `grow` does.
- * - `piece`: Adds whole characters; an empty piece shows that the writer is still there. The answer is `grown`. The
- * `reply_to` and `thread` of the first piece hold.
- * - `end`: Has the whole message, which begins with all pieces. The answer is `sent`.
- * - `interrupt`: Gives up, and the node stores what it has. It has no content. The answer is `sent`.
+ * The step that a `grow` request takes.
+ * - `piece`: Adds whole characters to the text. An empty piece shows that the writer is still there. The message keeps
+ * the `reply_to` and `thread` of its first piece. The answer is `grown`.
+ * - `end`: Ends the message. The request has the whole text, which must begin with all earlier pieces. The answer is
+ * `sent`.
+ * - `interrupt`: Gives the message up, and the node stores the text so far. The request has no content. The answer is
+ * `sent`.
  */
 export type GrowStep = "piece" | "end" | "interrupt";
 
-/** Asks for the text so far of a growing message, for a reader that lacks a part. */
+/** Reads the text that a growing message has so far, for a reader that has missed a piece. */
 export type GrowingRequest = {
   conversation: ConversationInput;
   sender_id: Id;
-  /** As in the pieces. */
+  /** The counter of the growing message, as its pieces have it. */
   counter: CounterInput;
 };
 
-/** How many bytes of the text the room has. The next piece begins there. */
+/** The number of bytes of the growing text that the node holds. The next piece begins at this offset. */
 export type Grown = {
   held: number;
 };
 
-/** Begins the connection. */
+/** Opens the protocol. It must be the first frame of a connection. */
 export type HelloRequest = {
-  /** The version of this protocol: 1. */
+  /** The version of this protocol, which is 1. */
   version?: number;
   /** The name of the client, for the node's log. */
   agent?: string;
-  /** With `rich`, a connection in JSON gets texts without the line that stands for their attachments. */
+  /**
+   * The features that the client supports. With `rich`, a JSON connection gets texts without the line that stands for
+   * their attachments.
+   */
   features?: string[];
-  /** Who is going to log in, so that `welcome` can name the nearest node; may be empty. */
+  /** The name of the user who is about to log in, so that `welcome` can name the nearest node. It may be empty. */
   user?: string;
 };
 
@@ -1403,62 +1513,66 @@ export type Hidden = {
 /** Hides messages from this user, on all devices. */
 export type HideRequest = {
   conversation: ConversationInput;
-  /** The numbers of the messages. */
+  /** The seqs of the messages to hide. */
   seqs: number[];
 };
 
 /**
- * What the members of a room may read of the time in which they were not in it.
- * - `joined`: Nothing.
- * - `shared`: Everything that is written from now on.
- * - `all`: Also what was written before. It needs an API key with the scope `read`. Answers call it `shared`.
+ * The part of a room's history that members may read from the time when they were not members.
+ * - `joined`: Members read only the messages that were written while they were members.
+ * - `shared`: Current members read all messages that were written since the room got this setting.
+ * - `all`: Current members also read the messages from before this setting. Setting it needs an API key with the scope
+ * `read`. Answers report it as `shared`.
  */
 export type HistoryAccess = "joined" | "shared" | "all";
 
 /** The key of the new epoch, encrypted to the history key of one user. */
 export type HistoryCopyInput = {
   user_id: Id;
-  /** 80 bytes. */
+  /** The encrypted key, of 80 bytes. */
   copy: Base64;
 };
 
-/** Some messages of a conversation, oldest first. */
+/** One page of the messages of a conversation, oldest first. */
 export type HistoryPage = {
   conversation: Id;
   /** The seq of the last message of the conversation. */
   head: number;
-  /** Each as it was pushed, or with its changes. In Cap'n Proto each is a framed ServerFrame. */
+  /** The messages, each as it was pushed or with its later changes. In Cap'n Proto each is a framed ServerFrame. */
   messages: Message[];
-  /** There are more behind the last one, or before the first one if the request went back. */
+  /** The range has more messages after this page, or before it if the request had `back`. */
   more: boolean;
-  /** Messages before this seq were deleted because of their age; 0: none were. */
+  /** Retention has deleted the messages before this seq. It is 0 if none were deleted. */
   first: number;
-  /** The profiles of the users whom this page names, if they were asked for. */
+  /** The profiles of the users whom this page names, if the request asked for them. */
   people?: Profile[];
 };
 
-/** Reads messages by number or time, oldest first. */
+/** Reads a range of messages by seq or by time, oldest first. */
 export type HistoryRequest = {
   conversation: ConversationInput;
-  /** The lowest seq. */
+  /** The lowest seq of the range. */
   from?: number;
-  /** The highest seq; 0: the head. */
+  /** The highest seq of the range. With 0 the range ends at the newest message. */
   to?: number;
-  /** At most so many, up to 256. */
+  /** The greatest number of messages on the page, up to 256. */
   limit?: number;
-  /** The last ones of these rather than the first ones. */
+  /** The page has the last messages of the range, and not the first ones. */
   back?: boolean;
-  /** Only messages from this time on. */
+  /** The page has only messages from this time on. */
   since?: TimeInput;
-  /** Only messages up to this time; 0: no limit. */
+  /** The page has only messages up to this time. With 0 there is no such limit. */
   until?: TimeInput;
-  /** Also the messages that the room shares with members who joined later. */
+  /** The page also has the messages that the room shares with members who joined later. */
   shared?: boolean;
-  /** `people` adds the profiles of the users whom the page names. `data` adds their data. */
+  /**
+   * With `people` in this list, the page includes the profiles of the users whom it names. With `data`, the profiles
+   * include the users' data.
+   */
   with?: string[];
-  /** Only the replies in the thread of the message with this seq. A page has up to 64. */
+  /** The page has only the replies in the thread whose root has this seq, and at most 64 of them. */
   thread?: number;
-  /** Only pinned messages. */
+  /** The page has only pinned messages. */
   pinned?: boolean;
 };
 
@@ -1466,49 +1580,52 @@ export type HistoryRequest = {
 export type Id = string;
 
 /**
- * Creates an account without a password, and a token for it. It may be repeated: an account that was imported before
- * gets a new token.
+ * Creates an account without a password, and a token for it. The request may be repeated. An account that was imported
+ * before gets a new token.
  */
 export type ImportAccountRequest = {
   name?: string;
-  /** The token is for one visit: its device is forgotten an hour after it was used last, and before lasting ones. */
+  /** The token is for one visit. The node deletes its device an hour after its last use. */
   temporary?: boolean;
-  /** The app's id of the user, up to 256 bytes. It takes the place of `name`. */
+  /** The app's id of the user, of up to 256 bytes. It takes the place of `name`. */
   id?: string;
 };
 
 /**
- * Brings a part of a conversation from another system. Until its last batch the conversation takes no other request. A
- * batch has messages or members, and members come after all messages. A repeat changes nothing.
+ * Imports a part of a conversation from another system. Until its last batch the conversation accepts no other request.
+ * A batch has messages or members, and members come after all messages. Repeating a batch changes nothing.
  */
 export type ImportBatchRequest = {
-  /** Exactly one of `room`, `key` and `users` names the conversation. */
+  /** The id of the room. A batch names its conversation with exactly one of `room`, `key` and `users`. */
   room?: Id;
   /** The app's key of a room. */
   key?: string;
   /** The two users of a direct chat. */
   users?: string[];
-  /** A hash of all that the conversation is to get. A batch with another one is a `conflict`. */
+  /**
+   * A hash of everything that will be imported into the conversation. A later batch with another fingerprint gets
+   * `conflict`.
+   */
   fingerprint: CounterInput;
-  /** The first batch needs it. */
+  /** The settings of the conversation. The first batch must have them. */
   head?: ConversationHeadInput;
   /**
-   * The seq of the first message of this batch, or the one behind all messages. Messages begin at 2 in a room and at 1
-   * in a direct chat, and each reaction takes a seq behind its message. A batch that does not start at the `next` of
-   * the conversation is ignored.
+   * The seq of this batch's first message, or the seq after all messages if the batch has none. Messages begin at 2 in
+   * a room and at 1 in a direct chat, and each reaction takes a seq after its message. The node ignores a batch that
+   * does not start at the `next` of the conversation.
    */
   start: number;
-  /** Oldest first. With their reactions they are at most 256. */
+  /** The messages, oldest first. A batch has at most 256 messages and reactions together. */
   messages?: ImportedMessageInput[];
   members?: MemberStateInput[];
   bans?: ImportedBanInput[];
-  /** The import ends with this batch, and the members' lists get the conversation. */
+  /** The import ends with this batch, and the conversation appears in its members' lists. */
   last?: boolean;
-  /** With `last`: the room can only be read. */
+  /** The room is imported as dissolved, so it can only be read. This field goes with `last`. */
   dissolved?: boolean;
 };
 
-/** How far the import of a conversation has come. */
+/** The progress of the import of a conversation. */
 export type Imported = {
   conversation: Id;
   /** The `start` of the next batch. */
@@ -1519,7 +1636,7 @@ export type Imported = {
 /** A ban from another system. */
 export type ImportedBanInput = {
   user: string;
-  /** The end of the ban; 0: for ever. */
+  /** The time at which the ban ends, or 0 if it never ends. */
   until?: TimeInput;
   reason?: string;
 };
@@ -1529,7 +1646,8 @@ export type ImportedMessageInput = {
   sender: string;
   time: TimeInput;
   /**
-   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
    */
   text?: string;
   file?: FileInput;
@@ -1542,23 +1660,27 @@ export type ImportedMessageInput = {
   reply_to?: number;
   /** The names of the members who are mentioned. */
   mentions?: string[];
-  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
   forwarded?: string;
-  /** The text grew and was not finished. Only the node sets it. */
+  /** The message was a growing message that its writer did not finish. Only the node sets this field. */
   interrupted?: boolean;
-  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
   sealed?: SealedInput;
-  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  /**
+   * The files that go with the text, up to 10. An edit does not change them. A single attachment without a text is
+   * stored as `file`, which an edit replaces.
+   */
   attachments?: FileInput[];
-  /** The seq of the message in whose thread this one is a reply. */
+  /** The seq of the thread's root, if this message is a reply in a thread. */
   thread?: number;
   /** All members of the room are mentioned. */
   mention_all?: boolean;
-  /** When the message disappears. Only the node sets it. */
+  /** The time at which the message disappears. Only the node sets this field. */
   expires?: TimeInput;
   /**
-   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose `hello` lacks
+   * `rich` gets this field.
    */
   fallback?: number;
   alert?: Alert;
@@ -1572,119 +1694,128 @@ export type ImportedReactionInput = {
   reaction: string;
 };
 
-/** An invitation to a room, or what a link leads to. */
+/** An invitation to a room, or the description of the room to which a link leads. */
 export type Invitation = {
   room: Id;
   title: string;
   /** The name of the user who invites. */
   by: string;
-  /** When it ends; 0: it is over. */
+  /** The time at which the invitation ends, or 0 if it has ended. */
   until: Time;
-  /** How many members the room has. */
+  /** The number of members of the room. */
   members: number;
 };
 
-/** Some of the user's invitations. */
+/** One page of the user's invitations. */
 export type InvitationsPage = {
   invitations: Invitation[];
-  /** The `page` of the next request; none: that was all. */
+  /** The `page` of the next request. It is left out on the last page. */
   next?: string;
 };
 
 /** Lists the user's invitations, ordered by the ids of the rooms. */
 export type InvitationsRequest = {
-  /** The `next` of the answer before; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of entries on the page, up to 256. */
   limit?: number;
 };
 
-/** Adds members to a room, or invites those who do not let the user add them. */
+/** Adds users to a room. Users whose privacy settings forbid that get an invitation instead. */
 export type InviteRequest = {
   room: Id;
-  /** Names of users. */
+  /** The names of the users to add or remove. */
   members: string[];
 };
 
-/** Makes a short token for a user, and the account if there is none. The node does not store the token. */
+/**
+ * Issues a short token for a user, and creates the account if it does not exist. The node does not store the token.
+ */
 export type IssueTokenRequest = {
   name?: string;
   /** The app's id of the user. It takes the place of `name`. */
   id?: string;
-  /** How long the token holds, up to a day; 0: an hour. */
+  /** The lifetime of the token in seconds, up to a day. The default is an hour. */
   seconds?: number;
-  /** The app's word for the device. Without it the device is temporary. */
+  /** The app's name for the device. Without a name the device is temporary. */
   device?: string;
 };
 
-/** Enters a room, accepts an invitation, or asks to be let in. */
+/** Joins a room, accepts an invitation, or asks an admin for admission. */
 export type JoinRequest = {
   room: Id;
 };
 
-/** Makes the file of a message the user's own, so that the user may send it elsewhere. */
+/** Makes the file of a message the user's own, so that the user may send it in other messages. */
 export type KeepFileRequest = {
   conversation: ConversationInput;
-  /** The number of a message. */
+  /** The seq of the message that has the file. */
   seq: number;
+  /** The position of the file among the message's attachments. The first is 0. */
   index?: number;
-  /** As in `get_file`. */
+  /** The request keeps the thumbnail of the file, and not the file itself. */
   thumbnail?: boolean;
 };
 
-/** Some commits of a conversation. Members of a room get those that were made during their stays. */
+/**
+ * One page of the commits of a conversation. The members of a room get the commits that were made during their stays.
+ */
 export type KeyLog = {
-  /** The newest epoch; 0: the conversation is not sealed. A past member gets that of the page's last entry, or 0. */
+  /**
+   * The newest epoch, or 0 if the conversation is not sealed. A past member gets the epoch of the page's last entry, or
+   * 0.
+   */
   epoch: number;
   /** The seq of the last message. */
   head: number;
-  /** Members or `disappearing` have changed since the last commit, so the next message needs another one. */
+  /** The members or `disappearing` have changed since the last commit, so the next message needs a new commit. */
   stale: boolean;
-  /** The names of the current members. Past members get none, and neither do those of a room of more than 50. */
+  /** The names of the current members. The list is empty for past members, and in a room of more than 50. */
   members: string[];
   entries: KeyLogEntry[];
-  /** There may be more entries behind the last one. */
+  /** More entries may follow the last one of this page. */
   more: boolean;
-  /** Messages of some member disappear, so commits have no history copies. */
+  /** The messages of at least one member disappear, so commits have no history copies. */
   disappearing?: boolean;
 };
 
-/** One commit. */
+/** One commit in the key log of a conversation. */
 export type KeyLogEntry = {
   epoch: number;
-  /** The epoch before it. */
+  /** The epoch on which the commit builds. */
   base: number;
-  /** The messages of its epoch come behind this seq. */
+  /** The messages of this epoch come after this seq. */
   head: number;
   sender_id: Id;
   commit: Base64;
   welcome: Base64;
-  /** The history copy of the user who asks. Each of the three may be empty. */
+  /** The history copy for the user who asks. `commit`, `welcome` and `copy` may each be empty. */
   copy: Base64;
 };
 
 /** Reads the commits of a conversation, oldest first. */
 export type KeyLogRequest = {
   conversation: ConversationInput;
-  /** Only entries with a higher epoch. */
+  /** The answer has only entries with a higher epoch than this. */
   after?: number;
-  /** Leaves commits and Welcomes out. */
+  /** The answer has only the history copies, and leaves out commits and Welcomes. */
   only_copies?: boolean;
 };
 
-/** The public keys of some users. */
+/** The public keys of the users that the request named. */
 export type KeysPage = {
   users: UserKeys[];
 };
 
 /** Reads the public keys of users. Unknown names are left out. */
 export type KeysRequest = {
-  /** Up to 50 users, or 16 with `packages`. */
+  /** The names of up to 50 users, or of up to 16 with `packages`. */
   names: string[];
-  /** Also gives their key packages. */
+  /** The answer also has the key packages of the users' devices. */
   packages?: boolean;
   /**
-   * The conversation for which the keys are needed. Its members are no strangers to a user who may not ask for those.
+   * The conversation for which the keys are needed. A user who may not look up strangers can still get the keys of its
+   * members.
    */
   conversation?: ConversationInput;
 };
@@ -1692,7 +1823,7 @@ export type KeysRequest = {
 /** Removes members from a room. */
 export type KickRequest = {
   room: Id;
-  /** Names of users. */
+  /** The names of the users to add or remove. */
   members: string[];
 };
 
@@ -1701,21 +1832,21 @@ export type LeaveRequest = {
   room: Id;
 };
 
-/** Lets the holders of its code into a room, also into a closed one. */
+/** A link lets anybody who has its code join a room, even a closed one. */
 export type Link = {
   link: ShortId;
-  /** The name of the member who made it. */
+  /** The name of the member who made the link. */
   by: string;
   created: Time;
-  /** When it ends. */
+  /** The time at which the link expires. */
   until: Time;
-  /** How many uses are left. */
+  /** The number of uses that are left. */
   uses: number;
-  /** The secret. Only the answer to the request that made the link has it. */
+  /** The secret code of the link. Only the answer to the request that made the link has it. */
   code?: Bytes;
 };
 
-/** What `links` does; by default it lists them. */
+/** The action that `links` takes. The default is to list the links. */
 export type LinkChange = "list" | "make" | "revoke";
 
 /** The links into a room. */
@@ -1728,30 +1859,30 @@ export type LinkList = {
 export type LinksRequest = {
   room: Id;
   change?: LinkChange;
-  /** Of a new link: 16 random bytes. Without them the node draws some. */
+  /** The code of a new link, which is 16 random bytes. If it is left out, the node chooses one. */
   code?: Bytes;
-  /** How long a new link holds; by default 7 days. */
+  /** The lifetime of a new link in seconds. The default is 7 days. */
   seconds?: number;
-  /** How many may come in by a new link; by default 100. */
+  /** The number of times that a new link can be used. The default is 100. */
   uses?: number;
-  /** The link to revoke. */
+  /** The id of the link to revoke. */
   link?: ShortId;
 };
 
 /** A place on Earth. */
 export type Location = {
-  /** Degrees north. */
+  /** The latitude in degrees north of the equator. */
   latitude: number;
-  /** Degrees east. */
+  /** The longitude in degrees east of Greenwich. */
   longitude: number;
   label: string;
 };
 
 /** A place on Earth. */
 export type LocationInput = {
-  /** Degrees north. */
+  /** The latitude in degrees north of the equator. */
   latitude: number;
-  /** Degrees east. */
+  /** The longitude in degrees east of Greenwich. */
   longitude: number;
   label?: string;
 };
@@ -1760,57 +1891,63 @@ export type LocationInput = {
 export type LockData = {
   /** The name of the user. */
   user: string;
-  /** With `people`: the users whom the event is about. */
+  /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
   people?: Profile[];
   until: TimeOrForever;
 };
 
 /**
- * Logs a device in, or creates a new one. A password or a JSON Web Token creates a device, and the answer has its
- * token. With that token the device comes back.
+ * Logs a device in, or creates a new one. A login with a password or a JSON Web Token creates a device, and the answer
+ * has the device's token. The device uses that token for its later logins.
  */
 export type LoginRequest = {
   /** The name of the user. It may be left out with a JSON Web Token. */
   name?: string;
-  /** For the list of devices. If it is not given, it stays as it was. */
+  /** The kind of the device, for the list of devices. If it is left out, the kind stays as it was. */
   kind?: DeviceKind;
-  /** What the user calls this device. If it is not given, it stays as it was. */
+  /** The user's name for this device. If it is left out, the label stays as it was. */
   label?: string;
   /**
-   * The program's word for this device. With a password or a JSON Web Token, the same word is the same device, with
-   * another token. Without a word a new device is created.
+   * The program's name for this device. A login with a password or a JSON Web Token and the same name gets the same
+   * device, with a new token. Without a name the login creates a new device.
    */
   device?: string;
-  /** The program cannot keep a token: the device is forgotten an hour after it was used last. */
+  /**
+   * The device is temporary, for a program that cannot store a token. The node deletes the device an hour after its
+   * last use.
+   */
   temporary?: boolean;
-  /** Exactly one of `password`, `token` and `jwt` is given. */
+  /** The user's password. A login has exactly one of `password`, `token` and `jwt`. */
   password?: string;
-  /** The token of the device. */
+  /** The token of the device, or a short token. */
   token?: Bytes;
   /**
    * A JSON Web Token of an issuer that the node trusts, with the user as its subject. It creates the account if there
    * is none.
    */
   jwt?: string;
-  /** What this device already holds, where that may be more than it could acknowledge before the connection broke. */
+  /** The last message that this device holds of each conversation in which it holds more than it could acknowledge. */
   resume?: CursorInput[];
-  /** The node acknowledges pushed messages for the client, once a WebSocket ping behind them is answered. */
+  /**
+   * The node acknowledges pushed messages for the client, once the client has answered a WebSocket ping that followed
+   * them.
+   */
   auto_ack?: boolean;
 };
 
-/** Removes this device. Then the connection ends. */
+/** Logs this device out and removes it. The node then closes the connection. */
 export type LogoutRequest = object;
 
-/** Messages whose events are lost. */
+/** A range of messages whose events are lost. */
 export type LossData = {
   conversation: Id;
-  /** The first seq. */
+  /** The first seq of the range. */
   from: number;
-  /** The last seq. */
+  /** The last seq of the range. */
   to: number;
 };
 
-/** A member of a room, or a user who asks to be let in, is invited or is banned. */
+/** A member of a room, or a user who asks to join, is invited or is banned. */
 export type Member = {
   user_id: Id;
   name: string;
@@ -1819,33 +1956,33 @@ export type Member = {
   /** The seq up to which the member has read. */
   read: number;
   role: Role;
-  /** Only admins and the member get it; 0: not muted. */
+  /** The time at which the member's mute ends, or 0 if the member is not muted. Only admins and the member get it. */
   muted_until: TimeOrForever;
-  /** For admins: when the user came, asked, or was banned or invited. */
+  /** The time at which the user joined, asked, or was banned or invited. Only admins get it. */
   since?: Time;
-  /** The end of a ban or an invitation. A ban for ever has none. */
+  /** The time at which the ban or invitation ends. A ban that never ends has none. */
   until?: Time;
-  /** The reason of a ban. */
+  /** The reason for the ban. */
   reason?: string;
-  /** The data of the membership, if it was asked for. */
+  /** The app's data of the membership, if the request asked for it. */
   data?: AppData;
 };
 
 /** Users were added to a room. */
 export type MemberAddedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "member.added";
   data: RoomData;
 };
 
-/** A user asks to be let into a room. */
+/** A user asks to join a room. */
 export type MemberAskedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "member.asked";
   data: RoomLogData;
@@ -1853,9 +1990,9 @@ export type MemberAskedEvent = {
 
 /** Users were banned from a room. */
 export type MemberBannedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "member.banned";
   data: RoomLogData;
@@ -1863,19 +2000,19 @@ export type MemberBannedEvent = {
 
 /** Users were invited to a room. */
 export type MemberInvitedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "member.invited";
   data: RoomLogData;
 };
 
-/** A user entered a room. */
+/** A user joined a room. */
 export type MemberJoinedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "member.joined";
   data: RoomData;
@@ -1883,37 +2020,37 @@ export type MemberJoinedEvent = {
 
 /** A member left a room. */
 export type MemberLeftEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "member.left";
   data: RoomData;
 };
 
 /**
- * Which people of a room are listed.
- * - `members`: Ordered by id.
- * - `newest`: Members, those who came last first.
+ * The people that a list of a room has.
+ * - `members`: The list has the members, ordered by id.
+ * - `newest`: The list has the members, with those who joined last first.
  */
 export type MemberList =
   | "members" | "asking" | "banned" | "newest" | "invited";
 
 /** Members were muted, or their mute was lifted. */
 export type MemberMutedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "member.muted";
   data: RoomLogData;
 };
 
-/** Users who asked were not let in. */
+/** An admin refused users who had asked to join. */
 export type MemberRefusedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "member.refused";
   data: RoomLogData;
@@ -1921,113 +2058,116 @@ export type MemberRefusedEvent = {
 
 /** Members were removed from a room. */
 export type MemberRemovedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "member.removed";
   data: RoomData;
 };
 
-/** Members have another role. */
+/** Members were given another role. */
 export type MemberRoleEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "member.role";
   data: RoomData;
 };
 
-/** A current or past member, as imported or exported. By default a member sees and has read everything. */
+/** A current or past member, as it is imported or exported. By default a member sees and has read all messages. */
 export type MemberState = {
   user: string;
   role?: Role;
-  /** The messages that the member sees, oldest first. */
+  /** The ranges of messages that the member sees, oldest first. */
   stays?: Stay[];
   /** The seq of the first message that the member has not read. */
   unread_from?: number;
-  /** Messages that the member has hidden, up to 4,096. */
+  /** The seqs of the messages that the member has hidden, up to 4,096. */
   hidden?: number[];
   muted_until?: TimeOrForever;
   data?: AppData;
-  /** In a direct chat: seconds after which the user's new messages disappear. */
+  /** The number of seconds after which this user's new messages disappear. Only direct chats have this field. */
   disappearing?: number;
 };
 
-/** A current or past member, as imported or exported. By default a member sees and has read everything. */
+/** A current or past member, as it is imported or exported. By default a member sees and has read all messages. */
 export type MemberStateInput = {
   user: string;
   role?: Role;
-  /** The messages that the member sees, oldest first. */
+  /** The ranges of messages that the member sees, oldest first. */
   stays?: StayInput[];
   /** The seq of the first message that the member has not read. */
   unread_from?: number;
-  /** Messages that the member has hidden, up to 4,096. */
+  /** The seqs of the messages that the member has hidden, up to 4,096. */
   hidden?: number[];
   muted_until?: TimeOrForever;
   data?: AppData;
-  /** In a direct chat: seconds after which the user's new messages disappear. */
+  /** The number of seconds after which this user's new messages disappear. Only direct chats have this field. */
   disappearing?: number;
 };
 
 /** A ban was lifted. */
 export type MemberUnbannedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "member.unbanned";
   data: RoomLogData;
 };
 
-/** Some members of a room, and its settings. */
+/** One page of the members of a room, and the room's settings. */
 export type MembersPage = {
   members: Member[];
-  /** How many people this list has on all pages. */
+  /** The number of people on all pages of this list. */
   total: number;
   access: Access;
-  /** Only admins may write. */
+  /** The room is quiet, so only admins may write. */
   quiet: boolean;
   announcement: string;
-  /** The setting of the room. The deployment may delete messages sooner. */
+  /** The room's own retention. The operator's retention may delete messages sooner. */
   keep: Retention;
   creator: string;
-  /** The member who may claim the room; empty: there is no offer. */
+  /** The name of the member who may claim the room. It is empty if there is no offer. */
   offered_to: string;
   /** The lowest role that may invite. */
   inviters: Role;
-  /** Seconds between two messages of a member. */
+  /** The number of seconds that a member must wait between two messages. */
   slow: number;
-  /** Seconds after joining in which a member may not write. */
+  /** The number of seconds that a new member must wait before writing. */
   newcomers: number;
-  /** Left out if it is `joined`. */
+  /** The part of the history that members may read. It is left out if it is `joined`. */
   history?: HistoryAccess;
-  /** The room has no owner: backends manage it. */
+  /** The room is managed by backends, and has no owner. */
   managed?: boolean;
-  /** The profiles of the users whom this page names, if they were asked for. */
+  /** The profiles of the users whom this page names, if the request asked for them. */
   people?: Profile[];
-  /** Its messages are encrypted end to end. */
+  /** The messages of the room are encrypted end to end. */
   sealed?: boolean;
   /** Any member may seal the managed room. */
   sealable?: boolean;
   /** Every member may send with `mention_all`. */
   members_mention_all?: boolean;
-  /** Seconds after which new messages of the user who asks disappear. */
+  /** The number of seconds after which new messages of the user who asks disappear. */
   disappearing?: number;
-  /** The `page` of the next request; none: that was all. */
+  /** The `page` of the next request. It is left out on the last page. */
   next?: string;
 };
 
 /** Lists the members of a room, and shows its settings. */
 export type MembersRequest = {
   room: Id;
-  /** Where the page before ended; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of users on the page, up to 256. */
   limit?: number;
   which?: MemberList;
-  /** `people` adds the profiles of the users whom the page names. `data` adds all data. */
+  /**
+   * With `people` in this list, the page includes the profiles of the users whom it names. With `data`, it includes the
+   * app's data of memberships and profiles.
+   */
   with?: string[];
 };
 
@@ -2037,41 +2177,46 @@ export type Message =
 
 /** A message was stored. */
 export type MessageCreatedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "message.created";
   data: MessageData;
 };
 
-/** A message, as in history. */
+/** A message, as history shows it. */
 export type MessageData = {
   conversation: Id;
-  /** 1, 2, 3 ... without a gap in each conversation. */
+  /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
   seq: number;
   /**
-   * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+   * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
+   * message minus the ordinal at the read cursor.
    */
   ordinal: number;
-  /** When it was stored. */
+  /** The time at which the node stored the message. */
   time: Time;
   sender_id: Id;
   /** The name of the sender. */
   sender: string;
   client_id?: ClientId;
-  /** As in history: message, revision, tombstone or event. */
+  /** The type of the entry, as in history: message, revision, tombstone or event. */
   type: string;
   conversation_kind: ConversationKind;
-  /** In a direct chat: the name of the other user, unless that is a service. */
+  /** The name of the other user of a direct chat, unless that user is a service. */
   to?: string;
-  /** That user does not get the message, because of a block or a setting. */
+  /** The other user does not get the message, because of a block or a privacy setting. */
   held?: boolean;
-  /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+  /**
+   * The profiles of the sender, of the other user of a direct chat, and of the members whom an event names. Only a
+   * webhook with `people` gets them.
+   */
   people?: Profile[];
   room?: RoomContext;
   /**
-   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
    */
   text?: string;
   file?: File;
@@ -2084,24 +2229,28 @@ export type MessageData = {
   reply_to?: number;
   /** The names of the members who are mentioned. */
   mentions?: string[];
-  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
   forwarded?: string;
-  /** The text grew and was not finished. Only the node sets it. */
+  /** The message was a growing message that its writer did not finish. Only the node sets this field. */
   interrupted?: boolean;
-  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
   /** The content is encrypted end to end, and is left out. */
   sealed?: boolean;
-  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  /**
+   * The files that go with the text, up to 10. An edit does not change them. A single attachment without a text is
+   * stored as `file`, which an edit replaces.
+   */
   attachments?: File[];
-  /** The seq of the message in whose thread this one is a reply. */
+  /** The seq of the thread's root, if this message is a reply in a thread. */
   thread?: number;
   /** All members of the room are mentioned. */
   mention_all?: boolean;
-  /** When the message disappears. Only the node sets it. */
+  /** The time at which the message disappears. Only the node sets this field. */
   expires?: Time;
   /**
-   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose `hello` lacks
+   * `rich` gets this field.
    */
   fallback?: number;
   alert?: Alert;
@@ -2109,54 +2258,57 @@ export type MessageData = {
 
 /** A message was edited. */
 export type MessageEditedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "message.edited";
   data: RevisionData;
 };
 
-/** A message was recalled. One that was recalled before its turn comes only as this, without its text. */
+/**
+ * A message was recalled. If that happened before the message's own event was sent, the webhook gets only this event,
+ * without the text.
+ */
 export type MessageRecalledEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "message.recalled";
   data: RecallData;
 };
 
-/** Opens one sealed message or edit, and no other. */
+/** A secret that decrypts one sealed message or edit, and no other. */
 export type MessageSecretInput = {
   seq: number;
-  /** 32 bytes. */
+  /** The secret, of 32 bytes. */
   secret: Base64;
 };
 
-/** A user was away when a message was written. It has what a push service needs. */
+/** A notice says that a user was offline when a message was written. It has the facts that a push service needs. */
 export type Notice = {
   /** The time of the message. */
   time: Time;
   user_id: Id;
-  /** The name of the user who was away. */
+  /** The name of the user who was offline. */
   user: string;
   conversation: Id;
   kind: ConversationKind;
-  /** As in the user's list. */
+  /** The title of the room, or the name of the other user of a direct chat. */
   title: string;
   /** The name of the sender. */
   sender: string;
   seq: number;
-  /** The unread messages of the conversation at that time, with this one. */
+  /** The number of unread messages in the conversation at that time, including this one. */
   unread: number;
-  /** How many of them mention the user. */
+  /** The number of those unread messages that mention the user. */
   mentions: number;
   /** This message mentions the user. */
   mentioned: boolean;
 };
 
-/** The fields that name a notice. In JSON a notice may come back whole. */
+/** The fields that identify a notice. In JSON a client may send the whole notice back. */
 export type NoticePlaceInput = {
   time: Time;
   user_id: Id;
@@ -2164,29 +2316,30 @@ export type NoticePlaceInput = {
   seq: number;
 };
 
-/** Some notices of one feed. */
+/** The oldest unconfirmed notices of one shard. */
 export type NoticesPage = {
-  /** Oldest first. */
+  /** The notices, oldest first. */
   notices: Notice[];
 };
 
 /**
- * Lists who was away when something was written for them, oldest first. A notice comes again until it is confirmed.
+ * Lists notices about users who were offline when a message was written for them, oldest first. A notice is listed
+ * again until it is confirmed.
  */
 export type NoticesRequest = {
-  /** 0 to 63: each shard has a feed of its own. */
+  /** The number of the shard whose notices are wanted, from 0 to 63. Each shard has its own list of notices. */
   feed?: number;
-  /** At most so many, up to 256. */
+  /** The greatest number of notices in the answer, up to 256. */
   limit?: number;
 };
 
-/** Which messages of a conversation notify a user's devices, and count for the badge. */
+/** The messages of a conversation that notify a user's devices and count for the badge. */
 export type Notify = "all" | "mentions" | "none";
 
-/** A day of UTC. */
+/** The time that a user was online on one UTC day. */
 export type OnlineDay = {
   day: string;
-  /** For how long at least one device was online. */
+  /** The number of seconds for which at least one device was online. */
   seconds: number;
 };
 
@@ -2195,39 +2348,42 @@ export type OnlineSession = {
   device: ShortId;
   start: Time;
   end: Time;
-  /** It still lasts: the end is now. */
+  /** The session still lasts, and `end` is the current time. */
   online: boolean;
   seconds: number;
 };
 
-/** When a user was online. */
+/** The times at which a user was online. */
 export type OnlineTimes = {
-  /** Oldest first, whole, and apart for each device. The last 1,024 of a user are kept. */
+  /**
+   * The sessions that touch the period, oldest first. Each is given in full and belongs to one device. The node keeps a
+   * user's last 1,024 sessions.
+   */
   sessions: OnlineSession[];
-  /** The days of UTC with some time online, oldest first, within the range that was asked for. */
+  /** The UTC days within the period on which the user was online, oldest first. */
   days: OnlineDay[];
 };
 
 /** Shows when a user was online. */
 export type OnlineTimesRequest = {
-  /** Empty: the user who asks. Only service accounts may ask for others. */
+  /** The name of the user, or empty for the user who asks. Only service accounts may name other users. */
   name?: string;
-  /** From this time on. */
+  /** The start of the period. */
   since?: TimeInput;
-  /** Up to this time, which is not included; 0: now. */
+  /** The end of the period, which is not included. The default is now. */
   until?: TimeInput;
 };
 
-/** The profiles of some users. */
+/** The profiles of the users that the request named or found. */
 export type PeoplePage = {
   people: Profile[];
 };
 
 /** Reads the profiles of several users. Unknown names are left out. */
 export type PeopleRequest = {
-  /** Names of users. */
+  /** The names of the users whose profiles are wanted. */
   names: string[];
-  /** `data` adds the data of the users. */
+  /** With `data` in this list, the profiles include the users' data. */
   with?: string[];
 };
 
@@ -2236,108 +2392,108 @@ export type Piece = {
   conversation: Id;
   sender_id: Id;
   sender: string;
-  /** The stored message has the same sender and counter. */
+  /** The counter of the growing message. The stored message will have the same sender and counter. */
   counter: Counter;
-  /** How many bytes of UTF-8 stand before it. */
+  /** The number of UTF-8 bytes of the text that come before this piece. */
   offset: number;
-  /** Empty: the message still grows, and has `offset` bytes. */
+  /** The text of the piece. An empty text means that the message is still growing and has `offset` bytes. */
   text: string;
-  /** The seq of the message that it answers. */
+  /** The seq of the message that the growing message answers. */
   reply_to?: number;
-  /** It grows no more: it was stored, or its writer may not write any more. */
+  /** The message has stopped growing, because it was stored or because its writer may no longer write. */
   over?: boolean;
-  /** Readers may stop it. */
+  /** Readers may stop the message. */
   stoppable?: boolean;
-  /** The seq of the message in whose thread it grows. */
+  /** The seq of the thread's root, if the message grows in a thread. */
   thread?: number;
 };
 
-/** Pins a message of a room for all members, or unpins it. An event tells them. */
+/** Pins a message of a room for all members, or unpins it. The members get an event. */
 export type PinRequest = {
   room: Id;
   seq: number;
-  /** With false the message is unpinned. */
+  /** The message is pinned if this is true, and unpinned if it is false. */
   pinned: boolean;
 };
 
-/** Push: the node asks for a `pong`. */
+/** The node pushes this to a silent client, which must answer with `pong`. */
 export type Ping = object;
 
-/** Asks for a sign of life. */
+/** Asks the node for a `pong`, to test the connection. */
 export type PingRequest = object;
 
-/** Answers the client's `ping`. */
+/** The node answers the client's `ping` with this. */
 export type Pong = object;
 
 /** Answers the node's `ping`. */
 export type PongRequest = object;
 
-/** The presence of a user, as far as it may be seen. */
+/** The presence of a user, as far as the user who asks may see it. */
 export type Presence = {
   user_id: Id;
   name: string;
   state: PresenceState;
-  /** When a user who is offline left; 0: not known, or not to be seen. */
+  /** The time at which the user went offline, or 0 if it is unknown or hidden. */
   last_seen: Time;
 };
 
 /**
- * Push: the node has lost its state of presence. Everybody is offline until the node says otherwise, and this
- * connection is neither away nor watching until it asks again.
+ * The node pushes this when it has lost its state of presence. The client shows everybody as offline until the next
+ * push, and must repeat its `away` and `watch` requests.
  */
 export type PresenceForgotten = object;
 
-/** The presence of some users. */
+/** The presence of the users that the request named. */
 export type PresenceList = {
-  /** In the order in which they were asked for. */
+  /** The presences, in the order of the names in the request. */
   presences: Presence[];
-  /** Who may see the user who asks. */
+  /** The people who may see the presence of the user who asks. */
   visibility: Visibility;
 };
 
-/** Whether a user is there. */
+/** A user is online, away or offline. */
 export type PresenceState = "offline" | "away" | "online";
 
 /**
- * What `ask_presence` does.
- * - `ask`: Answers with their presence.
- * - `watch`: Also pushes its changes to this connection.
- * - `unwatch`: Ends these pushes. The answer has no presences.
+ * The action that `ask_presence` takes.
+ * - `ask`: The node answers with the presence of the users.
+ * - `watch`: The node answers with the presence of the users, and pushes its changes to this connection.
+ * - `unwatch`: The node stops pushing the presence of the users. The answer has no presences.
  */
 export type PresenceWish = "ask" | "watch" | "unwatch";
 
 /** The privacy settings of a user. */
 export type Privacy = {
-  /** Who may begin a direct chat. */
+  /** The people who may begin a direct chat with the user. */
   write: Audience;
-  /** Who may add the user to rooms. Others can only invite. */
+  /** The people who may add the user to rooms. Others can only invite the user. */
   add: Audience;
-  /** Whose mentions count and notify. */
+  /** The people whose mentions of the user count and notify. */
   mention: Audience;
-  /** Whether others see what the user read, and the user what they read. */
+  /** Others see how far the user has read, and the user sees how far they have read. */
   receipts: boolean;
-  /** Others find the user in the public directory. */
+  /** Other users can find the user in the public directory. */
   listed?: boolean;
 };
 
 /** Shows the user's privacy settings. */
 export type PrivacyRequest = object;
 
-/** How a user is shown. */
+/** The public profile of a user. */
 export type Profile = {
   user_id: Id;
   name: string;
-  /** The name that people see; may be empty. */
+  /** The name that people see. It may be empty. */
   display_name: string;
-  /** Where the user's picture is. file:SHA256 names a file that the user has uploaded. */
+  /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
   avatar: string;
-  /** It is a program of the deployment, not a person. */
+  /** The account belongs to a program of the deployment, and not to a person. */
   service: boolean;
   /** The app's id of the user. Only services get it. */
   id?: string;
-  /** What backends have stored about the user. */
+  /** The app's own JSON object about the user, which backends write. */
   data?: AppData;
-  /** Where the node serves a picture that the user has uploaded. */
+  /** The address at which the node serves the picture that the user has uploaded. */
   avatar_url?: string;
 };
 
@@ -2346,147 +2502,161 @@ export type ProfileRequest = {
   name?: string;
 };
 
-/** Only a node that has the hash of the token can compute these bytes. */
+/** The answer to `prove`. Only a node that has the hash of the token can compute these bytes. */
 export type Proof = {
   bytes: Bytes;
 };
 
-/** Asks the node to show that it knows a device's token, before the client sends the token there. */
+/** Asks the node to prove that it has the hash of a device's token, before the client sends it the token. */
 export type ProveRequest = {
   /** The name of the user. */
   name: string;
-  /** Names the token, and tells nothing of it. docs/build/protocol.md says how it is made. */
+  /** A number that identifies the token without revealing it. docs/build/protocol.md says how it is computed. */
   token_name: CounterInput;
-  /** Random bytes. */
+  /** The random bytes from which the node computes its proof. */
   challenge?: Bytes;
 };
 
 /** Leases events of a feed from the node that leads a shard. */
 export type PullRequest = {
-  /** The id of a webhook with `pull`. */
+  /** The id of the feed, which is a webhook that was added with `pull`. */
   feed: number;
-  /** 0 to 63. The node that leads this shard answers for all that it leads. */
+  /** The number of a shard, from 0 to 63. The node that leads this shard answers for all the shards that it leads. */
   shard?: number;
-  /** How long the node may wait for events. It waits less if other nodes lead shards too. */
+  /** The longest time in milliseconds that the node waits for events. It waits less if other nodes lead shards too. */
   wait_ms?: number;
-  /** Seconds for which no other worker gets these conversations, 5 to 600; 0: 60. */
+  /**
+   * The length of the lease in seconds, from 5 to 600; the default is 60. No other worker gets these conversations
+   * during the lease.
+   */
   lease?: number;
-  /** At most so many batches, up to 16; 0: 8. */
+  /** The greatest number of batches in the answer, up to 16. The default is 8. */
   limit?: number;
 };
 
-/** A set of credentials that the operator has added. */
+/** A push app is a set of credentials for one push provider, which the operator has added. */
 export type PushApp = {
   name: string;
   provider: PushProvider;
-  /** The `application_server_key` of a Web Push subscription, in base64 for URLs. */
+  /** The public key in base64url, which a browser needs as the applicationServerKey of its Web Push subscription. */
   public_key?: string;
-  /** This device has a token for it. */
+  /** This device has a push token for the app. */
   registered: boolean;
 };
 
-/** The service that wakes the devices of a push app. */
+/** The provider that delivers the notifications of a push app. */
 export type PushProvider = "apns" | "fcm" | "web";
 
 /** Shows the push apps, which of them this device has a token for, and the user's quiet hours. */
 export type PushRequest = object;
 
-/** How the user and this device are notified. */
+/** The push settings of the user and of this device. */
 export type PushState = {
   apps: PushApp[];
   quiet_hours?: QuietHours;
 };
 
-/** A browser's push subscription, in the JSON that the browser makes of it. */
+/** A browser's push subscription, in the JSON form that the browser gives it. */
 export type PushSubscriptionInput = {
   endpoint: string;
   keys: PushSubscriptionKeysInput;
-  /** The node ignores it. */
+  /** The node ignores this field. */
   expirationTime?: number;
 };
 
-/** The browser's keys, in base64 for URLs. */
+/** The keys of a browser's push subscription, in base64url. */
 export type PushSubscriptionKeysInput = {
   p256dh: string;
   auth: string;
 };
 
-/** The words that notifications show in place of a text, in the user's language. Each has up to 64 bytes. */
+/** The words that notifications show in place of a message's text, in the user's language. Each has up to 64 bytes. */
 export type PushWordsInput = {
-  /** By default "New message". */
+  /** The words for a new message. The default is "New message". */
   message?: string;
-  /** By default "Message deleted". */
+  /** The words for a recalled message. The default is "Message deleted". */
   deleted?: string;
-  /** By default "Incoming call". */
+  /** The words for a call. The default is "Incoming call". */
   call?: string;
 };
 
 /**
- * Uploads a piece of a file. Pieces come in order. Without data it only asks how far the file has come. A complete file
- * is stored on enough disks before the answer.
+ * Uploads a piece of a file. Pieces must come in order. A request without data only asks how much of the file the node
+ * holds. The node answers the last piece once the file is durable.
  */
 export type PutFileRequest = {
-  /** The SHA-256 of the whole file: the name that the pieces share, in whatever connection they come. */
+  /** The SHA-256 of the whole file. It identifies the upload, so its pieces may come over different connections. */
   sha256?: Bytes;
-  /** The bytes of the whole file. */
+  /** The size of the whole file in bytes. */
   size: number;
-  /** How many bytes stand before this piece. */
+  /** The number of bytes of the file that come before this piece. */
   offset?: number;
   data?: Bytes;
 };
 
-/** Creates an account without a password or a device, if there is none, and changes it. */
+/** Changes an account. If the account does not exist, it is first created, without a password or a device. */
 export type PutUserRequest = {
   name?: string;
-  /** The app's id of the user, up to 256 bytes. It takes the place of `name`. */
+  /** The app's id of the user, of up to 256 bytes. It takes the place of `name`. */
   id?: string;
-  /** The name that people see; may be empty. */
+  /** The name that people see. It may be empty. */
   display_name?: string;
-  /** Where the user's picture is. file:SHA256 names a file that the user has uploaded. */
+  /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
   avatar?: string;
-  /** The user cannot log in. A lock of an operator is not changed by this. */
+  /** A locked user cannot log in. This field does not change a lock that an operator has set. */
   locked?: boolean;
   changes?: UserChangesInput;
-  /** The user takes part in the conversations that a backend opens, and reaches nobody else. */
+  /** A confined user takes part in the conversations that a backend opens, and reaches nobody else. */
   confined?: boolean;
-  /** The directory in which the user is listed and searches, up to 64 bytes; empty: none. */
+  /**
+   * The directory in which the user is listed and searches, of up to 64 bytes. An empty name removes the user from the
+   * directory.
+   */
   directory?: string;
   /** A merge patch (RFC 7396) for the user's data. */
   data?: AppData;
 };
 
-/** The time of each day in which notifications make no sound. Without any field there is none. */
+/**
+ * The time of each day in which notifications make no sound. An object without fields means that the user has no quiet
+ * hours.
+ */
 export type QuietHours = {
-  /** As in 22:00. */
+  /** The time of day at which the quiet hours begin, such as 22:00. */
   from?: string;
+  /** The time of day at which the quiet hours end, such as 07:00. */
   to?: string;
-  /** An IANA time zone, such as Europe/Berlin. */
+  /** The IANA time zone of both times, such as Europe/Berlin. */
   zone?: string;
 };
 
 /**
- * Logs in for requests only, over any number of connections: the device is not shown online and gets no pushes. Another
- * one may follow; from then on requests are those of that user. What is sent then is named by its `counter`: any
- * number, which need not rise and holds for a day at least. A password or a JSON Web Token creates a device, and the
- * answer has its token. With that token the device comes back.
+ * Logs in for requests only. The device is not shown as online, gets no pushes, and may have any number of such
+ * connections. A later `quiet_login` on the same connection changes the user. After this login the `counter` of a send
+ * is an idempotency key: it may be any number, need not rise, and is remembered for at least a day. A login with a
+ * password or a JSON Web Token creates a device, and the answer has the device's token. The device uses that token for
+ * its later logins.
  */
 export type QuietLoginRequest = {
   /** The name of the user. It may be left out with a JSON Web Token. */
   name?: string;
-  /** For the list of devices. If it is not given, it stays as it was. */
+  /** The kind of the device, for the list of devices. If it is left out, the kind stays as it was. */
   kind?: DeviceKind;
-  /** What the user calls this device. If it is not given, it stays as it was. */
+  /** The user's name for this device. If it is left out, the label stays as it was. */
   label?: string;
   /**
-   * The program's word for this device. With a password or a JSON Web Token, the same word is the same device, with
-   * another token. Without a word a new device is created.
+   * The program's name for this device. A login with a password or a JSON Web Token and the same name gets the same
+   * device, with a new token. Without a name the login creates a new device.
    */
   device?: string;
-  /** The program cannot keep a token: the device is forgotten an hour after it was used last. */
+  /**
+   * The device is temporary, for a program that cannot store a token. The node deletes the device an hour after its
+   * last use.
+   */
   temporary?: boolean;
-  /** Exactly one of `password`, `token` and `jwt` is given. */
+  /** The user's password. A login has exactly one of `password`, `token` and `jwt`. */
   password?: string;
-  /** The token of the device. */
+  /** The token of the device, or a short token. */
   token?: Bytes;
   /**
    * A JSON Web Token of an issuer that the node trusts, with the user as its subject. It creates the account if there
@@ -2497,123 +2667,129 @@ export type QuietLoginRequest = {
 
 /** A member reacted to a message. */
 export type ReactionAddedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "reaction.added";
   data: RevisionData;
 };
 
-/** A reaction was taken back. If an admin has recalled it, `message` stands in the place of `reaction` and `count`. */
+/**
+ * A reaction was taken back. If an admin has recalled it, the event has `message` in place of `reaction` and `count`.
+ */
 export type ReactionRemovedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "reaction.removed";
   data: RevisionData;
 };
 
-/** Some of the users who have reacted to a message. */
+/** One page of the users who have reacted to a message. */
 export type ReactionsPage = {
   conversation: Id;
   seq: number;
   reactions: Reactor[];
-  /** The `page` of the next request; none: that was all. */
+  /** The `page` of the next request. It is left out on the last page. */
   next?: string;
 };
 
-/** Lists who has reacted to a message and how, ordered by id. */
+/** Lists the users who have reacted to a message, with their reactions, ordered by id. */
 export type ReactionsRequest = {
   conversation: ConversationInput;
   seq: number;
-  /** Where the page before ended; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many users, up to 256. */
+  /** The greatest number of users on the page, up to 256. */
   limit?: number;
 };
 
-/** How one user has reacted. */
+/** One user's reactions to a message. */
 export type Reactor = {
   user_id: Id;
   user: string;
   with: string[];
 };
 
-/** Marks all messages up to this one as read. */
+/** Marks all messages of a conversation up to the given seq as read. */
 export type ReadRequest = {
   conversation: ConversationInput;
-  /** The number of a message. */
+  /** The seq of the message, which is its number in the conversation. */
   seq: number;
 };
 
-/** Who has received and read a message, apart from its sender. */
+/** The members who have received and read a message, apart from its sender. */
 export type ReadersPage = {
   conversation: Id;
   seq: number;
-  /** How many members can see the message. */
+  /** The number of members who can see the message. */
   members: number;
-  /** How many of them have received it. */
+  /** The number of those members who have received the message. */
   delivered: number;
-  /** How many of them have read it. */
+  /** The number of those members who have read the message. */
   read: number;
-  /** Some of those who have read it. */
+  /** One page of the members who have read the message. */
   readers: string[];
-  /** The `page` of the next request; none: that was all. */
+  /** The `page` of the next request. It is left out on the last page. */
   next?: string;
 };
 
-/** Lists who has read a message, ordered by id. */
+/** Lists the members who have read a message, ordered by id. */
 export type ReadersRequest = {
   conversation: ConversationInput;
   seq: number;
-  /** Where the page before ended; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of readers on the page, up to 256. */
   limit?: number;
 };
 
-/** Why something is reported. */
+/** The reason for a report. */
 export type Reason =
   | "spam" | "abuse" | "threat" | "sexual" | "minor" | "illegal" | "other";
 
 /** The recall of a message, or the tombstone of the message. */
 export type RecallData = {
   conversation: Id;
-  /** 1, 2, 3 ... without a gap in each conversation. */
+  /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
   seq: number;
   /**
-   * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+   * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
+   * message minus the ordinal at the read cursor.
    */
   ordinal: number;
-  /** When it was stored. */
+  /** The time at which the node stored the message. */
   time: Time;
   sender_id: Id;
   /** The name of the sender. */
   sender: string;
   client_id?: ClientId;
-  /** As in history: message, revision, tombstone or event. */
+  /** The type of the entry, as in history: message, revision, tombstone or event. */
   type: string;
   conversation_kind: ConversationKind;
-  /** In a direct chat: the name of the other user, unless that is a service. */
+  /** The name of the other user of a direct chat, unless that user is a service. */
   to?: string;
-  /** That user does not get the message, because of a block or a setting. */
+  /** The other user does not get the message, because of a block or a privacy setting. */
   held?: boolean;
-  /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+  /**
+   * The profiles of the sender, of the other user of a direct chat, and of the members whom an event names. Only a
+   * webhook with `people` gets them.
+   */
   people?: Profile[];
   room?: RoomContext;
   /** The seq of the message that was recalled. */
   target: number;
   change?: RevisionKind;
   why?: TombstoneWhy;
-  /** The seq of the message whose thread has lost this reply. */
+  /** The seq of the thread's root, if the recalled message was a reply in a thread. */
   thread?: number;
-  /** The message has disappeared before its turn. One that disappears later causes no event. */
+  /** The message disappeared before its own event was sent. A message that disappears later causes no event. */
   expired?: boolean;
 };
 
-/** How far a member has come in a conversation. */
+/** A receipt says how far a member has received and read a conversation. */
 export type Receipt = {
   conversation: Id;
   user_id: Id;
@@ -2625,9 +2801,9 @@ export type Receipt = {
 
 /** Creates an account. */
 export type RegisterRequest = {
-  /** 1 to 64 of a-z 0-9 . _ - */
+  /** The name of the new user, which has 1 to 64 of the characters a-z, 0-9, full stop, underscore and hyphen. */
   name: string;
-  /** 8 to 256 bytes. */
+  /** The password, of 8 to 256 bytes. */
   password: string;
 };
 
@@ -2635,19 +2811,19 @@ export type RegisterRequest = {
 export type RegistrationData = {
   /** The name of the user. */
   user: string;
-  /** With `people`: the users whom the event is about. */
+  /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
   people?: Profile[];
   by: RegistrationMeans;
 };
 
-/** How an account was created. */
+/** The way in which an account was created. */
 export type RegistrationMeans = "password" | "jwt" | "service";
 
 /** A report that the user made. */
 export type Report = {
   time: Time;
   conversation?: Id;
-  /** 0: no message was reported. */
+  /** The seq of the reported message, or 0 if no message was reported. */
   seq: number;
   user: string;
   reason: Reason;
@@ -2655,24 +2831,27 @@ export type Report = {
 
 /** The reports that the user made. */
 export type ReportList = {
-  /** Oldest first. */
+  /** The reports, oldest first. */
   reports: Report[];
 };
 
 /** Asks moderators to look at messages, a room or a user. */
 export type ReportRequest = {
-  /** Without it the user is reported. */
+  /**
+   * The conversation that is reported, or that has the reported messages. Without a conversation the report is about
+   * the user.
+   */
   conversation?: ConversationInput;
-  /** Up to 20 messages. Without any the conversation is reported. */
+  /** The seqs of up to 20 reported messages. Without any, the report is about the conversation. */
   seqs?: number[];
-  /** The reported user. In a live room: who wrote what the text quotes. */
+  /** The reported user. In a live room, this is the author of the words that `text` quotes. */
   user?: string;
   reason: Reason;
   /** A comment for the moderators. */
   text?: string;
   /**
-   * Up to 300. They open the sealed records among the evidence: the messages, their edits, and five records before
-   * each.
+   * The secrets that decrypt the sealed evidence, up to 300. The evidence is the reported messages, their edits, and
+   * the five records before each.
    */
   secrets?: MessageSecretInput[];
 };
@@ -2681,50 +2860,51 @@ export type ReportRequest = {
 export type ReportsRequest = object;
 
 /**
- * Gives the name for `id:` and an app's id of a user, or the room for `key:` and an app's key. Neither need exist. Any
- * API key may ask.
+ * Turns `id:` and an app's id into a user's name, or `key:` and an app's key into a room's id. The user or room need
+ * not exist. Any API key may send this request.
  */
 export type ResolveRequest = {
   text?: string;
 };
 
-/** What an app's id or key stands for. */
+/** The user's name or the room's id that an app's id or key stands for. */
 export type Resolved = {
   name?: string;
   room?: Id;
 };
 
-/** How long messages are kept. A message that is beyond either limit is deleted. */
+/** The limits on how long messages are kept. A message that is beyond either limit is deleted. */
 export type Retention = {
-  /** The greatest age; 0: no limit. */
+  /** The greatest age of a message in seconds, or 0 for no limit. */
   seconds: number;
-  /** How many of the last messages stay, without events and changes; 0: no limit. */
+  /** The number of newest messages that are kept, or 0 for no limit. Events and changes do not count. */
   messages: number;
 };
 
-/** How long messages are kept. A message that is beyond either limit is deleted. */
+/** The limits on how long messages are kept. A message that is beyond either limit is deleted. */
 export type RetentionInput = {
-  /** The greatest age; 0: no limit. */
+  /** The greatest age of a message in seconds, or 0 for no limit. */
   seconds?: number;
-  /** How many of the last messages stay, without events and changes; 0: no limit. */
+  /** The number of newest messages that are kept, or 0 for no limit. Events and changes do not count. */
   messages?: number;
 };
 
 /**
- * Edits or recalls a message, or reacts to it. The answer comes once the change is durable. Messages and changes of a
- * device in a conversation have one order.
+ * Edits or recalls a message, or reacts to it. The answer comes once the change is durable. The messages and changes of
+ * a device in a conversation share one order.
  */
 export type ReviseRequest = {
   conversation: ConversationInput;
-  /** As in `send`. */
+  /** The client message id. Changes share their counters with `send`. */
   counter?: CounterInput;
-  /** As in `send`. */
+  /** The counter of the previous message or change if that one may still be on its way, and otherwise 0. */
   previous?: CounterInput;
-  /** The seq of the message. */
+  /** The seq of the message to change. */
   target: number;
   change: RevisionKind;
   /**
-   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
    */
   text?: string;
   file?: FileInput;
@@ -2737,60 +2917,69 @@ export type ReviseRequest = {
   reply_to?: number;
   /** The names of the members who are mentioned. */
   mentions?: string[];
-  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
   forwarded?: string;
-  /** The text grew and was not finished. Only the node sets it. */
+  /** The message was a growing message that its writer did not finish. Only the node sets this field. */
   interrupted?: boolean;
-  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
   sealed?: SealedInput;
-  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  /**
+   * The files that go with the text, up to 10. An edit does not change them. A single attachment without a text is
+   * stored as `file`, which an edit replaces.
+   */
   attachments?: FileInput[];
-  /** The seq of the message in whose thread this one is a reply. */
+  /** The seq of the thread's root, if this message is a reply in a thread. */
   thread?: number;
   /** All members of the room are mentioned. */
   mention_all?: boolean;
-  /** When the message disappears. Only the node sets it. */
+  /** The time at which the message disappears. Only the node sets this field. */
   expires?: TimeInput;
   /**
-   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose `hello` lacks
+   * `rich` gets this field.
    */
   fallback?: number;
   alert?: Alert;
-  /** An emoji or a word. */
+  /** The reaction, which is an emoji or a word. */
   reaction?: string;
 };
 
-/** A change of a message, as in history. */
+/** A change of a message, as history shows it. */
 export type RevisionData = {
   conversation: Id;
-  /** 1, 2, 3 ... without a gap in each conversation. */
+  /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
   seq: number;
   /**
-   * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+   * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
+   * message minus the ordinal at the read cursor.
    */
   ordinal: number;
-  /** When it was stored. */
+  /** The time at which the node stored the message. */
   time: Time;
   sender_id: Id;
   /** The name of the sender. */
   sender: string;
   client_id?: ClientId;
-  /** As in history: message, revision, tombstone or event. */
+  /** The type of the entry, as in history: message, revision, tombstone or event. */
   type: string;
   conversation_kind: ConversationKind;
-  /** In a direct chat: the name of the other user, unless that is a service. */
+  /** The name of the other user of a direct chat, unless that user is a service. */
   to?: string;
-  /** That user does not get the message, because of a block or a setting. */
+  /** The other user does not get the message, because of a block or a privacy setting. */
   held?: boolean;
-  /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+  /**
+   * The profiles of the sender, of the other user of a direct chat, and of the members whom an event names. Only a
+   * webhook with `people` gets them.
+   */
   people?: Profile[];
   room?: RoomContext;
   /** The seq of the message that is changed. */
   target: number;
   change: RevisionKind;
   /**
-   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
    */
   text?: string;
   file?: File;
@@ -2803,38 +2992,42 @@ export type RevisionData = {
   reply_to?: number;
   /** The names of the members who are mentioned. */
   mentions?: string[];
-  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
   forwarded?: string;
-  /** The text grew and was not finished. Only the node sets it. */
+  /** The message was a growing message that its writer did not finish. Only the node sets this field. */
   interrupted?: boolean;
-  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
   /** The content is encrypted end to end, and is left out. */
   sealed?: boolean;
-  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  /**
+   * The files that go with the text, up to 10. An edit does not change them. A single attachment without a text is
+   * stored as `file`, which an edit replaces.
+   */
   attachments?: File[];
-  /** The seq of the message in whose thread this one is a reply. */
+  /** The seq of the thread's root, if this message is a reply in a thread. */
   thread?: number;
   /** All members of the room are mentioned. */
   mention_all?: boolean;
-  /** When the message disappears. Only the node sets it. */
+  /** The time at which the message disappears. Only the node sets this field. */
   expires?: Time;
   /**
-   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose `hello` lacks
+   * `rich` gets this field.
    */
   fallback?: number;
   alert?: Alert;
   reaction?: string;
-  /** How many members react in this way now. */
+  /** The number of members who now react in this way. */
   count?: number;
-  /** Of the recall of a reaction: the seq of the message that has lost it. */
+  /** The seq of the message that has lost a reaction, if this change recalls a reaction. */
   message?: number;
 };
 
 /**
- * How a message is changed.
- * - `edit`: Replaces its content.
- * - `recall`: Removes its content everywhere but where it was received.
+ * The kind of change that is made to a message.
+ * - `edit`: Replaces the content of the message.
+ * - `recall`: Erases the content on the node. The node cannot erase copies that devices have already received.
  */
 export type RevisionKind =
   | "edit" | "recall" | "react" | "unreact";
@@ -2842,13 +3035,14 @@ export type RevisionKind =
 /** A change of an earlier message. */
 export type RevisionMessage = {
   conversation: Id;
-  /** 1, 2, 3 ... without a gap in each conversation. */
+  /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
   seq: number;
   /**
-   * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+   * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
+   * message minus the ordinal at the read cursor.
    */
   ordinal: number;
-  /** When it was stored. */
+  /** The time at which the node stored the message. */
   time: Time;
   sender_id: Id;
   /** The name of the sender. */
@@ -2859,7 +3053,8 @@ export type RevisionMessage = {
   target: number;
   change: RevisionKind;
   /**
-   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
    */
   text?: string;
   file?: File;
@@ -2872,42 +3067,46 @@ export type RevisionMessage = {
   reply_to?: number;
   /** The names of the members who are mentioned. */
   mentions?: string[];
-  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
   forwarded?: string;
-  /** The text grew and was not finished. Only the node sets it. */
+  /** The message was a growing message that its writer did not finish. Only the node sets this field. */
   interrupted?: boolean;
-  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
   sealed?: Sealed;
-  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  /**
+   * The files that go with the text, up to 10. An edit does not change them. A single attachment without a text is
+   * stored as `file`, which an edit replaces.
+   */
   attachments?: File[];
-  /** The seq of the message in whose thread this one is a reply. */
+  /** The seq of the thread's root, if this message is a reply in a thread. */
   thread?: number;
   /** All members of the room are mentioned. */
   mention_all?: boolean;
-  /** When the message disappears. Only the node sets it. */
+  /** The time at which the message disappears. Only the node sets this field. */
   expires?: Time;
   /**
-   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose `hello` lacks
+   * `rich` gets this field.
    */
   fallback?: number;
   alert?: Alert;
   reaction?: string;
-  /** How many members react in this way now. */
+  /** The number of members who now react in this way. */
   count?: number;
-  /** Of the recall of a reaction: the seq of the message that has lost it. */
+  /** The seq of the message that has lost a reaction, if this change recalls a reaction. */
   message?: number;
 };
 
-/** Logs devices out for good: their tokens end, and their connections are closed. */
+/** Logs devices out for good. Their tokens become invalid, and their connections are closed. */
 export type RevokeRequest = {
-  /** Exactly one of `devices` and `others` is given. */
+  /** The ids of the devices to log out. A request has exactly one of `devices` and `others`. */
   devices?: ShortId[];
-  /** All devices but the one that asks. */
+  /** The request logs out all devices but the one that sends it. */
   others?: boolean;
 };
 
-/** The rank of a member in a room. docs/build/protocol.md has a table of what each may do. */
+/** The rank of a member in a room. docs/build/protocol.md has a table of what each role may do. */
 export type Role = "member" | "admin" | "owner";
 
 /** A room, without its members. */
@@ -2916,20 +3115,20 @@ export type Room = {
   title: string;
   created: Time;
   access: Access;
-  /** Its messages are not stored. */
+  /** The room is a live room, which stores no messages. */
   live: boolean;
   dissolved: boolean;
-  /** It has no owner: backends manage it. */
+  /** The room is managed by backends, and has no owner. */
   managed?: boolean;
-  /** Left out if it is `joined`. */
+  /** The part of the history that members may read. It is left out if it is `joined`. */
   history?: HistoryAccess;
   /** The app's key of the room. Only services get it. */
   key?: string;
   tags?: string[];
   directory?: string;
-  /** Lists of rooms leave it out. */
+  /** The app's own JSON object. Lists of rooms leave it out. */
   data?: AppData;
-  /** Its messages are encrypted end to end. */
+  /** The messages of the room are encrypted end to end. */
   sealed?: boolean;
   /** Any member may seal the managed room. */
   sealable?: boolean;
@@ -2937,15 +3136,15 @@ export type Room = {
 
 /** A setting of a room has changed. `event_kind` says which. */
 export type RoomChangedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "room.changed";
   data: RoomData;
 };
 
-/** What a webhook with `room` gets of the room, as it is when the event leaves. */
+/** The key, tags and data of the room at the time when the event is sent. Only a webhook with `room` gets them. */
 export type RoomContext = {
   key?: string;
   tags: string[];
@@ -2954,9 +3153,9 @@ export type RoomContext = {
 
 /** A room was created. */
 export type RoomCreatedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "room.created";
   data: RoomData;
@@ -2965,59 +3164,66 @@ export type RoomCreatedEvent = {
 /** An event in the timeline of a room. */
 export type RoomData = {
   conversation: Id;
-  /** 1, 2, 3 ... without a gap in each conversation. */
+  /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
   seq: number;
   /**
-   * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+   * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
+   * message minus the ordinal at the read cursor.
    */
   ordinal: number;
-  /** When it was stored. */
+  /** The time at which the node stored the message. */
   time: Time;
   sender_id: Id;
   /** The name of the sender. */
   sender: string;
   client_id?: ClientId;
-  /** As in history: message, revision, tombstone or event. */
+  /** The type of the entry, as in history: message, revision, tombstone or event. */
   type: string;
   conversation_kind: ConversationKind;
-  /** In a direct chat: the name of the other user, unless that is a service. */
+  /** The name of the other user of a direct chat, unless that user is a service. */
   to?: string;
-  /** That user does not get the message, because of a block or a setting. */
+  /** The other user does not get the message, because of a block or a privacy setting. */
   held?: boolean;
-  /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+  /**
+   * The profiles of the sender, of the other user of a direct chat, and of the members whom an event names. Only a
+   * webhook with `people` gets them.
+   */
   people?: Profile[];
   room?: RoomContext;
   event_kind: EventKind;
-  /** The names of the users whom it concerns. */
+  /** The names of the users whom the event concerns. */
   members: string[];
-  /** The new title or announcement, or the reason of a ban. */
+  /** The new title or announcement, or the reason for a ban. */
   text?: string;
-  /** The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link. */
+  /**
+   * The time at which a mute, a ban, an offer of the room or a link ends. With 0 a mute is lifted, and a ban never
+   * ends.
+   */
   until?: Time;
   /**
-   * The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of `banned`: how far back messages
-   * were recalled.
+   * The new number of seconds, in a `slow_changed`, `newcomers_changed` or `disappearing_changed` event. In a `banned`
+   * event, the user's messages of the last so many seconds were recalled.
    */
   seconds?: number;
-  /** The seq of the message in `pinned` and `unpinned`. */
+  /** The seq of the message, in a `pinned` or `unpinned` event. */
   target?: number;
-  /** The kind in English words, for people. */
+  /** The kind of the event in English words, for people to read. */
   event: string;
-  /** The role in `appointed`, `inviters_changed` and `mention_all_changed`. */
+  /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. */
   role?: Role;
-  /** Of `access_changed`. */
+  /** The new access, in an `access_changed` event. */
   access_kind?: Access;
-  /** The same in English words. */
+  /** The new access in English words, for people to read. */
   access?: string;
-  /** Of `keep_changed`. */
+  /** The new retention, in a `keep_changed` event. */
   keep?: Retention;
 };
 
 /** A room was dissolved. */
 export type RoomDissolvedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "room.dissolved";
   data: RoomData;
@@ -3026,153 +3232,179 @@ export type RoomDissolvedEvent = {
 /** An entry of the log of a room. Such events are not replayed, and do not pass a filter of users. */
 export type RoomLogData = {
   conversation: Id;
-  /** Only if version 0.1.0 wrote the event into the timeline. */
+  /** The seq of the event. It is present only if version 0.1.0 wrote the event into the timeline. */
   seq?: number;
   ordinal?: number;
   time: Time;
   sender_id: Id;
-  /** The name of the user who did it. */
+  /** The name of the user who caused the event. */
   sender: string;
   client_id?: ClientId;
-  /** As in history: message, revision, tombstone or event. */
+  /** The type of the entry, as in history: message, revision, tombstone or event. */
   type: string;
   conversation_kind: ConversationKind;
-  /** In a direct chat: the name of the other user, unless that is a service. */
+  /** The name of the other user of a direct chat, unless that user is a service. */
   to?: string;
-  /** That user does not get the message, because of a block or a setting. */
+  /** The other user does not get the message, because of a block or a privacy setting. */
   held?: boolean;
-  /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+  /**
+   * The profiles of the sender, of the other user of a direct chat, and of the members whom an event names. Only a
+   * webhook with `people` gets them.
+   */
   people?: Profile[];
   room?: RoomContext;
   event_kind: EventKind;
-  /** The names of the users whom it concerns. */
+  /** The names of the users whom the event concerns. */
   members: string[];
-  /** The new title or announcement, or the reason of a ban. */
+  /** The new title or announcement, or the reason for a ban. */
   text?: string;
-  /** The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link. */
+  /**
+   * The time at which a mute, a ban, an offer of the room or a link ends. With 0 a mute is lifted, and a ban never
+   * ends.
+   */
   until?: Time;
   /**
-   * The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of `banned`: how far back messages
-   * were recalled.
+   * The new number of seconds, in a `slow_changed`, `newcomers_changed` or `disappearing_changed` event. In a `banned`
+   * event, the user's messages of the last so many seconds were recalled.
    */
   seconds?: number;
-  /** The seq of the message in `pinned` and `unpinned`. */
+  /** The seq of the message, in a `pinned` or `unpinned` event. */
   target?: number;
-  /** The kind in English words, for people. */
+  /** The kind of the event in English words, for people to read. */
   event: string;
-  /** The role in `appointed`, `inviters_changed` and `mention_all_changed`. */
+  /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. */
   role?: Role;
-  /** Of `access_changed`. */
+  /** The new access, in an `access_changed` event. */
   access_kind?: Access;
-  /** The same in English words. */
+  /** The new access in English words, for people to read. */
   access?: string;
-  /** Of `keep_changed`. */
+  /** The new retention, in a `keep_changed` event. */
   keep?: Retention;
 };
 
-/** Some entries of the log of a room, newest first. */
+/** One page of the log of a room, newest first. */
 export type RoomLogPage = {
   room: Id;
-  /** Each is an event, whose seq counts the entries of the log. In Cap'n Proto each is a framed ServerFrame. */
+  /**
+   * The entries of the log. Each is an event whose seq counts the entries of the log. In Cap'n Proto each is a framed
+   * ServerFrame.
+   */
   messages: Message[];
-  /** The `before` of the next request; none: that was all. */
+  /** The `before` of the next request. It is left out on the last page. */
   next?: number;
 };
 
-/** For admins: shows what was done to people in a room, newest first. */
+/** Shows an admin the room's log of invitations, bans, mutes and similar acts, newest first. */
 export type RoomLogRequest = {
   room: Id;
-  /** Only entries with a lower number; 0: from the last entry on. */
+  /** The page has only entries with a lower number than this. With 0 it begins at the newest entry. */
   before?: number;
-  /** At most so many, up to 256. */
+  /** The greatest number of entries on the page, up to 256. */
   limit?: number;
-  /** The `next` of the answer before. It takes the place of `before`. */
+  /** The `next` of the previous answer. It takes the place of `before`. */
   page?: number;
 };
 
-/** Some rooms. */
+/** One page of rooms. */
 export type RoomsPage = {
   rooms: Room[];
-  /** Where the next page begins; none: that was all. There may be more though this page is empty. */
+  /**
+   * The `page` of the next request. It is left out on the last page. An empty page may still be followed by others.
+   */
   next?: Id;
 };
 
 /** Lists all rooms, ordered by id. */
 export type RoomsRequest = {
-  /** The `next` of the answer before; none: the first page. */
+  /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
-  /** At most so many, up to 256. */
+  /** The greatest number of entries on the page, up to 256. */
   limit?: number;
 };
 
-/** A content that only the members' devices can read. docs/build/sealed.md has its format. */
+/**
+ * Content that is encrypted end to end, so that only the members' devices can read it. docs/build/sealed.md has its
+ * format.
+ */
 export type Sealed = {
-  /** Names the key. */
+  /** The epoch whose key encrypts the body. */
   epoch: number;
-  /** Up to 32 KiB. */
+  /** The encrypted content, of up to 32 KiB. */
   body: Base64;
-  /** The files that the body names, and then their thumbnails. */
+  /** The files that the body names, followed by their thumbnails. */
   files?: SealedFile[];
 };
 
-/** An encrypted file. */
+/** An encrypted file that belongs to a sealed message. */
 export type SealedFile = {
   /** The SHA-256 of the encrypted bytes. */
   sha256: Bytes;
-  /** Their number. */
+  /** The size of the encrypted file in bytes. */
   size: number;
-  /** Where the bytes are, as for a plain file. */
+  /** The address from which the file's bytes can be downloaded, as for a plain file. */
   url?: string;
 };
 
-/** An encrypted file. */
+/** An encrypted file that belongs to a sealed message. */
 export type SealedFileInput = {
   /** The SHA-256 of the encrypted bytes. */
   sha256?: Bytes;
-  /** Their number. */
+  /** The size of the encrypted file in bytes. */
   size: number;
-  /** Where the bytes are, as for a plain file. */
+  /** The address from which the file's bytes can be downloaded, as for a plain file. */
   url?: string;
 };
 
-/** A content that only the members' devices can read. docs/build/sealed.md has its format. */
+/**
+ * Content that is encrypted end to end, so that only the members' devices can read it. docs/build/sealed.md has its
+ * format.
+ */
 export type SealedInput = {
-  /** Names the key. */
+  /** The epoch whose key encrypts the body. */
   epoch: number;
-  /** Up to 32 KiB. */
+  /** The encrypted content, of up to 32 KiB. */
   body: Base64;
-  /** The files that the body names, and then their thumbnails. */
+  /** The files that the body names, followed by their thumbnails. */
   files?: SealedFileInput[];
 };
 
 /** Finds the messages of a conversation that have all of the words, newest first. */
 export type SearchRequest = {
   conversation: ConversationInput;
-  /** The words. */
+  /** The words to find. A message must have all of them. */
   text: string;
-  /** Only messages with a lower seq; 0: from the head on. */
+  /** The page has only messages with a lower seq than this. With 0 the search begins at the newest message. */
   before?: number;
-  /** At most so many. */
+  /** The greatest number of messages on the page, up to 50. */
   limit?: number;
-  /** `people` adds the profiles of the users whom the page names. `data` adds their data. */
+  /**
+   * With `people` in this list, the page includes the profiles of the users whom it names. With `data`, the profiles
+   * include the users' data.
+   */
   with?: string[];
-  /** The last word may be the beginning of one. The node needs --search-prefixes. */
+  /**
+   * The last word of `text` also matches longer words that begin with it. The node must run with `--search-prefixes`.
+   */
   prefix?: boolean;
-  /** The `next` of the answer before. It takes the place of `before`. */
+  /** The `next` of the previous answer. It takes the place of `before`. */
   page?: number;
 };
 
 /** Sends a message. The answer comes once the message is durable. */
 export type SendRequest = {
-  /** The client message id: rises with each message of this device in this conversation. A repeat keeps it. */
+  /**
+   * The client message id. It rises with each message of this device in this conversation, and a repeated send has the
+   * same one.
+   */
   counter?: CounterInput;
   /**
-   * The counter of the message sent before this one, if that one may still be on its way; else 0. A message that
-   * overtook its predecessor is refused with `out_of_order`.
+   * The counter of the previous message if that one may still be on its way, and otherwise 0. The node refuses a
+   * message that overtook its predecessor with `out_of_order`.
    */
   previous?: CounterInput;
   /**
-   * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may have none.
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
    */
   text?: string;
   file?: FileInput;
@@ -3185,52 +3417,61 @@ export type SendRequest = {
   reply_to?: number;
   /** The names of the members who are mentioned. */
   mentions?: string[];
-  /** The sender's own name marks a forwarded message. The node drops any other name. */
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
   forwarded?: string;
-  /** The text grew and was not finished. Only the node sets it. */
+  /** The message was a growing message that its writer did not finish. Only the node sets this field. */
   interrupted?: boolean;
-  /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
   sealed?: SealedInput;
-  /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+  /**
+   * The files that go with the text, up to 10. An edit does not change them. A single attachment without a text is
+   * stored as `file`, which an edit replaces.
+   */
   attachments?: FileInput[];
-  /** The seq of the message in whose thread this one is a reply. */
+  /** The seq of the thread's root, if this message is a reply in a thread. */
   thread?: number;
   /** All members of the room are mentioned. */
   mention_all?: boolean;
-  /** When the message disappears. Only the node sets it. */
+  /** The time at which the message disappears. Only the node sets this field. */
   expires?: TimeInput;
   /**
-   * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the attachments.
+   * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose `hello` lacks
+   * `rich` gets this field.
    */
   fallback?: number;
   alert?: Alert;
-  /** A conversation. The first message to @bob creates the direct chat. */
+  /**
+   * The conversation, as its id or as @ and a user's name. The first message to @bob creates the direct chat with bob.
+   */
   to: ConversationInput;
 };
 
-/** A message or a change is durable. */
+/** The message or change is now durable. */
 export type Sent = {
   conversation: Id;
-  /** Its number in the conversation. */
+  /** The number of the message or change in its conversation. */
   seq: number;
   time: Time;
-  /** It had been stored before, and this is the first answer. Over HTTP the header Idempotent-Replayed says so. */
+  /**
+   * The request was a repeat, and this is the answer to the first one. Over HTTP the header Idempotent-Replayed says
+   * so.
+   */
   repeated?: boolean;
-  /** When the message disappears. A repeated answer lacks it; history has it. */
+  /** The time at which the message disappears. The answer to a repeat lacks this field, but history has it. */
   expires?: Time;
 };
 
-/** What a node sends: exactly one answer or push. */
+/** A frame from a node has exactly one answer or push. */
 export type ServerFrame = {
-  /** The id of the request that it answers. A push has none. */
+  /** The id of the request that the frame answers. A push has none. */
   id?: number;
-  /** Push: a new message, event or change in a conversation. The client acknowledges it. */
+  /** The node pushes each new message, event or change in a conversation. The client acknowledges it. */
   message?: Message;
   sent?: Sent;
   /** The request was carried out. */
   done?: Done;
-  /** Any request may get it instead of its answer. */
+  /** The node has refused the request. Any request may get this instead of its answer. */
   error?: Error;
   welcome?: Welcome;
   session?: Session;
@@ -3238,64 +3479,71 @@ export type ServerFrame = {
   history?: HistoryPage;
   change?: Change;
   members?: MembersPage;
-  /** Also a push: a conversation is new in the list, was left, or was read or changed on another device. */
+  /**
+   * A conversation in the user's list. The node also pushes it when the conversation is new in the list, was left, or
+   * was read or changed on another device.
+   */
   conversation?: Conversation;
-  /** Push: a member has received or read more. */
+  /** The node pushes a receipt when a member has received or read more messages. */
   receipt?: Receipt;
-  /** Push: the node is about to close this connection, and says why. */
+  /** The node pushes this before it closes the connection, with the reason. */
   closing?: Closing;
-  /** Push: the node asks for a `pong`. */
+  /** The node pushes this to a silent client, which must answer with `pong`. */
   ping?: Ping;
-  /** Answers the client's `ping`. */
+  /** The node answers the client's `ping` with this. */
   pong?: Pong;
   versions?: VersionsPage;
-  /** Push: the user hid messages on some device. */
+  /** The node pushes this when the user has hidden messages on some device. */
   hidden?: Hidden;
-  /** Push: a member is writing. */
+  /** The node pushes this while a member is typing. */
   typing?: Typing;
   file_state?: FileState;
   file_piece?: FilePiece;
-  /** Push: the relation between the user and another user has changed. */
+  /** The node pushes this when the relation between the user and another user has changed. */
   contact?: Contact;
   contacts?: ContactsPage;
   /**
-   * Push: the presence of a contact, or of a user whom this connection watches. Users who were never named are offline.
+   * The node pushes the presence of contacts, and of users whom this connection watches. A user whose presence was
+   * never pushed is offline.
    */
   presence?: Presence;
   presences?: PresenceList;
   /**
-   * Push: the node has lost its state of presence. Everybody is offline until the node says otherwise, and this
-   * connection is neither away nor watching until it asks again.
+   * The node pushes this when it has lost its state of presence. The client shows everybody as offline until the next
+   * push, and must repeat its `away` and `watch` requests.
    */
   presence_forgotten?: PresenceForgotten;
   readers?: ReadersPage;
-  /** Push: a message in a live room. It has no seq, and is not acknowledged. */
+  /** The node pushes each message of a live room. The message has no seq, and is not acknowledged. */
   live?: Message;
-  /** Push: this device has missed messages of a live room. */
+  /** The node pushes this when the device has missed messages of a live room. */
   dropped?: Dropped;
   devices?: DeviceList;
   profile?: Profile;
   online_times?: OnlineTimes;
   found?: Found;
   notices?: NoticesPage;
-  /** Only a node that has the hash of the token can compute these bytes. */
+  /** The answer to `prove`. Only a node that has the hash of the token can compute these bytes. */
   proof?: Proof;
   accounts?: AccountsPage;
   rooms?: RoomsPage;
   privacy?: Privacy;
-  /** Also a push: the user was invited, or the invitation is over. */
+  /** An invitation to a room. The node also pushes it when the user is invited, and when the invitation ends. */
   invitation?: Invitation;
   invitations?: InvitationsPage;
   links?: LinkList;
   room_log?: RoomLogPage;
-  /** Push, to admins: a new entry in the log of a room. It is not acknowledged. */
+  /** The node pushes each new entry of a room's log to the admins. The entry is not acknowledged. */
   logged?: Message;
-  /** Push: another device of the user logged in for the first time, now or while this one was away. */
+  /**
+   * The node pushes this when another device of the user has logged in for the first time. A device that was offline
+   * gets it at its next login.
+   */
   device_added?: Device;
   reports?: ReportList;
-  /** How many bytes of the text the room has. The next piece begins there. */
+  /** The number of bytes of the growing text that the node holds. The next piece begins at this offset. */
   grown?: Grown;
-  /** Also a push: a message grows. It is not acknowledged. */
+  /** A part of a growing message. The node also pushes it while a message grows, and it is not acknowledged. */
   piece?: Piece;
   resolved?: Resolved;
   room?: Room;
@@ -3309,141 +3557,155 @@ export type ServerFrame = {
   key_log?: KeyLog;
   reactions?: ReactionsPage;
   threads?: ThreadsPage;
-  /** Also a push: the user has read, followed or unfollowed a thread on some device. */
+  /**
+   * The state of a thread. The node also pushes it when the user has read, followed or unfollowed the thread on some
+   * device.
+   */
   thread?: Thread;
   push?: PushState;
 };
 
-/** A device is logged in. */
+/** The device is now logged in. */
 export type Session = {
   user_id: Id;
   device: ShortId;
-  /** The secret of the device. There is none if the login was by token. */
+  /** The secret token of the device. It is left out if the login used a token. */
   token?: Bytes;
-  /** The node's clock. */
+  /** The current time on the node's clock. */
   time: Time;
-  /** A secret that makes tickets for files. */
+  /** The secret with which the client makes tickets for files. */
   ticket_key?: Bytes;
-  /** The name of the user. It comes with `token`. */
+  /** The name of the user. The answer has it whenever it has `token`. */
   name?: string;
 };
 
-/** Sets after how long new messages disappear: all in a room, or the user's own in a direct chat. */
+/**
+ * Sets the time after which new messages disappear. In a room it applies to all messages, and in a direct chat to the
+ * user's own.
+ */
 export type SetDisappearingRequest = {
-  /** From 10 seconds to a year, counted from sending; 0: messages stay. */
+  /**
+   * The number of seconds from sending until a message disappears, from 10 seconds to a year. With 0, messages stay.
+   */
   seconds: number;
-  /** A conversation. The first message to @bob creates the direct chat. */
+  /**
+   * The conversation, as its id or as @ and a user's name. The first message to @bob creates the direct chat with bob.
+   */
   to: ConversationInput;
 };
 
 /** Publishes the user's identity key and this device's key package. */
 export type SetKeysRequest = {
-  /** The user's public identity key, 32 bytes. If the node has another one, the answer is `conflict`. */
+  /** The user's public identity key, of 32 bytes. If the node has another one, the answer is `conflict`. */
   identity: Base64;
-  /** Replaces another identity, and deletes the packages of the other devices. */
+  /**
+   * The new identity key replaces the one that the node has, and the node deletes the key packages of the user's other
+   * devices.
+   */
   replace?: boolean;
-  /** The device's public key, 32 bytes. */
+  /** The device's public key, of 32 bytes. */
   key: Base64;
-  /** An MLS key package of up to 512 bytes. */
+  /** The device's MLS key package, of up to 512 bytes. */
   package: Base64;
 };
 
 /** Sets either the state of this device, or who may see the user's presence. */
 export type SetPresenceRequest = {
   /**
-   * `active`: Somebody is at this device, as after its login. `away`: Nobody is. A user is away when all devices that
-   * are online are.
+   * `active`: Somebody is using this device. This is the state after a login. `away`: Nobody is using this device. A
+   * user is away when all of the user's online devices are away.
    */
   state?: "active" | "away";
-  /** It is durable when it is answered. */
+  /** The people who may see the user's presence. The setting is durable once it is answered. */
   visibility?: Visibility;
 };
 
 /** Changes exactly one of the user's privacy settings. */
 export type SetPrivacyRequest = {
-  /** Who may begin a direct chat. */
+  /** The people who may begin a direct chat with the user. */
   write?: Audience;
-  /** Who may add the user to rooms. Others can only invite. */
+  /** The people who may add the user to rooms. Others can only invite the user. */
   add?: Audience;
-  /** Whose mentions count and notify. */
+  /** The people whose mentions of the user count and notify. */
   mention?: Audience;
-  /** Whether others see what the user read, and the user what they read. */
+  /** Others see how far the user has read, and the user sees how far they have read. */
   receipts?: boolean;
-  /** Whether others find the user in the public directory. */
+  /** Other users can find the user in the public directory. */
   listed?: boolean;
 };
 
 /** Sets the user's display name and picture. */
 export type SetProfileRequest = {
-  /** The name that people see; may be empty. */
+  /** The name that people see. It may be empty. */
   display_name?: string;
-  /** Where the user's picture is. file:SHA256 names a file that the user has uploaded. */
+  /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
   avatar?: string;
 };
 
 /**
- * Gives the node the push token of this device. A client calls it at each start. Without an `app` it removes the
- * device's tokens.
+ * Gives the node the push token of this device. A client sends it at each start. Without an `app` the request removes
+ * the device's tokens.
  */
 export type SetPushRequest = {
-  /** The name that the operator has given to the credentials. */
+  /** The name of the push app, which the operator chose when adding its credentials. */
   app?: string;
   /**
-   * The token of APNs in hexadecimal digits, or that of FCM. A request has exactly one of `token`, `fid` and
-   * `subscription`.
+   * The device token of APNs in hexadecimal digits, or the registration token of FCM. A request has exactly one of
+   * `token`, `fid` and `subscription`.
    */
   token?: string;
-  /** A Firebase installation id. */
+  /** The Firebase installation id of the device. */
   fid?: string;
   subscription?: PushSubscriptionInput;
-  /** The token is one of PushKit. It gets only rings, and the device keeps its other token. */
+  /** The token is a PushKit token. It gets only calls, and the device keeps its other token. */
   voip?: boolean;
-  /** Notifications have no text of a message, whatever the app allows. */
+  /** Notifications to this device never contain the text of a message, even if the push app allows that. */
   hide_text?: boolean;
-  /** FCM sends data messages, which the app shows itself. */
+  /** FCM sends data messages to this device, and the app shows the notifications itself. */
   data_only?: boolean;
   words?: PushWordsInput;
 };
 
-/** Sets when the user's notifications make no sound. */
+/** Sets the hours in which the user's notifications make no sound. */
 export type SetQuietHoursRequest = {
-  /** As in 22:00. */
+  /** The time of day at which the quiet hours begin, such as 22:00. */
   from?: string;
+  /** The time of day at which the quiet hours end, such as 07:00. */
   to?: string;
-  /** An IANA time zone, such as Europe/Berlin. */
+  /** The IANA time zone of both times, such as Europe/Berlin. */
   zone?: string;
 };
 
-/** Confirms a batch of a feed, or extends its lease. If the lease is over, the answer is `conflict`. */
+/** Confirms a batch of a feed, or extends its lease. If the lease has ended, the answer is `conflict`. */
 export type SettleRequest = {
   feed: number;
   /** The cursor of the batch. */
   cursor: Bytes;
-  /** Seconds for which the lease holds from now on, 5 to 600. 0 confirms the batch. */
+  /** The new length of the lease in seconds from now, from 5 to 600. With 0 the request confirms the batch. */
   keep?: number;
 };
 
 /** The id of a device or a link: 16 hexadecimal digits. */
 export type ShortId = string;
 
-/** A short token. It works where the token of a device does. */
+/** A short token, which a client uses in place of a device's token until it expires. */
 export type ShortToken = {
   name: string;
   token: Bytes;
   expires: Time;
 };
 
-/** A range of seqs. */
+/** A stay is one period of membership, given as the range of seqs that the member sees. */
 export type Stay = {
   first: number;
-  /** The last stay of a current member has none. */
+  /** The last seq of the stay. The last stay of a current member has none. */
   last?: number;
 };
 
-/** A range of seqs. */
+/** A stay is one period of membership, given as the range of seqs that the member sees. */
 export type StayInput = {
   first: number;
-  /** The last stay of a current member has none. */
+  /** The last seq of the stay. The last stay of a current member has none. */
   last?: number;
 };
 
@@ -3451,7 +3713,7 @@ export type StayInput = {
 export type StopGrowingRequest = {
   conversation: ConversationInput;
   sender_id: Id;
-  /** As in the pieces. */
+  /** The counter of the growing message, as its pieces have it. */
   counter: CounterInput;
 };
 
@@ -3464,83 +3726,86 @@ export type TestData = {
 /** A thread, as one user sees it. */
 export type Thread = {
   conversation: Id;
-  /** The seq of the message that begins it. */
+  /** The seq of the message that begins the thread. */
   root: number;
   replies: number;
   /** The seq of the last reply. */
   last: number;
   /** The user has read the replies up to this seq. */
   read: number;
-  /** How many stand behind it, counted up to 100. They add nothing to the unread messages of the conversation. */
+  /** The number of unread replies, counted up to 100. They add nothing to the unread messages of the conversation. */
   unread: number;
   following: boolean;
 };
 
-/** Some of the threads that the user follows in a conversation. */
+/** One page of the threads that the user follows in a conversation. */
 export type ThreadsPage = {
   threads: Thread[];
-  /** The `before` of the next request; none: that was all. There may be more though this page is empty. */
+  /**
+   * The `before` of the next request. It is left out on the last page. An empty page may still be followed by others.
+   */
   next?: number;
 };
 
 /** Lists the threads of a conversation that the user follows, newest root first. */
 export type ThreadsRequest = {
   conversation: ConversationInput;
-  /** Only threads whose root has a lower seq; 0: from the head on. */
+  /** The page has only threads whose root has a lower seq than this. With 0 it begins at the newest thread. */
   before?: number;
-  /** At most so many, up to 50. */
+  /** The greatest number of threads on the page, up to 50. */
   limit?: number;
-  /** The `next` of the answer before. It takes the place of `before`. */
+  /** The `next` of the previous answer. It takes the place of `before`. */
   page?: number;
 };
 
-/** A small picture of a file. It is another file of the sender. */
+/** A small picture of a file. The sender uploads the thumbnail as a file of its own. */
 export type Thumbnail = {
-  /** As in MIME: image/webp. */
+  /** The media type of the thumbnail, such as image/webp. */
   type: string;
-  /** In bytes, up to 256 KiB. */
+  /** The size of the thumbnail in bytes, up to 256 KiB. */
   size: number;
-  /** The SHA-256 of the bytes. */
+  /** The SHA-256 of the thumbnail's bytes. */
   sha256: Bytes;
-  /** Decrypts the thumbnail. It stands only inside a sealed body. */
+  /** The key that decrypts the thumbnail. It may appear only inside a sealed body. */
   key?: Bytes;
-  /** Where the bytes are, as for a plain file. */
+  /** The address from which the file's bytes can be downloaded, as for a plain file. */
   url?: string;
 };
 
-/** A small picture of a file. It is another file of the sender. */
+/** A small picture of a file. The sender uploads the thumbnail as a file of its own. */
 export type ThumbnailInput = {
-  /** As in MIME: image/webp. */
+  /** The media type of the thumbnail, such as image/webp. */
   type?: string;
-  /** In bytes, up to 256 KiB. */
+  /** The size of the thumbnail in bytes, up to 256 KiB. */
   size: number;
-  /** The SHA-256 of the bytes. */
+  /** The SHA-256 of the thumbnail's bytes. */
   sha256?: Bytes;
-  /** Decrypts the thumbnail. It stands only inside a sealed body. */
+  /** The key that decrypts the thumbnail. It may appear only inside a sealed body. */
   key?: Bytes;
-  /** Where the bytes are, as for a plain file. */
+  /** The address from which the file's bytes can be downloaded, as for a plain file. */
   url?: string;
 };
 
-/** Microseconds since 1970. */
+/** A time in microseconds since 1970. */
 export type Time = number;
 
-/** Microseconds since 1970, a time or a day as in RFC 3339, or "forever". */
+/** A time in microseconds since 1970, a time or a day as in RFC 3339, or "forever". */
 export type TimeInput = number | string;
 
-/** Microseconds since 1970, or "forever". */
+/** A time in microseconds since 1970, or "forever". */
 export type TimeOrForever = number | "forever";
 
-/** Stands in the place of a message that is gone. */
+/** A tombstone stands in the place of a message that is gone. */
 export type TombstoneMessage = {
   conversation: Id;
-  /** 1, 2, 3 ... without a gap in each conversation. */
+  /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
   seq: number;
   /**
-   * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+   * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
+   * message minus the ordinal at the read cursor.
    */
   ordinal: number;
-  /** When it was stored. */
+  /** The time at which the node stored the message. */
   time: Time;
   sender_id: Id;
   /** The name of the sender. */
@@ -3548,41 +3813,42 @@ export type TombstoneMessage = {
   client_id?: ClientId;
   type: "tombstone";
   why: TombstoneWhy;
-  /** It has disappeared at its time, and nobody has recalled it. */
+  /** The message disappeared at its expiry time. Nobody recalled it. */
   expired?: boolean;
-  /** In history: how many replies its thread has. */
+  /** The number of replies in the message's thread. Only history has this field. */
   replies?: number;
-  /** In history: the seq of the last one. */
+  /** The seq of the last reply in the message's thread. Only history has this field. */
   last_reply?: number;
 };
 
 /**
- * Why a message is gone.
- * - `hidden`: The user has hidden it. Others see it.
+ * The reason why a message is gone.
+ * - `hidden`: The user has hidden the message. Other members still see it.
  */
 export type TombstoneWhy = "recalled" | "hidden";
 
-/** A member is writing. */
+/** A member is typing. */
 export type Typing = {
   conversation: Id;
   user_id: Id;
 };
 
-/** Shows others that the user is writing. It is stored nowhere, and dropped under load. */
+/** Shows other members that the user is typing. The node does not store this, and drops it under load. */
 export type TypingRequest = {
   conversation: ConversationInput;
 };
 
-/** A kind of entry that a later version wrote. */
+/** An entry of a kind that only a later version of Parley knows. */
 export type UnknownMessage = {
   conversation: Id;
-  /** 1, 2, 3 ... without a gap in each conversation. */
+  /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
   seq: number;
   /**
-   * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read cursor.
+   * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
+   * message minus the ordinal at the read cursor.
    */
   ordinal: number;
-  /** When it was stored. */
+  /** The time at which the node stored the message. */
   time: Time;
   sender_id: Id;
   /** The name of the sender. */
@@ -3596,24 +3862,26 @@ export type User = {
   name: string;
   /** The app's id of the user. */
   id?: string;
-  /** The name that people see; may be empty. */
+  /** The name that people see. It may be empty. */
   display_name: string;
-  /** Where the user's picture is. file:SHA256 names a file that the user has uploaded. */
+  /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
   avatar: string;
-  /** A backend keeps the user out. */
+  /** A backend has locked the account, so the user cannot log in. */
   locked: boolean;
-  /** The account existed before. */
+  /** The account existed before this request. */
   repeated?: boolean;
   confined?: boolean;
   directory?: string;
   data?: AppData;
 };
 
-/** A user was away when a message was written. It is meant for push services, and needs no --notices. */
+/**
+ * A user was offline when a message was written. This event is meant for push services, and does not need `--notices`.
+ */
 export type UserAwayEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "user.away";
   data: AbsenceData;
@@ -3621,15 +3889,15 @@ export type UserAwayEvent = {
 
 /** A user has blocked another one. */
 export type UserBlockedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "user.blocked";
   data: BlockData;
 };
 
-/** Which of the fields count. The others stay as they are. */
+/** The fields of the account that the request changes. The other fields stay as they are. */
 export type UserChangesInput = {
   display_name?: boolean;
   avatar?: boolean;
@@ -3638,19 +3906,19 @@ export type UserChangesInput = {
   directory?: boolean;
 };
 
-/** A user. */
+/** The user whom an event is about. */
 export type UserData = {
   /** The name of the user. */
   user: string;
-  /** With `people`: the users whom the event is about. */
+  /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
   people?: Profile[];
 };
 
 /** An account was closed. */
 export type UserDeletedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "user.deleted";
   data: DeletionData;
@@ -3660,19 +3928,19 @@ export type UserDeletedEvent = {
 export type UserKeys = {
   user_id: Id;
   name: string;
-  /** Empty: the user has not set up keys. */
+  /** The user's public identity key. It is empty if the user has not set up keys. */
   identity: Base64;
   /** The public keys of the user's devices. */
   keys: Base64[];
-  /** Their key packages in the same order, if they were asked for. */
+  /** The key packages of the user's devices, in the order of `keys`, if the request asked for them. */
   packages: Base64[];
 };
 
 /** An account was locked. */
 export type UserLockedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "user.locked";
   data: LockData;
@@ -3680,29 +3948,29 @@ export type UserLockedEvent = {
 
 /** An account was created. */
 export type UserRegisteredEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "user.registered";
   data: RegistrationData;
 };
 
-/** A user has ended a block. */
+/** A user has unblocked another one. */
 export type UserUnblockedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "user.unblocked";
   data: BlockData;
 };
 
-/** An account was unlocked. A lock that runs out is no event. */
+/** An account was unlocked. A lock that expires causes no event. */
 export type UserUnlockedEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "user.unlocked";
   data: UserData;
@@ -3712,23 +3980,23 @@ export type UserUnlockedEvent = {
 export type VersionsPage = {
   conversation: Id;
   seq: number;
-  /** The message as it was sent, then its edits, oldest first. In Cap'n Proto each is a framed ServerFrame. */
+  /** The message as it was sent, followed by its edits, oldest first. In Cap'n Proto each is a framed ServerFrame. */
   messages: Message[];
 };
 
-/** Shows what a message said before it was edited. */
+/** Lists the original of a message and its edits. */
 export type VersionsRequest = {
   conversation: ConversationInput;
-  /** The number of a message. */
+  /** The seq of the message, which is its number in the conversation. */
   seq: number;
 };
 
-/** Who may see a user's presence. */
+/** The people who may see a user's presence. */
 export type Visibility = "contacts" | "everyone" | "nobody";
 
 /**
- * Something that happened. A webhook without content gets no text, body, file, attachments, location, reaction, data,
- * title or label.
+ * An event tells a webhook or a feed about one thing that happened. A webhook that was added without content gets no
+ * text, body, file, attachments, location, reaction, data, title or label.
  */
 export type WebhookEvent =
   | MessageCreatedEvent | MessageEditedEvent | MessageRecalledEvent | ReactionAddedEvent | ReactionRemovedEvent
@@ -3740,9 +4008,9 @@ export type WebhookEvent =
 
 /** An operator tests the webhook. */
 export type WebhookTestEvent = {
-  /** A repeat of the event has the same id. */
+  /** The id of the event. A repeat of the event has the same id. */
   id: string;
-  /** When it happened. */
+  /** The time at which the event happened. */
   time: Time;
   type: "webhook.test";
   data: TestData;
@@ -3756,19 +4024,25 @@ export type Welcome = {
   agent: string;
   max_frame_bytes: number;
   max_text_bytes: number;
-  /** How many sends may be unanswered on this connection. More are refused with `no_credit`. */
+  /** The number of sends that may be unanswered on this connection. The node refuses more with `no_credit`. */
   credit_sends: number;
-  /** How many bytes these may have. */
+  /** The number of bytes that the unanswered sends may have together. */
   credit_bytes: number;
-  /** After so many seconds of silence the node sends a `ping`. */
+  /** The node sends a `ping` after so many seconds of silence. */
   ping_seconds: number;
-  /** Where other nodes of the cluster listen for clients, best first: for when this one is gone. */
+  /** The client addresses of the cluster's other nodes, best first. A client tries them when this node is gone. */
   nodes: string[];
-  /** Where the user of the `hello` is served on the shortest path; empty if that is here, or not known. */
+  /**
+   * The address of the node that serves the user of the `hello` on the shortest path. It is empty if that is this node,
+   * or is unknown.
+   */
   home: string;
   /** The names of the features that the node offers. */
   features: string[];
-  /** Names the node or its cluster, whatever its addresses. Anybody can claim it: see `prove`. */
+  /**
+   * The identity of the node or its cluster, which does not depend on its addresses. Any server can claim it, so check
+   * it with `prove`.
+   */
   deployment: Bytes;
 };
 

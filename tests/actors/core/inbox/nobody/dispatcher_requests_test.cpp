@@ -1,4 +1,5 @@
 #include "tests/actors/core/webhooks/webhook_world.hpp"
+#include "tests/support/codes.hpp"
 
 BOOST_AUTO_TEST_SUITE(dispatcher_requests_test)
 

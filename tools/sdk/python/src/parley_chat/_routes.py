@@ -27,9 +27,9 @@ class Routes(Transport):
         *,
         user: str | None = None,
     ) -> models.Way:
-        """Shows where a user is served best.
+        """Lists the nodes that serve a user on the shortest path.
 
-        :param user: Who is going to log in.
+        :param user: The name of the user who is about to log in.
         """
         raw = self._call(Call(
             "GET", "/v1/route",
@@ -59,8 +59,9 @@ class Routes(Transport):
     ) -> dict[str, Any]:
         """Creates an account.
 
-        :param name: 1 to 64 of a-z 0-9 . _ -
-        :param password: 8 to 256 bytes.
+        :param name: The name of the new user, which has 1 to 64 of the characters a-z, 0-9, full
+        stop, underscore and hyphen.
+        :param password: The password, of 8 to 256 bytes.
         """
         raw = self._call(Call(
             "POST", "/v1/users",
@@ -80,8 +81,8 @@ class Routes(Transport):
     ) -> models.AccountsPage:
         """Lists all accounts.
 
-        :param page: The `next` of the answer before; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of entries on the page, up to 256.
         """
         raw = self._call(Call(
             "GET", "/v1/users",
@@ -104,19 +105,22 @@ class Routes(Transport):
         label: str | None = None,
         temporary: bool | None = None,
     ) -> models.Session:
-        """Logs in, and gives the token for all other requests.
+        """Logs in, and returns the token for all other requests.
 
         :param name: The name of the user. It may be left out with a JSON Web Token.
-        :param password: Exactly one of `password`, `token` and `jwt` is given.
+        :param password: The user's password. A login has exactly one of `password`, `token` and
+        `jwt`.
         :param jwt: A JSON Web Token of an issuer that the node trusts, with the user as its
         subject. It creates the account if there is none.
-        :param device: The program's word for this device. With a password or a JSON Web Token,
-        the same word is the same device, with another token. Without a word a new device is
-        created.
-        :param kind: For the list of devices. If it is not given, it stays as it was.
-        :param label: What the user calls this device. If it is not given, it stays as it was.
-        :param temporary: The program cannot keep a token: the device is forgotten an hour after
-        it was used last.
+        :param device: The program's name for this device. A login with a password or a JSON Web
+        Token and the same name gets the same device, with a new token. Without a name the login
+        creates a new device.
+        :param kind: The kind of the device, for the list of devices. If it is left out, the kind
+        stays as it was.
+        :param label: The user's name for this device. If it is left out, the label stays as it
+        was.
+        :param temporary: The device is temporary, for a program that cannot store a token. The
+        node deletes the device an hour after its last use.
         """
         raw = self._call(Call(
             "POST", "/v1/sessions",
@@ -151,11 +155,11 @@ class Routes(Transport):
         avatar: str | None = None,
         visibility: models.Visibility | None = None,
     ) -> models.Profile:
-        """Changes your profile, and who sees whether you are online.
+        """Changes your profile, and the audience of your presence.
 
-        :param display_name: The name that people see; may be empty.
-        :param avatar: Where the user's picture is. file:SHA256 names a file that the user has
-        uploaded.
+        :param display_name: The name that people see. It may be empty.
+        :param avatar: The address of the user's picture. The form file:SHA256 names a file that
+        the user has uploaded.
         """
         raw = self._call(Call(
             "PATCH", "/v1/me",
@@ -185,7 +189,7 @@ class Routes(Transport):
     ) -> models.Profile:
         """Shows a user's profile.
 
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
             "GET", "/v1/users/{name}",
@@ -209,16 +213,17 @@ class Routes(Transport):
     ) -> models.User:
         """Creates an account without a password, or changes the given fields.
 
-        :param display_name: The name that people see; may be empty.
-        :param avatar: Where the user's picture is. file:SHA256 names a file that the user has
-        uploaded.
-        :param locked: The user cannot log in. A lock of an operator is not changed by this.
-        :param confined: The user takes part in the conversations that a backend opens, and
-        reaches nobody else.
-        :param directory: The directory in which the user is listed and searches, up to 64 bytes;
-        empty: none.
+        :param display_name: The name that people see. It may be empty.
+        :param avatar: The address of the user's picture. The form file:SHA256 names a file that
+        the user has uploaded.
+        :param locked: A locked user cannot log in. This field does not change a lock that an
+        operator has set.
+        :param confined: A confined user takes part in the conversations that a backend opens,
+        and reaches nobody else.
+        :param directory: The directory in which the user is listed and searches, of up to 64
+        bytes. An empty name removes the user from the directory.
         :param data: A merge patch (RFC 7396) for the user's data.
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
             "PUT", "/v1/users/{name}",
@@ -243,7 +248,7 @@ class Routes(Transport):
     ) -> models.ClosedAccount:
         """Closes an account.
 
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
             "DELETE", "/v1/users/{name}",
@@ -264,12 +269,13 @@ class Routes(Transport):
     ) -> bytes:
         """Downloads a user's picture.
 
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
-        :param ticket: From the `url` of a file or an `avatar_url`. It takes the place of a
-        token.
-        :param v: From an `avatar_url`. The node ignores it; it gives each picture an address of
-        its own.
-        :param range: One range of bytes, as in bytes=0-1023.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        :param ticket: The ticket from the `url` of a file or from an `avatar_url`. It takes the
+        place of a token.
+        :param v: A value from an `avatar_url` that gives each picture an address of its own. The
+        node ignores it.
+        :param range: The range of bytes to download, as in bytes=0-1023. A request has at most
+        one range.
         """
         raw = self._call(Call(
             "GET", "/v1/users/{name}/avatar",
@@ -295,8 +301,8 @@ class Routes(Transport):
     ) -> models.PeoplePage:
         """Shows the profiles of several users.
 
-        :param names: Names of users.
-        :param with_: `data` adds the data of the users.
+        :param names: The names of the users whose profiles are wanted.
+        :param with_: With `data` in this list, the profiles include the users' data.
         """
         raw = self._call(Call(
             "GET", "/v1/people",
@@ -316,8 +322,10 @@ class Routes(Transport):
     ) -> models.PeoplePage:
         """Finds users in a directory by their display names.
 
-        :param prefix: The beginnings of words. One has at least 2 characters.
-        :param directory: Services name the directory. Users search their own.
+        :param prefix: The beginnings of the words to find. At least one of them must have 2
+        characters or more.
+        :param directory: The directory to search. Only services name one; users search the
+        directory in which they are listed.
         """
         raw = self._call(Call(
             "GET", "/v1/directory/people",
@@ -337,8 +345,10 @@ class Routes(Transport):
     ) -> models.RoomsPage:
         """Finds rooms in a directory by their titles.
 
-        :param prefix: The beginnings of words. One has at least 2 characters.
-        :param directory: Services name the directory. Users search their own.
+        :param prefix: The beginnings of the words to find. At least one of them must have 2
+        characters or more.
+        :param directory: The directory to search. Only services name one; users search the
+        directory in which they are listed.
         """
         raw = self._call(Call(
             "GET", "/v1/directory/rooms",
@@ -357,7 +367,7 @@ class Routes(Transport):
     ) -> models.PresenceList:
         """Shows whether users are online.
 
-        :param names: Names of users.
+        :param names: The names of the users whose presence is wanted.
         """
         raw = self._call(Call(
             "GET", "/v1/presence",
@@ -386,7 +396,7 @@ class Routes(Transport):
     ) -> None:
         """Logs all your other devices out.
 
-        :param others: All devices but the one that asks.
+        :param others: The request logs out all devices but the one that sends it.
         """
         self._call(Call(
             "DELETE", "/v1/devices",
@@ -403,8 +413,8 @@ class Routes(Transport):
     ) -> models.OnlineTimes:
         """Shows when you were online.
 
-        :param since: From this time on.
-        :param until: Up to this time, which is not included; 0: now.
+        :param since: The start of the period.
+        :param until: The end of the period, which is not included. The default is now.
         """
         raw = self._call(Call(
             "GET", "/v1/me/online-times",
@@ -425,9 +435,9 @@ class Routes(Transport):
     ) -> models.OnlineTimes:
         """Shows when a user was online.
 
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
-        :param since: From this time on.
-        :param until: Up to this time, which is not included; 0: now.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        :param since: The start of the period.
+        :param until: The end of the period, which is not included. The default is now.
         """
         raw = self._call(Call(
             "GET", "/v1/users/{name}/online-times",
@@ -456,14 +466,17 @@ class Routes(Transport):
     ) -> models.PushState:
         """Gives the node the push token of this device.
 
-        :param app: The name that the operator has given to the credentials.
-        :param token: The token of APNs in hexadecimal digits, or that of FCM. A request has
-        exactly one of `token`, `fid` and `subscription`.
-        :param fid: A Firebase installation id.
-        :param voip: The token is one of PushKit. It gets only rings, and the device keeps its
+        :param app: The name of the push app, which the operator chose when adding its
+        credentials.
+        :param token: The device token of APNs in hexadecimal digits, or the registration token
+        of FCM. A request has exactly one of `token`, `fid` and `subscription`.
+        :param fid: The Firebase installation id of the device.
+        :param voip: The token is a PushKit token. It gets only calls, and the device keeps its
         other token.
-        :param hide_text: Notifications have no text of a message, whatever the app allows.
-        :param data_only: FCM sends data messages, which the app shows itself.
+        :param hide_text: Notifications to this device never contain the text of a message, even
+        if the push app allows that.
+        :param data_only: FCM sends data messages to this device, and the app shows the
+        notifications itself.
         """
         raw = self._call(Call(
             "PUT", "/v1/me/push",
@@ -510,10 +523,11 @@ class Routes(Transport):
         to: str | None = None,
         zone: str | None = None,
     ) -> models.PushState:
-        """Sets when your notifications make no sound; an empty object ends that.
+        """Sets your quiet hours, or removes them if the object is empty.
 
-        :param from_: As in 22:00.
-        :param zone: An IANA time zone, such as Europe/Berlin.
+        :param from_: The time of day at which the quiet hours begin, such as 22:00.
+        :param to: The time of day at which the quiet hours end, such as 07:00.
+        :param zone: The IANA time zone of both times, such as Europe/Berlin.
         """
         raw = self._call(Call(
             "PUT", "/v1/me/quiet-hours",
@@ -537,11 +551,12 @@ class Routes(Transport):
     ) -> models.Privacy:
         """Sets who may write to you, add you to rooms and mention you.
 
-        :param write: Who may begin a direct chat.
-        :param add: Who may add the user to rooms. Others can only invite.
-        :param mention: Whose mentions count and notify.
-        :param receipts: Whether others see what the user read, and the user what they read.
-        :param listed: Whether others find the user in the public directory.
+        :param write: The people who may begin a direct chat with the user.
+        :param add: The people who may add the user to rooms. Others can only invite the user.
+        :param mention: The people whose mentions of the user count and notify.
+        :param receipts: Others see how far the user has read, and the user sees how far they
+        have read.
+        :param listed: Other users can find the user in the public directory.
         """
         raw = self._call(Call(
             "PATCH", "/v1/me/privacy",
@@ -573,10 +588,10 @@ class Routes(Transport):
         page: str | None = None,
         limit: int | None = None,
     ) -> models.InvitationsPage:
-        """Lists your invitations: joining the room accepts one, leaving it declines.
+        """Lists your invitations; join a room to accept one, or leave it to decline.
 
-        :param page: The `next` of the answer before; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of entries on the page, up to 256.
         """
         raw = self._call(Call(
             "GET", "/v1/invitations",
@@ -599,9 +614,12 @@ class Routes(Transport):
     ) -> None:
         """Reports messages, a conversation or a user.
 
-        :param conversation: Without it the user is reported.
-        :param seqs: Up to 20 messages. Without any the conversation is reported.
-        :param user: The reported user. In a live room: who wrote what the text quotes.
+        :param conversation: The conversation that is reported, or that has the reported
+        messages. Without a conversation the report is about the user.
+        :param seqs: The seqs of up to 20 reported messages. Without any, the report is about the
+        conversation.
+        :param user: The reported user. In a live room, this is the author of the words that
+        `text` quotes.
         :param text: A comment for the moderators.
         """
         self._call(Call(
@@ -633,10 +651,10 @@ class Routes(Transport):
         *,
         text: str | None = None,
     ) -> models.Change | None:
-        """Asks for a contact, accepts, removes or blocks one.
+        """Sends or answers a contact request, removes a contact, or blocks a user.
 
-        :param text: The greeting of a request, or the remark.
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
+        :param text: The greeting of a contact request, or the text of a remark.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
             "POST", "/v1/contacts/{name}/{change}",
@@ -660,8 +678,8 @@ class Routes(Transport):
     ) -> models.ContactsPage:
         """Lists your contacts, contact requests or blocked users.
 
-        :param page: Where the page before ended; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of users on the page, up to 256.
         """
         raw = self._call(Call(
             "GET", "/v1/contacts",
@@ -696,23 +714,24 @@ class Routes(Transport):
     ) -> models.Sent:
         """Sends a message, and answers once it is durable.
 
-        :param text: Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
-        With `attachments` it may have none.
+        :param text: The text of the message. A message has exactly one of `text`, `file`,
+        `location`, `kind` and `sealed`. With `attachments` it may have none of them.
         :param kind: The kind of a custom message, which the app chooses.
         :param body: The body of a custom message. The node does not look into it.
         :param reply_to: The seq of the message that this one answers.
         :param mentions: The names of the members who are mentioned.
-        :param forwarded: The sender's own name marks a forwarded message. The node drops any
-        other name.
-        :param data: The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
-        :param attachments: Up to 10 files beside a text. One without a text is stored as `file`.
-        An edit does not change them.
-        :param thread: The seq of the message in whose thread this one is a reply.
+        :param forwarded: A sender marks a message as forwarded by putting the sender's own name
+        here. The node drops any other name.
+        :param data: The app's own JSON object, of up to 2 KiB. It is a part of the content, so a
+        recall erases it.
+        :param attachments: The files that go with the text, up to 10. An edit does not change
+        them. A single attachment without a text is stored as `file`, which an edit replaces.
+        :param thread: The seq of the thread's root, if this message is a reply in a thread.
         :param mention_all: All members of the room are mentioned.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = self._call(Call(
             "POST", "/v1/conversations/{conversation}/messages",
@@ -756,22 +775,22 @@ class Routes(Transport):
         with_: list[str] | None = None,
         thread: int | None = None,
     ) -> models.MessagesPage:
-        """Reads messages; without bounds the last 50.
+        """Reads a range of messages, by default the last 50.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param before: Only messages with a lower seq. The page has the last ones of these.
-        :param after: Only messages with a higher seq. The page has the first ones of these.
-        :param since: Only messages from this time on.
-        :param until: Only messages up to this time.
-        :param limit: At most so many, up to 256; by default 50.
-        :param page: The `next` of the answer before.
-        :param shared: With false, the messages that the room shares with members who joined
-        later are left out.
-        :param with_: `people` adds the profiles of the users whom the page names. `data` adds
-        their data.
-        :param thread: Only the replies in the thread of the message with this seq. A page has up
-        to 64.
+        :param before: The page has the last messages whose seq is lower than this.
+        :param after: The page has the first messages whose seq is higher than this.
+        :param since: The page has only messages from this time on.
+        :param until: The page has only messages up to this time.
+        :param limit: The greatest number of messages on the page, up to 256. The default is 50.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param shared: If this is false, the page leaves out the messages that the room shares
+        with members who joined later.
+        :param with_: With `people` in this list, the page includes the profiles of the users
+        whom it names. With `data`, the profiles include the users' data.
+        :param thread: The page has only the replies in the thread whose root has this seq, and
+        at most 64 of them.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages",
@@ -811,19 +830,20 @@ class Routes(Transport):
     ) -> models.Mailing:
         """Sends a message to each of several users.
 
-        :param to: Up to 256 users, each with @ before the name.
-        :param text: Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
-        With `attachments` it may have none.
+        :param to: The receivers: up to 256 users, each as @ and the name.
+        :param text: The text of the message. A message has exactly one of `text`, `file`,
+        `location`, `kind` and `sealed`. With `attachments` it may have none of them.
         :param kind: The kind of a custom message, which the app chooses.
         :param body: The body of a custom message. The node does not look into it.
         :param mentions: The names of the members who are mentioned.
-        :param forwarded: The sender's own name marks a forwarded message. The node drops any
-        other name.
-        :param data: The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
-        :param attachments: Up to 10 files beside a text. One without a text is stored as `file`.
-        An edit does not change them.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param forwarded: A sender marks a message as forwarded by putting the sender's own name
+        here. The node drops any other name.
+        :param data: The app's own JSON object, of up to 2 KiB. It is a part of the content, so a
+        recall erases it.
+        :param attachments: The files that go with the text, up to 10. An edit does not change
+        them. A single attachment without a text is stored as `file`, which an edit replaces.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = self._call(Call(
             "POST", "/v1/messages",
@@ -870,24 +890,25 @@ class Routes(Transport):
     ) -> models.Sent:
         """Edits a message of yours.
 
-        :param text: Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
-        With `attachments` it may have none.
+        :param text: The text of the message. A message has exactly one of `text`, `file`,
+        `location`, `kind` and `sealed`. With `attachments` it may have none of them.
         :param kind: The kind of a custom message, which the app chooses.
         :param body: The body of a custom message. The node does not look into it.
         :param reply_to: The seq of the message that this one answers.
         :param mentions: The names of the members who are mentioned.
-        :param forwarded: The sender's own name marks a forwarded message. The node drops any
-        other name.
-        :param data: The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
-        :param attachments: Up to 10 files beside a text. One without a text is stored as `file`.
-        An edit does not change them.
-        :param thread: The seq of the message in whose thread this one is a reply.
+        :param forwarded: A sender marks a message as forwarded by putting the sender's own name
+        here. The node drops any other name.
+        :param data: The app's own JSON object, of up to 2 KiB. It is a part of the content, so a
+        recall erases it.
+        :param attachments: The files that go with the text, up to 10. An edit does not change
+        them. A single attachment without a text is stored as `file`, which an edit replaces.
+        :param thread: The seq of the thread's root, if this message is a reply in a thread.
         :param mention_all: All members of the room are mentioned.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = self._call(Call(
             "PATCH", "/v1/conversations/{conversation}/messages/{seq}",
@@ -930,9 +951,9 @@ class Routes(Transport):
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         self._call(Call(
             "DELETE", "/v1/conversations/{conversation}/messages/{seq}",
@@ -953,11 +974,11 @@ class Routes(Transport):
         conversation: str,
         seq: int,
     ) -> models.VersionsPage:
-        """Shows what an edited message said before.
+        """Lists the original of a message and its edits.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
+        :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages/{seq}/versions",
@@ -977,13 +998,13 @@ class Routes(Transport):
         page: str | None = None,
         limit: int | None = None,
     ) -> models.ReadersPage:
-        """Lists who has read a message.
+        """Lists the members who have read a message.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param page: Where the page before ended; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of readers on the page, up to 256.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages/{seq}/readers",
@@ -1011,10 +1032,10 @@ class Routes(Transport):
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param reaction: An emoji or a word.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param reaction: The reaction, which is an emoji or a word.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         self._call(Call(
             "PUT", "/v1/conversations/{conversation}/messages/{seq}/reactions",
@@ -1038,13 +1059,13 @@ class Routes(Transport):
         page: str | None = None,
         limit: int | None = None,
     ) -> models.ReactionsPage:
-        """Lists who has reacted to a message, and how.
+        """Lists the users who have reacted to a message, with their reactions.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param page: Where the page before ended; none: the first page.
-        :param limit: At most so many users, up to 256.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of users on the page, up to 256.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages/{seq}/reactions",
@@ -1072,10 +1093,10 @@ class Routes(Transport):
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param reaction: An emoji or a word.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param reaction: The reaction, which is an emoji or a word.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         self._call(Call(
             "DELETE", "/v1/conversations/{conversation}/messages/{seq}/reactions",
@@ -1101,12 +1122,12 @@ class Routes(Transport):
     ) -> models.Thread:
         """Marks the replies to a message as read, or follows or unfollows them.
 
-        :param following: Whether `threads` lists it. After false, no reply or mention makes the
-        user follow it again.
+        :param following: The user follows the thread, so `threads` lists it. Once this is set to
+        false, no reply or mention makes the user follow the thread again.
         :param read: The user has read the replies up to this seq.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
+        :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = self._call(Call(
             "PUT", "/v1/conversations/{conversation}/threads/{seq}",
@@ -1133,8 +1154,8 @@ class Routes(Transport):
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param page: The `next` of the answer before. It takes the place of `before`.
-        :param limit: At most so many, up to 50.
+        :param page: The `next` of the previous answer. It takes the place of `before`.
+        :param limit: The greatest number of threads on the page, up to 50.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations/{conversation}/threads",
@@ -1164,10 +1185,10 @@ class Routes(Transport):
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param reply_to: The seq of the message that this one answers.
-        :param stoppable: Readers may stop the message. The first piece decides.
-        :param thread: The seq of the message in whose thread this one is a reply.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param stoppable: Readers may stop the message. Only the value in the first piece counts.
+        :param thread: The seq of the thread's root, if this message is a reply in a thread.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = self._call(Call(
             "POST", "/v1/conversations/{conversation}/growing",
@@ -1196,7 +1217,7 @@ class Routes(Transport):
     ) -> None:
         """Stops a growing message whose writer allows that.
 
-        :param counter: As in the pieces.
+        :param counter: The counter of the growing message, as its pieces have it.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         """
@@ -1223,13 +1244,16 @@ class Routes(Transport):
     ) -> models.ConversationsPage:
         """Lists your conversations.
 
-        :param which: By default those that are shown.
-        :param page: The `next` of the answer before.
-        :param limit: At most so many, up to 256.
-        :param tag: Only rooms with this tag. The totals follow the filters.
-        :param unread: Only conversations that have unread messages, or are marked as unread.
-        :param with_: `people` adds the profiles of the users whom the page names. `data` adds
-        all data.
+        :param which: The list to read. The default is `shown`.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of conversations on the page, up to 256.
+        :param tag: The list has only rooms with this tag. The totals count only the
+        conversations that pass the filters.
+        :param unread: The list has only conversations that have unread messages or are marked as
+        unread.
+        :param with_: With `people` in this list, the page includes the profiles of the users
+        whom it names. With `data`, it includes the app's data of rooms, memberships and
+        profiles.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations",
@@ -1255,13 +1279,15 @@ class Routes(Transport):
         unread_from: int | None = None,
         notify: models.Notify | None = None,
     ) -> models.Conversation:
-        """Pins, mutes or hides a conversation, marks it as unread, or sets what notifies.
+        """Pins, mutes or hides a conversation, marks it as unread, or sets its notifications.
 
-        :param pinned: Pinned conversations stand before others.
-        :param muted_until: The end of the mute; 0 lifts it. The largest number is for ever.
-        :param hidden: A hidden conversation is shown again when something is written in it.
-        :param unread_from: Marks it as unread from this seq on, until the next `read`; 0 lifts
-        the mark. No other user learns of it.
+        :param pinned: A pinned conversation comes before the others in the user's list.
+        :param muted_until: The time at which the mute ends. With 0 the mute is lifted, and with
+        the largest number it never ends.
+        :param hidden: A hidden conversation leaves the list of shown ones until somebody writes
+        in it.
+        :param unread_from: The conversation is marked as unread from this seq on, until the next
+        `read`. With 0 the mark is removed. No other user sees the mark.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         """
@@ -1287,9 +1313,10 @@ class Routes(Transport):
         *,
         seconds: int,
     ) -> models.Change | None:
-        """Sets after how long new messages disappear; in a direct chat your own.
+        """Makes new messages disappear after a time; in a direct chat, only your own.
 
-        :param seconds: From 10 seconds to a year, counted from sending; 0: messages stay.
+        :param seconds: The number of seconds from sending until a message disappears, from 10
+        seconds to a year. With 0, messages stay.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         """
@@ -1311,9 +1338,9 @@ class Routes(Transport):
         *,
         seq: int,
     ) -> models.Conversation:
-        """Marks all messages up to this one as read.
+        """Marks all messages up to the given seq as read.
 
-        :param seq: The number of a message.
+        :param seq: The seq of the message, which is its number in the conversation.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         """
@@ -1333,7 +1360,7 @@ class Routes(Transport):
         self,
         conversation: str,
     ) -> None:
-        """Shows others that you are writing.
+        """Shows others that you are typing.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
@@ -1358,16 +1385,17 @@ class Routes(Transport):
     ) -> models.Found:
         """Finds messages that have all of the words.
 
-        :param text: The words.
-        :param before: Only messages with a lower seq; 0: from the head on.
-        :param limit: At most so many.
-        :param prefix: The last word may be the beginning of one. The node needs
-        --search-prefixes.
+        :param text: The words to find. A message must have all of them.
+        :param before: The page has only messages with a lower seq than this. With 0 the search
+        begins at the newest message.
+        :param limit: The greatest number of messages on the page, up to 50.
+        :param prefix: The last word of `text` also matches longer words that begin with it. The
+        node must run with `--search-prefixes`.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param page: The `next` of the answer before. It takes the place of `before`.
-        :param with_: `people` adds the profiles of the users whom the page names. `data` adds
-        their data.
+        :param page: The `next` of the previous answer. It takes the place of `before`.
+        :param with_: With `people` in this list, the page includes the profiles of the users
+        whom it names. With `data`, the profiles include the users' data.
         """
         raw = self._call(Call(
             "POST", "/v1/conversations/{conversation}/search",
@@ -1422,11 +1450,11 @@ class Routes(Transport):
         size: int,
         from_: int | None = None,
     ) -> models.FileState:
-        """Uploads a part of a file; the answer says how much is held.
+        """Uploads a part of a file; the answer has the number of bytes received so far.
 
         :param sha256: The SHA-256 of the whole file.
-        :param size: The bytes of the whole file.
-        :param from_: How many bytes stand before this part.
+        :param size: The size of the whole file in bytes.
+        :param from_: The number of bytes of the file that come before this part.
         """
         raw = self._call(Call(
             "PUT", "/v1/files/{sha256}",
@@ -1456,12 +1484,14 @@ class Routes(Transport):
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param ticket: From the `url` of a file or an `avatar_url`. It takes the place of a
-        token.
-        :param index: Which of the message's attachments, from 0 on.
-        :param thumbnail: Downloads the thumbnail of that file.
-        :param range: One range of bytes, as in bytes=0-1023.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param ticket: The ticket from the `url` of a file or from an `avatar_url`. It takes the
+        place of a token.
+        :param index: The position of the file among the message's attachments. The first is 0.
+        :param thumbnail: The request downloads the thumbnail of the file, and not the file
+        itself.
+        :param range: The range of bytes to download, as in bytes=0-1023. A request has at most
+        one range.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages/{seq}/file",
@@ -1489,12 +1519,13 @@ class Routes(Transport):
         index: int | None = None,
         thumbnail: bool | None = None,
     ) -> models.FileState:
-        """Makes a file of a message yours, so that you may send it on.
+        """Makes a file of a message yours, so that you may send it in other messages.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param thumbnail: As in `get_file`.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param index: The position of the file among the message's attachments. The first is 0.
+        :param thumbnail: The request keeps the thumbnail of the file, and not the file itself.
         """
         raw = self._call(Call(
             "POST", "/v1/conversations/{conversation}/messages/{seq}/file/keep",
@@ -1530,20 +1561,22 @@ class Routes(Transport):
 
         :param members: The names of the users to add. The creator is a member too, unless the
         room is managed.
-        :param live: Messages are not stored: members who are online get them, or are told how
-        many they missed.
-        :param managed: For API keys: the room has no owner, and only backends invite. A room is
-        also managed if the list of the key's account is full.
-        :param data: For API keys: a JSON object of up to 2 KiB, which current members read.
-        :param tags: For API keys: up to 8 words of 32 bytes, by which members filter their
-        lists.
-        :param directory: For API keys: the directory in which the room is listed unless it is
-        closed.
-        :param unless_blocked: For API keys: the answer is `blocked` if one of the members, of
-        whom there are up to 8, has blocked another.
-        :param sealable: For API keys: any member may seal the managed room.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param live: A live room stores no messages. Members who are online get them, or are told
+        how many they missed.
+        :param managed: A managed room has no owner, and only backends invite. This field needs
+        an API key. A room also becomes managed if the conversation list of the key's account is
+        full.
+        :param data: The app's own JSON object of up to 2 KiB, which current members can read.
+        This field needs an API key.
+        :param tags: The tags by which members filter their lists: up to 8, of up to 32 bytes
+        each. This field needs an API key.
+        :param directory: The directory in which the room is listed, unless its access is
+        `closed`. This field needs an API key.
+        :param unless_blocked: The node refuses the room with `blocked` if one of its members has
+        blocked another. The room may then have up to 8 members. This field needs an API key.
+        :param sealable: Any member may seal the managed room. This field needs an API key.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = self._call(Call(
             "POST", "/v1/rooms",
@@ -1575,8 +1608,8 @@ class Routes(Transport):
     ) -> models.RoomsPage:
         """Lists all rooms.
 
-        :param page: The `next` of the answer before; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of entries on the page, up to 256.
         """
         raw = self._call(Call(
             "GET", "/v1/rooms",
@@ -1629,24 +1662,27 @@ class Routes(Transport):
     ) -> models.Change:
         """Changes the settings of a room.
 
-        :param announcement: A text that all members see. An empty one removes it.
-        :param quiet: Only admins may write.
-        :param keep: How long messages are kept, if the deployment does not delete them sooner.
-        :param owner: Offers the room to this member, who may claim it for 7 days. The owner's
-        own name takes the offer back.
-        :param claim: Takes a room that was offered to the user, or has no owner. The former
-        owner becomes an admin.
+        :param announcement: A text that all members see. An empty text removes the announcement.
+        :param quiet: In a quiet room only admins may write.
+        :param keep: The room's retention. The operator's retention applies too, and may delete
+        messages sooner.
+        :param owner: The name of the member to whom the owner offers the room. The member may
+        claim it for 7 days. The owner's own name withdraws the offer.
+        :param claim: Makes the user the owner of a room that was offered to the user or has no
+        owner. The former owner becomes an admin.
         :param inviters: The lowest role that may invite.
-        :param slow: Seconds between two messages of a member.
-        :param newcomers: Seconds after joining in which a member may not write.
-        :param managed: For API keys: the room has no owner any more. The key's own account
-        leaves; another owner becomes an admin.
-        :param data: For API keys: a merge patch (RFC 7396) for the room's data.
-        :param tags: For API keys: all tags of the room.
-        :param directory: For API keys: the directory in which the room is listed unless it is
-        closed; empty: none.
-        :param sealable: For API keys: any member may seal the managed room. A room that is
-        sealed stays so.
+        :param slow: The number of seconds that a member must wait between two messages.
+        :param newcomers: The number of seconds that a new member must wait before writing.
+        :param managed: Makes the room a managed room, which has no owner. If the key's own
+        account was the owner, it leaves the room; another owner becomes an admin. This field
+        needs an API key.
+        :param data: A merge patch (RFC 7396) for the room's data. This field needs an API key.
+        :param tags: The new tags, which replace all tags of the room. This field needs an API
+        key.
+        :param directory: The directory in which the room is listed, unless its access is
+        `closed`. An empty name removes the room from the directory. This field needs an API key.
+        :param sealable: Any member may seal the managed room. A room that is already sealed
+        stays sealed. This field needs an API key.
         :param members_mention_all: Every member may send with `mention_all`, and not only
         admins.
         :param room: The id of a room. API keys may also write key: and the app's key.
@@ -1683,7 +1719,7 @@ class Routes(Transport):
         self,
         room: str,
     ) -> models.Change | None:
-        """Dissolves a room: it can be read, and nothing more.
+        """Dissolves a room, so that members can only read it and leave it.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
@@ -1715,16 +1751,17 @@ class Routes(Transport):
 
         :param members: The names of the users to add. The creator is a member too, unless the
         room is managed.
-        :param live: Messages are not stored: members who are online get them, or are told how
-        many they missed.
-        :param data: For API keys: a JSON object of up to 2 KiB, which current members read.
-        :param tags: For API keys: up to 8 words of 32 bytes, by which members filter their
-        lists.
-        :param directory: For API keys: the directory in which the room is listed unless it is
-        closed.
-        :param unless_blocked: For API keys: the answer is `blocked` if one of the members, of
-        whom there are up to 8, has blocked another.
-        :param sealable: For API keys: any member may seal the managed room.
+        :param live: A live room stores no messages. Members who are online get them, or are told
+        how many they missed.
+        :param data: The app's own JSON object of up to 2 KiB, which current members can read.
+        This field needs an API key.
+        :param tags: The tags by which members filter their lists: up to 8, of up to 32 bytes
+        each. This field needs an API key.
+        :param directory: The directory in which the room is listed, unless its access is
+        `closed`. This field needs an API key.
+        :param unless_blocked: The node refuses the room with `blocked` if one of its members has
+        blocked another. The room may then have up to 8 members. This field needs an API key.
+        :param sealable: Any member may seal the managed room. This field needs an API key.
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
         raw = self._call(Call(
@@ -1756,7 +1793,7 @@ class Routes(Transport):
         """Pins a message for all members.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param seq: The number of a message in its conversation.
+        :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = self._call(Call(
             "PUT", "/v1/rooms/{room}/pins/{seq}",
@@ -1776,7 +1813,7 @@ class Routes(Transport):
         """Unpins a message.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param seq: The number of a message in its conversation.
+        :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = self._call(Call(
             "DELETE", "/v1/rooms/{room}/pins/{seq}",
@@ -1799,10 +1836,10 @@ class Routes(Transport):
         """Reads the pinned messages that you may see.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param limit: At most so many, up to 256; by default 50.
-        :param page: The `next` of the answer before.
-        :param with_: `people` adds the profiles of the users whom the page names. `data` adds
-        their data.
+        :param limit: The greatest number of messages on the page, up to 256. The default is 50.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param with_: With `people` in this list, the page includes the profiles of the users
+        whom it names. With `data`, the profiles include the users' data.
         """
         raw = self._call(Call(
             "GET", "/v1/rooms/{room}/pins",
@@ -1830,10 +1867,10 @@ class Routes(Transport):
         """Lists the members of a room, and shows its settings.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param page: Where the page before ended; none: the first page.
-        :param limit: At most so many, up to 256.
-        :param with_: `people` adds the profiles of the users whom the page names. `data` adds
-        all data.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of users on the page, up to 256.
+        :param with_: With `people` in this list, the page includes the profiles of the users
+        whom it names. With `data`, it includes the app's data of memberships and profiles.
         """
         raw = self._call(Call(
             "GET", "/v1/rooms/{room}/members",
@@ -1858,7 +1895,7 @@ class Routes(Transport):
     ) -> models.Change:
         """Adds members.
 
-        :param members: Names of users.
+        :param members: The names of the users to add or remove.
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
         raw = self._call(Call(
@@ -1882,14 +1919,15 @@ class Routes(Transport):
         muted_until: int | str | None = None,
         data: Mapping[str, Any] | None = None,
     ) -> models.Change:
-        """Appoints or mutes a member, or changes the data of the membership.
+        """Changes a member's role, mute or data.
 
-        :param role: Member or admin. `change_room` offers the room to another owner.
-        :param muted_until: The end of the mute; 0 lifts it.
-        :param data: For API keys: a merge patch (RFC 7396) for the data of their memberships, up
-        to 512 bytes.
+        :param role: The new role, which is `member` or `admin`. To change the owner, offer the
+        room with `change_room`.
+        :param muted_until: The time at which the mute ends. With 0 the mute is lifted.
+        :param data: A merge patch (RFC 7396) for the data of the users' memberships, which has
+        up to 512 bytes. This field needs an API key.
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param member: A user: @ and the name. API keys may also write id: and the app's id.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
             "PATCH", "/v1/rooms/{room}/members/{member}",
@@ -1914,7 +1952,7 @@ class Routes(Transport):
         """Removes a member.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param member: A user: @ and the name. API keys may also write id: and the app's id.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
             "DELETE", "/v1/rooms/{room}/members/{member}",
@@ -1935,14 +1973,14 @@ class Routes(Transport):
         reason: str | None = None,
         wipe: int | None = None,
     ) -> models.Change | None:
-        """Bans a user, and recalls what the user wrote lately.
+        """Bans a user, and can recall the user's recent messages.
 
-        :param until: The end of the ban; 0: for ever.
-        :param reason: Admins and the banned user see it.
-        :param wipe: What they wrote in the last so many seconds is recalled, soon after the
-        answer.
+        :param until: The time at which the ban ends, or 0 if it never ends.
+        :param reason: The reason for the ban. Admins and the banned users see it.
+        :param wipe: The node recalls the users' messages of the last so many seconds, soon after
+        it answers.
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param member: A user: @ and the name. API keys may also write id: and the app's id.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
             "PUT", "/v1/rooms/{room}/bans/{member}",
@@ -1967,7 +2005,7 @@ class Routes(Transport):
         """Ends a ban.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param member: A user: @ and the name. API keys may also write id: and the app's id.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
             "DELETE", "/v1/rooms/{room}/bans/{member}",
@@ -1984,10 +2022,10 @@ class Routes(Transport):
         room: str,
         member: str,
     ) -> models.Change | None:
-        """Lets in a user who has asked.
+        """Admits a user who has asked to join.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param member: A user: @ and the name. API keys may also write id: and the app's id.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
             "PUT", "/v1/rooms/{room}/requests/{member}",
@@ -2004,10 +2042,10 @@ class Routes(Transport):
         room: str,
         member: str,
     ) -> models.Change | None:
-        """Refuses a user who has asked.
+        """Refuses a user who has asked to join.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param member: A user: @ and the name. API keys may also write id: and the app's id.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
             "DELETE", "/v1/rooms/{room}/requests/{member}",
@@ -2027,12 +2065,13 @@ class Routes(Transport):
         page: int | None = None,
         limit: int | None = None,
     ) -> models.RoomLogPage:
-        """Shows admins what was done to people in a room, newest first.
+        """Shows admins the room's log of invitations, bans and mutes, newest first.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param before: Only entries with a lower number; 0: from the last entry on.
-        :param page: The `next` of the answer before. It takes the place of `before`.
-        :param limit: At most so many, up to 256.
+        :param before: The page has only entries with a lower number than this. With 0 it begins
+        at the newest entry.
+        :param page: The `next` of the previous answer. It takes the place of `before`.
+        :param limit: The greatest number of entries on the page, up to 256.
         """
         raw = self._call(Call(
             "GET", "/v1/rooms/{room}/log",
@@ -2058,9 +2097,10 @@ class Routes(Transport):
     ) -> models.LinkList:
         """Makes a link into a room; only this answer has its code.
 
-        :param seconds: How long a new link holds; by default 7 days.
-        :param uses: How many may come in by a new link; by default 100.
-        :param code: Of a new link: 16 random bytes. Without them the node draws some.
+        :param seconds: The lifetime of a new link in seconds. The default is 7 days.
+        :param uses: The number of times that a new link can be used. The default is 100.
+        :param code: The code of a new link, which is 16 random bytes. If it is left out, the
+        node chooses one.
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
         raw = self._call(Call(
@@ -2081,7 +2121,7 @@ class Routes(Transport):
         self,
         room: str,
     ) -> models.LinkList:
-        """Lists your links into a room; for admins all links.
+        """Lists your links into a room; admins get all of its links.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
@@ -2101,10 +2141,11 @@ class Routes(Transport):
         code: str,
         look: bool | None = None,
     ) -> models.Change | models.Invitation:
-        """Enters a room by a link, or shows what the link leads to.
+        """Joins a room by a link, or shows the room to which the link leads.
 
-        :param code: The secret of the link.
-        :param look: Only asks what the link leads to. The answer is `invitation`.
+        :param code: The secret code of the link.
+        :param look: The request only shows the room to which the link leads, and does not join
+        it. The answer is `invitation`.
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
         raw = self._call(Call(
@@ -2141,7 +2182,7 @@ class Routes(Transport):
         self,
         room: str,
     ) -> models.Change | None:
-        """Enters a room, or asks to be let in (202).
+        """Joins a room, or asks an admin for admission and answers 202.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
@@ -2177,11 +2218,11 @@ class Routes(Transport):
         *,
         temporary: bool | None = None,
     ) -> models.Session:
-        """Creates an account without a password, if there is none, and a token for it.
+        """Makes a device token, and the account without a password if it does not exist.
 
-        :param temporary: The token is for one visit: its device is forgotten an hour after it
-        was used last, and before lasting ones.
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
+        :param temporary: The token is for one visit. The node deletes its device an hour after
+        its last use.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
             "POST", "/v1/users/{name}/sessions",
@@ -2202,11 +2243,12 @@ class Routes(Transport):
         seconds: int | None = None,
         device: str | None = None,
     ) -> models.ShortToken:
-        """Makes a short token for a user, and the account if there is none.
+        """Issues a short token for a user, and creates the account if it does not exist.
 
-        :param seconds: How long the token holds, up to a day; 0: an hour.
-        :param device: The app's word for the device. Without it the device is temporary.
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
+        :param seconds: The lifetime of the token in seconds, up to a day. The default is an
+        hour.
+        :param device: The app's name for the device. Without a name the device is temporary.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
             "POST", "/v1/users/{name}/tokens",
@@ -2228,11 +2270,11 @@ class Routes(Transport):
         page: str | None = None,
         limit: int | None = None,
     ) -> models.ContactsPage:
-        """Lists whom a user has blocked.
+        """Lists the users whom a user has blocked.
 
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
-        :param page: Where the page before ended; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of users on the page, up to 256.
         """
         raw = self._call(Call(
             "GET", "/v1/users/{name}/blocks",
@@ -2262,22 +2304,25 @@ class Routes(Transport):
         last: bool | None = None,
         dissolved: bool | None = None,
     ) -> models.Imported:
-        """Brings a part of a conversation from another system.
+        """Imports a part of a conversation from another system.
 
-        :param fingerprint: A hash of all that the conversation is to get. A batch with another
-        one is a `conflict`.
-        :param start: The seq of the first message of this batch, or the one behind all messages.
-        Messages begin at 2 in a room and at 1 in a direct chat, and each reaction takes a seq
-        behind its message. A batch that does not start at the `next` of the conversation is
-        ignored.
-        :param room: Exactly one of `room`, `key` and `users` names the conversation.
+        :param fingerprint: A hash of everything that will be imported into the conversation. A
+        later batch with another fingerprint gets `conflict`.
+        :param start: The seq of this batch's first message, or the seq after all messages if the
+        batch has none. Messages begin at 2 in a room and at 1 in a direct chat, and each
+        reaction takes a seq after its message. The node ignores a batch that does not start at
+        the `next` of the conversation.
+        :param room: The id of the room. A batch names its conversation with exactly one of
+        `room`, `key` and `users`.
         :param key: The app's key of a room.
         :param users: The two users of a direct chat.
-        :param head: The first batch needs it.
-        :param messages: Oldest first. With their reactions they are at most 256.
-        :param last: The import ends with this batch, and the members' lists get the
-        conversation.
-        :param dissolved: With `last`: the room can only be read.
+        :param head: The settings of the conversation. The first batch must have them.
+        :param messages: The messages, oldest first. A batch has at most 256 messages and
+        reactions together.
+        :param last: The import ends with this batch, and the conversation appears in its
+        members' lists.
+        :param dissolved: The room is imported as dissolved, so it can only be read. This field
+        goes with `last`.
         """
         raw = self._call(Call(
             "POST", "/v1/imports",
@@ -2308,7 +2353,7 @@ class Routes(Transport):
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param page: Where the page before ended; none: the first page.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations/{conversation}/export",
@@ -2330,8 +2375,8 @@ class Routes(Transport):
     ) -> models.RoomsPage:
         """Lists all direct chats.
 
-        :param page: The `next` of the answer before; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of entries on the page, up to 256.
         """
         raw = self._call(Call(
             "GET", "/v1/chats",
@@ -2355,14 +2400,14 @@ class Routes(Transport):
     ) -> models.PulledFeed:
         """Confirms batches of a feed, and leases the next ones.
 
-        :param done: The cursors of batches that are handled. With those of `keep` there are at
-        most 32.
-        :param keep: The cursors of batches whose leases begin again.
-        :param lease: Seconds for which no other worker gets these conversations, 5 to 600; by
-        default 60.
-        :param wait: Seconds for which the request waits for events, up to 30.
-        :param limit: At most so many batches, up to 16; by default 8.
-        :param feed: The id of a webhook with `pull`.
+        :param done: The cursors of the batches that the worker has handled. `done` and `keep`
+        together have at most 32 cursors.
+        :param keep: The cursors of the batches whose leases start again.
+        :param lease: The length of a lease in seconds, from 5 to 600; the default is 60. No
+        other worker gets these conversations during the lease.
+        :param wait: The longest time in seconds that the request waits for events, up to 30.
+        :param limit: The greatest number of batches in the answer, up to 16. The default is 8.
+        :param feed: The id of the feed, which is a webhook that was added with `pull`.
         """
         raw = self._call(Call(
             "POST", "/v1/feeds/{feed}/pull",
@@ -2390,12 +2435,12 @@ class Routes(Transport):
     ) -> models.SettledFeed:
         """Confirms batches of a feed, or extends their leases.
 
-        :param done: The cursors of batches that are handled. With those of `keep` there are at
-        most 32.
-        :param keep: The cursors of batches whose leases begin again.
-        :param lease: Seconds for which no other worker gets these conversations, 5 to 600; by
-        default 60.
-        :param feed: The id of a webhook with `pull`.
+        :param done: The cursors of the batches that the worker has handled. `done` and `keep`
+        together have at most 32 cursors.
+        :param keep: The cursors of the batches whose leases start again.
+        :param lease: The length of a lease in seconds, from 5 to 600; the default is 60. No
+        other worker gets these conversations during the lease.
+        :param feed: The id of the feed, which is a webhook that was added with `pull`.
         """
         raw = self._call(Call(
             "POST", "/v1/feeds/{feed}/settle",
@@ -2422,17 +2467,18 @@ class Routes(Transport):
         data: Mapping[str, Any] | None = None,
         idempotency_key: str | None = None,
     ) -> models.Sent:
-        """Writes to everybody.
+        """Sends a message to every account.
 
-        :param text: Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
-        With `attachments` it may have none.
+        :param text: The text of the message. A message has exactly one of `text`, `file`,
+        `location`, `kind` and `sealed`. With `attachments` it may have none of them.
         :param kind: The kind of a custom message, which the app chooses.
         :param body: The body of a custom message. The node does not look into it.
-        :param forwarded: The sender's own name marks a forwarded message. The node drops any
-        other name.
-        :param data: The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param forwarded: A sender marks a message as forwarded by putting the sender's own name
+        here. The node drops any other name.
+        :param data: The app's own JSON object, of up to 2 KiB. It is a part of the content, so a
+        recall erases it.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = self._call(Call(
             "POST", "/v1/broadcasts",
@@ -2457,10 +2503,11 @@ class Routes(Transport):
         feed: int | None = None,
         limit: int | None = None,
     ) -> models.NoticesPage:
-        """Lists who was away when something was written, from one of 64 feeds.
+        """Lists one shard's notices about users who were offline when a message came.
 
-        :param feed: 0 to 63: each shard has a feed of its own.
-        :param limit: At most so many, up to 256.
+        :param feed: The number of the shard whose notices are wanted, from 0 to 63. Each shard
+        has its own list of notices.
+        :param limit: The greatest number of notices in the answer, up to 256.
         """
         raw = self._call(Call(
             "GET", "/v1/notices",
@@ -2479,7 +2526,7 @@ class Routes(Transport):
     ) -> None:
         """Confirms notices, so that they do not come again.
 
-        :param notices: All of one feed.
+        :param notices: The notices to confirm. They must all come from the same shard.
         """
         self._call(Call(
             "POST", "/v1/notices/confirm",
@@ -2496,8 +2543,8 @@ class Routes(Transport):
     ) -> None:
         """Changes your password; all your other devices are logged out.
 
-        :param old: The password until now.
-        :param new: 8 to 256 bytes.
+        :param old: The current password.
+        :param new: The new password, of 8 to 256 bytes.
         """
         self._call(Call(
             "PUT", "/v1/me/password",
@@ -2549,9 +2596,9 @@ class AsyncRoutes(AsyncTransport):
         *,
         user: str | None = None,
     ) -> models.Way:
-        """Shows where a user is served best.
+        """Lists the nodes that serve a user on the shortest path.
 
-        :param user: Who is going to log in.
+        :param user: The name of the user who is about to log in.
         """
         raw = await self._call(Call(
             "GET", "/v1/route",
@@ -2581,8 +2628,9 @@ class AsyncRoutes(AsyncTransport):
     ) -> dict[str, Any]:
         """Creates an account.
 
-        :param name: 1 to 64 of a-z 0-9 . _ -
-        :param password: 8 to 256 bytes.
+        :param name: The name of the new user, which has 1 to 64 of the characters a-z, 0-9, full
+        stop, underscore and hyphen.
+        :param password: The password, of 8 to 256 bytes.
         """
         raw = await self._call(Call(
             "POST", "/v1/users",
@@ -2602,8 +2650,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.AccountsPage:
         """Lists all accounts.
 
-        :param page: The `next` of the answer before; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of entries on the page, up to 256.
         """
         raw = await self._call(Call(
             "GET", "/v1/users",
@@ -2626,19 +2674,22 @@ class AsyncRoutes(AsyncTransport):
         label: str | None = None,
         temporary: bool | None = None,
     ) -> models.Session:
-        """Logs in, and gives the token for all other requests.
+        """Logs in, and returns the token for all other requests.
 
         :param name: The name of the user. It may be left out with a JSON Web Token.
-        :param password: Exactly one of `password`, `token` and `jwt` is given.
+        :param password: The user's password. A login has exactly one of `password`, `token` and
+        `jwt`.
         :param jwt: A JSON Web Token of an issuer that the node trusts, with the user as its
         subject. It creates the account if there is none.
-        :param device: The program's word for this device. With a password or a JSON Web Token,
-        the same word is the same device, with another token. Without a word a new device is
-        created.
-        :param kind: For the list of devices. If it is not given, it stays as it was.
-        :param label: What the user calls this device. If it is not given, it stays as it was.
-        :param temporary: The program cannot keep a token: the device is forgotten an hour after
-        it was used last.
+        :param device: The program's name for this device. A login with a password or a JSON Web
+        Token and the same name gets the same device, with a new token. Without a name the login
+        creates a new device.
+        :param kind: The kind of the device, for the list of devices. If it is left out, the kind
+        stays as it was.
+        :param label: The user's name for this device. If it is left out, the label stays as it
+        was.
+        :param temporary: The device is temporary, for a program that cannot store a token. The
+        node deletes the device an hour after its last use.
         """
         raw = await self._call(Call(
             "POST", "/v1/sessions",
@@ -2673,11 +2724,11 @@ class AsyncRoutes(AsyncTransport):
         avatar: str | None = None,
         visibility: models.Visibility | None = None,
     ) -> models.Profile:
-        """Changes your profile, and who sees whether you are online.
+        """Changes your profile, and the audience of your presence.
 
-        :param display_name: The name that people see; may be empty.
-        :param avatar: Where the user's picture is. file:SHA256 names a file that the user has
-        uploaded.
+        :param display_name: The name that people see. It may be empty.
+        :param avatar: The address of the user's picture. The form file:SHA256 names a file that
+        the user has uploaded.
         """
         raw = await self._call(Call(
             "PATCH", "/v1/me",
@@ -2707,7 +2758,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Profile:
         """Shows a user's profile.
 
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
             "GET", "/v1/users/{name}",
@@ -2731,16 +2782,17 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.User:
         """Creates an account without a password, or changes the given fields.
 
-        :param display_name: The name that people see; may be empty.
-        :param avatar: Where the user's picture is. file:SHA256 names a file that the user has
-        uploaded.
-        :param locked: The user cannot log in. A lock of an operator is not changed by this.
-        :param confined: The user takes part in the conversations that a backend opens, and
-        reaches nobody else.
-        :param directory: The directory in which the user is listed and searches, up to 64 bytes;
-        empty: none.
+        :param display_name: The name that people see. It may be empty.
+        :param avatar: The address of the user's picture. The form file:SHA256 names a file that
+        the user has uploaded.
+        :param locked: A locked user cannot log in. This field does not change a lock that an
+        operator has set.
+        :param confined: A confined user takes part in the conversations that a backend opens,
+        and reaches nobody else.
+        :param directory: The directory in which the user is listed and searches, of up to 64
+        bytes. An empty name removes the user from the directory.
         :param data: A merge patch (RFC 7396) for the user's data.
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
             "PUT", "/v1/users/{name}",
@@ -2765,7 +2817,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.ClosedAccount:
         """Closes an account.
 
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
             "DELETE", "/v1/users/{name}",
@@ -2786,12 +2838,13 @@ class AsyncRoutes(AsyncTransport):
     ) -> bytes:
         """Downloads a user's picture.
 
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
-        :param ticket: From the `url` of a file or an `avatar_url`. It takes the place of a
-        token.
-        :param v: From an `avatar_url`. The node ignores it; it gives each picture an address of
-        its own.
-        :param range: One range of bytes, as in bytes=0-1023.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        :param ticket: The ticket from the `url` of a file or from an `avatar_url`. It takes the
+        place of a token.
+        :param v: A value from an `avatar_url` that gives each picture an address of its own. The
+        node ignores it.
+        :param range: The range of bytes to download, as in bytes=0-1023. A request has at most
+        one range.
         """
         raw = await self._call(Call(
             "GET", "/v1/users/{name}/avatar",
@@ -2817,8 +2870,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.PeoplePage:
         """Shows the profiles of several users.
 
-        :param names: Names of users.
-        :param with_: `data` adds the data of the users.
+        :param names: The names of the users whose profiles are wanted.
+        :param with_: With `data` in this list, the profiles include the users' data.
         """
         raw = await self._call(Call(
             "GET", "/v1/people",
@@ -2838,8 +2891,10 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.PeoplePage:
         """Finds users in a directory by their display names.
 
-        :param prefix: The beginnings of words. One has at least 2 characters.
-        :param directory: Services name the directory. Users search their own.
+        :param prefix: The beginnings of the words to find. At least one of them must have 2
+        characters or more.
+        :param directory: The directory to search. Only services name one; users search the
+        directory in which they are listed.
         """
         raw = await self._call(Call(
             "GET", "/v1/directory/people",
@@ -2859,8 +2914,10 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.RoomsPage:
         """Finds rooms in a directory by their titles.
 
-        :param prefix: The beginnings of words. One has at least 2 characters.
-        :param directory: Services name the directory. Users search their own.
+        :param prefix: The beginnings of the words to find. At least one of them must have 2
+        characters or more.
+        :param directory: The directory to search. Only services name one; users search the
+        directory in which they are listed.
         """
         raw = await self._call(Call(
             "GET", "/v1/directory/rooms",
@@ -2879,7 +2936,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.PresenceList:
         """Shows whether users are online.
 
-        :param names: Names of users.
+        :param names: The names of the users whose presence is wanted.
         """
         raw = await self._call(Call(
             "GET", "/v1/presence",
@@ -2908,7 +2965,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> None:
         """Logs all your other devices out.
 
-        :param others: All devices but the one that asks.
+        :param others: The request logs out all devices but the one that sends it.
         """
         await self._call(Call(
             "DELETE", "/v1/devices",
@@ -2925,8 +2982,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.OnlineTimes:
         """Shows when you were online.
 
-        :param since: From this time on.
-        :param until: Up to this time, which is not included; 0: now.
+        :param since: The start of the period.
+        :param until: The end of the period, which is not included. The default is now.
         """
         raw = await self._call(Call(
             "GET", "/v1/me/online-times",
@@ -2947,9 +3004,9 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.OnlineTimes:
         """Shows when a user was online.
 
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
-        :param since: From this time on.
-        :param until: Up to this time, which is not included; 0: now.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        :param since: The start of the period.
+        :param until: The end of the period, which is not included. The default is now.
         """
         raw = await self._call(Call(
             "GET", "/v1/users/{name}/online-times",
@@ -2978,14 +3035,17 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.PushState:
         """Gives the node the push token of this device.
 
-        :param app: The name that the operator has given to the credentials.
-        :param token: The token of APNs in hexadecimal digits, or that of FCM. A request has
-        exactly one of `token`, `fid` and `subscription`.
-        :param fid: A Firebase installation id.
-        :param voip: The token is one of PushKit. It gets only rings, and the device keeps its
+        :param app: The name of the push app, which the operator chose when adding its
+        credentials.
+        :param token: The device token of APNs in hexadecimal digits, or the registration token
+        of FCM. A request has exactly one of `token`, `fid` and `subscription`.
+        :param fid: The Firebase installation id of the device.
+        :param voip: The token is a PushKit token. It gets only calls, and the device keeps its
         other token.
-        :param hide_text: Notifications have no text of a message, whatever the app allows.
-        :param data_only: FCM sends data messages, which the app shows itself.
+        :param hide_text: Notifications to this device never contain the text of a message, even
+        if the push app allows that.
+        :param data_only: FCM sends data messages to this device, and the app shows the
+        notifications itself.
         """
         raw = await self._call(Call(
             "PUT", "/v1/me/push",
@@ -3032,10 +3092,11 @@ class AsyncRoutes(AsyncTransport):
         to: str | None = None,
         zone: str | None = None,
     ) -> models.PushState:
-        """Sets when your notifications make no sound; an empty object ends that.
+        """Sets your quiet hours, or removes them if the object is empty.
 
-        :param from_: As in 22:00.
-        :param zone: An IANA time zone, such as Europe/Berlin.
+        :param from_: The time of day at which the quiet hours begin, such as 22:00.
+        :param to: The time of day at which the quiet hours end, such as 07:00.
+        :param zone: The IANA time zone of both times, such as Europe/Berlin.
         """
         raw = await self._call(Call(
             "PUT", "/v1/me/quiet-hours",
@@ -3059,11 +3120,12 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Privacy:
         """Sets who may write to you, add you to rooms and mention you.
 
-        :param write: Who may begin a direct chat.
-        :param add: Who may add the user to rooms. Others can only invite.
-        :param mention: Whose mentions count and notify.
-        :param receipts: Whether others see what the user read, and the user what they read.
-        :param listed: Whether others find the user in the public directory.
+        :param write: The people who may begin a direct chat with the user.
+        :param add: The people who may add the user to rooms. Others can only invite the user.
+        :param mention: The people whose mentions of the user count and notify.
+        :param receipts: Others see how far the user has read, and the user sees how far they
+        have read.
+        :param listed: Other users can find the user in the public directory.
         """
         raw = await self._call(Call(
             "PATCH", "/v1/me/privacy",
@@ -3095,10 +3157,10 @@ class AsyncRoutes(AsyncTransport):
         page: str | None = None,
         limit: int | None = None,
     ) -> models.InvitationsPage:
-        """Lists your invitations: joining the room accepts one, leaving it declines.
+        """Lists your invitations; join a room to accept one, or leave it to decline.
 
-        :param page: The `next` of the answer before; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of entries on the page, up to 256.
         """
         raw = await self._call(Call(
             "GET", "/v1/invitations",
@@ -3121,9 +3183,12 @@ class AsyncRoutes(AsyncTransport):
     ) -> None:
         """Reports messages, a conversation or a user.
 
-        :param conversation: Without it the user is reported.
-        :param seqs: Up to 20 messages. Without any the conversation is reported.
-        :param user: The reported user. In a live room: who wrote what the text quotes.
+        :param conversation: The conversation that is reported, or that has the reported
+        messages. Without a conversation the report is about the user.
+        :param seqs: The seqs of up to 20 reported messages. Without any, the report is about the
+        conversation.
+        :param user: The reported user. In a live room, this is the author of the words that
+        `text` quotes.
         :param text: A comment for the moderators.
         """
         await self._call(Call(
@@ -3155,10 +3220,10 @@ class AsyncRoutes(AsyncTransport):
         *,
         text: str | None = None,
     ) -> models.Change | None:
-        """Asks for a contact, accepts, removes or blocks one.
+        """Sends or answers a contact request, removes a contact, or blocks a user.
 
-        :param text: The greeting of a request, or the remark.
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
+        :param text: The greeting of a contact request, or the text of a remark.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
             "POST", "/v1/contacts/{name}/{change}",
@@ -3182,8 +3247,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.ContactsPage:
         """Lists your contacts, contact requests or blocked users.
 
-        :param page: Where the page before ended; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of users on the page, up to 256.
         """
         raw = await self._call(Call(
             "GET", "/v1/contacts",
@@ -3218,23 +3283,24 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Sent:
         """Sends a message, and answers once it is durable.
 
-        :param text: Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
-        With `attachments` it may have none.
+        :param text: The text of the message. A message has exactly one of `text`, `file`,
+        `location`, `kind` and `sealed`. With `attachments` it may have none of them.
         :param kind: The kind of a custom message, which the app chooses.
         :param body: The body of a custom message. The node does not look into it.
         :param reply_to: The seq of the message that this one answers.
         :param mentions: The names of the members who are mentioned.
-        :param forwarded: The sender's own name marks a forwarded message. The node drops any
-        other name.
-        :param data: The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
-        :param attachments: Up to 10 files beside a text. One without a text is stored as `file`.
-        An edit does not change them.
-        :param thread: The seq of the message in whose thread this one is a reply.
+        :param forwarded: A sender marks a message as forwarded by putting the sender's own name
+        here. The node drops any other name.
+        :param data: The app's own JSON object, of up to 2 KiB. It is a part of the content, so a
+        recall erases it.
+        :param attachments: The files that go with the text, up to 10. An edit does not change
+        them. A single attachment without a text is stored as `file`, which an edit replaces.
+        :param thread: The seq of the thread's root, if this message is a reply in a thread.
         :param mention_all: All members of the room are mentioned.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = await self._call(Call(
             "POST", "/v1/conversations/{conversation}/messages",
@@ -3278,22 +3344,22 @@ class AsyncRoutes(AsyncTransport):
         with_: list[str] | None = None,
         thread: int | None = None,
     ) -> models.MessagesPage:
-        """Reads messages; without bounds the last 50.
+        """Reads a range of messages, by default the last 50.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param before: Only messages with a lower seq. The page has the last ones of these.
-        :param after: Only messages with a higher seq. The page has the first ones of these.
-        :param since: Only messages from this time on.
-        :param until: Only messages up to this time.
-        :param limit: At most so many, up to 256; by default 50.
-        :param page: The `next` of the answer before.
-        :param shared: With false, the messages that the room shares with members who joined
-        later are left out.
-        :param with_: `people` adds the profiles of the users whom the page names. `data` adds
-        their data.
-        :param thread: Only the replies in the thread of the message with this seq. A page has up
-        to 64.
+        :param before: The page has the last messages whose seq is lower than this.
+        :param after: The page has the first messages whose seq is higher than this.
+        :param since: The page has only messages from this time on.
+        :param until: The page has only messages up to this time.
+        :param limit: The greatest number of messages on the page, up to 256. The default is 50.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param shared: If this is false, the page leaves out the messages that the room shares
+        with members who joined later.
+        :param with_: With `people` in this list, the page includes the profiles of the users
+        whom it names. With `data`, the profiles include the users' data.
+        :param thread: The page has only the replies in the thread whose root has this seq, and
+        at most 64 of them.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages",
@@ -3333,19 +3399,20 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Mailing:
         """Sends a message to each of several users.
 
-        :param to: Up to 256 users, each with @ before the name.
-        :param text: Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
-        With `attachments` it may have none.
+        :param to: The receivers: up to 256 users, each as @ and the name.
+        :param text: The text of the message. A message has exactly one of `text`, `file`,
+        `location`, `kind` and `sealed`. With `attachments` it may have none of them.
         :param kind: The kind of a custom message, which the app chooses.
         :param body: The body of a custom message. The node does not look into it.
         :param mentions: The names of the members who are mentioned.
-        :param forwarded: The sender's own name marks a forwarded message. The node drops any
-        other name.
-        :param data: The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
-        :param attachments: Up to 10 files beside a text. One without a text is stored as `file`.
-        An edit does not change them.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param forwarded: A sender marks a message as forwarded by putting the sender's own name
+        here. The node drops any other name.
+        :param data: The app's own JSON object, of up to 2 KiB. It is a part of the content, so a
+        recall erases it.
+        :param attachments: The files that go with the text, up to 10. An edit does not change
+        them. A single attachment without a text is stored as `file`, which an edit replaces.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = await self._call(Call(
             "POST", "/v1/messages",
@@ -3392,24 +3459,25 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Sent:
         """Edits a message of yours.
 
-        :param text: Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
-        With `attachments` it may have none.
+        :param text: The text of the message. A message has exactly one of `text`, `file`,
+        `location`, `kind` and `sealed`. With `attachments` it may have none of them.
         :param kind: The kind of a custom message, which the app chooses.
         :param body: The body of a custom message. The node does not look into it.
         :param reply_to: The seq of the message that this one answers.
         :param mentions: The names of the members who are mentioned.
-        :param forwarded: The sender's own name marks a forwarded message. The node drops any
-        other name.
-        :param data: The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
-        :param attachments: Up to 10 files beside a text. One without a text is stored as `file`.
-        An edit does not change them.
-        :param thread: The seq of the message in whose thread this one is a reply.
+        :param forwarded: A sender marks a message as forwarded by putting the sender's own name
+        here. The node drops any other name.
+        :param data: The app's own JSON object, of up to 2 KiB. It is a part of the content, so a
+        recall erases it.
+        :param attachments: The files that go with the text, up to 10. An edit does not change
+        them. A single attachment without a text is stored as `file`, which an edit replaces.
+        :param thread: The seq of the thread's root, if this message is a reply in a thread.
         :param mention_all: All members of the room are mentioned.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = await self._call(Call(
             "PATCH", "/v1/conversations/{conversation}/messages/{seq}",
@@ -3452,9 +3520,9 @@ class AsyncRoutes(AsyncTransport):
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         await self._call(Call(
             "DELETE", "/v1/conversations/{conversation}/messages/{seq}",
@@ -3475,11 +3543,11 @@ class AsyncRoutes(AsyncTransport):
         conversation: str,
         seq: int,
     ) -> models.VersionsPage:
-        """Shows what an edited message said before.
+        """Lists the original of a message and its edits.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
+        :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages/{seq}/versions",
@@ -3499,13 +3567,13 @@ class AsyncRoutes(AsyncTransport):
         page: str | None = None,
         limit: int | None = None,
     ) -> models.ReadersPage:
-        """Lists who has read a message.
+        """Lists the members who have read a message.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param page: Where the page before ended; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of readers on the page, up to 256.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages/{seq}/readers",
@@ -3533,10 +3601,10 @@ class AsyncRoutes(AsyncTransport):
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param reaction: An emoji or a word.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param reaction: The reaction, which is an emoji or a word.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         await self._call(Call(
             "PUT", "/v1/conversations/{conversation}/messages/{seq}/reactions",
@@ -3560,13 +3628,13 @@ class AsyncRoutes(AsyncTransport):
         page: str | None = None,
         limit: int | None = None,
     ) -> models.ReactionsPage:
-        """Lists who has reacted to a message, and how.
+        """Lists the users who have reacted to a message, with their reactions.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param page: Where the page before ended; none: the first page.
-        :param limit: At most so many users, up to 256.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of users on the page, up to 256.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages/{seq}/reactions",
@@ -3594,10 +3662,10 @@ class AsyncRoutes(AsyncTransport):
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param reaction: An emoji or a word.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param reaction: The reaction, which is an emoji or a word.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         await self._call(Call(
             "DELETE", "/v1/conversations/{conversation}/messages/{seq}/reactions",
@@ -3623,12 +3691,12 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Thread:
         """Marks the replies to a message as read, or follows or unfollows them.
 
-        :param following: Whether `threads` lists it. After false, no reply or mention makes the
-        user follow it again.
+        :param following: The user follows the thread, so `threads` lists it. Once this is set to
+        false, no reply or mention makes the user follow the thread again.
         :param read: The user has read the replies up to this seq.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
+        :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = await self._call(Call(
             "PUT", "/v1/conversations/{conversation}/threads/{seq}",
@@ -3655,8 +3723,8 @@ class AsyncRoutes(AsyncTransport):
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param page: The `next` of the answer before. It takes the place of `before`.
-        :param limit: At most so many, up to 50.
+        :param page: The `next` of the previous answer. It takes the place of `before`.
+        :param limit: The greatest number of threads on the page, up to 50.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations/{conversation}/threads",
@@ -3686,10 +3754,10 @@ class AsyncRoutes(AsyncTransport):
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param reply_to: The seq of the message that this one answers.
-        :param stoppable: Readers may stop the message. The first piece decides.
-        :param thread: The seq of the message in whose thread this one is a reply.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param stoppable: Readers may stop the message. Only the value in the first piece counts.
+        :param thread: The seq of the thread's root, if this message is a reply in a thread.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = await self._call(Call(
             "POST", "/v1/conversations/{conversation}/growing",
@@ -3718,7 +3786,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> None:
         """Stops a growing message whose writer allows that.
 
-        :param counter: As in the pieces.
+        :param counter: The counter of the growing message, as its pieces have it.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         """
@@ -3745,13 +3813,16 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.ConversationsPage:
         """Lists your conversations.
 
-        :param which: By default those that are shown.
-        :param page: The `next` of the answer before.
-        :param limit: At most so many, up to 256.
-        :param tag: Only rooms with this tag. The totals follow the filters.
-        :param unread: Only conversations that have unread messages, or are marked as unread.
-        :param with_: `people` adds the profiles of the users whom the page names. `data` adds
-        all data.
+        :param which: The list to read. The default is `shown`.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of conversations on the page, up to 256.
+        :param tag: The list has only rooms with this tag. The totals count only the
+        conversations that pass the filters.
+        :param unread: The list has only conversations that have unread messages or are marked as
+        unread.
+        :param with_: With `people` in this list, the page includes the profiles of the users
+        whom it names. With `data`, it includes the app's data of rooms, memberships and
+        profiles.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations",
@@ -3777,13 +3848,15 @@ class AsyncRoutes(AsyncTransport):
         unread_from: int | None = None,
         notify: models.Notify | None = None,
     ) -> models.Conversation:
-        """Pins, mutes or hides a conversation, marks it as unread, or sets what notifies.
+        """Pins, mutes or hides a conversation, marks it as unread, or sets its notifications.
 
-        :param pinned: Pinned conversations stand before others.
-        :param muted_until: The end of the mute; 0 lifts it. The largest number is for ever.
-        :param hidden: A hidden conversation is shown again when something is written in it.
-        :param unread_from: Marks it as unread from this seq on, until the next `read`; 0 lifts
-        the mark. No other user learns of it.
+        :param pinned: A pinned conversation comes before the others in the user's list.
+        :param muted_until: The time at which the mute ends. With 0 the mute is lifted, and with
+        the largest number it never ends.
+        :param hidden: A hidden conversation leaves the list of shown ones until somebody writes
+        in it.
+        :param unread_from: The conversation is marked as unread from this seq on, until the next
+        `read`. With 0 the mark is removed. No other user sees the mark.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         """
@@ -3809,9 +3882,10 @@ class AsyncRoutes(AsyncTransport):
         *,
         seconds: int,
     ) -> models.Change | None:
-        """Sets after how long new messages disappear; in a direct chat your own.
+        """Makes new messages disappear after a time; in a direct chat, only your own.
 
-        :param seconds: From 10 seconds to a year, counted from sending; 0: messages stay.
+        :param seconds: The number of seconds from sending until a message disappears, from 10
+        seconds to a year. With 0, messages stay.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         """
@@ -3833,9 +3907,9 @@ class AsyncRoutes(AsyncTransport):
         *,
         seq: int,
     ) -> models.Conversation:
-        """Marks all messages up to this one as read.
+        """Marks all messages up to the given seq as read.
 
-        :param seq: The number of a message.
+        :param seq: The seq of the message, which is its number in the conversation.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         """
@@ -3855,7 +3929,7 @@ class AsyncRoutes(AsyncTransport):
         self,
         conversation: str,
     ) -> None:
-        """Shows others that you are writing.
+        """Shows others that you are typing.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
@@ -3880,16 +3954,17 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Found:
         """Finds messages that have all of the words.
 
-        :param text: The words.
-        :param before: Only messages with a lower seq; 0: from the head on.
-        :param limit: At most so many.
-        :param prefix: The last word may be the beginning of one. The node needs
-        --search-prefixes.
+        :param text: The words to find. A message must have all of them.
+        :param before: The page has only messages with a lower seq than this. With 0 the search
+        begins at the newest message.
+        :param limit: The greatest number of messages on the page, up to 50.
+        :param prefix: The last word of `text` also matches longer words that begin with it. The
+        node must run with `--search-prefixes`.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param page: The `next` of the answer before. It takes the place of `before`.
-        :param with_: `people` adds the profiles of the users whom the page names. `data` adds
-        their data.
+        :param page: The `next` of the previous answer. It takes the place of `before`.
+        :param with_: With `people` in this list, the page includes the profiles of the users
+        whom it names. With `data`, the profiles include the users' data.
         """
         raw = await self._call(Call(
             "POST", "/v1/conversations/{conversation}/search",
@@ -3944,11 +4019,11 @@ class AsyncRoutes(AsyncTransport):
         size: int,
         from_: int | None = None,
     ) -> models.FileState:
-        """Uploads a part of a file; the answer says how much is held.
+        """Uploads a part of a file; the answer has the number of bytes received so far.
 
         :param sha256: The SHA-256 of the whole file.
-        :param size: The bytes of the whole file.
-        :param from_: How many bytes stand before this part.
+        :param size: The size of the whole file in bytes.
+        :param from_: The number of bytes of the file that come before this part.
         """
         raw = await self._call(Call(
             "PUT", "/v1/files/{sha256}",
@@ -3978,12 +4053,14 @@ class AsyncRoutes(AsyncTransport):
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param ticket: From the `url` of a file or an `avatar_url`. It takes the place of a
-        token.
-        :param index: Which of the message's attachments, from 0 on.
-        :param thumbnail: Downloads the thumbnail of that file.
-        :param range: One range of bytes, as in bytes=0-1023.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param ticket: The ticket from the `url` of a file or from an `avatar_url`. It takes the
+        place of a token.
+        :param index: The position of the file among the message's attachments. The first is 0.
+        :param thumbnail: The request downloads the thumbnail of the file, and not the file
+        itself.
+        :param range: The range of bytes to download, as in bytes=0-1023. A request has at most
+        one range.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages/{seq}/file",
@@ -4011,12 +4088,13 @@ class AsyncRoutes(AsyncTransport):
         index: int | None = None,
         thumbnail: bool | None = None,
     ) -> models.FileState:
-        """Makes a file of a message yours, so that you may send it on.
+        """Makes a file of a message yours, so that you may send it in other messages.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param seq: The number of a message in its conversation.
-        :param thumbnail: As in `get_file`.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param index: The position of the file among the message's attachments. The first is 0.
+        :param thumbnail: The request keeps the thumbnail of the file, and not the file itself.
         """
         raw = await self._call(Call(
             "POST", "/v1/conversations/{conversation}/messages/{seq}/file/keep",
@@ -4052,20 +4130,22 @@ class AsyncRoutes(AsyncTransport):
 
         :param members: The names of the users to add. The creator is a member too, unless the
         room is managed.
-        :param live: Messages are not stored: members who are online get them, or are told how
-        many they missed.
-        :param managed: For API keys: the room has no owner, and only backends invite. A room is
-        also managed if the list of the key's account is full.
-        :param data: For API keys: a JSON object of up to 2 KiB, which current members read.
-        :param tags: For API keys: up to 8 words of 32 bytes, by which members filter their
-        lists.
-        :param directory: For API keys: the directory in which the room is listed unless it is
-        closed.
-        :param unless_blocked: For API keys: the answer is `blocked` if one of the members, of
-        whom there are up to 8, has blocked another.
-        :param sealable: For API keys: any member may seal the managed room.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param live: A live room stores no messages. Members who are online get them, or are told
+        how many they missed.
+        :param managed: A managed room has no owner, and only backends invite. This field needs
+        an API key. A room also becomes managed if the conversation list of the key's account is
+        full.
+        :param data: The app's own JSON object of up to 2 KiB, which current members can read.
+        This field needs an API key.
+        :param tags: The tags by which members filter their lists: up to 8, of up to 32 bytes
+        each. This field needs an API key.
+        :param directory: The directory in which the room is listed, unless its access is
+        `closed`. This field needs an API key.
+        :param unless_blocked: The node refuses the room with `blocked` if one of its members has
+        blocked another. The room may then have up to 8 members. This field needs an API key.
+        :param sealable: Any member may seal the managed room. This field needs an API key.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = await self._call(Call(
             "POST", "/v1/rooms",
@@ -4097,8 +4177,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.RoomsPage:
         """Lists all rooms.
 
-        :param page: The `next` of the answer before; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of entries on the page, up to 256.
         """
         raw = await self._call(Call(
             "GET", "/v1/rooms",
@@ -4151,24 +4231,27 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Change:
         """Changes the settings of a room.
 
-        :param announcement: A text that all members see. An empty one removes it.
-        :param quiet: Only admins may write.
-        :param keep: How long messages are kept, if the deployment does not delete them sooner.
-        :param owner: Offers the room to this member, who may claim it for 7 days. The owner's
-        own name takes the offer back.
-        :param claim: Takes a room that was offered to the user, or has no owner. The former
-        owner becomes an admin.
+        :param announcement: A text that all members see. An empty text removes the announcement.
+        :param quiet: In a quiet room only admins may write.
+        :param keep: The room's retention. The operator's retention applies too, and may delete
+        messages sooner.
+        :param owner: The name of the member to whom the owner offers the room. The member may
+        claim it for 7 days. The owner's own name withdraws the offer.
+        :param claim: Makes the user the owner of a room that was offered to the user or has no
+        owner. The former owner becomes an admin.
         :param inviters: The lowest role that may invite.
-        :param slow: Seconds between two messages of a member.
-        :param newcomers: Seconds after joining in which a member may not write.
-        :param managed: For API keys: the room has no owner any more. The key's own account
-        leaves; another owner becomes an admin.
-        :param data: For API keys: a merge patch (RFC 7396) for the room's data.
-        :param tags: For API keys: all tags of the room.
-        :param directory: For API keys: the directory in which the room is listed unless it is
-        closed; empty: none.
-        :param sealable: For API keys: any member may seal the managed room. A room that is
-        sealed stays so.
+        :param slow: The number of seconds that a member must wait between two messages.
+        :param newcomers: The number of seconds that a new member must wait before writing.
+        :param managed: Makes the room a managed room, which has no owner. If the key's own
+        account was the owner, it leaves the room; another owner becomes an admin. This field
+        needs an API key.
+        :param data: A merge patch (RFC 7396) for the room's data. This field needs an API key.
+        :param tags: The new tags, which replace all tags of the room. This field needs an API
+        key.
+        :param directory: The directory in which the room is listed, unless its access is
+        `closed`. An empty name removes the room from the directory. This field needs an API key.
+        :param sealable: Any member may seal the managed room. A room that is already sealed
+        stays sealed. This field needs an API key.
         :param members_mention_all: Every member may send with `mention_all`, and not only
         admins.
         :param room: The id of a room. API keys may also write key: and the app's key.
@@ -4205,7 +4288,7 @@ class AsyncRoutes(AsyncTransport):
         self,
         room: str,
     ) -> models.Change | None:
-        """Dissolves a room: it can be read, and nothing more.
+        """Dissolves a room, so that members can only read it and leave it.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
@@ -4237,16 +4320,17 @@ class AsyncRoutes(AsyncTransport):
 
         :param members: The names of the users to add. The creator is a member too, unless the
         room is managed.
-        :param live: Messages are not stored: members who are online get them, or are told how
-        many they missed.
-        :param data: For API keys: a JSON object of up to 2 KiB, which current members read.
-        :param tags: For API keys: up to 8 words of 32 bytes, by which members filter their
-        lists.
-        :param directory: For API keys: the directory in which the room is listed unless it is
-        closed.
-        :param unless_blocked: For API keys: the answer is `blocked` if one of the members, of
-        whom there are up to 8, has blocked another.
-        :param sealable: For API keys: any member may seal the managed room.
+        :param live: A live room stores no messages. Members who are online get them, or are told
+        how many they missed.
+        :param data: The app's own JSON object of up to 2 KiB, which current members can read.
+        This field needs an API key.
+        :param tags: The tags by which members filter their lists: up to 8, of up to 32 bytes
+        each. This field needs an API key.
+        :param directory: The directory in which the room is listed, unless its access is
+        `closed`. This field needs an API key.
+        :param unless_blocked: The node refuses the room with `blocked` if one of its members has
+        blocked another. The room may then have up to 8 members. This field needs an API key.
+        :param sealable: Any member may seal the managed room. This field needs an API key.
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
         raw = await self._call(Call(
@@ -4278,7 +4362,7 @@ class AsyncRoutes(AsyncTransport):
         """Pins a message for all members.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param seq: The number of a message in its conversation.
+        :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = await self._call(Call(
             "PUT", "/v1/rooms/{room}/pins/{seq}",
@@ -4298,7 +4382,7 @@ class AsyncRoutes(AsyncTransport):
         """Unpins a message.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param seq: The number of a message in its conversation.
+        :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = await self._call(Call(
             "DELETE", "/v1/rooms/{room}/pins/{seq}",
@@ -4321,10 +4405,10 @@ class AsyncRoutes(AsyncTransport):
         """Reads the pinned messages that you may see.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param limit: At most so many, up to 256; by default 50.
-        :param page: The `next` of the answer before.
-        :param with_: `people` adds the profiles of the users whom the page names. `data` adds
-        their data.
+        :param limit: The greatest number of messages on the page, up to 256. The default is 50.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param with_: With `people` in this list, the page includes the profiles of the users
+        whom it names. With `data`, the profiles include the users' data.
         """
         raw = await self._call(Call(
             "GET", "/v1/rooms/{room}/pins",
@@ -4352,10 +4436,10 @@ class AsyncRoutes(AsyncTransport):
         """Lists the members of a room, and shows its settings.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param page: Where the page before ended; none: the first page.
-        :param limit: At most so many, up to 256.
-        :param with_: `people` adds the profiles of the users whom the page names. `data` adds
-        all data.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of users on the page, up to 256.
+        :param with_: With `people` in this list, the page includes the profiles of the users
+        whom it names. With `data`, it includes the app's data of memberships and profiles.
         """
         raw = await self._call(Call(
             "GET", "/v1/rooms/{room}/members",
@@ -4380,7 +4464,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Change:
         """Adds members.
 
-        :param members: Names of users.
+        :param members: The names of the users to add or remove.
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
         raw = await self._call(Call(
@@ -4404,14 +4488,15 @@ class AsyncRoutes(AsyncTransport):
         muted_until: int | str | None = None,
         data: Mapping[str, Any] | None = None,
     ) -> models.Change:
-        """Appoints or mutes a member, or changes the data of the membership.
+        """Changes a member's role, mute or data.
 
-        :param role: Member or admin. `change_room` offers the room to another owner.
-        :param muted_until: The end of the mute; 0 lifts it.
-        :param data: For API keys: a merge patch (RFC 7396) for the data of their memberships, up
-        to 512 bytes.
+        :param role: The new role, which is `member` or `admin`. To change the owner, offer the
+        room with `change_room`.
+        :param muted_until: The time at which the mute ends. With 0 the mute is lifted.
+        :param data: A merge patch (RFC 7396) for the data of the users' memberships, which has
+        up to 512 bytes. This field needs an API key.
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param member: A user: @ and the name. API keys may also write id: and the app's id.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
             "PATCH", "/v1/rooms/{room}/members/{member}",
@@ -4436,7 +4521,7 @@ class AsyncRoutes(AsyncTransport):
         """Removes a member.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param member: A user: @ and the name. API keys may also write id: and the app's id.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
             "DELETE", "/v1/rooms/{room}/members/{member}",
@@ -4457,14 +4542,14 @@ class AsyncRoutes(AsyncTransport):
         reason: str | None = None,
         wipe: int | None = None,
     ) -> models.Change | None:
-        """Bans a user, and recalls what the user wrote lately.
+        """Bans a user, and can recall the user's recent messages.
 
-        :param until: The end of the ban; 0: for ever.
-        :param reason: Admins and the banned user see it.
-        :param wipe: What they wrote in the last so many seconds is recalled, soon after the
-        answer.
+        :param until: The time at which the ban ends, or 0 if it never ends.
+        :param reason: The reason for the ban. Admins and the banned users see it.
+        :param wipe: The node recalls the users' messages of the last so many seconds, soon after
+        it answers.
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param member: A user: @ and the name. API keys may also write id: and the app's id.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
             "PUT", "/v1/rooms/{room}/bans/{member}",
@@ -4489,7 +4574,7 @@ class AsyncRoutes(AsyncTransport):
         """Ends a ban.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param member: A user: @ and the name. API keys may also write id: and the app's id.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
             "DELETE", "/v1/rooms/{room}/bans/{member}",
@@ -4506,10 +4591,10 @@ class AsyncRoutes(AsyncTransport):
         room: str,
         member: str,
     ) -> models.Change | None:
-        """Lets in a user who has asked.
+        """Admits a user who has asked to join.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param member: A user: @ and the name. API keys may also write id: and the app's id.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
             "PUT", "/v1/rooms/{room}/requests/{member}",
@@ -4526,10 +4611,10 @@ class AsyncRoutes(AsyncTransport):
         room: str,
         member: str,
     ) -> models.Change | None:
-        """Refuses a user who has asked.
+        """Refuses a user who has asked to join.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param member: A user: @ and the name. API keys may also write id: and the app's id.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
             "DELETE", "/v1/rooms/{room}/requests/{member}",
@@ -4549,12 +4634,13 @@ class AsyncRoutes(AsyncTransport):
         page: int | None = None,
         limit: int | None = None,
     ) -> models.RoomLogPage:
-        """Shows admins what was done to people in a room, newest first.
+        """Shows admins the room's log of invitations, bans and mutes, newest first.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
-        :param before: Only entries with a lower number; 0: from the last entry on.
-        :param page: The `next` of the answer before. It takes the place of `before`.
-        :param limit: At most so many, up to 256.
+        :param before: The page has only entries with a lower number than this. With 0 it begins
+        at the newest entry.
+        :param page: The `next` of the previous answer. It takes the place of `before`.
+        :param limit: The greatest number of entries on the page, up to 256.
         """
         raw = await self._call(Call(
             "GET", "/v1/rooms/{room}/log",
@@ -4580,9 +4666,10 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.LinkList:
         """Makes a link into a room; only this answer has its code.
 
-        :param seconds: How long a new link holds; by default 7 days.
-        :param uses: How many may come in by a new link; by default 100.
-        :param code: Of a new link: 16 random bytes. Without them the node draws some.
+        :param seconds: The lifetime of a new link in seconds. The default is 7 days.
+        :param uses: The number of times that a new link can be used. The default is 100.
+        :param code: The code of a new link, which is 16 random bytes. If it is left out, the
+        node chooses one.
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
         raw = await self._call(Call(
@@ -4603,7 +4690,7 @@ class AsyncRoutes(AsyncTransport):
         self,
         room: str,
     ) -> models.LinkList:
-        """Lists your links into a room; for admins all links.
+        """Lists your links into a room; admins get all of its links.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
@@ -4623,10 +4710,11 @@ class AsyncRoutes(AsyncTransport):
         code: str,
         look: bool | None = None,
     ) -> models.Change | models.Invitation:
-        """Enters a room by a link, or shows what the link leads to.
+        """Joins a room by a link, or shows the room to which the link leads.
 
-        :param code: The secret of the link.
-        :param look: Only asks what the link leads to. The answer is `invitation`.
+        :param code: The secret code of the link.
+        :param look: The request only shows the room to which the link leads, and does not join
+        it. The answer is `invitation`.
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
         raw = await self._call(Call(
@@ -4663,7 +4751,7 @@ class AsyncRoutes(AsyncTransport):
         self,
         room: str,
     ) -> models.Change | None:
-        """Enters a room, or asks to be let in (202).
+        """Joins a room, or asks an admin for admission and answers 202.
 
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
@@ -4699,11 +4787,11 @@ class AsyncRoutes(AsyncTransport):
         *,
         temporary: bool | None = None,
     ) -> models.Session:
-        """Creates an account without a password, if there is none, and a token for it.
+        """Makes a device token, and the account without a password if it does not exist.
 
-        :param temporary: The token is for one visit: its device is forgotten an hour after it
-        was used last, and before lasting ones.
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
+        :param temporary: The token is for one visit. The node deletes its device an hour after
+        its last use.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
             "POST", "/v1/users/{name}/sessions",
@@ -4724,11 +4812,12 @@ class AsyncRoutes(AsyncTransport):
         seconds: int | None = None,
         device: str | None = None,
     ) -> models.ShortToken:
-        """Makes a short token for a user, and the account if there is none.
+        """Issues a short token for a user, and creates the account if it does not exist.
 
-        :param seconds: How long the token holds, up to a day; 0: an hour.
-        :param device: The app's word for the device. Without it the device is temporary.
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
+        :param seconds: The lifetime of the token in seconds, up to a day. The default is an
+        hour.
+        :param device: The app's name for the device. Without a name the device is temporary.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
             "POST", "/v1/users/{name}/tokens",
@@ -4750,11 +4839,11 @@ class AsyncRoutes(AsyncTransport):
         page: str | None = None,
         limit: int | None = None,
     ) -> models.ContactsPage:
-        """Lists whom a user has blocked.
+        """Lists the users whom a user has blocked.
 
-        :param name: A user: @ and the name. API keys may also write id: and the app's id.
-        :param page: Where the page before ended; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of users on the page, up to 256.
         """
         raw = await self._call(Call(
             "GET", "/v1/users/{name}/blocks",
@@ -4784,22 +4873,25 @@ class AsyncRoutes(AsyncTransport):
         last: bool | None = None,
         dissolved: bool | None = None,
     ) -> models.Imported:
-        """Brings a part of a conversation from another system.
+        """Imports a part of a conversation from another system.
 
-        :param fingerprint: A hash of all that the conversation is to get. A batch with another
-        one is a `conflict`.
-        :param start: The seq of the first message of this batch, or the one behind all messages.
-        Messages begin at 2 in a room and at 1 in a direct chat, and each reaction takes a seq
-        behind its message. A batch that does not start at the `next` of the conversation is
-        ignored.
-        :param room: Exactly one of `room`, `key` and `users` names the conversation.
+        :param fingerprint: A hash of everything that will be imported into the conversation. A
+        later batch with another fingerprint gets `conflict`.
+        :param start: The seq of this batch's first message, or the seq after all messages if the
+        batch has none. Messages begin at 2 in a room and at 1 in a direct chat, and each
+        reaction takes a seq after its message. The node ignores a batch that does not start at
+        the `next` of the conversation.
+        :param room: The id of the room. A batch names its conversation with exactly one of
+        `room`, `key` and `users`.
         :param key: The app's key of a room.
         :param users: The two users of a direct chat.
-        :param head: The first batch needs it.
-        :param messages: Oldest first. With their reactions they are at most 256.
-        :param last: The import ends with this batch, and the members' lists get the
-        conversation.
-        :param dissolved: With `last`: the room can only be read.
+        :param head: The settings of the conversation. The first batch must have them.
+        :param messages: The messages, oldest first. A batch has at most 256 messages and
+        reactions together.
+        :param last: The import ends with this batch, and the conversation appears in its
+        members' lists.
+        :param dissolved: The room is imported as dissolved, so it can only be read. This field
+        goes with `last`.
         """
         raw = await self._call(Call(
             "POST", "/v1/imports",
@@ -4830,7 +4922,7 @@ class AsyncRoutes(AsyncTransport):
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
-        :param page: Where the page before ended; none: the first page.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations/{conversation}/export",
@@ -4852,8 +4944,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.RoomsPage:
         """Lists all direct chats.
 
-        :param page: The `next` of the answer before; none: the first page.
-        :param limit: At most so many, up to 256.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of entries on the page, up to 256.
         """
         raw = await self._call(Call(
             "GET", "/v1/chats",
@@ -4877,14 +4969,14 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.PulledFeed:
         """Confirms batches of a feed, and leases the next ones.
 
-        :param done: The cursors of batches that are handled. With those of `keep` there are at
-        most 32.
-        :param keep: The cursors of batches whose leases begin again.
-        :param lease: Seconds for which no other worker gets these conversations, 5 to 600; by
-        default 60.
-        :param wait: Seconds for which the request waits for events, up to 30.
-        :param limit: At most so many batches, up to 16; by default 8.
-        :param feed: The id of a webhook with `pull`.
+        :param done: The cursors of the batches that the worker has handled. `done` and `keep`
+        together have at most 32 cursors.
+        :param keep: The cursors of the batches whose leases start again.
+        :param lease: The length of a lease in seconds, from 5 to 600; the default is 60. No
+        other worker gets these conversations during the lease.
+        :param wait: The longest time in seconds that the request waits for events, up to 30.
+        :param limit: The greatest number of batches in the answer, up to 16. The default is 8.
+        :param feed: The id of the feed, which is a webhook that was added with `pull`.
         """
         raw = await self._call(Call(
             "POST", "/v1/feeds/{feed}/pull",
@@ -4912,12 +5004,12 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.SettledFeed:
         """Confirms batches of a feed, or extends their leases.
 
-        :param done: The cursors of batches that are handled. With those of `keep` there are at
-        most 32.
-        :param keep: The cursors of batches whose leases begin again.
-        :param lease: Seconds for which no other worker gets these conversations, 5 to 600; by
-        default 60.
-        :param feed: The id of a webhook with `pull`.
+        :param done: The cursors of the batches that the worker has handled. `done` and `keep`
+        together have at most 32 cursors.
+        :param keep: The cursors of the batches whose leases start again.
+        :param lease: The length of a lease in seconds, from 5 to 600; the default is 60. No
+        other worker gets these conversations during the lease.
+        :param feed: The id of the feed, which is a webhook that was added with `pull`.
         """
         raw = await self._call(Call(
             "POST", "/v1/feeds/{feed}/settle",
@@ -4944,17 +5036,18 @@ class AsyncRoutes(AsyncTransport):
         data: Mapping[str, Any] | None = None,
         idempotency_key: str | None = None,
     ) -> models.Sent:
-        """Writes to everybody.
+        """Sends a message to every account.
 
-        :param text: Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
-        With `attachments` it may have none.
+        :param text: The text of the message. A message has exactly one of `text`, `file`,
+        `location`, `kind` and `sealed`. With `attachments` it may have none of them.
         :param kind: The kind of a custom message, which the app chooses.
         :param body: The body of a custom message. The node does not look into it.
-        :param forwarded: The sender's own name marks a forwarded message. The node drops any
-        other name.
-        :param data: The app's own JSON object, up to 2 KiB. It is content: a recall erases it.
-        :param idempotency_key: Names the request. A repeat changes nothing, and gets the first
-        answer.
+        :param forwarded: A sender marks a message as forwarded by putting the sender's own name
+        here. The node drops any other name.
+        :param data: The app's own JSON object, of up to 2 KiB. It is a part of the content, so a
+        recall erases it.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = await self._call(Call(
             "POST", "/v1/broadcasts",
@@ -4979,10 +5072,11 @@ class AsyncRoutes(AsyncTransport):
         feed: int | None = None,
         limit: int | None = None,
     ) -> models.NoticesPage:
-        """Lists who was away when something was written, from one of 64 feeds.
+        """Lists one shard's notices about users who were offline when a message came.
 
-        :param feed: 0 to 63: each shard has a feed of its own.
-        :param limit: At most so many, up to 256.
+        :param feed: The number of the shard whose notices are wanted, from 0 to 63. Each shard
+        has its own list of notices.
+        :param limit: The greatest number of notices in the answer, up to 256.
         """
         raw = await self._call(Call(
             "GET", "/v1/notices",
@@ -5001,7 +5095,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> None:
         """Confirms notices, so that they do not come again.
 
-        :param notices: All of one feed.
+        :param notices: The notices to confirm. They must all come from the same shard.
         """
         await self._call(Call(
             "POST", "/v1/notices/confirm",
@@ -5018,8 +5112,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> None:
         """Changes your password; all your other devices are logged out.
 
-        :param old: The password until now.
-        :param new: 8 to 256 bytes.
+        :param old: The current password.
+        :param new: The new password, of 8 to 256 bytes.
         """
         await self._call(Call(
             "PUT", "/v1/me/password",

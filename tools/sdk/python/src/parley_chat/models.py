@@ -12,55 +12,55 @@ from ._model import Model, by_tag
 Access: TypeAlias = str | Literal[
     "closed", "open", "by_request"
 ]
-"""How users enter a room."""
+"""The way in which users enter a room."""
 
 
 Alert: TypeAlias = str | Literal[
     "normal", "none", "ring"
 ]
-"""How a message notifies the devices of those who have not read it."""
+"""The way in which a message notifies the devices of members who have not read it."""
 
 
 Audience: TypeAlias = str | Literal[
     "everybody", "contacts", "nobody"
 ]
-"""Who may do something to a user."""
+"""The people to whom a privacy setting gives a right."""
 
 
 ContactChange: TypeAlias = str | Literal[
     "request", "withdraw", "accept", "reject", "remove", "block", "unblock", "remark"
 ]
-"""What the user does about another user."""
+"""The change that the user makes in the relation to another user."""
 
 
 ContactList: TypeAlias = str | Literal[
     "contacts", "asking", "asked", "blocked"
 ]
-"""Which people are listed."""
+"""The people that a list of contacts has."""
 
 
 ContactState: TypeAlias = str | Literal[
     "none", "asking", "asked", "contact"
 ]
-"""Whether two users are contacts."""
+"""The state of the contact between two users."""
 
 
 ConversationKind: TypeAlias = str | Literal[
     "direct", "room", "live"
 ]
-"""What a conversation is."""
+"""The kind of a conversation."""
 
 
 ConversationList: TypeAlias = str | Literal[
     "all", "shown", "hidden"
 ]
-"""Which conversations are listed, and in which order."""
+"""The conversations that a list has, and their order."""
 
 
 DeviceKind: TypeAlias = str | Literal[
     "other", "mobile", "desktop", "web", "bot"
 ]
-"""What a device is. The deployment decides how many of a kind may be online."""
+"""The kind of a device. The operator decides how many devices of one kind may be online."""
 
 
 ErrorCode: TypeAlias = str | Literal[
@@ -76,7 +76,7 @@ ErrorCode: TypeAlias = str | Literal[
     "too_many_attempts", "too_fast", "too_many_connections", "locked", "kicked", "refused",
     "stale_keys", "sealed_only", "no_keys"
 ]
-"""Why a request was refused or a connection was closed. DO NOT RENUMBER."""
+"""The reason why a request was refused or a connection was closed. The numbers never change."""
 
 
 EventKind: TypeAlias = str | Literal[
@@ -88,85 +88,85 @@ EventKind: TypeAlias = str | Literal[
     "directory_changed", "sealed", "sealable_changed", "pinned", "unpinned",
     "mention_all_changed", "disappearing_changed"
 ]
-"""What happened in a room."""
+"""The kind of change that happened in a room."""
 
 
 HistoryAccess: TypeAlias = str | Literal[
     "joined", "shared", "all"
 ]
-"""What the members of a room may read of the time in which they were not in it."""
+"""The part of a room's history that members may read from the time when they were not members."""
 
 
 HookQuestionSubject: TypeAlias = str | Literal[
     "message", "edit", "reaction", "greeting", "title", "announcement", "display_name"
 ]
-"""What the before-send hook is asked about."""
+"""The kind of content that the before-send hook is asked about."""
 
 
 MemberList: TypeAlias = str | Literal[
     "members", "asking", "banned", "newest", "invited"
 ]
-"""Which people of a room are listed."""
+"""The people that a list of a room has."""
 
 
 Notify: TypeAlias = str | Literal[
     "all", "mentions", "none"
 ]
-"""Which messages of a conversation notify a user's devices, and count for the badge."""
+"""The messages of a conversation that notify a user's devices and count for the badge."""
 
 
 PresenceState: TypeAlias = str | Literal[
     "offline", "away", "online"
 ]
-"""Whether a user is there."""
+"""A user is online, away or offline."""
 
 
 PushProvider: TypeAlias = str | Literal[
     "apns", "fcm", "web"
 ]
-"""The service that wakes the devices of a push app."""
+"""The provider that delivers the notifications of a push app."""
 
 
 Reason: TypeAlias = str | Literal[
     "spam", "abuse", "threat", "sexual", "minor", "illegal", "other"
 ]
-"""Why something is reported."""
+"""The reason for a report."""
 
 
 RegistrationMeans: TypeAlias = str | Literal[
     "password", "jwt", "service"
 ]
-"""How an account was created."""
+"""The way in which an account was created."""
 
 
 RemovalScope: TypeAlias = str | Literal[
     "all", "me"
 ]
-"""For whom a message is removed."""
+"""The people for whom a message is removed."""
 
 
 RevisionKind: TypeAlias = str | Literal[
     "edit", "recall", "react", "unreact"
 ]
-"""How a message is changed."""
+"""The kind of change that is made to a message."""
 
 
 Role: TypeAlias = str | Literal[
     "member", "admin", "owner"
 ]
-"""The rank of a member in a room. docs/build/protocol.md has a table of what each may do."""
+"""The rank of a member in a room. docs/build/protocol.md has a table of what each role may do."""
 
 
 TombstoneWhy: TypeAlias = str | Literal[
     "recalled", "hidden"
 ]
-"""Why a message is gone."""
+"""The reason why a message is gone."""
 
 
 Visibility: TypeAlias = str | Literal[
     "contacts", "everyone", "nobody"
 ]
-"""Who may see a user's presence."""
+"""The people who may see a user's presence."""
 
 
 WebhookBatchType: TypeAlias = str | Literal[
@@ -176,7 +176,7 @@ WebhookBatchType: TypeAlias = str | Literal[
 
 
 class AbsenceData(Model):
-    """A message for a user who was away."""
+    """A message was written for a user who was offline."""
 
     user: str
     """The name of the user."""
@@ -188,17 +188,17 @@ class AbsenceData(Model):
     """The seq of the message."""
     time: int
     unread: int
-    """The unread messages of the conversation at that time, with this one."""
+    """The number of unread messages in the conversation at that time, including this one."""
     mentions: int
-    """How many of them mention the user."""
+    """The number of those unread messages that mention the user."""
     mentioned: bool
     """This message mentions the user."""
     device_kinds: list[DeviceKind]
     """The kinds of the user's devices."""
     people: list[Profile] | None = None
-    """With `people`: the users whom the event is about."""
+    """The profiles of the users whom the event is about. Only a webhook with `people` gets them."""
     title: str | None = None
-    """As in the user's list."""
+    """The title of the room, or the name of the other user of a direct chat."""
 
 
 class Account(Model):
@@ -206,12 +206,12 @@ class Account(Model):
 
     name: str
     service: bool
-    """It belongs to a program, not to a person."""
+    """The account belongs to a program, and not to a person."""
     created: int
     last_seen: int
-    """When the last device left; 0: none ever did."""
+    """The time at which the user's last device went offline, or 0 if none ever did."""
     locked: bool
-    """An operator or a backend lets nobody log in."""
+    """An operator or a backend has locked the account, so nobody can log in to it."""
     id: str | None = None
     """The app's id of the user."""
     confined: bool | None = None
@@ -219,68 +219,70 @@ class Account(Model):
 
 
 class AccountsPage(Model):
-    """Some accounts."""
+    """One page of all accounts."""
 
     accounts: list[Account]
     next: str | None = None
-    """Where the next page begins; none: that was all. There may be more though this page is
-    empty."""
+    """The `page` of the next request. It is left out on the last page. An empty page may still
+    be followed by others."""
 
 
 class AddMembersBody(Model):
     """Adds members."""
 
     members: list[str]
-    """Names of users."""
+    """The names of the users to add or remove."""
 
 
 class BanBody(Model):
-    """Bans a user, and recalls what the user wrote lately."""
+    """Bans a user, and can recall the user's recent messages."""
 
     until: int | str | None = None
-    """The end of the ban; 0: for ever."""
+    """The time at which the ban ends, or 0 if it never ends."""
     reason: str | None = None
-    """Admins and the banned user see it."""
+    """The reason for the ban. Admins and the banned users see it."""
     wipe: int | None = None
-    """What they wrote in the last so many seconds is recalled, soon after the answer."""
+    """The node recalls the users' messages of the last so many seconds, soon after it answers."""
 
 
 class BatchesPage(Model):
-    """Events of a feed, which are leased to the worker that asked."""
+    """The batches of a feed's events that are now leased to the worker that asked."""
 
     batches: list[FeedBatch]
     shards: str
-    """The shards for which this answer holds, a bit for each. Other nodes have the events of the
-    others."""
+    """The shards that this answer covers, with one bit for each. Other nodes have the events of
+    the other shards."""
     waited_ms: int
 
 
 class BlockData(Model):
-    """A block, which the other user is not told of."""
+    """A user has blocked or unblocked another user, who is not told of it."""
 
     user: str
     """The name of the user."""
     other: str
-    """The name of the user who is blocked, or was."""
+    """The name of the user who was blocked or unblocked."""
     people: list[Profile] | None = None
-    """With `people`: the users whom the event is about."""
+    """The profiles of the users whom the event is about. Only a webhook with `people` gets them."""
 
 
 class BroadcastBody(Model):
-    """Writes to everybody."""
+    """Sends a message to every account."""
 
     text: str | None = None
-    """Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
-    `attachments` it may have none."""
+    """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
+    and `sealed`. With `attachments` it may have none of them."""
     location: LocationInput | None = None
     kind: str | None = None
     """The kind of a custom message, which the app chooses."""
     body: str | None = None
     """The body of a custom message. The node does not look into it."""
     forwarded: str | None = None
-    """The sender's own name marks a forwarded message. The node drops any other name."""
+    """A sender marks a message as forwarded by putting the sender's own name here. The node
+    drops any other name."""
     data: dict[str, Any] | None = None
-    """The app's own JSON object, up to 2 KiB. It is content: a recall erases it."""
+    """The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases
+    it."""
 
 
 class Change(Model):
@@ -288,54 +290,59 @@ class Change(Model):
 
     room: str
     seq: int
-    """The number of the event in the room."""
+    """The seq of the event in the room."""
     pending: bool
-    """The change is durable, but some members learn of it a little later, or were invited and
-    have to accept."""
+    """The change is durable, but some members will get it a little later, or were invited and
+    have yet to accept."""
     asked: bool
-    """In the answer to `join`: an admin has to approve."""
+    """The user has asked to join, and an admin has yet to approve. Only the answer to `join`
+    sets this field."""
 
 
 class ChangeContactBody(Model):
-    """Asks for a contact, accepts, removes or blocks one."""
+    """Sends or answers a contact request, removes a contact, or blocks a user."""
 
     text: str | None = None
-    """The greeting of a request, or the remark."""
+    """The greeting of a contact request, or the text of a remark."""
 
 
 class ChangeConversationBody(Model):
-    """Pins, mutes or hides a conversation, marks it as unread, or sets what notifies."""
+    """Pins, mutes or hides a conversation, marks it as unread, or sets its notifications."""
 
     pinned: bool | None = None
-    """Pinned conversations stand before others."""
+    """A pinned conversation comes before the others in the user's list."""
     muted_until: int | str | None = None
-    """The end of the mute; 0 lifts it. The largest number is for ever."""
+    """The time at which the mute ends. With 0 the mute is lifted, and with the largest number it
+    never ends."""
     hidden: bool | None = None
-    """A hidden conversation is shown again when something is written in it."""
+    """A hidden conversation leaves the list of shown ones until somebody writes in it."""
     unread_from: int | None = None
-    """Marks it as unread from this seq on, until the next `read`; 0 lifts the mark. No other
-    user learns of it."""
+    """The conversation is marked as unread from this seq on, until the next `read`. With 0 the
+    mark is removed. No other user sees the mark."""
     notify: Notify | None = None
 
 
 class ChangeMemberBody(Model):
-    """Appoints or mutes a member, or changes the data of the membership."""
+    """Changes a member's role, mute or data."""
 
     role: Role | None = None
-    """Member or admin. `change_room` offers the room to another owner."""
+    """The new role, which is `member` or `admin`. To change the owner, offer the room with
+    `change_room`."""
     muted_until: int | str | None = None
-    """The end of the mute; 0 lifts it."""
+    """The time at which the mute ends. With 0 the mute is lifted."""
     data: dict[str, Any] | None = None
-    """For API keys: a merge patch (RFC 7396) for the data of their memberships, up to 512 bytes."""
+    """A merge patch (RFC 7396) for the data of the users' memberships, which has up to 512
+    bytes. This field needs an API key."""
 
 
 class ChangeOwnProfileBody(Model):
-    """Changes your profile, and who sees whether you are online."""
+    """Changes your profile, and the audience of your presence."""
 
     display_name: str | None = None
-    """The name that people see; may be empty."""
+    """The name that people see. It may be empty."""
     avatar: str | None = None
-    """Where the user's picture is. file:SHA256 names a file that the user has uploaded."""
+    """The address of the user's picture. The form file:SHA256 names a file that the user has
+    uploaded."""
     visibility: Visibility | None = None
 
 
@@ -343,24 +350,24 @@ class ChangePasswordBody(Model):
     """Changes your password; all your other devices are logged out."""
 
     old: str
-    """The password until now."""
+    """The current password."""
     new: str
-    """8 to 256 bytes."""
+    """The new password, of 8 to 256 bytes."""
 
 
 class ChangePrivacyBody(Model):
     """Sets who may write to you, add you to rooms and mention you."""
 
     write: Audience | None = None
-    """Who may begin a direct chat."""
+    """The people who may begin a direct chat with the user."""
     add: Audience | None = None
-    """Who may add the user to rooms. Others can only invite."""
+    """The people who may add the user to rooms. Others can only invite the user."""
     mention: Audience | None = None
-    """Whose mentions count and notify."""
+    """The people whose mentions of the user count and notify."""
     receipts: bool | None = None
-    """Whether others see what the user read, and the user what they read."""
+    """Others see how far the user has read, and the user sees how far they have read."""
     listed: bool | None = None
-    """Whether others find the user in the public directory."""
+    """Other users can find the user in the public directory."""
 
 
 class ChangeRoomBody(Model):
@@ -368,36 +375,39 @@ class ChangeRoomBody(Model):
 
     title: str | None = None
     announcement: str | None = None
-    """A text that all members see. An empty one removes it."""
+    """A text that all members see. An empty text removes the announcement."""
     access: Access | None = None
     quiet: bool | None = None
-    """Only admins may write."""
+    """In a quiet room only admins may write."""
     keep: RetentionInput | None = None
-    """How long messages are kept, if the deployment does not delete them sooner."""
+    """The room's retention. The operator's retention applies too, and may delete messages
+    sooner."""
     owner: str | None = None
-    """Offers the room to this member, who may claim it for 7 days. The owner's own name takes
-    the offer back."""
+    """The name of the member to whom the owner offers the room. The member may claim it for 7
+    days. The owner's own name withdraws the offer."""
     claim: Literal[True] | None = None
-    """Takes a room that was offered to the user, or has no owner. The former owner becomes an
-    admin."""
+    """Makes the user the owner of a room that was offered to the user or has no owner. The
+    former owner becomes an admin."""
     inviters: Role | None = None
     """The lowest role that may invite."""
     slow: int | None = None
-    """Seconds between two messages of a member."""
+    """The number of seconds that a member must wait between two messages."""
     newcomers: int | None = None
-    """Seconds after joining in which a member may not write."""
+    """The number of seconds that a new member must wait before writing."""
     history: HistoryAccess | None = None
     managed: Literal[True] | None = None
-    """For API keys: the room has no owner any more. The key's own account leaves; another owner
-    becomes an admin."""
+    """Makes the room a managed room, which has no owner. If the key's own account was the owner,
+    it leaves the room; another owner becomes an admin. This field needs an API key."""
     data: dict[str, Any] | None = None
-    """For API keys: a merge patch (RFC 7396) for the room's data."""
+    """A merge patch (RFC 7396) for the room's data. This field needs an API key."""
     tags: list[str] | None = None
-    """For API keys: all tags of the room."""
+    """The new tags, which replace all tags of the room. This field needs an API key."""
     directory: str | None = None
-    """For API keys: the directory in which the room is listed unless it is closed; empty: none."""
+    """The directory in which the room is listed, unless its access is `closed`. An empty name
+    removes the room from the directory. This field needs an API key."""
     sealable: bool | None = None
-    """For API keys: any member may seal the managed room. A room that is sealed stays so."""
+    """Any member may seal the managed room. A room that is already sealed stays sealed. This
+    field needs an API key."""
     members_mention_all: bool | None = None
     """Every member may send with `mention_all`, and not only admins."""
 
@@ -406,8 +416,8 @@ class ChangeThreadBody(Model):
     """Marks the replies to a message as read, or follows or unfollows them."""
 
     following: bool | None = None
-    """Whether `threads` lists it. After false, no reply or mention makes the user follow it
-    again."""
+    """The user follows the thread, so `threads` lists it. Once this is set to false, no reply or
+    mention makes the user follow the thread again."""
     read: int | None = None
     """The user has read the replies up to this seq."""
 
@@ -420,33 +430,34 @@ class ClientId(Model):
 
 
 class ClosedAccount(Model):
-    """An account is closed, and its data is being erased."""
+    """The account is closed, and the node is erasing its data."""
 
     remains: list[str]
-    """What is not erased, for people."""
+    """The kinds of data that are not erased, in English words."""
 
 
 class Closing(Model):
-    """Push: the node is about to close this connection, and says why."""
+    """The node pushes this before it closes the connection, with the reason."""
 
     code: ErrorCode
     text: str
-    """The cause, for people."""
+    """The cause in English words, for people to read."""
     retryable: bool
-    """Whether the same request, with the same client message id, may succeed later."""
+    """This is true if the same request, with the same client message id, may succeed later."""
     elsewhere: list[str]
-    """Where other nodes listen for clients, best first. Go there at once."""
+    """The client addresses of other nodes, best first. The client should connect there at once."""
     stopped: bool | None = None
-    """With `conflict`, to the writer of a growing message: a reader has stopped it."""
+    """A reader has stopped the growing message. The writer gets this field with the code
+    `conflict`."""
     retry_after_ms: int | None = None
-    """If the request may be repeated: after so many milliseconds."""
+    """The number of milliseconds after which the request may be repeated, if it is retryable."""
 
 
 class ConfirmNoticesBody(Model):
     """Confirms notices, so that they do not come again."""
 
     notices: list[NoticePlaceInput]
-    """All of one feed."""
+    """The notices to confirm. They must all come from the same shard."""
 
 
 class Contact(Model):
@@ -456,11 +467,11 @@ class Contact(Model):
     name: str
     state: ContactState
     since: int
-    """When the state began."""
+    """The time at which the state began."""
     greeting: str
     """The text of the contact request."""
     remark: str
-    """The user's own note."""
+    """The user's own note about the other user."""
     blocked: bool
     """The user has blocked the other user."""
 
@@ -469,9 +480,9 @@ class ContactAcceptedEvent(Model):
     """Two users have become contacts."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["contact.accepted"]
     data: ContactData
 
@@ -480,42 +491,42 @@ class ContactData(Model):
     """Two users who are contacts now."""
 
     user: str
-    """The user who has accepted."""
+    """The name of the user who accepted the contact request."""
     contact: str
-    """The user who had asked."""
+    """The name of the user who sent the contact request."""
     people: list[Profile] | None = None
-    """With `people`: both users."""
+    """The profiles of both users. Only a webhook with `people` gets them."""
 
 
 class ContactsPage(Model):
-    """Some contacts, contact requests or blocked users."""
+    """One page of contacts, contact requests or blocked users."""
 
     contacts: list[Contact]
     total: int
-    """How many people this list has on all pages."""
+    """The number of people on all pages of this list."""
     next: str | None = None
-    """The `page` of the next request; none: that was all."""
+    """The `page` of the next request. It is left out on the last page."""
 
 
 class ContentMessage(Model):
-    """What a person or a bot wrote."""
+    """A message that a person or a bot wrote."""
 
     conversation: str
     seq: int
-    """1, 2, 3 ... without a gap in each conversation."""
+    """The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap."""
     ordinal: int
-    """The number of countable messages up to this one. Unread is the ordinal of the head less
-    that of the read cursor."""
+    """The number of messages up to this one, without events and changes. The unread count is the
+    ordinal of the last message minus the ordinal at the read cursor."""
     time: int
-    """When it was stored."""
+    """The time at which the node stored the message."""
     sender_id: str
     sender: str
     """The name of the sender."""
     type: Literal["message"]
     client_id: ClientId | None = None
     text: str | None = None
-    """Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
-    `attachments` it may have none."""
+    """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
+    and `sealed`. With `attachments` it may have none of them."""
     file: File | None = None
     location: Location | None = None
     kind: str | None = None
@@ -527,35 +538,39 @@ class ContentMessage(Model):
     mentions: list[str] | None = None
     """The names of the members who are mentioned."""
     forwarded: str | None = None
-    """The sender's own name marks a forwarded message. The node drops any other name."""
+    """A sender marks a message as forwarded by putting the sender's own name here. The node
+    drops any other name."""
     interrupted: bool | None = None
-    """The text grew and was not finished. Only the node sets it."""
+    """The message was a growing message that its writer did not finish. Only the node sets this
+    field."""
     data: dict[str, Any] | None = None
-    """The app's own JSON object, up to 2 KiB. It is content: a recall erases it."""
+    """The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases
+    it."""
     sealed: Sealed | None = None
     attachments: list[File] | None = None
-    """Up to 10 files beside a text. One without a text is stored as `file`. An edit does not
-    change them."""
+    """The files that go with the text, up to 10. An edit does not change them. A single
+    attachment without a text is stored as `file`, which an edit replaces."""
     thread: int | None = None
-    """The seq of the message in whose thread this one is a reply."""
+    """The seq of the thread's root, if this message is a reply in a thread."""
     mention_all: bool | None = None
     """All members of the room are mentioned."""
     expires: int | None = None
-    """When the message disappears. Only the node sets it."""
+    """The time at which the message disappears. Only the node sets this field."""
     fallback: int | None = None
-    """Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand
-    for the attachments."""
+    """The number of characters at the end of `text` that stand for the attachments. Only a
+    WebSocket whose `hello` lacks `rich` gets this field."""
     alert: Alert | None = None
     edited: int | None = None
-    """In history: the seq of the last edit."""
+    """The seq of the last edit. Only history has this field."""
     reactions: dict[str, int] | None = None
-    """In history: how many members react in each way."""
+    """The number of members who have reacted, for each reaction. Only history has this field."""
     reaction_records: dict[str, int] | None = None
-    """In history: the seq of the latest reaction of each kind, by which an admin recalls it."""
+    """The seq of the latest reaction of each kind, by which an admin recalls it. Only history
+    has this field."""
     replies: int | None = None
-    """In history: how many replies its thread has."""
+    """The number of replies in the message's thread. Only history has this field."""
     last_reply: int | None = None
-    """In history: the seq of the last one."""
+    """The seq of the last reply in the message's thread. Only history has this field."""
 
 
 class Conversation(Model):
@@ -570,34 +585,38 @@ class Conversation(Model):
     read: int
     """The seq up to which the user has read."""
     unread: int
-    """How many messages are unread."""
+    """The number of unread messages."""
     first_seq: int
     """The user sees messages from this seq on."""
     last_seq: int
-    """A user who has left sees messages up to this seq; 0: the user is a member."""
+    """The last seq that a user who has left can see, or 0 while the user is a member."""
     mentions: int
-    """How many of the unread messages mention the user, as far as they were counted."""
+    """The number of unread messages that mention the user. The node counts up to 1,000, and in a
+    push the number may be too small."""
     active: int
-    """When something last happened in it."""
+    """The time of the last activity in the conversation."""
     pinned: bool
     muted_until: int | str
-    """0: it is not muted."""
+    """The time at which the user's mute of the conversation ends, or 0 if it is not muted."""
     hidden: bool
     last: Message | None = None
     """The last message. In Cap'n Proto it is a framed ServerFrame."""
     trimmed: bool | None = None
-    """In a push: what lies before `first_seq` and has not come was deleted because of its age."""
+    """Retention has deleted the messages before `first_seq` that this device has not received.
+    Only a push has this field."""
     next: int | None = None
-    """In a push: the seq with which this device goes on, unless it holds more already."""
+    """The seq of the next message that the node pushes to this device, unless the device already
+    holds more. Only a push has this field."""
     tags: list[str] | None = None
     data: dict[str, Any] | None = None
-    """The data of the room, if it was asked for. Only current members get it."""
+    """The app's data of the room, if the request asked for it. Only current members get it."""
     member_data: dict[str, Any] | None = None
-    """The same of the user's membership."""
+    """The app's data of the user's membership, if the request asked for it. Only current members
+    get it."""
     sealed: bool | None = None
-    """Its messages are encrypted end to end."""
+    """The messages of the conversation are encrypted end to end."""
     unread_from: int | None = None
-    """The user has marked it as unread from this seq on."""
+    """The user has marked the conversation as unread from this seq on."""
     notify: Notify | None = None
 
 
@@ -606,7 +625,7 @@ class ConversationHead(Model):
     `time`."""
 
     time: int
-    """When it was created. No message is older."""
+    """The time at which the conversation was created. No message may be older."""
     title: str | None = None
     announcement: str | None = None
     access: Access | None = None
@@ -619,7 +638,7 @@ class ConversationHead(Model):
     directory: str | None = None
     members_mention_all: bool | None = None
     disappearing: int | None = None
-    """Seconds after which new messages disappear."""
+    """The number of seconds after which new messages disappear."""
 
 
 class ConversationHeadInput(Model):
@@ -627,7 +646,7 @@ class ConversationHeadInput(Model):
     `time`."""
 
     time: int | str
-    """When it was created. No message is older."""
+    """The time at which the conversation was created. No message may be older."""
     title: str | None = None
     announcement: str | None = None
     access: Access | None = None
@@ -640,29 +659,29 @@ class ConversationHeadInput(Model):
     directory: str | None = None
     members_mention_all: bool | None = None
     disappearing: int | None = None
-    """Seconds after which new messages disappear."""
+    """The number of seconds after which new messages disappear."""
 
 
 class ConversationsPage(Model):
-    """Some of the user's conversations."""
+    """One page of the user's conversations."""
 
     conversations: list[Conversation]
     total: int
-    """How many conversations this list has on all pages."""
+    """The number of conversations on all pages of this list."""
     unread: int
-    """The unread messages of all conversations that are shown and not muted."""
+    """The number of unread messages in all conversations that are shown and not muted."""
     muted_unread: int
-    """The unread messages of all conversations that are shown and muted."""
+    """The number of unread messages in all conversations that are shown and muted."""
     mentions: int
-    """The mentions in all conversations that are shown. They are counted only when those are
-    asked for."""
+    """The number of unread mentions in all conversations that are shown. The node counts them
+    only for the list `shown`."""
     people: list[Profile] | None = None
-    """The profiles of the users whom this page names, if they were asked for."""
+    """The profiles of the users whom this page names, if the request asked for them."""
     badge: int | None = None
-    """The number that notifications put on the app's icon. It is counted while the user has a
-    push token."""
+    """The number that notifications put on the app's icon. The node counts it only while the
+    user has a push token."""
     next: str | None = None
-    """The `page` of the next request; none: that was all."""
+    """The `page` of the next request. It is left out on the last page."""
 
 
 class CreateRoomBody(Model):
@@ -673,23 +692,26 @@ class CreateRoomBody(Model):
     """The names of the users to add. The creator is a member too, unless the room is managed."""
     access: Access | None = None
     live: bool | None = None
-    """Messages are not stored: members who are online get them, or are told how many they
+    """A live room stores no messages. Members who are online get them, or are told how many they
     missed."""
     managed: bool | None = None
-    """For API keys: the room has no owner, and only backends invite. A room is also managed if
-    the list of the key's account is full."""
+    """A managed room has no owner, and only backends invite. This field needs an API key. A room
+    also becomes managed if the conversation list of the key's account is full."""
     history: HistoryAccess | None = None
     data: dict[str, Any] | None = None
-    """For API keys: a JSON object of up to 2 KiB, which current members read."""
+    """The app's own JSON object of up to 2 KiB, which current members can read. This field needs
+    an API key."""
     tags: list[str] | None = None
-    """For API keys: up to 8 words of 32 bytes, by which members filter their lists."""
+    """The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field
+    needs an API key."""
     directory: str | None = None
-    """For API keys: the directory in which the room is listed unless it is closed."""
+    """The directory in which the room is listed, unless its access is `closed`. This field needs
+    an API key."""
     unless_blocked: bool | None = None
-    """For API keys: the answer is `blocked` if one of the members, of whom there are up to 8,
-    has blocked another."""
+    """The node refuses the room with `blocked` if one of its members has blocked another. The
+    room may then have up to 8 members. This field needs an API key."""
     sealable: bool | None = None
-    """For API keys: any member may seal the managed room."""
+    """Any member may seal the managed room. This field needs an API key."""
 
 
 class DeletionData(Model):
@@ -698,7 +720,7 @@ class DeletionData(Model):
     user: str
     """The name of the user."""
     people: list[Profile] | None = None
-    """With `people`: the users whom the event is about."""
+    """The profiles of the users whom the event is about. Only a webhook with `people` gets them."""
     id: str | None = None
     """The app's id of the user."""
 
@@ -709,29 +731,30 @@ class Device(Model):
     device: str
     kind: DeviceKind
     label: str
-    """What the user calls it."""
+    """The user's name for the device."""
     created: int
-    """0: not known."""
+    """The time at which the device was created, or 0 if it is unknown."""
     last_used: int
-    """Exact to some minutes."""
+    """The time at which the device was last used, accurate to a few minutes."""
     expires: int
-    """When its token ends unless it is used before; 0: never."""
+    """The time at which the device's token expires unless it is used before, or 0 if it never
+    expires."""
     online: bool
     current: bool
-    """It is the device that asks."""
+    """This is the device that sent the request."""
     address: str
-    """The IP address of its last login; empty: not known."""
+    """The IP address of the device's last login. It is empty if it is unknown."""
     has_keys: bool | None = None
-    """It has published keys for sealed conversations."""
+    """The device has published keys for sealed conversations."""
 
 
 class DeviceAddedEvent(Model):
     """A device logged in for the first time. Temporary devices cause no event."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["device.added"]
     data: DeviceData
 
@@ -744,7 +767,7 @@ class DeviceData(Model):
     device: str
     kind: DeviceKind
     people: list[Profile] | None = None
-    """With `people`: the users whom the event is about."""
+    """The profiles of the users whom the event is about. Only a webhook with `people` gets them."""
     label: str | None = None
 
 
@@ -752,34 +775,34 @@ class DeviceList(Model):
     """The user's devices."""
 
     devices: list[Device]
-    """The one that was used last comes first."""
+    """The devices, with the most recently used first."""
 
 
 class DeviceRevokedEvent(Model):
     """A device was logged out for good."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["device.revoked"]
     data: DeviceData
 
 
 class Dropped(Model):
-    """Messages of a live room that a device has missed."""
+    """A device has missed messages of a live room."""
 
     conversation: str
     count: int
-    """How many lie between the one shown last and the next."""
+    """The number of messages that the device has missed since the last one that it got."""
 
 
 class EditMessageBody(Model):
     """Edits a message of yours."""
 
     text: str | None = None
-    """Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
-    `attachments` it may have none."""
+    """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
+    and `sealed`. With `attachments` it may have none of them."""
     file: FileInput | None = None
     location: LocationInput | None = None
     kind: str | None = None
@@ -792,40 +815,44 @@ class EditMessageBody(Model):
     mentions: list[str] | None = None
     """The names of the members who are mentioned."""
     forwarded: str | None = None
-    """The sender's own name marks a forwarded message. The node drops any other name."""
+    """A sender marks a message as forwarded by putting the sender's own name here. The node
+    drops any other name."""
     data: dict[str, Any] | None = None
-    """The app's own JSON object, up to 2 KiB. It is content: a recall erases it."""
+    """The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases
+    it."""
     attachments: list[FileInput] | None = None
-    """Up to 10 files beside a text. One without a text is stored as `file`. An edit does not
-    change them."""
+    """The files that go with the text, up to 10. An edit does not change them. A single
+    attachment without a text is stored as `file`, which an edit replaces."""
     thread: int | None = None
-    """The seq of the message in whose thread this one is a reply."""
+    """The seq of the thread's root, if this message is a reply in a thread."""
     mention_all: bool | None = None
     """All members of the room are mentioned."""
     alert: Alert | None = None
 
 
 class EnterByLinkBody(Model):
-    """Enters a room by a link, or shows what the link leads to."""
+    """Joins a room by a link, or shows the room to which the link leads."""
 
     code: str
-    """The secret of the link."""
+    """The secret code of the link."""
     look: bool | None = None
-    """Only asks what the link leads to. The answer is `invitation`."""
+    """The request only shows the room to which the link leads, and does not join it. The answer
+    is `invitation`."""
 
 
 class Error(Model):
-    """A refusal."""
+    """The node has refused a request, or is closing the connection."""
 
     code: ErrorCode
     text: str
-    """The cause, for people."""
+    """The cause in English words, for people to read."""
     retryable: bool
-    """Whether the same request, with the same client message id, may succeed later."""
+    """This is true if the same request, with the same client message id, may succeed later."""
     stopped: bool | None = None
-    """With `conflict`, to the writer of a growing message: a reader has stopped it."""
+    """A reader has stopped the growing message. The writer gets this field with the code
+    `conflict`."""
     retry_after_ms: int | None = None
-    """If the request may be repeated: after so many milliseconds."""
+    """The number of milliseconds after which the request may be repeated, if it is retryable."""
 
 
 class EventMessage(Model):
@@ -833,54 +860,57 @@ class EventMessage(Model):
 
     conversation: str
     seq: int
-    """1, 2, 3 ... without a gap in each conversation."""
+    """The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap."""
     ordinal: int
-    """The number of countable messages up to this one. Unread is the ordinal of the head less
-    that of the read cursor."""
+    """The number of messages up to this one, without events and changes. The unread count is the
+    ordinal of the last message minus the ordinal at the read cursor."""
     time: int
-    """When it was stored."""
+    """The time at which the node stored the message."""
     sender_id: str
     sender: str
     """The name of the sender."""
     type: Literal["event"]
     event_kind: EventKind
     members: list[str]
-    """The names of the users whom it concerns."""
+    """The names of the users whom the event concerns."""
     event: str
-    """The kind in English words, for people."""
+    """The kind of the event in English words, for people to read."""
     client_id: ClientId | None = None
     text: str | None = None
-    """The new title or announcement, or the reason of a ban."""
+    """The new title or announcement, or the reason for a ban."""
     until: int | None = None
-    """The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link."""
+    """The time at which a mute, a ban, an offer of the room or a link ends. With 0 a mute is
+    lifted, and a ban never ends."""
     seconds: int | None = None
-    """The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of
-    `banned`: how far back messages were recalled."""
+    """The new number of seconds, in a `slow_changed`, `newcomers_changed` or
+    `disappearing_changed` event. In a `banned` event, the user's messages of the last so many
+    seconds were recalled."""
     target: int | None = None
-    """The seq of the message in `pinned` and `unpinned`."""
+    """The seq of the message, in a `pinned` or `unpinned` event."""
     role: Role | None = None
-    """The role in `appointed`, `inviters_changed` and `mention_all_changed`."""
+    """The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event."""
     access_kind: Access | None = None
-    """Of `access_changed`."""
+    """The new access, in an `access_changed` event."""
     access: str | None = None
-    """The same in English words."""
+    """The new access in English words, for people to read."""
     keep: Retention | None = None
-    """Of `keep_changed`."""
+    """The new retention, in a `keep_changed` event."""
 
 
 class EventsLostEvent(Model):
-    """Retention has deleted messages before their turn. It passes every filter of event types."""
+    """Retention deleted messages before their events were sent. This event passes every filter
+    of event types."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["events.lost"]
     data: LossData
 
 
 class Exported(Model):
-    """The settings of a conversation, and some of its current and past members."""
+    """The settings of a conversation, and one page of its current and past members."""
 
     conversation: str
     direct: bool
@@ -889,106 +919,114 @@ class Exported(Model):
     members: list[MemberState]
     key: str | None = None
     next: str | None = None
-    """Where the next page begins; none: that was all."""
+    """The `page` of the next request. It is left out on the last page."""
 
 
 class FeedBatch(Model):
-    """Up to 100 events of one conversation or user, in their order."""
+    """A batch has up to 100 events of one conversation or user, in their order."""
 
     cursor: str
-    """Confirms the batch, or extends its lease."""
+    """The cursor with which the worker confirms the batch or extends its lease."""
     events: list[WebhookEvent]
-    """In Cap'n Proto: a JSON array."""
+    """The events of the batch. In Cap'n Proto they are a text that holds a JSON array."""
 
 
 class File(Model):
-    """Refers to a file that the sender has uploaded or keeps."""
+    """A file in a message. The sender must have uploaded the file, or kept it from another
+    message."""
 
     name: str
     type: str
-    """As in MIME: image/png. May be empty."""
+    """The media type of the file, such as image/png. It may be empty."""
     size: int
-    """In bytes."""
+    """The size of the file in bytes."""
     sha256: str
-    """The SHA-256 of the bytes."""
+    """The SHA-256 of the file's bytes."""
     preview: str | None = None
-    """A tiny picture to show until the file is loaded."""
+    """A tiny picture that clients show until the file has loaded."""
     key: str | None = None
-    """Decrypts the file. It stands only inside a sealed body, and nodes refuse it elsewhere."""
+    """The key that decrypts the file. It may appear only inside a sealed body, and the node
+    refuses it elsewhere."""
     thumbnail: Thumbnail | None = None
     duration_ms: int | None = None
-    """The length of a voice note or a film."""
+    """The length of a voice note or a video in milliseconds."""
     waveform: str | None = None
     """The loudness of a voice note from its start to its end, in up to 64 bytes."""
     width: int | None = None
-    """Of a picture or film, in pixels, so that clients can leave room for it."""
+    """The width of a picture or video in pixels, so that clients can reserve space for it."""
     height: int | None = None
+    """The height of a picture or video in pixels."""
     url: str | None = None
-    """Where the bytes are. It opens this file only, for some hours. Requests may have it, and it
-    is ignored."""
+    """The address from which the file can be downloaded. It opens only this file, and expires
+    after some hours. The node ignores it in requests."""
 
 
 class FileInput(Model):
-    """Refers to a file that the sender has uploaded or keeps."""
+    """A file in a message. The sender must have uploaded the file, or kept it from another
+    message."""
 
     name: str
     size: int
-    """In bytes."""
+    """The size of the file in bytes."""
     type: str | None = None
-    """As in MIME: image/png. May be empty."""
+    """The media type of the file, such as image/png. It may be empty."""
     sha256: str | None = None
-    """The SHA-256 of the bytes."""
+    """The SHA-256 of the file's bytes."""
     preview: str | None = None
-    """A tiny picture to show until the file is loaded."""
+    """A tiny picture that clients show until the file has loaded."""
     key: str | None = None
-    """Decrypts the file. It stands only inside a sealed body, and nodes refuse it elsewhere."""
+    """The key that decrypts the file. It may appear only inside a sealed body, and the node
+    refuses it elsewhere."""
     thumbnail: ThumbnailInput | None = None
     duration_ms: int | None = None
-    """The length of a voice note or a film."""
+    """The length of a voice note or a video in milliseconds."""
     waveform: str | None = None
     """The loudness of a voice note from its start to its end, in up to 64 bytes."""
     width: int | None = None
-    """Of a picture or film, in pixels, so that clients can leave room for it."""
+    """The width of a picture or video in pixels, so that clients can reserve space for it."""
     height: int | None = None
+    """The height of a picture or video in pixels."""
     url: str | None = None
-    """Where the bytes are. It opens this file only, for some hours. Requests may have it, and it
-    is ignored."""
+    """The address from which the file can be downloaded. It opens only this file, and expires
+    after some hours. The node ignores it in requests."""
 
 
 class FilePiece(Model):
     """A piece of a download."""
 
     size: int
-    """The bytes of the whole file."""
+    """The size of the whole file in bytes."""
     offset: int
     data: str
-    """Up to the end of the 64 KiB in which `offset` lies."""
+    """The bytes from `offset` to the end of the 64 KiB block in which `offset` lies."""
 
 
 class FileState(Model):
-    """How far an upload has come."""
+    """The progress of an upload."""
 
     held: int
-    """So many bytes from the first on need not be sent again. The upload goes on there."""
+    """The number of bytes from the start of the file that the node holds. The upload continues
+    at this offset."""
     stored: bool
     """The whole file is durable, and messages may name it."""
 
 
 class Found(Model):
-    """Some results of a search."""
+    """One page of the results of a search."""
 
     conversation: str
     messages: list[Message]
-    """Messages as history shows them, newest first."""
+    """The messages that were found, as history shows them, newest first."""
     next: int | None = None
-    """The `before` of the next request; none: that was all. There may be more though this page
-    is empty."""
+    """The `before` of the next request. It is left out on the last page. An empty page may still
+    be followed by others."""
     people: list[Profile] | None = None
-    """The profiles of the users whom this page names, if they were asked for."""
+    """The profiles of the users whom this page names, if the request asked for them."""
 
 
 class Grown(Model):
-    """How many bytes of the text the room has. The next piece begins there."""
+    """The number of bytes of the growing text that the node holds. The next piece begins at this
+    offset."""
 
     held: int
 
@@ -1001,46 +1039,47 @@ class Hidden(Model):
 
 
 class HistoryPage(Model):
-    """Some messages of a conversation, oldest first."""
+    """One page of the messages of a conversation, oldest first."""
 
     conversation: str
     head: int
     """The seq of the last message of the conversation."""
     messages: list[Message]
-    """Each as it was pushed, or with its changes. In Cap'n Proto each is a framed ServerFrame."""
+    """The messages, each as it was pushed or with its later changes. In Cap'n Proto each is a
+    framed ServerFrame."""
     more: bool
-    """There are more behind the last one, or before the first one if the request went back."""
+    """The range has more messages after this page, or before it if the request had `back`."""
     first: int
-    """Messages before this seq were deleted because of their age; 0: none were."""
+    """Retention has deleted the messages before this seq. It is 0 if none were deleted."""
     people: list[Profile] | None = None
-    """The profiles of the users whom this page names, if they were asked for."""
+    """The profiles of the users whom this page names, if the request asked for them."""
 
 
 class HookQuestion(Model):
-    """What the before-send hook receives."""
+    """The body of a request that the node sends to the before-send hook."""
 
     type: str
-    """Always before.send."""
+    """The type is always before.send."""
     timestamp: str
-    """When the request was made, as in RFC 3339."""
+    """The time at which the request was made, in the format of RFC 3339."""
     data: HookQuestionData
 
 
 class HookQuestionData(Model):
-    """What somebody wants to write. A reaction stands in `text`."""
+    """The content that somebody wants to write. For a reaction, `text` has the reaction."""
 
     about: HookQuestionSubject
     sender: str
     sender_id: str
     conversation: str | None = None
     to: str | None = None
-    """The other user, if the sender has named a user and no conversation."""
+    """The name of the other user, if the sender has named a user and not a conversation."""
     client_id: ClientId | None = None
     target: int | None = None
     """The seq of the message that an edit or a reaction is for."""
     text: str | None = None
-    """Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
-    `attachments` it may have none."""
+    """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
+    and `sealed`. With `attachments` it may have none of them."""
     file: File | None = None
     location: Location | None = None
     kind: str | None = None
@@ -1052,25 +1091,28 @@ class HookQuestionData(Model):
     mentions: list[str] | None = None
     """The names of the members who are mentioned."""
     forwarded: str | None = None
-    """The sender's own name marks a forwarded message. The node drops any other name."""
+    """A sender marks a message as forwarded by putting the sender's own name here. The node
+    drops any other name."""
     interrupted: bool | None = None
-    """The text grew and was not finished. Only the node sets it."""
+    """The message was a growing message that its writer did not finish. Only the node sets this
+    field."""
     data: dict[str, Any] | None = None
-    """The app's own JSON object, up to 2 KiB. It is content: a recall erases it."""
+    """The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases
+    it."""
     sealed: bool | None = None
     """The content is encrypted end to end, and is left out."""
     attachments: list[File] | None = None
-    """Up to 10 files beside a text. One without a text is stored as `file`. An edit does not
-    change them."""
+    """The files that go with the text, up to 10. An edit does not change them. A single
+    attachment without a text is stored as `file`, which an edit replaces."""
     thread: int | None = None
-    """The seq of the message in whose thread this one is a reply."""
+    """The seq of the thread's root, if this message is a reply in a thread."""
     mention_all: bool | None = None
     """All members of the room are mentioned."""
     expires: int | None = None
-    """When the message disappears. Only the node sets it."""
+    """The time at which the message disappears. Only the node sets this field."""
     fallback: int | None = None
-    """Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand
-    for the attachments."""
+    """The number of characters at the end of `text` that stand for the attachments. Only a
+    WebSocket whose `hello` lacks `rich` gets this field."""
     alert: Alert | None = None
 
 
@@ -1079,46 +1121,48 @@ class HookVerdict(Model):
 
     allow: bool
     text: str | None = None
-    """Why not. The sender gets up to 256 bytes of it."""
+    """The reason for a refusal. The sender gets up to 256 bytes of it."""
 
 
 class ImportAccountBody(Model):
-    """Creates an account without a password, if there is none, and a token for it."""
+    """Makes a device token, and the account without a password if it does not exist."""
 
     temporary: bool | None = None
-    """The token is for one visit: its device is forgotten an hour after it was used last, and
-    before lasting ones."""
+    """The token is for one visit. The node deletes its device an hour after its last use."""
 
 
 class ImportBatchBody(Model):
-    """Brings a part of a conversation from another system."""
+    """Imports a part of a conversation from another system."""
 
     fingerprint: int | str
-    """A hash of all that the conversation is to get. A batch with another one is a `conflict`."""
+    """A hash of everything that will be imported into the conversation. A later batch with
+    another fingerprint gets `conflict`."""
     start: int
-    """The seq of the first message of this batch, or the one behind all messages. Messages begin
-    at 2 in a room and at 1 in a direct chat, and each reaction takes a seq behind its message. A
-    batch that does not start at the `next` of the conversation is ignored."""
+    """The seq of this batch's first message, or the seq after all messages if the batch has
+    none. Messages begin at 2 in a room and at 1 in a direct chat, and each reaction takes a seq
+    after its message. The node ignores a batch that does not start at the `next` of the
+    conversation."""
     room: str | None = None
-    """Exactly one of `room`, `key` and `users` names the conversation."""
+    """The id of the room. A batch names its conversation with exactly one of `room`, `key` and
+    `users`."""
     key: str | None = None
     """The app's key of a room."""
     users: list[str] | None = None
     """The two users of a direct chat."""
     head: ConversationHeadInput | None = None
-    """The first batch needs it."""
+    """The settings of the conversation. The first batch must have them."""
     messages: list[ImportedMessageInput] | None = None
-    """Oldest first. With their reactions they are at most 256."""
+    """The messages, oldest first. A batch has at most 256 messages and reactions together."""
     members: list[MemberStateInput] | None = None
     bans: list[ImportedBanInput] | None = None
     last: bool | None = None
-    """The import ends with this batch, and the members' lists get the conversation."""
+    """The import ends with this batch, and the conversation appears in its members' lists."""
     dissolved: bool | None = None
-    """With `last`: the room can only be read."""
+    """The room is imported as dissolved, so it can only be read. This field goes with `last`."""
 
 
 class Imported(Model):
-    """How far the import of a conversation has come."""
+    """The progress of the import of a conversation."""
 
     conversation: str
     next: int
@@ -1131,7 +1175,7 @@ class ImportedBanInput(Model):
 
     user: str
     until: int | str | None = None
-    """The end of the ban; 0: for ever."""
+    """The time at which the ban ends, or 0 if it never ends."""
     reason: str | None = None
 
 
@@ -1141,8 +1185,8 @@ class ImportedMessageInput(Model):
     sender: str
     time: int | str
     text: str | None = None
-    """Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
-    `attachments` it may have none."""
+    """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
+    and `sealed`. With `attachments` it may have none of them."""
     file: FileInput | None = None
     location: LocationInput | None = None
     kind: str | None = None
@@ -1154,24 +1198,27 @@ class ImportedMessageInput(Model):
     mentions: list[str] | None = None
     """The names of the members who are mentioned."""
     forwarded: str | None = None
-    """The sender's own name marks a forwarded message. The node drops any other name."""
+    """A sender marks a message as forwarded by putting the sender's own name here. The node
+    drops any other name."""
     interrupted: bool | None = None
-    """The text grew and was not finished. Only the node sets it."""
+    """The message was a growing message that its writer did not finish. Only the node sets this
+    field."""
     data: dict[str, Any] | None = None
-    """The app's own JSON object, up to 2 KiB. It is content: a recall erases it."""
+    """The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases
+    it."""
     sealed: SealedInput | None = None
     attachments: list[FileInput] | None = None
-    """Up to 10 files beside a text. One without a text is stored as `file`. An edit does not
-    change them."""
+    """The files that go with the text, up to 10. An edit does not change them. A single
+    attachment without a text is stored as `file`, which an edit replaces."""
     thread: int | None = None
-    """The seq of the message in whose thread this one is a reply."""
+    """The seq of the thread's root, if this message is a reply in a thread."""
     mention_all: bool | None = None
     """All members of the room are mentioned."""
     expires: int | str | None = None
-    """When the message disappears. Only the node sets it."""
+    """The time at which the message disappears. Only the node sets this field."""
     fallback: int | None = None
-    """Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand
-    for the attachments."""
+    """The number of characters at the end of `text` that stand for the attachments. Only a
+    WebSocket whose `hello` lacks `rich` gets this field."""
     alert: Alert | None = None
     reactions: list[ImportedReactionInput] | None = None
     pinned: bool | None = None
@@ -1185,110 +1232,110 @@ class ImportedReactionInput(Model):
 
 
 class Invitation(Model):
-    """An invitation to a room, or what a link leads to."""
+    """An invitation to a room, or the description of the room to which a link leads."""
 
     room: str
     title: str
     by: str
     """The name of the user who invites."""
     until: int
-    """When it ends; 0: it is over."""
+    """The time at which the invitation ends, or 0 if it has ended."""
     members: int
-    """How many members the room has."""
+    """The number of members of the room."""
 
 
 class InvitationsPage(Model):
-    """Some of the user's invitations."""
+    """One page of the user's invitations."""
 
     invitations: list[Invitation]
     next: str | None = None
-    """The `page` of the next request; none: that was all."""
+    """The `page` of the next request. It is left out on the last page."""
 
 
 class IssueTokenBody(Model):
-    """Makes a short token for a user, and the account if there is none."""
+    """Issues a short token for a user, and creates the account if it does not exist."""
 
     seconds: int | None = None
-    """How long the token holds, up to a day; 0: an hour."""
+    """The lifetime of the token in seconds, up to a day. The default is an hour."""
     device: str | None = None
-    """The app's word for the device. Without it the device is temporary."""
+    """The app's name for the device. Without a name the device is temporary."""
 
 
 class KeyLog(Model):
-    """Some commits of a conversation. Members of a room get those that were made during their
-    stays."""
+    """One page of the commits of a conversation. The members of a room get the commits that were
+    made during their stays."""
 
     epoch: int
-    """The newest epoch; 0: the conversation is not sealed. A past member gets that of the page's
-    last entry, or 0."""
+    """The newest epoch, or 0 if the conversation is not sealed. A past member gets the epoch of
+    the page's last entry, or 0."""
     head: int
     """The seq of the last message."""
     stale: bool
-    """Members or `disappearing` have changed since the last commit, so the next message needs
-    another one."""
+    """The members or `disappearing` have changed since the last commit, so the next message
+    needs a new commit."""
     members: list[str]
-    """The names of the current members. Past members get none, and neither do those of a room of
+    """The names of the current members. The list is empty for past members, and in a room of
     more than 50."""
     entries: list[KeyLogEntry]
     more: bool
-    """There may be more entries behind the last one."""
+    """More entries may follow the last one of this page."""
     disappearing: bool | None = None
-    """Messages of some member disappear, so commits have no history copies."""
+    """The messages of at least one member disappear, so commits have no history copies."""
 
 
 class KeyLogEntry(Model):
-    """One commit."""
+    """One commit in the key log of a conversation."""
 
     epoch: int
     base: int
-    """The epoch before it."""
+    """The epoch on which the commit builds."""
     head: int
-    """The messages of its epoch come behind this seq."""
+    """The messages of this epoch come after this seq."""
     sender_id: str
     commit: str
     welcome: str
     copy_: str
-    """The history copy of the user who asks. Each of the three may be empty."""
+    """The history copy for the user who asks. `commit`, `welcome` and `copy` may each be empty."""
 
 
 class KeysPage(Model):
-    """The public keys of some users."""
+    """The public keys of the users that the request named."""
 
     users: list[UserKeys]
 
 
 class Limits(Model):
-    """What a node offers, and how much."""
+    """The features and limits of a node."""
 
     agent: str
     """The node's program and its version."""
     features: list[str]
     max_text_bytes: int
     max_body_bytes: int
-    """The size of a request's body in JSON."""
+    """The greatest size of a request's JSON body in bytes."""
     max_page: int
-    """The greatest `limit`."""
+    """The greatest `limit` that a request for a page may have."""
     max_receivers: int
-    """The users of one POST /v1/messages."""
+    """The greatest number of receivers of one POST /v1/messages."""
     sign_in_url: str | None = None
-    """Where the web chat sends people to log in."""
+    """The address to which the web chat sends people to log in."""
     advice: str | None = None
-    """What an operator should change about the proxy through which the request came."""
+    """Advice to the operator, if the proxy through which the request came needs another setting."""
 
 
 class Link(Model):
-    """Lets the holders of its code into a room, also into a closed one."""
+    """A link lets anybody who has its code join a room, even a closed one."""
 
     link: str
     by: str
-    """The name of the member who made it."""
+    """The name of the member who made the link."""
     created: int
     until: int
-    """When it ends."""
+    """The time at which the link expires."""
     uses: int
-    """How many uses are left."""
+    """The number of uses that are left."""
     code: str | None = None
-    """The secret. Only the answer to the request that made the link has it."""
+    """The secret code of the link. Only the answer to the request that made the link has it."""
 
 
 class LinkList(Model):
@@ -1302,9 +1349,9 @@ class Location(Model):
     """A place on Earth."""
 
     latitude: float
-    """Degrees north."""
+    """The latitude in degrees north of the equator."""
     longitude: float
-    """Degrees east."""
+    """The longitude in degrees east of Greenwich."""
     label: str
 
 
@@ -1312,9 +1359,9 @@ class LocationInput(Model):
     """A place on Earth."""
 
     latitude: float
-    """Degrees north."""
+    """The latitude in degrees north of the equator."""
     longitude: float
-    """Degrees east."""
+    """The longitude in degrees east of Greenwich."""
     label: str | None = None
 
 
@@ -1325,56 +1372,60 @@ class LockData(Model):
     """The name of the user."""
     until: int | str
     people: list[Profile] | None = None
-    """With `people`: the users whom the event is about."""
+    """The profiles of the users whom the event is about. Only a webhook with `people` gets them."""
 
 
 class LogInBody(Model):
-    """Logs in, and gives the token for all other requests."""
+    """Logs in, and returns the token for all other requests."""
 
     name: str | None = None
     """The name of the user. It may be left out with a JSON Web Token."""
     password: str | None = None
-    """Exactly one of `password`, `token` and `jwt` is given."""
+    """The user's password. A login has exactly one of `password`, `token` and `jwt`."""
     jwt: str | None = None
     """A JSON Web Token of an issuer that the node trusts, with the user as its subject. It
     creates the account if there is none."""
     device: str | None = None
-    """The program's word for this device. With a password or a JSON Web Token, the same word is
-    the same device, with another token. Without a word a new device is created."""
+    """The program's name for this device. A login with a password or a JSON Web Token and the
+    same name gets the same device, with a new token. Without a name the login creates a new
+    device."""
     kind: DeviceKind | None = None
-    """For the list of devices. If it is not given, it stays as it was."""
+    """The kind of the device, for the list of devices. If it is left out, the kind stays as it
+    was."""
     label: str | None = None
-    """What the user calls this device. If it is not given, it stays as it was."""
+    """The user's name for this device. If it is left out, the label stays as it was."""
     temporary: bool | None = None
-    """The program cannot keep a token: the device is forgotten an hour after it was used last."""
+    """The device is temporary, for a program that cannot store a token. The node deletes the
+    device an hour after its last use."""
 
 
 class LossData(Model):
-    """Messages whose events are lost."""
+    """A range of messages whose events are lost."""
 
     conversation: str
     from_: int
-    """The first seq."""
+    """The first seq of the range."""
     to: int
-    """The last seq."""
+    """The last seq of the range."""
 
 
 class Mailing(Model):
-    """What became of a message to several users."""
+    """The outcome of a message to several users."""
 
     results: list[MailingResult]
-    """In the order of `to`."""
+    """One result for each receiver, in the order of `to`."""
 
 
 class MailingResult(Model):
-    """Has either the place of the stored message, or the code of its refusal."""
+    """The result for one receiver has either the place of the stored message or the code of its
+    refusal."""
 
     to: str
     conversation: str | None = None
     seq: int | None = None
     time: int | None = None
     repeated: bool | None = None
-    """It had been stored before."""
+    """The request was a repeat, and the message had been stored before."""
     code: ErrorCode | None = None
 
 
@@ -1382,22 +1433,22 @@ class MakeLinkBody(Model):
     """Makes a link into a room; only this answer has its code."""
 
     seconds: int | None = None
-    """How long a new link holds; by default 7 days."""
+    """The lifetime of a new link in seconds. The default is 7 days."""
     uses: int | None = None
-    """How many may come in by a new link; by default 100."""
+    """The number of times that a new link can be used. The default is 100."""
     code: str | None = None
-    """Of a new link: 16 random bytes. Without them the node draws some."""
+    """The code of a new link, which is 16 random bytes. If it is left out, the node chooses one."""
 
 
 class MarkReadBody(Model):
-    """Marks all messages up to this one as read."""
+    """Marks all messages up to the given seq as read."""
 
     seq: int
-    """The number of a message."""
+    """The seq of the message, which is its number in the conversation."""
 
 
 class Member(Model):
-    """A member of a room, or a user who asks to be let in, is invited or is banned."""
+    """A member of a room, or a user who asks to join, is invited or is banned."""
 
     user_id: str
     name: str
@@ -1407,35 +1458,36 @@ class Member(Model):
     """The seq up to which the member has read."""
     role: Role
     muted_until: int | str
-    """Only admins and the member get it; 0: not muted."""
+    """The time at which the member's mute ends, or 0 if the member is not muted. Only admins and
+    the member get it."""
     since: int | None = None
-    """For admins: when the user came, asked, or was banned or invited."""
+    """The time at which the user joined, asked, or was banned or invited. Only admins get it."""
     until: int | None = None
-    """The end of a ban or an invitation. A ban for ever has none."""
+    """The time at which the ban or invitation ends. A ban that never ends has none."""
     reason: str | None = None
-    """The reason of a ban."""
+    """The reason for the ban."""
     data: dict[str, Any] | None = None
-    """The data of the membership, if it was asked for."""
+    """The app's data of the membership, if the request asked for it."""
 
 
 class MemberAddedEvent(Model):
     """Users were added to a room."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["member.added"]
     data: RoomData
 
 
 class MemberAskedEvent(Model):
-    """A user asks to be let into a room."""
+    """A user asks to join a room."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["member.asked"]
     data: RoomLogData
 
@@ -1444,9 +1496,9 @@ class MemberBannedEvent(Model):
     """Users were banned from a room."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["member.banned"]
     data: RoomLogData
 
@@ -1455,20 +1507,20 @@ class MemberInvitedEvent(Model):
     """Users were invited to a room."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["member.invited"]
     data: RoomLogData
 
 
 class MemberJoinedEvent(Model):
-    """A user entered a room."""
+    """A user joined a room."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["member.joined"]
     data: RoomData
 
@@ -1477,9 +1529,9 @@ class MemberLeftEvent(Model):
     """A member left a room."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["member.left"]
     data: RoomData
 
@@ -1488,20 +1540,20 @@ class MemberMutedEvent(Model):
     """Members were muted, or their mute was lifted."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["member.muted"]
     data: RoomLogData
 
 
 class MemberRefusedEvent(Model):
-    """Users who asked were not let in."""
+    """An admin refused users who had asked to join."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["member.refused"]
     data: RoomLogData
 
@@ -1510,150 +1562,152 @@ class MemberRemovedEvent(Model):
     """Members were removed from a room."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["member.removed"]
     data: RoomData
 
 
 class MemberRoleEvent(Model):
-    """Members have another role."""
+    """Members were given another role."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["member.role"]
     data: RoomData
 
 
 class MemberState(Model):
-    """A current or past member, as imported or exported. By default a member sees and has read
-    everything."""
+    """A current or past member, as it is imported or exported. By default a member sees and has
+    read all messages."""
 
     user: str
     role: Role | None = None
     stays: list[Stay] | None = None
-    """The messages that the member sees, oldest first."""
+    """The ranges of messages that the member sees, oldest first."""
     unread_from: int | None = None
     """The seq of the first message that the member has not read."""
     hidden: list[int] | None = None
-    """Messages that the member has hidden, up to 4,096."""
+    """The seqs of the messages that the member has hidden, up to 4,096."""
     muted_until: int | str | None = None
     data: dict[str, Any] | None = None
     disappearing: int | None = None
-    """In a direct chat: seconds after which the user's new messages disappear."""
+    """The number of seconds after which this user's new messages disappear. Only direct chats
+    have this field."""
 
 
 class MemberStateInput(Model):
-    """A current or past member, as imported or exported. By default a member sees and has read
-    everything."""
+    """A current or past member, as it is imported or exported. By default a member sees and has
+    read all messages."""
 
     user: str
     role: Role | None = None
     stays: list[StayInput] | None = None
-    """The messages that the member sees, oldest first."""
+    """The ranges of messages that the member sees, oldest first."""
     unread_from: int | None = None
     """The seq of the first message that the member has not read."""
     hidden: list[int] | None = None
-    """Messages that the member has hidden, up to 4,096."""
+    """The seqs of the messages that the member has hidden, up to 4,096."""
     muted_until: int | str | None = None
     data: dict[str, Any] | None = None
     disappearing: int | None = None
-    """In a direct chat: seconds after which the user's new messages disappear."""
+    """The number of seconds after which this user's new messages disappear. Only direct chats
+    have this field."""
 
 
 class MemberUnbannedEvent(Model):
     """A ban was lifted."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["member.unbanned"]
     data: RoomLogData
 
 
 class MembersPage(Model):
-    """Some members of a room, and its settings."""
+    """One page of the members of a room, and the room's settings."""
 
     members: list[Member]
     total: int
-    """How many people this list has on all pages."""
+    """The number of people on all pages of this list."""
     access: Access
     quiet: bool
-    """Only admins may write."""
+    """The room is quiet, so only admins may write."""
     announcement: str
     keep: Retention
-    """The setting of the room. The deployment may delete messages sooner."""
+    """The room's own retention. The operator's retention may delete messages sooner."""
     creator: str
     offered_to: str
-    """The member who may claim the room; empty: there is no offer."""
+    """The name of the member who may claim the room. It is empty if there is no offer."""
     inviters: Role
     """The lowest role that may invite."""
     slow: int
-    """Seconds between two messages of a member."""
+    """The number of seconds that a member must wait between two messages."""
     newcomers: int
-    """Seconds after joining in which a member may not write."""
+    """The number of seconds that a new member must wait before writing."""
     history: HistoryAccess | None = None
-    """Left out if it is `joined`."""
+    """The part of the history that members may read. It is left out if it is `joined`."""
     managed: bool | None = None
-    """The room has no owner: backends manage it."""
+    """The room is managed by backends, and has no owner."""
     people: list[Profile] | None = None
-    """The profiles of the users whom this page names, if they were asked for."""
+    """The profiles of the users whom this page names, if the request asked for them."""
     sealed: bool | None = None
-    """Its messages are encrypted end to end."""
+    """The messages of the room are encrypted end to end."""
     sealable: bool | None = None
     """Any member may seal the managed room."""
     members_mention_all: bool | None = None
     """Every member may send with `mention_all`."""
     disappearing: int | None = None
-    """Seconds after which new messages of the user who asks disappear."""
+    """The number of seconds after which new messages of the user who asks disappear."""
     next: str | None = None
-    """The `page` of the next request; none: that was all."""
+    """The `page` of the next request. It is left out on the last page."""
 
 
 class MessageCreatedEvent(Model):
     """A message was stored."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["message.created"]
     data: MessageData
 
 
 class MessageData(Model):
-    """A message, as in history."""
+    """A message, as history shows it."""
 
     conversation: str
     seq: int
-    """1, 2, 3 ... without a gap in each conversation."""
+    """The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap."""
     ordinal: int
-    """The number of countable messages up to this one. Unread is the ordinal of the head less
-    that of the read cursor."""
+    """The number of messages up to this one, without events and changes. The unread count is the
+    ordinal of the last message minus the ordinal at the read cursor."""
     time: int
-    """When it was stored."""
+    """The time at which the node stored the message."""
     sender_id: str
     sender: str
     """The name of the sender."""
     type: str
-    """As in history: message, revision, tombstone or event."""
+    """The type of the entry, as in history: message, revision, tombstone or event."""
     conversation_kind: ConversationKind
     client_id: ClientId | None = None
     to: str | None = None
-    """In a direct chat: the name of the other user, unless that is a service."""
+    """The name of the other user of a direct chat, unless that user is a service."""
     held: bool | None = None
-    """That user does not get the message, because of a block or a setting."""
+    """The other user does not get the message, because of a block or a privacy setting."""
     people: list[Profile] | None = None
-    """With `people`: the sender, the other user of a direct chat, and the members whom an event
-    names."""
+    """The profiles of the sender, of the other user of a direct chat, and of the members whom an
+    event names. Only a webhook with `people` gets them."""
     room: RoomContext | None = None
     text: str | None = None
-    """Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
-    `attachments` it may have none."""
+    """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
+    and `sealed`. With `attachments` it may have none of them."""
     file: File | None = None
     location: Location | None = None
     kind: str | None = None
@@ -1665,25 +1719,28 @@ class MessageData(Model):
     mentions: list[str] | None = None
     """The names of the members who are mentioned."""
     forwarded: str | None = None
-    """The sender's own name marks a forwarded message. The node drops any other name."""
+    """A sender marks a message as forwarded by putting the sender's own name here. The node
+    drops any other name."""
     interrupted: bool | None = None
-    """The text grew and was not finished. Only the node sets it."""
+    """The message was a growing message that its writer did not finish. Only the node sets this
+    field."""
     data: dict[str, Any] | None = None
-    """The app's own JSON object, up to 2 KiB. It is content: a recall erases it."""
+    """The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases
+    it."""
     sealed: bool | None = None
     """The content is encrypted end to end, and is left out."""
     attachments: list[File] | None = None
-    """Up to 10 files beside a text. One without a text is stored as `file`. An edit does not
-    change them."""
+    """The files that go with the text, up to 10. An edit does not change them. A single
+    attachment without a text is stored as `file`, which an edit replaces."""
     thread: int | None = None
-    """The seq of the message in whose thread this one is a reply."""
+    """The seq of the thread's root, if this message is a reply in a thread."""
     mention_all: bool | None = None
     """All members of the room are mentioned."""
     expires: int | None = None
-    """When the message disappears. Only the node sets it."""
+    """The time at which the message disappears. Only the node sets this field."""
     fallback: int | None = None
-    """Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand
-    for the attachments."""
+    """The number of characters at the end of `text` that stand for the attachments. Only a
+    WebSocket whose `hello` lacks `rich` gets this field."""
     alert: Alert | None = None
 
 
@@ -1691,65 +1748,66 @@ class MessageEditedEvent(Model):
     """A message was edited."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["message.edited"]
     data: RevisionData
 
 
 class MessageRecalledEvent(Model):
-    """A message was recalled. One that was recalled before its turn comes only as this, without
-    its text."""
+    """A message was recalled. If that happened before the message's own event was sent, the
+    webhook gets only this event, without the text."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["message.recalled"]
     data: RecallData
 
 
 class MessagesPage(Model):
-    """Some messages of a conversation, oldest first."""
+    """One page of the messages of a conversation, oldest first."""
 
     conversation: str
     head: int
     """The seq of the last message of the conversation."""
     first: int
-    """Messages before this seq were deleted because of their age; 0: none were."""
+    """Retention has deleted the messages before this seq. It is 0 if none were deleted."""
     messages: list[Message]
     next: str | None = None
-    """The `page` of the next request; none: that was all."""
+    """The `page` of the next request. It is left out on the last page."""
     people: list[Profile] | None = None
-    """The profiles of the users whom this page names, if they were asked for."""
+    """The profiles of the users whom this page names, if the request asked for them."""
 
 
 class Notice(Model):
-    """A user was away when a message was written. It has what a push service needs."""
+    """A notice says that a user was offline when a message was written. It has the facts that a
+    push service needs."""
 
     time: int
     """The time of the message."""
     user_id: str
     user: str
-    """The name of the user who was away."""
+    """The name of the user who was offline."""
     conversation: str
     kind: ConversationKind
     title: str
-    """As in the user's list."""
+    """The title of the room, or the name of the other user of a direct chat."""
     sender: str
     """The name of the sender."""
     seq: int
     unread: int
-    """The unread messages of the conversation at that time, with this one."""
+    """The number of unread messages in the conversation at that time, including this one."""
     mentions: int
-    """How many of them mention the user."""
+    """The number of those unread messages that mention the user."""
     mentioned: bool
     """This message mentions the user."""
 
 
 class NoticePlaceInput(Model):
-    """The fields that name a notice. In JSON a notice may come back whole."""
+    """The fields that identify a notice. In JSON a client may send the whole notice back."""
 
     time: int
     user_id: str
@@ -1758,18 +1816,18 @@ class NoticePlaceInput(Model):
 
 
 class NoticesPage(Model):
-    """Some notices of one feed."""
+    """The oldest unconfirmed notices of one shard."""
 
     notices: list[Notice]
-    """Oldest first."""
+    """The notices, oldest first."""
 
 
 class OnlineDay(Model):
-    """A day of UTC."""
+    """The time that a user was online on one UTC day."""
 
     day: str
     seconds: int
-    """For how long at least one device was online."""
+    """The number of seconds for which at least one device was online."""
 
 
 class OnlineSession(Model):
@@ -1779,21 +1837,22 @@ class OnlineSession(Model):
     start: int
     end: int
     online: bool
-    """It still lasts: the end is now."""
+    """The session still lasts, and `end` is the current time."""
     seconds: int
 
 
 class OnlineTimes(Model):
-    """When a user was online."""
+    """The times at which a user was online."""
 
     sessions: list[OnlineSession]
-    """Oldest first, whole, and apart for each device. The last 1,024 of a user are kept."""
+    """The sessions that touch the period, oldest first. Each is given in full and belongs to one
+    device. The node keeps a user's last 1,024 sessions."""
     days: list[OnlineDay]
-    """The days of UTC with some time online, oldest first, within the range that was asked for."""
+    """The UTC days within the period on which the user was online, oldest first."""
 
 
 class PeoplePage(Model):
-    """The profiles of some users."""
+    """The profiles of the users that the request named or found."""
 
     people: list[Profile]
 
@@ -1805,95 +1864,100 @@ class Piece(Model):
     sender_id: str
     sender: str
     counter: str
-    """The stored message has the same sender and counter."""
+    """The counter of the growing message. The stored message will have the same sender and
+    counter."""
     offset: int
-    """How many bytes of UTF-8 stand before it."""
+    """The number of UTF-8 bytes of the text that come before this piece."""
     text: str
-    """Empty: the message still grows, and has `offset` bytes."""
+    """The text of the piece. An empty text means that the message is still growing and has
+    `offset` bytes."""
     reply_to: int | None = None
-    """The seq of the message that it answers."""
+    """The seq of the message that the growing message answers."""
     over: bool | None = None
-    """It grows no more: it was stored, or its writer may not write any more."""
+    """The message has stopped growing, because it was stored or because its writer may no longer
+    write."""
     stoppable: bool | None = None
-    """Readers may stop it."""
+    """Readers may stop the message."""
     thread: int | None = None
-    """The seq of the message in whose thread it grows."""
+    """The seq of the thread's root, if the message grows in a thread."""
 
 
 class Presence(Model):
-    """The presence of a user, as far as it may be seen."""
+    """The presence of a user, as far as the user who asks may see it."""
 
     user_id: str
     name: str
     state: PresenceState
     last_seen: int
-    """When a user who is offline left; 0: not known, or not to be seen."""
+    """The time at which the user went offline, or 0 if it is unknown or hidden."""
 
 
 class PresenceList(Model):
-    """The presence of some users."""
+    """The presence of the users that the request named."""
 
     presences: list[Presence]
-    """In the order in which they were asked for."""
+    """The presences, in the order of the names in the request."""
     visibility: Visibility
-    """Who may see the user who asks."""
+    """The people who may see the presence of the user who asks."""
 
 
 class Privacy(Model):
     """The privacy settings of a user."""
 
     write: Audience
-    """Who may begin a direct chat."""
+    """The people who may begin a direct chat with the user."""
     add: Audience
-    """Who may add the user to rooms. Others can only invite."""
+    """The people who may add the user to rooms. Others can only invite the user."""
     mention: Audience
-    """Whose mentions count and notify."""
+    """The people whose mentions of the user count and notify."""
     receipts: bool
-    """Whether others see what the user read, and the user what they read."""
+    """Others see how far the user has read, and the user sees how far they have read."""
     listed: bool | None = None
-    """Others find the user in the public directory."""
+    """Other users can find the user in the public directory."""
 
 
 class Problem(Model):
-    """A refusal over HTTP (RFC 9457)."""
+    """The body of a refusal over HTTP, as in RFC 9457."""
 
     type: str
-    """urn:parley:error: and the code."""
+    """The type of the problem, which is urn:parley:error: followed by the code."""
     title: str
-    """The cause, for people."""
+    """The cause in English words, for people to read."""
     status: int
     code: ErrorCode
     retryable: bool | None = None
-    """Whether the same request, with the same Idempotency-Key, may succeed later."""
+    """This is true if the same request, with the same Idempotency-Key, may succeed later."""
     request: str | None = None
-    """Names the request in the node's log."""
+    """The id under which the node's log has the request."""
     done: list[str] | None = None
-    """Of a PATCH: the fields that were changed before the refusal."""
+    """The fields that a PATCH request had changed before the refusal."""
     stopped: bool | None = None
-    """With `conflict`: a reader has stopped the growing message."""
+    """A reader has stopped the growing message. The writer gets this field with the code
+    `conflict`."""
 
 
 class Profile(Model):
-    """How a user is shown."""
+    """The public profile of a user."""
 
     user_id: str
     name: str
     display_name: str
-    """The name that people see; may be empty."""
+    """The name that people see. It may be empty."""
     avatar: str
-    """Where the user's picture is. file:SHA256 names a file that the user has uploaded."""
+    """The address of the user's picture. The form file:SHA256 names a file that the user has
+    uploaded."""
     service: bool
-    """It is a program of the deployment, not a person."""
+    """The account belongs to a program of the deployment, and not to a person."""
     id: str | None = None
     """The app's id of the user. Only services get it."""
     data: dict[str, Any] | None = None
-    """What backends have stored about the user."""
+    """The app's own JSON object about the user, which backends write."""
     avatar_url: str | None = None
-    """Where the node serves a picture that the user has uploaded."""
+    """The address at which the node serves the picture that the user has uploaded."""
 
 
 class Proof(Model):
-    """Only a node that has the hash of the token can compute these bytes."""
+    """The answer to `prove`. Only a node that has the hash of the token can compute these bytes."""
 
     bytes: str
 
@@ -1902,70 +1966,73 @@ class PullFeedBody(Model):
     """Confirms batches of a feed, and leases the next ones."""
 
     done: list[str] | None = None
-    """The cursors of batches that are handled. With those of `keep` there are at most 32."""
+    """The cursors of the batches that the worker has handled. `done` and `keep` together have at
+    most 32 cursors."""
     keep: list[str] | None = None
-    """The cursors of batches whose leases begin again."""
+    """The cursors of the batches whose leases start again."""
     lease: int | None = None
-    """Seconds for which no other worker gets these conversations, 5 to 600; by default 60."""
+    """The length of a lease in seconds, from 5 to 600; the default is 60. No other worker gets
+    these conversations during the lease."""
     wait: int | None = None
-    """Seconds for which the request waits for events, up to 30."""
+    """The longest time in seconds that the request waits for events, up to 30."""
     limit: int | None = None
-    """At most so many batches, up to 16; by default 8."""
+    """The greatest number of batches in the answer, up to 16. The default is 8."""
 
 
 class PulledFeed(Model):
-    """Events of a feed, which are leased to the worker that asked."""
+    """The batches of a feed's events that are now leased to the worker that asked."""
 
     batches: list[FeedBatch]
     conflicts: list[str]
-    """Cursors whose leases were over: another worker has their events, or they were confirmed
-    before."""
+    """The cursors whose leases had ended. Another worker has their events, or they were
+    confirmed before."""
 
 
 class PushApp(Model):
-    """A set of credentials that the operator has added."""
+    """A push app is a set of credentials for one push provider, which the operator has added."""
 
     name: str
     provider: PushProvider
     registered: bool
-    """This device has a token for it."""
+    """This device has a push token for the app."""
     public_key: str | None = None
-    """The `application_server_key` of a Web Push subscription, in base64 for URLs."""
+    """The public key in base64url, which a browser needs as the applicationServerKey of its Web
+    Push subscription."""
 
 
 class PushState(Model):
-    """How the user and this device are notified."""
+    """The push settings of the user and of this device."""
 
     apps: list[PushApp]
     quiet_hours: QuietHours | None = None
 
 
 class PushSubscriptionInput(Model):
-    """A browser's push subscription, in the JSON that the browser makes of it."""
+    """A browser's push subscription, in the JSON form that the browser gives it."""
 
     endpoint: str
     keys: PushSubscriptionKeysInput
     expirationTime: float | None = None
-    """The node ignores it."""
+    """The node ignores this field."""
 
 
 class PushSubscriptionKeysInput(Model):
-    """The browser's keys, in base64 for URLs."""
+    """The keys of a browser's push subscription, in base64url."""
 
     p256dh: str
     auth: str
 
 
 class PushWordsInput(Model):
-    """The words that notifications show in place of a text, in the user's language. Each has up
-    to 64 bytes."""
+    """The words that notifications show in place of a message's text, in the user's language.
+    Each has up to 64 bytes."""
 
     message: str | None = None
-    """By default 'New message'."""
+    """The words for a new message. The default is 'New message'."""
     deleted: str | None = None
-    """By default 'Message deleted'."""
+    """The words for a recalled message. The default is 'Message deleted'."""
     call: str | None = None
-    """By default 'Incoming call'."""
+    """The words for a call. The default is 'Incoming call'."""
 
 
 class PutRoomBody(Model):
@@ -1976,85 +2043,92 @@ class PutRoomBody(Model):
     """The names of the users to add. The creator is a member too, unless the room is managed."""
     access: Access | None = None
     live: bool | None = None
-    """Messages are not stored: members who are online get them, or are told how many they
+    """A live room stores no messages. Members who are online get them, or are told how many they
     missed."""
     history: HistoryAccess | None = None
     data: dict[str, Any] | None = None
-    """For API keys: a JSON object of up to 2 KiB, which current members read."""
+    """The app's own JSON object of up to 2 KiB, which current members can read. This field needs
+    an API key."""
     tags: list[str] | None = None
-    """For API keys: up to 8 words of 32 bytes, by which members filter their lists."""
+    """The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field
+    needs an API key."""
     directory: str | None = None
-    """For API keys: the directory in which the room is listed unless it is closed."""
+    """The directory in which the room is listed, unless its access is `closed`. This field needs
+    an API key."""
     unless_blocked: bool | None = None
-    """For API keys: the answer is `blocked` if one of the members, of whom there are up to 8,
-    has blocked another."""
+    """The node refuses the room with `blocked` if one of its members has blocked another. The
+    room may then have up to 8 members. This field needs an API key."""
     sealable: bool | None = None
-    """For API keys: any member may seal the managed room."""
+    """Any member may seal the managed room. This field needs an API key."""
 
 
 class PutUserBody(Model):
     """Creates an account without a password, or changes the given fields."""
 
     display_name: str | None = None
-    """The name that people see; may be empty."""
+    """The name that people see. It may be empty."""
     avatar: str | None = None
-    """Where the user's picture is. file:SHA256 names a file that the user has uploaded."""
+    """The address of the user's picture. The form file:SHA256 names a file that the user has
+    uploaded."""
     locked: bool | None = None
-    """The user cannot log in. A lock of an operator is not changed by this."""
+    """A locked user cannot log in. This field does not change a lock that an operator has set."""
     confined: bool | None = None
-    """The user takes part in the conversations that a backend opens, and reaches nobody else."""
+    """A confined user takes part in the conversations that a backend opens, and reaches nobody
+    else."""
     directory: str | None = None
-    """The directory in which the user is listed and searches, up to 64 bytes; empty: none."""
+    """The directory in which the user is listed and searches, of up to 64 bytes. An empty name
+    removes the user from the directory."""
     data: dict[str, Any] | None = None
     """A merge patch (RFC 7396) for the user's data."""
 
 
 class QuietHours(Model):
-    """The time of each day in which notifications make no sound. Without any field there is
-    none."""
+    """The time of each day in which notifications make no sound. An object without fields means
+    that the user has no quiet hours."""
 
     from_: str | None = None
-    """As in 22:00."""
+    """The time of day at which the quiet hours begin, such as 22:00."""
     to: str | None = None
+    """The time of day at which the quiet hours end, such as 07:00."""
     zone: str | None = None
-    """An IANA time zone, such as Europe/Berlin."""
+    """The IANA time zone of both times, such as Europe/Berlin."""
 
 
 class ReactionAddedEvent(Model):
     """A member reacted to a message."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["reaction.added"]
     data: RevisionData
 
 
 class ReactionRemovedEvent(Model):
-    """A reaction was taken back. If an admin has recalled it, `message` stands in the place of
-    `reaction` and `count`."""
+    """A reaction was taken back. If an admin has recalled it, the event has `message` in place
+    of `reaction` and `count`."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["reaction.removed"]
     data: RevisionData
 
 
 class ReactionsPage(Model):
-    """Some of the users who have reacted to a message."""
+    """One page of the users who have reacted to a message."""
 
     conversation: str
     seq: int
     reactions: list[Reactor]
     next: str | None = None
-    """The `page` of the next request; none: that was all."""
+    """The `page` of the next request. It is left out on the last page."""
 
 
 class Reactor(Model):
-    """How one user has reacted."""
+    """One user's reactions to a message."""
 
     user_id: str
     user: str
@@ -2062,20 +2136,20 @@ class Reactor(Model):
 
 
 class ReadersPage(Model):
-    """Who has received and read a message, apart from its sender."""
+    """The members who have received and read a message, apart from its sender."""
 
     conversation: str
     seq: int
     members: int
-    """How many members can see the message."""
+    """The number of members who can see the message."""
     delivered: int
-    """How many of them have received it."""
+    """The number of those members who have received the message."""
     read: int
-    """How many of them have read it."""
+    """The number of those members who have read the message."""
     readers: list[str]
-    """Some of those who have read it."""
+    """One page of the members who have read the message."""
     next: str | None = None
-    """The `page` of the next request; none: that was all."""
+    """The `page` of the next request. It is left out on the last page."""
 
 
 class RecallData(Model):
@@ -2083,39 +2157,40 @@ class RecallData(Model):
 
     conversation: str
     seq: int
-    """1, 2, 3 ... without a gap in each conversation."""
+    """The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap."""
     ordinal: int
-    """The number of countable messages up to this one. Unread is the ordinal of the head less
-    that of the read cursor."""
+    """The number of messages up to this one, without events and changes. The unread count is the
+    ordinal of the last message minus the ordinal at the read cursor."""
     time: int
-    """When it was stored."""
+    """The time at which the node stored the message."""
     sender_id: str
     sender: str
     """The name of the sender."""
     type: str
-    """As in history: message, revision, tombstone or event."""
+    """The type of the entry, as in history: message, revision, tombstone or event."""
     conversation_kind: ConversationKind
     target: int
     """The seq of the message that was recalled."""
     client_id: ClientId | None = None
     to: str | None = None
-    """In a direct chat: the name of the other user, unless that is a service."""
+    """The name of the other user of a direct chat, unless that user is a service."""
     held: bool | None = None
-    """That user does not get the message, because of a block or a setting."""
+    """The other user does not get the message, because of a block or a privacy setting."""
     people: list[Profile] | None = None
-    """With `people`: the sender, the other user of a direct chat, and the members whom an event
-    names."""
+    """The profiles of the sender, of the other user of a direct chat, and of the members whom an
+    event names. Only a webhook with `people` gets them."""
     room: RoomContext | None = None
     change: RevisionKind | None = None
     why: TombstoneWhy | None = None
     thread: int | None = None
-    """The seq of the message whose thread has lost this reply."""
+    """The seq of the thread's root, if the recalled message was a reply in a thread."""
     expired: bool | None = None
-    """The message has disappeared before its turn. One that disappears later causes no event."""
+    """The message disappeared before its own event was sent. A message that disappears later
+    causes no event."""
 
 
 class Receipt(Model):
-    """How far a member has come in a conversation."""
+    """A receipt says how far a member has received and read a conversation."""
 
     conversation: str
     user_id: str
@@ -2129,9 +2204,10 @@ class RegisterBody(Model):
     """Creates an account."""
 
     name: str
-    """1 to 64 of a-z 0-9 . _ -"""
+    """The name of the new user, which has 1 to 64 of the characters a-z, 0-9, full stop,
+    underscore and hyphen."""
     password: str
-    """8 to 256 bytes."""
+    """The password, of 8 to 256 bytes."""
 
 
 class RegistrationData(Model):
@@ -2141,7 +2217,7 @@ class RegistrationData(Model):
     """The name of the user."""
     by: RegistrationMeans
     people: list[Profile] | None = None
-    """With `people`: the users whom the event is about."""
+    """The profiles of the users whom the event is about. Only a webhook with `people` gets them."""
 
 
 class Report(Model):
@@ -2149,7 +2225,7 @@ class Report(Model):
 
     time: int
     seq: int
-    """0: no message was reported."""
+    """The seq of the reported message, or 0 if no message was reported."""
     user: str
     reason: Reason
     conversation: str | None = None
@@ -2160,11 +2236,12 @@ class ReportBody(Model):
 
     reason: Reason
     conversation: str | None = None
-    """Without it the user is reported."""
+    """The conversation that is reported, or that has the reported messages. Without a
+    conversation the report is about the user."""
     seqs: list[int] | None = None
-    """Up to 20 messages. Without any the conversation is reported."""
+    """The seqs of up to 20 reported messages. Without any, the report is about the conversation."""
     user: str | None = None
-    """The reported user. In a live room: who wrote what the text quotes."""
+    """The reported user. In a live room, this is the author of the words that `text` quotes."""
     text: str | None = None
     """A comment for the moderators."""
 
@@ -2173,66 +2250,70 @@ class ReportList(Model):
     """The reports that the user made."""
 
     reports: list[Report]
-    """Oldest first."""
+    """The reports, oldest first."""
 
 
 class Resolved(Model):
-    """What an app's id or key stands for."""
+    """The user's name or the room's id that an app's id or key stands for."""
 
     name: str | None = None
     room: str | None = None
 
 
 class Retention(Model):
-    """How long messages are kept. A message that is beyond either limit is deleted."""
+    """The limits on how long messages are kept. A message that is beyond either limit is
+    deleted."""
 
     seconds: int
-    """The greatest age; 0: no limit."""
+    """The greatest age of a message in seconds, or 0 for no limit."""
     messages: int
-    """How many of the last messages stay, without events and changes; 0: no limit."""
+    """The number of newest messages that are kept, or 0 for no limit. Events and changes do not
+    count."""
 
 
 class RetentionInput(Model):
-    """How long messages are kept. A message that is beyond either limit is deleted."""
+    """The limits on how long messages are kept. A message that is beyond either limit is
+    deleted."""
 
     seconds: int | None = None
-    """The greatest age; 0: no limit."""
+    """The greatest age of a message in seconds, or 0 for no limit."""
     messages: int | None = None
-    """How many of the last messages stay, without events and changes; 0: no limit."""
+    """The number of newest messages that are kept, or 0 for no limit. Events and changes do not
+    count."""
 
 
 class RevisionData(Model):
-    """A change of a message, as in history."""
+    """A change of a message, as history shows it."""
 
     conversation: str
     seq: int
-    """1, 2, 3 ... without a gap in each conversation."""
+    """The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap."""
     ordinal: int
-    """The number of countable messages up to this one. Unread is the ordinal of the head less
-    that of the read cursor."""
+    """The number of messages up to this one, without events and changes. The unread count is the
+    ordinal of the last message minus the ordinal at the read cursor."""
     time: int
-    """When it was stored."""
+    """The time at which the node stored the message."""
     sender_id: str
     sender: str
     """The name of the sender."""
     type: str
-    """As in history: message, revision, tombstone or event."""
+    """The type of the entry, as in history: message, revision, tombstone or event."""
     conversation_kind: ConversationKind
     target: int
     """The seq of the message that is changed."""
     change: RevisionKind
     client_id: ClientId | None = None
     to: str | None = None
-    """In a direct chat: the name of the other user, unless that is a service."""
+    """The name of the other user of a direct chat, unless that user is a service."""
     held: bool | None = None
-    """That user does not get the message, because of a block or a setting."""
+    """The other user does not get the message, because of a block or a privacy setting."""
     people: list[Profile] | None = None
-    """With `people`: the sender, the other user of a direct chat, and the members whom an event
-    names."""
+    """The profiles of the sender, of the other user of a direct chat, and of the members whom an
+    event names. Only a webhook with `people` gets them."""
     room: RoomContext | None = None
     text: str | None = None
-    """Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
-    `attachments` it may have none."""
+    """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
+    and `sealed`. With `attachments` it may have none of them."""
     file: File | None = None
     location: Location | None = None
     kind: str | None = None
@@ -2244,31 +2325,34 @@ class RevisionData(Model):
     mentions: list[str] | None = None
     """The names of the members who are mentioned."""
     forwarded: str | None = None
-    """The sender's own name marks a forwarded message. The node drops any other name."""
+    """A sender marks a message as forwarded by putting the sender's own name here. The node
+    drops any other name."""
     interrupted: bool | None = None
-    """The text grew and was not finished. Only the node sets it."""
+    """The message was a growing message that its writer did not finish. Only the node sets this
+    field."""
     data: dict[str, Any] | None = None
-    """The app's own JSON object, up to 2 KiB. It is content: a recall erases it."""
+    """The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases
+    it."""
     sealed: bool | None = None
     """The content is encrypted end to end, and is left out."""
     attachments: list[File] | None = None
-    """Up to 10 files beside a text. One without a text is stored as `file`. An edit does not
-    change them."""
+    """The files that go with the text, up to 10. An edit does not change them. A single
+    attachment without a text is stored as `file`, which an edit replaces."""
     thread: int | None = None
-    """The seq of the message in whose thread this one is a reply."""
+    """The seq of the thread's root, if this message is a reply in a thread."""
     mention_all: bool | None = None
     """All members of the room are mentioned."""
     expires: int | None = None
-    """When the message disappears. Only the node sets it."""
+    """The time at which the message disappears. Only the node sets this field."""
     fallback: int | None = None
-    """Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand
-    for the attachments."""
+    """The number of characters at the end of `text` that stand for the attachments. Only a
+    WebSocket whose `hello` lacks `rich` gets this field."""
     alert: Alert | None = None
     reaction: str | None = None
     count: int | None = None
-    """How many members react in this way now."""
+    """The number of members who now react in this way."""
     message: int | None = None
-    """Of the recall of a reaction: the seq of the message that has lost it."""
+    """The seq of the message that has lost a reaction, if this change recalls a reaction."""
 
 
 class RevisionMessage(Model):
@@ -2276,12 +2360,12 @@ class RevisionMessage(Model):
 
     conversation: str
     seq: int
-    """1, 2, 3 ... without a gap in each conversation."""
+    """The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap."""
     ordinal: int
-    """The number of countable messages up to this one. Unread is the ordinal of the head less
-    that of the read cursor."""
+    """The number of messages up to this one, without events and changes. The unread count is the
+    ordinal of the last message minus the ordinal at the read cursor."""
     time: int
-    """When it was stored."""
+    """The time at which the node stored the message."""
     sender_id: str
     sender: str
     """The name of the sender."""
@@ -2291,8 +2375,8 @@ class RevisionMessage(Model):
     change: RevisionKind
     client_id: ClientId | None = None
     text: str | None = None
-    """Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
-    `attachments` it may have none."""
+    """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
+    and `sealed`. With `attachments` it may have none of them."""
     file: File | None = None
     location: Location | None = None
     kind: str | None = None
@@ -2304,30 +2388,33 @@ class RevisionMessage(Model):
     mentions: list[str] | None = None
     """The names of the members who are mentioned."""
     forwarded: str | None = None
-    """The sender's own name marks a forwarded message. The node drops any other name."""
+    """A sender marks a message as forwarded by putting the sender's own name here. The node
+    drops any other name."""
     interrupted: bool | None = None
-    """The text grew and was not finished. Only the node sets it."""
+    """The message was a growing message that its writer did not finish. Only the node sets this
+    field."""
     data: dict[str, Any] | None = None
-    """The app's own JSON object, up to 2 KiB. It is content: a recall erases it."""
+    """The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases
+    it."""
     sealed: Sealed | None = None
     attachments: list[File] | None = None
-    """Up to 10 files beside a text. One without a text is stored as `file`. An edit does not
-    change them."""
+    """The files that go with the text, up to 10. An edit does not change them. A single
+    attachment without a text is stored as `file`, which an edit replaces."""
     thread: int | None = None
-    """The seq of the message in whose thread this one is a reply."""
+    """The seq of the thread's root, if this message is a reply in a thread."""
     mention_all: bool | None = None
     """All members of the room are mentioned."""
     expires: int | None = None
-    """When the message disappears. Only the node sets it."""
+    """The time at which the message disappears. Only the node sets this field."""
     fallback: int | None = None
-    """Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand
-    for the attachments."""
+    """The number of characters at the end of `text` that stand for the attachments. Only a
+    WebSocket whose `hello` lacks `rich` gets this field."""
     alert: Alert | None = None
     reaction: str | None = None
     count: int | None = None
-    """How many members react in this way now."""
+    """The number of members who now react in this way."""
     message: int | None = None
-    """Of the recall of a reaction: the seq of the message that has lost it."""
+    """The seq of the message that has lost a reaction, if this change recalls a reaction."""
 
 
 class Room(Model):
@@ -2338,20 +2425,20 @@ class Room(Model):
     created: int
     access: Access
     live: bool
-    """Its messages are not stored."""
+    """The room is a live room, which stores no messages."""
     dissolved: bool
     managed: bool | None = None
-    """It has no owner: backends manage it."""
+    """The room is managed by backends, and has no owner."""
     history: HistoryAccess | None = None
-    """Left out if it is `joined`."""
+    """The part of the history that members may read. It is left out if it is `joined`."""
     key: str | None = None
     """The app's key of the room. Only services get it."""
     tags: list[str] | None = None
     directory: str | None = None
     data: dict[str, Any] | None = None
-    """Lists of rooms leave it out."""
+    """The app's own JSON object. Lists of rooms leave it out."""
     sealed: bool | None = None
-    """Its messages are encrypted end to end."""
+    """The messages of the room are encrypted end to end."""
     sealable: bool | None = None
     """Any member may seal the managed room."""
 
@@ -2360,15 +2447,16 @@ class RoomChangedEvent(Model):
     """A setting of a room has changed. `event_kind` says which."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["room.changed"]
     data: RoomData
 
 
 class RoomContext(Model):
-    """What a webhook with `room` gets of the room, as it is when the event leaves."""
+    """The key, tags and data of the room at the time when the event is sent. Only a webhook with
+    `room` gets them."""
 
     tags: list[str]
     key: str | None = None
@@ -2379,9 +2467,9 @@ class RoomCreatedEvent(Model):
     """A room was created."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["room.created"]
     data: RoomData
 
@@ -2391,58 +2479,60 @@ class RoomData(Model):
 
     conversation: str
     seq: int
-    """1, 2, 3 ... without a gap in each conversation."""
+    """The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap."""
     ordinal: int
-    """The number of countable messages up to this one. Unread is the ordinal of the head less
-    that of the read cursor."""
+    """The number of messages up to this one, without events and changes. The unread count is the
+    ordinal of the last message minus the ordinal at the read cursor."""
     time: int
-    """When it was stored."""
+    """The time at which the node stored the message."""
     sender_id: str
     sender: str
     """The name of the sender."""
     type: str
-    """As in history: message, revision, tombstone or event."""
+    """The type of the entry, as in history: message, revision, tombstone or event."""
     conversation_kind: ConversationKind
     event_kind: EventKind
     members: list[str]
-    """The names of the users whom it concerns."""
+    """The names of the users whom the event concerns."""
     event: str
-    """The kind in English words, for people."""
+    """The kind of the event in English words, for people to read."""
     client_id: ClientId | None = None
     to: str | None = None
-    """In a direct chat: the name of the other user, unless that is a service."""
+    """The name of the other user of a direct chat, unless that user is a service."""
     held: bool | None = None
-    """That user does not get the message, because of a block or a setting."""
+    """The other user does not get the message, because of a block or a privacy setting."""
     people: list[Profile] | None = None
-    """With `people`: the sender, the other user of a direct chat, and the members whom an event
-    names."""
+    """The profiles of the sender, of the other user of a direct chat, and of the members whom an
+    event names. Only a webhook with `people` gets them."""
     room: RoomContext | None = None
     text: str | None = None
-    """The new title or announcement, or the reason of a ban."""
+    """The new title or announcement, or the reason for a ban."""
     until: int | None = None
-    """The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link."""
+    """The time at which a mute, a ban, an offer of the room or a link ends. With 0 a mute is
+    lifted, and a ban never ends."""
     seconds: int | None = None
-    """The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of
-    `banned`: how far back messages were recalled."""
+    """The new number of seconds, in a `slow_changed`, `newcomers_changed` or
+    `disappearing_changed` event. In a `banned` event, the user's messages of the last so many
+    seconds were recalled."""
     target: int | None = None
-    """The seq of the message in `pinned` and `unpinned`."""
+    """The seq of the message, in a `pinned` or `unpinned` event."""
     role: Role | None = None
-    """The role in `appointed`, `inviters_changed` and `mention_all_changed`."""
+    """The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event."""
     access_kind: Access | None = None
-    """Of `access_changed`."""
+    """The new access, in an `access_changed` event."""
     access: str | None = None
-    """The same in English words."""
+    """The new access in English words, for people to read."""
     keep: Retention | None = None
-    """Of `keep_changed`."""
+    """The new retention, in a `keep_changed` event."""
 
 
 class RoomDissolvedEvent(Model):
     """A room was dissolved."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["room.dissolved"]
     data: RoomData
 
@@ -2455,129 +2545,136 @@ class RoomLogData(Model):
     time: int
     sender_id: str
     sender: str
-    """The name of the user who did it."""
+    """The name of the user who caused the event."""
     type: str
-    """As in history: message, revision, tombstone or event."""
+    """The type of the entry, as in history: message, revision, tombstone or event."""
     conversation_kind: ConversationKind
     event_kind: EventKind
     members: list[str]
-    """The names of the users whom it concerns."""
+    """The names of the users whom the event concerns."""
     event: str
-    """The kind in English words, for people."""
+    """The kind of the event in English words, for people to read."""
     seq: int | None = None
-    """Only if version 0.1.0 wrote the event into the timeline."""
+    """The seq of the event. It is present only if version 0.1.0 wrote the event into the
+    timeline."""
     ordinal: int | None = None
     client_id: ClientId | None = None
     to: str | None = None
-    """In a direct chat: the name of the other user, unless that is a service."""
+    """The name of the other user of a direct chat, unless that user is a service."""
     held: bool | None = None
-    """That user does not get the message, because of a block or a setting."""
+    """The other user does not get the message, because of a block or a privacy setting."""
     people: list[Profile] | None = None
-    """With `people`: the sender, the other user of a direct chat, and the members whom an event
-    names."""
+    """The profiles of the sender, of the other user of a direct chat, and of the members whom an
+    event names. Only a webhook with `people` gets them."""
     room: RoomContext | None = None
     text: str | None = None
-    """The new title or announcement, or the reason of a ban."""
+    """The new title or announcement, or the reason for a ban."""
     until: int | None = None
-    """The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link."""
+    """The time at which a mute, a ban, an offer of the room or a link ends. With 0 a mute is
+    lifted, and a ban never ends."""
     seconds: int | None = None
-    """The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of
-    `banned`: how far back messages were recalled."""
+    """The new number of seconds, in a `slow_changed`, `newcomers_changed` or
+    `disappearing_changed` event. In a `banned` event, the user's messages of the last so many
+    seconds were recalled."""
     target: int | None = None
-    """The seq of the message in `pinned` and `unpinned`."""
+    """The seq of the message, in a `pinned` or `unpinned` event."""
     role: Role | None = None
-    """The role in `appointed`, `inviters_changed` and `mention_all_changed`."""
+    """The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event."""
     access_kind: Access | None = None
-    """Of `access_changed`."""
+    """The new access, in an `access_changed` event."""
     access: str | None = None
-    """The same in English words."""
+    """The new access in English words, for people to read."""
     keep: Retention | None = None
-    """Of `keep_changed`."""
+    """The new retention, in a `keep_changed` event."""
 
 
 class RoomLogPage(Model):
-    """Some entries of the log of a room, newest first."""
+    """One page of the log of a room, newest first."""
 
     room: str
     messages: list[Message]
-    """Each is an event, whose seq counts the entries of the log. In Cap'n Proto each is a framed
-    ServerFrame."""
+    """The entries of the log. Each is an event whose seq counts the entries of the log. In Cap'n
+    Proto each is a framed ServerFrame."""
     next: int | None = None
-    """The `before` of the next request; none: that was all."""
+    """The `before` of the next request. It is left out on the last page."""
 
 
 class RoomsPage(Model):
-    """Some rooms."""
+    """One page of rooms."""
 
     rooms: list[Room]
     next: str | None = None
-    """Where the next page begins; none: that was all. There may be more though this page is
-    empty."""
+    """The `page` of the next request. It is left out on the last page. An empty page may still
+    be followed by others."""
 
 
 class Sealed(Model):
-    """A content that only the members' devices can read. docs/build/sealed.md has its format."""
+    """Content that is encrypted end to end, so that only the members' devices can read it.
+    docs/build/sealed.md has its format."""
 
     epoch: int
-    """Names the key."""
+    """The epoch whose key encrypts the body."""
     body: str
-    """Up to 32 KiB."""
+    """The encrypted content, of up to 32 KiB."""
     files: list[SealedFile] | None = None
-    """The files that the body names, and then their thumbnails."""
+    """The files that the body names, followed by their thumbnails."""
 
 
 class SealedFile(Model):
-    """An encrypted file."""
+    """An encrypted file that belongs to a sealed message."""
 
     sha256: str
     """The SHA-256 of the encrypted bytes."""
     size: int
-    """Their number."""
+    """The size of the encrypted file in bytes."""
     url: str | None = None
-    """Where the bytes are, as for a plain file."""
+    """The address from which the file's bytes can be downloaded, as for a plain file."""
 
 
 class SealedFileInput(Model):
-    """An encrypted file."""
+    """An encrypted file that belongs to a sealed message."""
 
     size: int
-    """Their number."""
+    """The size of the encrypted file in bytes."""
     sha256: str | None = None
     """The SHA-256 of the encrypted bytes."""
     url: str | None = None
-    """Where the bytes are, as for a plain file."""
+    """The address from which the file's bytes can be downloaded, as for a plain file."""
 
 
 class SealedInput(Model):
-    """A content that only the members' devices can read. docs/build/sealed.md has its format."""
+    """Content that is encrypted end to end, so that only the members' devices can read it.
+    docs/build/sealed.md has its format."""
 
     epoch: int
-    """Names the key."""
+    """The epoch whose key encrypts the body."""
     body: str
-    """Up to 32 KiB."""
+    """The encrypted content, of up to 32 KiB."""
     files: list[SealedFileInput] | None = None
-    """The files that the body names, and then their thumbnails."""
+    """The files that the body names, followed by their thumbnails."""
 
 
 class SearchMessagesBody(Model):
     """Finds messages that have all of the words."""
 
     text: str
-    """The words."""
+    """The words to find. A message must have all of them."""
     before: int | None = None
-    """Only messages with a lower seq; 0: from the head on."""
+    """The page has only messages with a lower seq than this. With 0 the search begins at the
+    newest message."""
     limit: int | None = None
-    """At most so many."""
+    """The greatest number of messages on the page, up to 50."""
     prefix: bool | None = None
-    """The last word may be the beginning of one. The node needs --search-prefixes."""
+    """The last word of `text` also matches longer words that begin with it. The node must run
+    with `--search-prefixes`."""
 
 
 class SendMessageBody(Model):
     """Sends a message, and answers once it is durable."""
 
     text: str | None = None
-    """Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
-    `attachments` it may have none."""
+    """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
+    and `sealed`. With `attachments` it may have none of them."""
     file: FileInput | None = None
     location: LocationInput | None = None
     kind: str | None = None
@@ -2590,14 +2687,16 @@ class SendMessageBody(Model):
     mentions: list[str] | None = None
     """The names of the members who are mentioned."""
     forwarded: str | None = None
-    """The sender's own name marks a forwarded message. The node drops any other name."""
+    """A sender marks a message as forwarded by putting the sender's own name here. The node
+    drops any other name."""
     data: dict[str, Any] | None = None
-    """The app's own JSON object, up to 2 KiB. It is content: a recall erases it."""
+    """The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases
+    it."""
     attachments: list[FileInput] | None = None
-    """Up to 10 files beside a text. One without a text is stored as `file`. An edit does not
-    change them."""
+    """The files that go with the text, up to 10. An edit does not change them. A single
+    attachment without a text is stored as `file`, which an edit replaces."""
     thread: int | None = None
-    """The seq of the message in whose thread this one is a reply."""
+    """The seq of the thread's root, if this message is a reply in a thread."""
     mention_all: bool | None = None
     """All members of the room are mentioned."""
     alert: Alert | None = None
@@ -2607,10 +2706,10 @@ class SendToManyBody(Model):
     """Sends a message to each of several users."""
 
     to: list[str]
-    """Up to 256 users, each with @ before the name."""
+    """The receivers: up to 256 users, each as @ and the name."""
     text: str | None = None
-    """Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
-    `attachments` it may have none."""
+    """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
+    and `sealed`. With `attachments` it may have none of them."""
     file: FileInput | None = None
     location: LocationInput | None = None
     kind: str | None = None
@@ -2620,41 +2719,45 @@ class SendToManyBody(Model):
     mentions: list[str] | None = None
     """The names of the members who are mentioned."""
     forwarded: str | None = None
-    """The sender's own name marks a forwarded message. The node drops any other name."""
+    """A sender marks a message as forwarded by putting the sender's own name here. The node
+    drops any other name."""
     data: dict[str, Any] | None = None
-    """The app's own JSON object, up to 2 KiB. It is content: a recall erases it."""
+    """The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases
+    it."""
     attachments: list[FileInput] | None = None
-    """Up to 10 files beside a text. One without a text is stored as `file`. An edit does not
-    change them."""
+    """The files that go with the text, up to 10. An edit does not change them. A single
+    attachment without a text is stored as `file`, which an edit replaces."""
     alert: Alert | None = None
 
 
 class Sent(Model):
-    """A message or a change is durable."""
+    """The message or change is now durable."""
 
     conversation: str
     seq: int
-    """Its number in the conversation."""
+    """The number of the message or change in its conversation."""
     time: int
     repeated: bool | None = None
-    """It had been stored before, and this is the first answer. Over HTTP the header
+    """The request was a repeat, and this is the answer to the first one. Over HTTP the header
     Idempotent-Replayed says so."""
     expires: int | None = None
-    """When the message disappears. A repeated answer lacks it; history has it."""
+    """The time at which the message disappears. The answer to a repeat lacks this field, but
+    history has it."""
 
 
 class ServerFrame(Model):
-    """What a node sends: exactly one answer or push."""
+    """A frame from a node has exactly one answer or push."""
 
     id: int | None = None
-    """The id of the request that it answers. A push has none."""
+    """The id of the request that the frame answers. A push has none."""
     message: Message | None = None
-    """Push: a new message, event or change in a conversation. The client acknowledges it."""
+    """The node pushes each new message, event or change in a conversation. The client
+    acknowledges it."""
     sent: Sent | None = None
     done: dict[str, Any] | None = None
     """The request was carried out."""
     error: Error | None = None
-    """Any request may get it instead of its answer."""
+    """The node has refused the request. Any request may get this instead of its answer."""
     welcome: Welcome | None = None
     session: Session | None = None
     conversations: ConversationsPage | None = None
@@ -2662,63 +2765,68 @@ class ServerFrame(Model):
     change: Change | None = None
     members: MembersPage | None = None
     conversation: Conversation | None = None
-    """Also a push: a conversation is new in the list, was left, or was read or changed on
-    another device."""
+    """A conversation in the user's list. The node also pushes it when the conversation is new in
+    the list, was left, or was read or changed on another device."""
     receipt: Receipt | None = None
-    """Push: a member has received or read more."""
+    """The node pushes a receipt when a member has received or read more messages."""
     closing: Closing | None = None
-    """Push: the node is about to close this connection, and says why."""
+    """The node pushes this before it closes the connection, with the reason."""
     ping: dict[str, Any] | None = None
-    """Push: the node asks for a `pong`."""
+    """The node pushes this to a silent client, which must answer with `pong`."""
     pong: dict[str, Any] | None = None
-    """Answers the client's `ping`."""
+    """The node answers the client's `ping` with this."""
     versions: VersionsPage | None = None
     hidden: Hidden | None = None
-    """Push: the user hid messages on some device."""
+    """The node pushes this when the user has hidden messages on some device."""
     typing: Typing | None = None
-    """Push: a member is writing."""
+    """The node pushes this while a member is typing."""
     file_state: FileState | None = None
     file_piece: FilePiece | None = None
     contact: Contact | None = None
-    """Push: the relation between the user and another user has changed."""
+    """The node pushes this when the relation between the user and another user has changed."""
     contacts: ContactsPage | None = None
     presence: Presence | None = None
-    """Push: the presence of a contact, or of a user whom this connection watches. Users who were
-    never named are offline."""
+    """The node pushes the presence of contacts, and of users whom this connection watches. A
+    user whose presence was never pushed is offline."""
     presences: PresenceList | None = None
     presence_forgotten: dict[str, Any] | None = None
-    """Push: the node has lost its state of presence. Everybody is offline until the node says
-    otherwise, and this connection is neither away nor watching until it asks again."""
+    """The node pushes this when it has lost its state of presence. The client shows everybody as
+    offline until the next push, and must repeat its `away` and `watch` requests."""
     readers: ReadersPage | None = None
     live: Message | None = None
-    """Push: a message in a live room. It has no seq, and is not acknowledged."""
+    """The node pushes each message of a live room. The message has no seq, and is not
+    acknowledged."""
     dropped: Dropped | None = None
-    """Push: this device has missed messages of a live room."""
+    """The node pushes this when the device has missed messages of a live room."""
     devices: DeviceList | None = None
     profile: Profile | None = None
     online_times: OnlineTimes | None = None
     found: Found | None = None
     notices: NoticesPage | None = None
     proof: Proof | None = None
-    """Only a node that has the hash of the token can compute these bytes."""
+    """The answer to `prove`. Only a node that has the hash of the token can compute these bytes."""
     accounts: AccountsPage | None = None
     rooms: RoomsPage | None = None
     privacy: Privacy | None = None
     invitation: Invitation | None = None
-    """Also a push: the user was invited, or the invitation is over."""
+    """An invitation to a room. The node also pushes it when the user is invited, and when the
+    invitation ends."""
     invitations: InvitationsPage | None = None
     links: LinkList | None = None
     room_log: RoomLogPage | None = None
     logged: Message | None = None
-    """Push, to admins: a new entry in the log of a room. It is not acknowledged."""
+    """The node pushes each new entry of a room's log to the admins. The entry is not
+    acknowledged."""
     device_added: Device | None = None
-    """Push: another device of the user logged in for the first time, now or while this one was
-    away."""
+    """The node pushes this when another device of the user has logged in for the first time. A
+    device that was offline gets it at its next login."""
     reports: ReportList | None = None
     grown: Grown | None = None
-    """How many bytes of the text the room has. The next piece begins there."""
+    """The number of bytes of the growing text that the node holds. The next piece begins at this
+    offset."""
     piece: Piece | None = None
-    """Also a push: a message grows. It is not acknowledged."""
+    """A part of a growing message. The node also pushes it while a message grows, and it is not
+    acknowledged."""
     resolved: Resolved | None = None
     room: Room | None = None
     user: User | None = None
@@ -2732,83 +2840,89 @@ class ServerFrame(Model):
     reactions: ReactionsPage | None = None
     threads: ThreadsPage | None = None
     thread: Thread | None = None
-    """Also a push: the user has read, followed or unfollowed a thread on some device."""
+    """The state of a thread. The node also pushes it when the user has read, followed or
+    unfollowed the thread on some device."""
     push: PushState | None = None
 
 
 class Session(Model):
-    """A device is logged in."""
+    """The device is now logged in."""
 
     user_id: str
     device: str
     time: int
-    """The node's clock."""
+    """The current time on the node's clock."""
     token: str | None = None
-    """The secret of the device. There is none if the login was by token."""
+    """The secret token of the device. It is left out if the login used a token."""
     ticket_key: str | None = None
-    """A secret that makes tickets for files."""
+    """The secret with which the client makes tickets for files."""
     name: str | None = None
-    """The name of the user. It comes with `token`."""
+    """The name of the user. The answer has it whenever it has `token`."""
 
 
 class SetDisappearingBody(Model):
-    """Sets after how long new messages disappear; in a direct chat your own."""
+    """Makes new messages disappear after a time; in a direct chat, only your own."""
 
     seconds: int
-    """From 10 seconds to a year, counted from sending; 0: messages stay."""
+    """The number of seconds from sending until a message disappears, from 10 seconds to a year.
+    With 0, messages stay."""
 
 
 class SetPushBody(Model):
     """Gives the node the push token of this device."""
 
     app: str
-    """The name that the operator has given to the credentials."""
+    """The name of the push app, which the operator chose when adding its credentials."""
     token: str | None = None
-    """The token of APNs in hexadecimal digits, or that of FCM. A request has exactly one of
-    `token`, `fid` and `subscription`."""
+    """The device token of APNs in hexadecimal digits, or the registration token of FCM. A
+    request has exactly one of `token`, `fid` and `subscription`."""
     fid: str | None = None
-    """A Firebase installation id."""
+    """The Firebase installation id of the device."""
     subscription: PushSubscriptionInput | None = None
     voip: bool | None = None
-    """The token is one of PushKit. It gets only rings, and the device keeps its other token."""
+    """The token is a PushKit token. It gets only calls, and the device keeps its other token."""
     hide_text: bool | None = None
-    """Notifications have no text of a message, whatever the app allows."""
+    """Notifications to this device never contain the text of a message, even if the push app
+    allows that."""
     data_only: bool | None = None
-    """FCM sends data messages, which the app shows itself."""
+    """FCM sends data messages to this device, and the app shows the notifications itself."""
     words: PushWordsInput | None = None
 
 
 class SetQuietHoursBody(Model):
-    """Sets when your notifications make no sound; an empty object ends that."""
+    """Sets your quiet hours, or removes them if the object is empty."""
 
     from_: str | None = None
-    """As in 22:00."""
+    """The time of day at which the quiet hours begin, such as 22:00."""
     to: str | None = None
+    """The time of day at which the quiet hours end, such as 07:00."""
     zone: str | None = None
-    """An IANA time zone, such as Europe/Berlin."""
+    """The IANA time zone of both times, such as Europe/Berlin."""
 
 
 class SettleFeedBody(Model):
     """Confirms batches of a feed, or extends their leases."""
 
     done: list[str] | None = None
-    """The cursors of batches that are handled. With those of `keep` there are at most 32."""
+    """The cursors of the batches that the worker has handled. `done` and `keep` together have at
+    most 32 cursors."""
     keep: list[str] | None = None
-    """The cursors of batches whose leases begin again."""
+    """The cursors of the batches whose leases start again."""
     lease: int | None = None
-    """Seconds for which no other worker gets these conversations, 5 to 600; by default 60."""
+    """The length of a lease in seconds, from 5 to 600; the default is 60. No other worker gets
+    these conversations during the lease."""
 
 
 class SettledFeed(Model):
-    """What became of the cursors of a request."""
+    """The outcome for the cursors that a request confirmed or extended."""
 
     conflicts: list[str]
-    """Cursors whose leases were over: another worker has their events, or they were confirmed
-    before."""
+    """The cursors whose leases had ended. Another worker has their events, or they were
+    confirmed before."""
 
 
 class ShortToken(Model):
-    """A short token. It works where the token of a device does."""
+    """A short token, which a client uses in place of a device's token until it expires."""
 
     name: str
     token: str
@@ -2816,19 +2930,19 @@ class ShortToken(Model):
 
 
 class Stay(Model):
-    """A range of seqs."""
+    """A stay is one period of membership, given as the range of seqs that the member sees."""
 
     first: int
     last: int | None = None
-    """The last stay of a current member has none."""
+    """The last seq of the stay. The last stay of a current member has none."""
 
 
 class StayInput(Model):
-    """A range of seqs."""
+    """A stay is one period of membership, given as the range of seqs that the member sees."""
 
     first: int
     last: int | None = None
-    """The last stay of a current member has none."""
+    """The last seq of the stay. The last stay of a current member has none."""
 
 
 class StopGrowingBody(Model):
@@ -2836,7 +2950,7 @@ class StopGrowingBody(Model):
 
     sender_id: str
     counter: int | str
-    """As in the pieces."""
+    """The counter of the growing message, as its pieces have it."""
 
 
 class TestData(Model):
@@ -2851,68 +2965,68 @@ class Thread(Model):
 
     conversation: str
     root: int
-    """The seq of the message that begins it."""
+    """The seq of the message that begins the thread."""
     replies: int
     last: int
     """The seq of the last reply."""
     read: int
     """The user has read the replies up to this seq."""
     unread: int
-    """How many stand behind it, counted up to 100. They add nothing to the unread messages of
-    the conversation."""
+    """The number of unread replies, counted up to 100. They add nothing to the unread messages
+    of the conversation."""
     following: bool
 
 
 class ThreadsPage(Model):
-    """Some of the threads that the user follows in a conversation."""
+    """One page of the threads that the user follows in a conversation."""
 
     threads: list[Thread]
     next: int | None = None
-    """The `before` of the next request; none: that was all. There may be more though this page
-    is empty."""
+    """The `before` of the next request. It is left out on the last page. An empty page may still
+    be followed by others."""
 
 
 class Thumbnail(Model):
-    """A small picture of a file. It is another file of the sender."""
+    """A small picture of a file. The sender uploads the thumbnail as a file of its own."""
 
     type: str
-    """As in MIME: image/webp."""
+    """The media type of the thumbnail, such as image/webp."""
     size: int
-    """In bytes, up to 256 KiB."""
+    """The size of the thumbnail in bytes, up to 256 KiB."""
     sha256: str
-    """The SHA-256 of the bytes."""
+    """The SHA-256 of the thumbnail's bytes."""
     key: str | None = None
-    """Decrypts the thumbnail. It stands only inside a sealed body."""
+    """The key that decrypts the thumbnail. It may appear only inside a sealed body."""
     url: str | None = None
-    """Where the bytes are, as for a plain file."""
+    """The address from which the file's bytes can be downloaded, as for a plain file."""
 
 
 class ThumbnailInput(Model):
-    """A small picture of a file. It is another file of the sender."""
+    """A small picture of a file. The sender uploads the thumbnail as a file of its own."""
 
     size: int
-    """In bytes, up to 256 KiB."""
+    """The size of the thumbnail in bytes, up to 256 KiB."""
     type: str | None = None
-    """As in MIME: image/webp."""
+    """The media type of the thumbnail, such as image/webp."""
     sha256: str | None = None
-    """The SHA-256 of the bytes."""
+    """The SHA-256 of the thumbnail's bytes."""
     key: str | None = None
-    """Decrypts the thumbnail. It stands only inside a sealed body."""
+    """The key that decrypts the thumbnail. It may appear only inside a sealed body."""
     url: str | None = None
-    """Where the bytes are, as for a plain file."""
+    """The address from which the file's bytes can be downloaded, as for a plain file."""
 
 
 class TombstoneMessage(Model):
-    """Stands in the place of a message that is gone."""
+    """A tombstone stands in the place of a message that is gone."""
 
     conversation: str
     seq: int
-    """1, 2, 3 ... without a gap in each conversation."""
+    """The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap."""
     ordinal: int
-    """The number of countable messages up to this one. Unread is the ordinal of the head less
-    that of the read cursor."""
+    """The number of messages up to this one, without events and changes. The unread count is the
+    ordinal of the last message minus the ordinal at the read cursor."""
     time: int
-    """When it was stored."""
+    """The time at which the node stored the message."""
     sender_id: str
     sender: str
     """The name of the sender."""
@@ -2920,15 +3034,15 @@ class TombstoneMessage(Model):
     why: TombstoneWhy
     client_id: ClientId | None = None
     expired: bool | None = None
-    """It has disappeared at its time, and nobody has recalled it."""
+    """The message disappeared at its expiry time. Nobody recalled it."""
     replies: int | None = None
-    """In history: how many replies its thread has."""
+    """The number of replies in the message's thread. Only history has this field."""
     last_reply: int | None = None
-    """In history: the seq of the last one."""
+    """The seq of the last reply in the message's thread. Only history has this field."""
 
 
 class Typing(Model):
-    """A member is writing."""
+    """A member is typing."""
 
     conversation: str
     user_id: str
@@ -2940,12 +3054,12 @@ class UnknownMessage(Model):
     type: str
     conversation: str
     seq: int
-    """1, 2, 3 ... without a gap in each conversation."""
+    """The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap."""
     ordinal: int
-    """The number of countable messages up to this one. Unread is the ordinal of the head less
-    that of the read cursor."""
+    """The number of messages up to this one, without events and changes. The unread count is the
+    ordinal of the last message minus the ordinal at the read cursor."""
     time: int
-    """When it was stored."""
+    """The time at which the node stored the message."""
     sender_id: str
     sender: str
     """The name of the sender."""
@@ -2953,11 +3067,11 @@ class UnknownMessage(Model):
 
 
 class Upload(Model):
-    """A file is durable, and messages may name it."""
+    """The file is now durable, and messages may name it."""
 
     sha256: str
     size: int
-    """In bytes."""
+    """The size of the file in bytes."""
 
 
 class User(Model):
@@ -2965,28 +3079,29 @@ class User(Model):
 
     name: str
     display_name: str
-    """The name that people see; may be empty."""
+    """The name that people see. It may be empty."""
     avatar: str
-    """Where the user's picture is. file:SHA256 names a file that the user has uploaded."""
+    """The address of the user's picture. The form file:SHA256 names a file that the user has
+    uploaded."""
     locked: bool
-    """A backend keeps the user out."""
+    """A backend has locked the account, so the user cannot log in."""
     id: str | None = None
     """The app's id of the user."""
     repeated: bool | None = None
-    """The account existed before."""
+    """The account existed before this request."""
     confined: bool | None = None
     directory: str | None = None
     data: dict[str, Any] | None = None
 
 
 class UserAwayEvent(Model):
-    """A user was away when a message was written. It is meant for push services, and needs no
-    --notices."""
+    """A user was offline when a message was written. This event is meant for push services, and
+    does not need `--notices`."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["user.away"]
     data: AbsenceData
 
@@ -2995,29 +3110,29 @@ class UserBlockedEvent(Model):
     """A user has blocked another one."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["user.blocked"]
     data: BlockData
 
 
 class UserData(Model):
-    """A user."""
+    """The user whom an event is about."""
 
     user: str
     """The name of the user."""
     people: list[Profile] | None = None
-    """With `people`: the users whom the event is about."""
+    """The profiles of the users whom the event is about. Only a webhook with `people` gets them."""
 
 
 class UserDeletedEvent(Model):
     """An account was closed."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["user.deleted"]
     data: DeletionData
 
@@ -3028,20 +3143,21 @@ class UserKeys(Model):
     user_id: str
     name: str
     identity: str
-    """Empty: the user has not set up keys."""
+    """The user's public identity key. It is empty if the user has not set up keys."""
     keys: list[str]
     """The public keys of the user's devices."""
     packages: list[str]
-    """Their key packages in the same order, if they were asked for."""
+    """The key packages of the user's devices, in the order of `keys`, if the request asked for
+    them."""
 
 
 class UserLockedEvent(Model):
     """An account was locked."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["user.locked"]
     data: LockData
 
@@ -3050,31 +3166,31 @@ class UserRegisteredEvent(Model):
     """An account was created."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["user.registered"]
     data: RegistrationData
 
 
 class UserUnblockedEvent(Model):
-    """A user has ended a block."""
+    """A user has unblocked another one."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["user.unblocked"]
     data: BlockData
 
 
 class UserUnlockedEvent(Model):
-    """An account was unlocked. A lock that runs out is no event."""
+    """An account was unlocked. A lock that expires causes no event."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["user.unlocked"]
     data: UserData
 
@@ -3085,34 +3201,35 @@ class VersionsPage(Model):
     conversation: str
     seq: int
     messages: list[Message]
-    """The message as it was sent, then its edits, oldest first. In Cap'n Proto each is a framed
-    ServerFrame."""
+    """The message as it was sent, followed by its edits, oldest first. In Cap'n Proto each is a
+    framed ServerFrame."""
 
 
 class Way(Model):
-    """Where a user is served best."""
+    """The nodes that serve a user on the shortest path."""
 
     nodes: list[str]
-    """Addresses of nodes, best first. An empty list means: stay."""
+    """The addresses of nodes, best first. If the list is empty, the client should stay with this
+    node."""
 
 
 class WebhookBatch(Model):
-    """What a webhook receives."""
+    """The body of a request that the node sends to a webhook."""
 
     type: WebhookBatchType
     timestamp: str
-    """When the request was made, as in RFC 3339."""
+    """The time at which the request was made, in the format of RFC 3339."""
     data: list[WebhookEvent]
-    """The events of one conversation or one user are in order."""
+    """The events. Those of one conversation or one user are in order."""
 
 
 class WebhookTestEvent(Model):
     """An operator tests the webhook."""
 
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
     type: Literal["webhook.test"]
     data: TestData
 
@@ -3127,21 +3244,23 @@ class Welcome(Model):
     max_frame_bytes: int
     max_text_bytes: int
     credit_sends: int
-    """How many sends may be unanswered on this connection. More are refused with `no_credit`."""
+    """The number of sends that may be unanswered on this connection. The node refuses more with
+    `no_credit`."""
     credit_bytes: int
-    """How many bytes these may have."""
+    """The number of bytes that the unanswered sends may have together."""
     ping_seconds: int
-    """After so many seconds of silence the node sends a `ping`."""
+    """The node sends a `ping` after so many seconds of silence."""
     nodes: list[str]
-    """Where other nodes of the cluster listen for clients, best first: for when this one is
-    gone."""
+    """The client addresses of the cluster's other nodes, best first. A client tries them when
+    this node is gone."""
     home: str
-    """Where the user of the `hello` is served on the shortest path; empty if that is here, or
-    not known."""
+    """The address of the node that serves the user of the `hello` on the shortest path. It is
+    empty if that is this node, or is unknown."""
     features: list[str]
     """The names of the features that the node offers."""
     deployment: str
-    """Names the node or its cluster, whatever its addresses. Anybody can claim it: see `prove`."""
+    """The identity of the node or its cluster, which does not depend on its addresses. Any
+    server can claim it, so check it with `prove`."""
 
 
 class UnknownWebhookEvent(Model):
@@ -3149,9 +3268,9 @@ class UnknownWebhookEvent(Model):
 
     type: str
     id: str
-    """A repeat of the event has the same id."""
+    """The id of the event. A repeat of the event has the same id."""
     time: int
-    """When it happened."""
+    """The time at which the event happened."""
 
 
 Message: TypeAlias = Annotated[
@@ -3210,5 +3329,5 @@ WebhookEvent: TypeAlias = Annotated[
         "user.blocked", "user.unblocked"
     }),
 ]
-"""Something that happened. A webhook without content gets no text, body, file, attachments,
-location, reaction, data, title or label."""
+"""An event tells a webhook or a feed about one thing that happened. A webhook that was added
+without content gets no text, body, file, attachments, location, reaction, data, title or label."""

@@ -12,32 +12,35 @@ import kotlinx.serialization.json.JsonPrimitive
 import kotlinx.serialization.json.jsonObject
 
 /**
- * How users enter a room.
+ * The way in which users enter a room.
  * Later releases may add values.
  */
 object Access {
-    /** By invitation only. */
+    /** Users enter only by an invitation or a link. */
     const val CLOSED = "closed"
-    /** By themselves. */
+    /** Users join by themselves. */
     const val OPEN = "open"
-    /** They ask, and an admin approves. */
+    /** Users ask to join, and an admin approves. */
     const val BY_REQUEST = "by_request"
 }
 
 /**
- * How a message notifies the devices of those who have not read it.
+ * The way in which a message notifies the devices of members who have not read it.
  * Later releases may add values.
  */
 object Alert {
     const val NORMAL = "normal"
-    /** It notifies nobody. */
+    /** The message notifies nobody. */
     const val NONE = "none"
-    /** A call: it notifies at once, even if it is read, and expires after 45 seconds. */
+    /**
+     * The message is a call. It notifies at once, even if it has been read, and the notification expires after
+     * 45 seconds.
+     */
     const val RING = "ring"
 }
 
 /**
- * Who may do something to a user.
+ * The people to whom a privacy setting gives a right.
  * Later releases may add values.
  */
 object Audience {
@@ -47,76 +50,82 @@ object Audience {
 }
 
 /**
- * What the user does about another user.
+ * The change that the user makes in the relation to another user.
  * Later releases may add values.
  */
 object ContactChange {
-    /** Asks to be contacts. If the other user has asked, they are contacts from now on. */
+    /** Sends a contact request. If the other user has sent one too, the two become contacts. */
     const val REQUEST = "request"
-    /** Takes the user's request back. */
+    /** Withdraws the user's contact request. */
     const val WITHDRAW = "withdraw"
     const val ACCEPT = "accept"
     const val REJECT = "reject"
     const val REMOVE = "remove"
-    /** Nothing of the other user reaches the user in their chat. The other user is not told. */
+    /**
+     * Blocks the other user, whose messages in their direct chat no longer reach the user. The other user is
+     * not told.
+     */
     const val BLOCK = "block"
     const val UNBLOCK = "unblock"
-    /** Sets a note that nobody else sees. */
+    /** Sets a note about the other user that nobody else sees. */
     const val REMARK = "remark"
 }
 
 /**
- * Which people are listed.
+ * The people that a list of contacts has.
  * Later releases may add values.
  */
 object ContactList {
     const val CONTACTS = "contacts"
-    /** Those whom the user has asked. */
+    /** The list has the users to whom the user has sent a contact request. */
     const val ASKING = "asking"
-    /** Those who have asked the user. */
+    /** The list has the users who have sent the user a contact request. */
     const val ASKED = "asked"
     const val BLOCKED = "blocked"
 }
 
 /**
- * Whether two users are contacts.
+ * The state of the contact between two users.
  * Later releases may add values.
  */
 object ContactState {
     const val NONE = "none"
-    /** The user has asked. */
+    /** The user has sent the other user a contact request. */
     const val ASKING = "asking"
-    /** The user was asked. */
+    /** The other user has sent the user a contact request. */
     const val ASKED = "asked"
     const val CONTACT = "contact"
 }
 
 /**
- * What a conversation is.
+ * The kind of a conversation.
  * Later releases may add values.
  */
 object ConversationKind {
     const val DIRECT = "direct"
     const val ROOM = "room"
-    /** A room whose messages are not stored. */
+    /** A live room, which stores no messages. */
     const val LIVE = "live"
 }
 
 /**
- * Which conversations are listed, and in which order.
+ * The conversations that a list has, and their order.
  * Later releases may add values.
  */
 object ConversationList {
-    /** Ordered by id. */
+    /** The list has all conversations, ordered by id. */
     const val ALL = "all"
-    /** Pinned ones first, then by the time of the last activity. */
+    /**
+     * The list has the conversations that are not hidden. Pinned ones come first, and then the most recently
+     * active.
+     */
     const val SHOWN = "shown"
-    /** In the same order. */
+    /** The list has the hidden conversations, in the same order as `shown`. */
     const val HIDDEN = "hidden"
 }
 
 /**
- * What a device is. The deployment decides how many of a kind may be online.
+ * The kind of a device. The operator decides how many devices of one kind may be online.
  * Later releases may add values.
  */
 object DeviceKind {
@@ -128,7 +137,7 @@ object DeviceKind {
 }
 
 /**
- * Why a request was refused or a connection was closed. DO NOT RENUMBER.
+ * The reason why a request was refused or a connection was closed. The numbers never change.
  * Later releases may add values.
  */
 object ErrorCode {
@@ -202,7 +211,7 @@ object ErrorCode {
     const val UNRESPONSIVE = "unresponsive"
     /** The node is stopping. Connect again later, or to another node. */
     const val STOPPING = "stopping"
-    /** The node has a defect. Its log has more. */
+    /** The node has met a defect of its own. Its log has the details. */
     const val INTERNAL = "internal"
     /** The message does not exist, was recalled, or is not visible to the user. */
     const val UNKNOWN_MESSAGE = "unknown_message"
@@ -231,25 +240,28 @@ object ErrorCode {
     const val FILE_DAMAGED = "file_damaged"
     /** The user has blocked the other user. */
     const val BLOCKED = "blocked"
-    /** Only contacts may do this. */
+    /** The request is allowed only between contacts. */
     const val NOT_CONTACT = "not_contact"
     /**
-     * There is no such contact request, or it is no longer open. For operators: the case, key or webhook does
+     * The contact request does not exist, or is no longer open. For an operator, the case, key or webhook does
      * not exist.
      */
     const val NO_REQUEST = "no_request"
-    /** One of the two users has a full list of contacts, or the user has blocked as many (`contacts_per_user`). */
+    /**
+     * One of the two users has a full list of contacts, or the user's list of blocked users is full
+     * (`contacts_per_user`).
+     */
     const val TOO_MANY_CONTACTS = "too_many_contacts"
     /** The user has `contact_requests` open contact requests, or the room has `links_per_room` links. */
     const val TOO_MANY_REQUESTS = "too_many_requests"
     /** The user has pinned `pins_per_user` conversations, or the room has `pins_per_room` pinned messages. */
     const val TOO_MANY_PINS = "too_many_pins"
-    /** The device was not used for `--token-days`. A login with the password makes a new token. */
-    const val TOKEN_EXPIRED = "token_expired"
     /**
-     * The device was logged out: by itself, by another device or by an operator, or because the account was
-     * closed.
+     * A short token or a file's ticket has expired, or the device was not used for `--token-days`. The app's
+     * backend issues a new short token, and a login with the password makes a new device token.
      */
+    const val TOKEN_EXPIRED = "token_expired"
+    /** The device was logged out by itself, by another device or by an operator, or its account was closed. */
     const val REVOKED = "revoked"
     /** Another device of this kind is online, and `--second-login` allows only one. */
     const val KIND_ONLINE = "kind_online"
@@ -260,7 +272,7 @@ object ErrorCode {
      * the address.
      */
     const val TOO_MANY_ATTEMPTS = "too_many_attempts"
-    /** The user did this too often, or too soon. Nothing was changed. */
+    /** The user made this request too often, or too soon. Nothing was changed. */
     const val TOO_FAST = "too_fast"
     /** The client's address has as many connections as `--connections-per-address` allows. */
     const val TOO_MANY_CONNECTIONS = "too_many_connections"
@@ -268,21 +280,21 @@ object ErrorCode {
     const val LOCKED = "locked"
     /** An operator ended the connection. The device may connect again. */
     const val KICKED = "kicked"
-    /** The before-send hook does not allow it. */
+    /** The before-send hook has refused the request. */
     const val REFUSED = "refused"
     /**
      * The conversation has another epoch, or its members have changed since the last commit. Nothing was
-     * changed: follow the key log, and try again under the same client message id.
+     * changed. Read the key log, and try again with the same client message id.
      */
     const val STALE_KEYS = "stale_keys"
-    /** The conversation is sealed. It takes no plain content, and shares no history. */
+    /** The conversation is sealed, so it accepts no plain content and shares no history. */
     const val SEALED_ONLY = "sealed_only"
-    /** The other user has not set up keys. */
+    /** The other user has not set up keys for sealed conversations. */
     const val NO_KEYS = "no_keys"
 }
 
 /**
- * What happened in a room.
+ * The kind of change that happened in a room.
  * Later releases may add values.
  */
 object EventKind {
@@ -291,47 +303,50 @@ object EventKind {
     const val JOINED = "joined"
     const val LEFT = "left"
     const val REMOVED = "removed"
-    /** Only in the log of a room. */
+    /** Users were banned. This event appears only in the room's log. */
     const val BANNED = "banned"
-    /** Only in the log of a room. */
+    /** A ban was lifted. This event appears only in the room's log. */
     const val UNBANNED = "unbanned"
-    /** A user asks to be let in. Only in the log of a room. */
+    /** A user asks to join. This event appears only in the room's log. */
     const val ASKED = "asked"
-    /** A user who asked is not let in. Only in the log of a room. */
+    /** An admin refused a user's request to join. This event appears only in the room's log. */
     const val REFUSED = "refused"
-    /** A member has another role. */
+    /** A member was given another role. */
     const val APPOINTED = "appointed"
-    /** Only in the log of a room. */
+    /** Members were muted, or their mute was lifted. This event appears only in the room's log. */
     const val MUTED = "muted"
-    /** Only admins may write. */
+    /** The room is now quiet, so only admins may write. */
     const val QUIETED = "quieted"
-    /** Everybody may write again. */
+    /** The room is no longer quiet, so all members may write again. */
     const val UNQUIETED = "unquieted"
     const val RENAMED = "renamed"
     const val ANNOUNCED = "announced"
     const val ACCESS_CHANGED = "access_changed"
-    /** The last event of a room. */
+    /** The room was dissolved. This is its last event. */
     const val DISSOLVED = "dissolved"
-    /** Messages are kept for another time. */
+    /** The room's retention has changed. */
     const val KEEP_CHANGED = "keep_changed"
-    /** A member may claim the room. Without members: the offer is withdrawn. */
+    /**
+     * The owner offered the room to a member, who may claim it. If the event names no member, the offer was
+     * withdrawn.
+     */
     const val OFFERED = "offered"
     const val INVITERS_CHANGED = "inviters_changed"
     const val SLOW_CHANGED = "slow_changed"
     const val NEWCOMERS_CHANGED = "newcomers_changed"
-    /** Only in the log of a room. */
+    /** Users were invited. This event appears only in the room's log. */
     const val INVITED = "invited"
-    /** An admin recalled what the member wrote. Only in the log of a room. */
+    /** An admin recalled a member's message. This event appears only in the room's log. */
     const val RECALLED = "recalled"
-    /** Only in the log of a room. */
+    /** A link into the room was made. This event appears only in the room's log. */
     const val LINK_MADE = "link_made"
-    /** Only in the log of a room. */
+    /** A link into the room was revoked. This event appears only in the room's log. */
     const val LINK_REVOKED = "link_revoked"
-    /** Members who join later may read what is written from here on. */
+    /** Members who join later may read the messages from this event on. */
     const val HISTORY_SHARED = "history_shared"
-    /** Members may read all that was ever written. */
+    /** Current members may read the room's whole history. */
     const val PAST_SHARED = "past_shared"
-    /** Members may read only what was written while they were members. */
+    /** Members may read only the messages that were written while they were members. */
     const val HISTORY_CLOSED = "history_closed"
     /** Backends manage the room from now on, and it has no owner. */
     const val MANAGED = "managed"
@@ -346,27 +361,30 @@ object EventKind {
     const val PINNED = "pinned"
     /** The recall of a pinned message unpins it without this event. */
     const val UNPINNED = "unpinned"
-    /** Another role is the lowest that may mention all members. */
+    /** The lowest role that may mention all members has changed. */
     const val MENTION_ALL_CHANGED = "mention_all_changed"
-    /** New messages disappear after another time, or no longer. */
+    /** The time after which new messages disappear was set, changed or turned off. */
     const val DISAPPEARING_CHANGED = "disappearing_changed"
 }
 
 /**
- * What the members of a room may read of the time in which they were not in it.
+ * The part of a room's history that members may read from the time when they were not members.
  * Later releases may add values.
  */
 object HistoryAccess {
-    /** Nothing. */
+    /** Members read only the messages that were written while they were members. */
     const val JOINED = "joined"
-    /** Everything that is written from now on. */
+    /** Current members read all messages that were written since the room got this setting. */
     const val SHARED = "shared"
-    /** Also what was written before. It needs an API key with the scope `read`. Answers call it `shared`. */
+    /**
+     * Current members also read the messages from before this setting. Setting it needs an API key with the
+     * scope `read`. Answers report it as `shared`.
+     */
     const val ALL = "all"
 }
 
 /**
- * What the before-send hook is asked about.
+ * The kind of content that the before-send hook is asked about.
  * Later releases may add values.
  */
 object HookQuestionSubject {
@@ -380,21 +398,21 @@ object HookQuestionSubject {
 }
 
 /**
- * Which people of a room are listed.
+ * The people that a list of a room has.
  * Later releases may add values.
  */
 object MemberList {
-    /** Ordered by id. */
+    /** The list has the members, ordered by id. */
     const val MEMBERS = "members"
     const val ASKING = "asking"
     const val BANNED = "banned"
-    /** Members, those who came last first. */
+    /** The list has the members, with those who joined last first. */
     const val NEWEST = "newest"
     const val INVITED = "invited"
 }
 
 /**
- * Which messages of a conversation notify a user's devices, and count for the badge.
+ * The messages of a conversation that notify a user's devices and count for the badge.
  * Later releases may add values.
  */
 object Notify {
@@ -404,7 +422,7 @@ object Notify {
 }
 
 /**
- * Whether a user is there.
+ * A user is online, away or offline.
  * Later releases may add values.
  */
 object PresenceState {
@@ -414,7 +432,7 @@ object PresenceState {
 }
 
 /**
- * The service that wakes the devices of a push app.
+ * The provider that delivers the notifications of a push app.
  * Later releases may add values.
  */
 object PushProvider {
@@ -424,7 +442,7 @@ object PushProvider {
 }
 
 /**
- * Why something is reported.
+ * The reason for a report.
  * Later releases may add values.
  */
 object Reason {
@@ -438,7 +456,7 @@ object Reason {
 }
 
 /**
- * How an account was created.
+ * The way in which an account was created.
  * Later releases may add values.
  */
 object RegistrationMeans {
@@ -448,31 +466,31 @@ object RegistrationMeans {
 }
 
 /**
- * For whom a message is removed.
+ * The people for whom a message is removed.
  * Later releases may add values.
  */
 object RemovalScope {
-    /** It is recalled. This is the default. */
+    /** The message is recalled for all members. This is the default. */
     const val ALL = "all"
-    /** It is hidden from the user. */
+    /** The message is hidden from the user only. */
     const val ME = "me"
 }
 
 /**
- * How a message is changed.
+ * The kind of change that is made to a message.
  * Later releases may add values.
  */
 object RevisionKind {
-    /** Replaces its content. */
+    /** Replaces the content of the message. */
     const val EDIT = "edit"
-    /** Removes its content everywhere but where it was received. */
+    /** Erases the content on the node. The node cannot erase copies that devices have already received. */
     const val RECALL = "recall"
     const val REACT = "react"
     const val UNREACT = "unreact"
 }
 
 /**
- * The rank of a member in a room. docs/build/protocol.md has a table of what each may do.
+ * The rank of a member in a room. docs/build/protocol.md has a table of what each role may do.
  * Later releases may add values.
  */
 object Role {
@@ -482,17 +500,17 @@ object Role {
 }
 
 /**
- * Why a message is gone.
+ * The reason why a message is gone.
  * Later releases may add values.
  */
 object TombstoneWhy {
     const val RECALLED = "recalled"
-    /** The user has hidden it. Others see it. */
+    /** The user has hidden the message. Other members still see it. */
     const val HIDDEN = "hidden"
 }
 
 /**
- * Who may see a user's presence.
+ * The people who may see a user's presence.
  * Later releases may add values.
  */
 object Visibility {
@@ -509,7 +527,7 @@ object WebhookBatchType {
     const val BATCH = "batch"
 }
 
-/** A message for a user who was away. */
+/** A message was written for a user who was offline. */
 @Serializable
 data class AbsenceData(
     /** The name of the user. */
@@ -522,17 +540,17 @@ data class AbsenceData(
     /** The seq of the message. */
     val seq: Long,
     val time: Long,
-    /** The unread messages of the conversation at that time, with this one. */
+    /** The number of unread messages in the conversation at that time, including this one. */
     val unread: Long,
-    /** How many of them mention the user. */
+    /** The number of those unread messages that mention the user. */
     val mentions: Long,
     /** This message mentions the user. */
     val mentioned: Boolean,
     /** The kinds of the user's devices. */
     @SerialName("device_kinds") val deviceKinds: List<String>,
-    /** With `people`: the users whom the event is about. */
+    /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
     val people: List<Profile>? = null,
-    /** As in the user's list. */
+    /** The title of the room, or the name of the other user of a direct chat. */
     val title: String? = null,
 )
 
@@ -540,12 +558,12 @@ data class AbsenceData(
 @Serializable
 data class Account(
     val name: String,
-    /** It belongs to a program, not to a person. */
+    /** The account belongs to a program, and not to a person. */
     val service: Boolean,
     val created: Long,
-    /** When the last device left; 0: none ever did. */
+    /** The time at which the user's last device went offline, or 0 if none ever did. */
     @SerialName("last_seen") val lastSeen: Long,
-    /** An operator or a backend lets nobody log in. */
+    /** An operator or a backend has locked the account, so nobody can log in to it. */
     val locked: Boolean,
     /** The app's id of the user. */
     val id: String? = null,
@@ -553,58 +571,64 @@ data class Account(
     val directory: String? = null,
 )
 
-/** Some accounts. */
+/** One page of all accounts. */
 @Serializable
 data class AccountsPage(
     val accounts: List<Account>,
-    /** Where the next page begins; none: that was all. There may be more though this page is empty. */
+    /**
+     * The `page` of the next request. It is left out on the last page. An empty page may still be followed by
+     * others.
+     */
     val next: String? = null,
 )
 
 /** Adds members. */
 @Serializable
 data class AddMembersBody(
-    /** Names of users. */
+    /** The names of the users to add or remove. */
     var members: List<String>,
 )
 
-/** Bans a user, and recalls what the user wrote lately. */
+/** Bans a user, and can recall the user's recent messages. */
 @Serializable
 data class BanBody @JvmOverloads constructor(
-    /** The end of the ban; 0: for ever. */
+    /** The time at which the ban ends, or 0 if it never ends. */
     var until: Long? = null,
-    /** Admins and the banned user see it. */
+    /** The reason for the ban. Admins and the banned users see it. */
     var reason: String? = null,
-    /** What they wrote in the last so many seconds is recalled, soon after the answer. */
+    /** The node recalls the users' messages of the last so many seconds, soon after it answers. */
     var wipe: Long? = null,
 )
 
-/** Events of a feed, which are leased to the worker that asked. */
+/** The batches of a feed's events that are now leased to the worker that asked. */
 @Serializable
 data class BatchesPage(
     val batches: List<FeedBatch>,
-    /** The shards for which this answer holds, a bit for each. Other nodes have the events of the others. */
+    /**
+     * The shards that this answer covers, with one bit for each. Other nodes have the events of the other
+     * shards.
+     */
     val shards: String,
     @SerialName("waited_ms") val waitedMs: Long,
 )
 
-/** A block, which the other user is not told of. */
+/** A user has blocked or unblocked another user, who is not told of it. */
 @Serializable
 data class BlockData(
     /** The name of the user. */
     val user: String,
-    /** The name of the user who is blocked, or was. */
+    /** The name of the user who was blocked or unblocked. */
     val other: String,
-    /** With `people`: the users whom the event is about. */
+    /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
     val people: List<Profile>? = null,
 )
 
-/** Writes to everybody. */
+/** Sends a message to every account. */
 @Serializable
 data class BroadcastBody @JvmOverloads constructor(
     /**
-     * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may
-     * have none.
+     * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
+     * With `attachments` it may have none of them.
      */
     var text: String? = null,
     var location: LocationInput? = null,
@@ -612,9 +636,12 @@ data class BroadcastBody @JvmOverloads constructor(
     var kind: String? = null,
     /** The body of a custom message. The node does not look into it. */
     var body: String? = null,
-    /** The sender's own name marks a forwarded message. The node drops any other name. */
+    /**
+     * A sender marks a message as forwarded by putting the sender's own name here. The node drops any other
+     * name.
+     */
     var forwarded: String? = null,
-    /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+    /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
     var data: JsonObject? = null,
 )
 
@@ -622,53 +649,65 @@ data class BroadcastBody @JvmOverloads constructor(
 @Serializable
 data class Change(
     val room: String,
-    /** The number of the event in the room. */
+    /** The seq of the event in the room. */
     val seq: Long,
-    /** The change is durable, but some members learn of it a little later, or were invited and have to accept. */
+    /**
+     * The change is durable, but some members will get it a little later, or were invited and have yet to
+     * accept.
+     */
     val pending: Boolean,
-    /** In the answer to `join`: an admin has to approve. */
+    /** The user has asked to join, and an admin has yet to approve. Only the answer to `join` sets this field. */
     val asked: Boolean,
 )
 
-/** Asks for a contact, accepts, removes or blocks one. */
+/** Sends or answers a contact request, removes a contact, or blocks a user. */
 @Serializable
 data class ChangeContactBody @JvmOverloads constructor(
-    /** The greeting of a request, or the remark. */
+    /** The greeting of a contact request, or the text of a remark. */
     var text: String? = null,
 )
 
-/** Pins, mutes or hides a conversation, marks it as unread, or sets what notifies. */
+/** Pins, mutes or hides a conversation, marks it as unread, or sets its notifications. */
 @Serializable
 data class ChangeConversationBody @JvmOverloads constructor(
-    /** Pinned conversations stand before others. */
+    /** A pinned conversation comes before the others in the user's list. */
     var pinned: Boolean? = null,
-    /** The end of the mute; 0 lifts it. The largest number is for ever. */
+    /** The time at which the mute ends. With 0 the mute is lifted, and with the largest number it never ends. */
     @SerialName("muted_until") var mutedUntil: Long? = null,
-    /** A hidden conversation is shown again when something is written in it. */
+    /** A hidden conversation leaves the list of shown ones until somebody writes in it. */
     var hidden: Boolean? = null,
-    /** Marks it as unread from this seq on, until the next `read`; 0 lifts the mark. No other user learns of it. */
+    /**
+     * The conversation is marked as unread from this seq on, until the next `read`. With 0 the mark is removed.
+     * No other user sees the mark.
+     */
     @SerialName("unread_from") var unreadFrom: Long? = null,
     /** See [Notify]. */
     var notify: String? = null,
 )
 
-/** Appoints or mutes a member, or changes the data of the membership. */
+/** Changes a member's role, mute or data. */
 @Serializable
 data class ChangeMemberBody @JvmOverloads constructor(
-    /** Member or admin. `change_room` offers the room to another owner. See [Role]. */
+    /**
+     * The new role, which is `member` or `admin`. To change the owner, offer the room with `change_room`. See
+     * [Role].
+     */
     var role: String? = null,
-    /** The end of the mute; 0 lifts it. */
+    /** The time at which the mute ends. With 0 the mute is lifted. */
     @SerialName("muted_until") var mutedUntil: Long? = null,
-    /** For API keys: a merge patch (RFC 7396) for the data of their memberships, up to 512 bytes. */
+    /**
+     * A merge patch (RFC 7396) for the data of the users' memberships, which has up to 512 bytes. This field
+     * needs an API key.
+     */
     var data: JsonObject? = null,
 )
 
-/** Changes your profile, and who sees whether you are online. */
+/** Changes your profile, and the audience of your presence. */
 @Serializable
 data class ChangeOwnProfileBody @JvmOverloads constructor(
-    /** The name that people see; may be empty. */
+    /** The name that people see. It may be empty. */
     @SerialName("display_name") var displayName: String? = null,
-    /** Where the user's picture is. file:SHA256 names a file that the user has uploaded. */
+    /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
     var avatar: String? = null,
     /** See [Visibility]. */
     var visibility: String? = null,
@@ -677,24 +716,24 @@ data class ChangeOwnProfileBody @JvmOverloads constructor(
 /** Changes your password; all your other devices are logged out. */
 @Serializable
 data class ChangePasswordBody(
-    /** The password until now. */
+    /** The current password. */
     var old: String,
-    /** 8 to 256 bytes. */
+    /** The new password, of 8 to 256 bytes. */
     var new: String,
 )
 
 /** Sets who may write to you, add you to rooms and mention you. */
 @Serializable
 data class ChangePrivacyBody @JvmOverloads constructor(
-    /** Who may begin a direct chat. See [Audience]. */
+    /** The people who may begin a direct chat with the user. See [Audience]. */
     var write: String? = null,
-    /** Who may add the user to rooms. Others can only invite. See [Audience]. */
+    /** The people who may add the user to rooms. Others can only invite the user. See [Audience]. */
     var add: String? = null,
-    /** Whose mentions count and notify. See [Audience]. */
+    /** The people whose mentions of the user count and notify. See [Audience]. */
     var mention: String? = null,
-    /** Whether others see what the user read, and the user what they read. */
+    /** Others see how far the user has read, and the user sees how far they have read. */
     var receipts: Boolean? = null,
-    /** Whether others find the user in the public directory. */
+    /** Other users can find the user in the public directory. */
     var listed: Boolean? = null,
 )
 
@@ -702,38 +741,50 @@ data class ChangePrivacyBody @JvmOverloads constructor(
 @Serializable
 data class ChangeRoomBody @JvmOverloads constructor(
     var title: String? = null,
-    /** A text that all members see. An empty one removes it. */
+    /** A text that all members see. An empty text removes the announcement. */
     var announcement: String? = null,
     /** See [Access]. */
     var access: String? = null,
-    /** Only admins may write. */
+    /** In a quiet room only admins may write. */
     var quiet: Boolean? = null,
-    /** How long messages are kept, if the deployment does not delete them sooner. */
+    /** The room's retention. The operator's retention applies too, and may delete messages sooner. */
     var keep: RetentionInput? = null,
-    /** Offers the room to this member, who may claim it for 7 days. The owner's own name takes the offer back. */
+    /**
+     * The name of the member to whom the owner offers the room. The member may claim it for 7 days. The owner's
+     * own name withdraws the offer.
+     */
     var owner: String? = null,
-    /** Takes a room that was offered to the user, or has no owner. The former owner becomes an admin. */
+    /**
+     * Makes the user the owner of a room that was offered to the user or has no owner. The former owner becomes
+     * an admin.
+     */
     var claim: Boolean? = null,
     /** The lowest role that may invite. See [Role]. */
     var inviters: String? = null,
-    /** Seconds between two messages of a member. */
+    /** The number of seconds that a member must wait between two messages. */
     var slow: Long? = null,
-    /** Seconds after joining in which a member may not write. */
+    /** The number of seconds that a new member must wait before writing. */
     var newcomers: Long? = null,
     /** See [HistoryAccess]. */
     var history: String? = null,
     /**
-     * For API keys: the room has no owner any more. The key's own account leaves; another owner becomes an
-     * admin.
+     * Makes the room a managed room, which has no owner. If the key's own account was the owner, it leaves the
+     * room; another owner becomes an admin. This field needs an API key.
      */
     var managed: Boolean? = null,
-    /** For API keys: a merge patch (RFC 7396) for the room's data. */
+    /** A merge patch (RFC 7396) for the room's data. This field needs an API key. */
     var data: JsonObject? = null,
-    /** For API keys: all tags of the room. */
+    /** The new tags, which replace all tags of the room. This field needs an API key. */
     var tags: List<String>? = null,
-    /** For API keys: the directory in which the room is listed unless it is closed; empty: none. */
+    /**
+     * The directory in which the room is listed, unless its access is `closed`. An empty name removes the room
+     * from the directory. This field needs an API key.
+     */
     var directory: String? = null,
-    /** For API keys: any member may seal the managed room. A room that is sealed stays so. */
+    /**
+     * Any member may seal the managed room. A room that is already sealed stays sealed. This field needs an API
+     * key.
+     */
     var sealable: Boolean? = null,
     /** Every member may send with `mention_all`, and not only admins. */
     @SerialName("members_mention_all") var membersMentionAll: Boolean? = null,
@@ -742,7 +793,10 @@ data class ChangeRoomBody @JvmOverloads constructor(
 /** Marks the replies to a message as read, or follows or unfollows them. */
 @Serializable
 data class ChangeThreadBody @JvmOverloads constructor(
-    /** Whether `threads` lists it. After false, no reply or mention makes the user follow it again. */
+    /**
+     * The user follows the thread, so `threads` lists it. Once this is set to false, no reply or mention makes
+     * the user follow the thread again.
+     */
     var following: Boolean? = null,
     /** The user has read the replies up to this seq. */
     var read: Long? = null,
@@ -755,34 +809,34 @@ data class ClientId(
     val counter: String,
 )
 
-/** An account is closed, and its data is being erased. */
+/** The account is closed, and the node is erasing its data. */
 @Serializable
 data class ClosedAccount(
-    /** What is not erased, for people. */
+    /** The kinds of data that are not erased, in English words. */
     val remains: List<String>,
 )
 
-/** Push: the node is about to close this connection, and says why. */
+/** The node pushes this before it closes the connection, with the reason. */
 @Serializable
 data class Closing(
     /** See [ErrorCode]. */
     val code: String,
-    /** The cause, for people. */
+    /** The cause in English words, for people to read. */
     val text: String,
-    /** Whether the same request, with the same client message id, may succeed later. */
+    /** This is true if the same request, with the same client message id, may succeed later. */
     val retryable: Boolean,
-    /** Where other nodes listen for clients, best first. Go there at once. */
+    /** The client addresses of other nodes, best first. The client should connect there at once. */
     val elsewhere: List<String>,
-    /** With `conflict`, to the writer of a growing message: a reader has stopped it. */
+    /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
     val stopped: Boolean? = null,
-    /** If the request may be repeated: after so many milliseconds. */
+    /** The number of milliseconds after which the request may be repeated, if it is retryable. */
     @SerialName("retry_after_ms") val retryAfterMs: Long? = null,
 )
 
 /** Confirms notices, so that they do not come again. */
 @Serializable
 data class ConfirmNoticesBody(
-    /** All of one feed. */
+    /** The notices to confirm. They must all come from the same shard. */
     var notices: List<NoticePlaceInput>,
 )
 
@@ -793,11 +847,11 @@ data class Contact(
     val name: String,
     /** See [ContactState]. */
     val state: String,
-    /** When the state began. */
+    /** The time at which the state began. */
     val since: Long,
     /** The text of the contact request. */
     val greeting: String,
-    /** The user's own note. */
+    /** The user's own note about the other user. */
     val remark: String,
     /** The user has blocked the other user. */
     val blocked: Boolean,
@@ -806,9 +860,9 @@ data class Contact(
 /** Two users have become contacts. */
 @Serializable
 data class ContactAcceptedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: ContactData,
@@ -817,36 +871,36 @@ data class ContactAcceptedEvent(
 /** Two users who are contacts now. */
 @Serializable
 data class ContactData(
-    /** The user who has accepted. */
+    /** The name of the user who accepted the contact request. */
     val user: String,
-    /** The user who had asked. */
+    /** The name of the user who sent the contact request. */
     val contact: String,
-    /** With `people`: both users. */
+    /** The profiles of both users. Only a webhook with `people` gets them. */
     val people: List<Profile>? = null,
 )
 
-/** Some contacts, contact requests or blocked users. */
+/** One page of contacts, contact requests or blocked users. */
 @Serializable
 data class ContactsPage(
     val contacts: List<Contact>,
-    /** How many people this list has on all pages. */
+    /** The number of people on all pages of this list. */
     val total: Long,
-    /** The `page` of the next request; none: that was all. */
+    /** The `page` of the next request. It is left out on the last page. */
     val next: String? = null,
 )
 
-/** What a person or a bot wrote. */
+/** A message that a person or a bot wrote. */
 @Serializable
 data class ContentMessage(
     override val conversation: String,
-    /** 1, 2, 3 ... without a gap in each conversation. */
+    /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
     override val seq: Long,
     /**
-     * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read
-     * cursor.
+     * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
+     * last message minus the ordinal at the read cursor.
      */
     override val ordinal: Long,
-    /** When it was stored. */
+    /** The time at which the node stored the message. */
     override val time: Long,
     @SerialName("sender_id") override val senderId: String,
     /** The name of the sender. */
@@ -854,8 +908,8 @@ data class ContentMessage(
     override val type: String,
     @SerialName("client_id") override val clientId: ClientId? = null,
     /**
-     * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may
-     * have none.
+     * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
+     * With `attachments` it may have none of them.
      */
     val text: String? = null,
     val file: File? = null,
@@ -868,37 +922,43 @@ data class ContentMessage(
     @SerialName("reply_to") val replyTo: Long? = null,
     /** The names of the members who are mentioned. */
     val mentions: List<String>? = null,
-    /** The sender's own name marks a forwarded message. The node drops any other name. */
+    /**
+     * A sender marks a message as forwarded by putting the sender's own name here. The node drops any other
+     * name.
+     */
     val forwarded: String? = null,
-    /** The text grew and was not finished. Only the node sets it. */
+    /** The message was a growing message that its writer did not finish. Only the node sets this field. */
     val interrupted: Boolean? = null,
-    /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+    /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
     val data: JsonObject? = null,
     val sealed: Sealed? = null,
-    /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+    /**
+     * The files that go with the text, up to 10. An edit does not change them. A single attachment without a
+     * text is stored as `file`, which an edit replaces.
+     */
     val attachments: List<File>? = null,
-    /** The seq of the message in whose thread this one is a reply. */
+    /** The seq of the thread's root, if this message is a reply in a thread. */
     val thread: Long? = null,
     /** All members of the room are mentioned. */
     @SerialName("mention_all") val mentionAll: Boolean? = null,
-    /** When the message disappears. Only the node sets it. */
+    /** The time at which the message disappears. Only the node sets this field. */
     val expires: Long? = null,
     /**
-     * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the
-     * attachments.
+     * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose
+     * `hello` lacks `rich` gets this field.
      */
     val fallback: Long? = null,
     /** See [Alert]. */
     val alert: String? = null,
-    /** In history: the seq of the last edit. */
+    /** The seq of the last edit. Only history has this field. */
     val edited: Long? = null,
-    /** In history: how many members react in each way. */
+    /** The number of members who have reacted, for each reaction. Only history has this field. */
     val reactions: Map<String, Long>? = null,
-    /** In history: the seq of the latest reaction of each kind, by which an admin recalls it. */
+    /** The seq of the latest reaction of each kind, by which an admin recalls it. Only history has this field. */
     @SerialName("reaction_records") val reactionRecords: Map<String, Long>? = null,
-    /** In history: how many replies its thread has. */
+    /** The number of replies in the message's thread. Only history has this field. */
     val replies: Long? = null,
-    /** In history: the seq of the last one. */
+    /** The seq of the last reply in the message's thread. Only history has this field. */
     @SerialName("last_reply") val lastReply: Long? = null,
 ) : Message
 
@@ -914,34 +974,43 @@ data class Conversation(
     val head: Long,
     /** The seq up to which the user has read. */
     val read: Long,
-    /** How many messages are unread. */
+    /** The number of unread messages. */
     val unread: Long,
     /** The user sees messages from this seq on. */
     @SerialName("first_seq") val firstSeq: Long,
-    /** A user who has left sees messages up to this seq; 0: the user is a member. */
+    /** The last seq that a user who has left can see, or 0 while the user is a member. */
     @SerialName("last_seq") val lastSeq: Long,
-    /** How many of the unread messages mention the user, as far as they were counted. */
+    /**
+     * The number of unread messages that mention the user. The node counts up to 1,000, and in a push the
+     * number may be too small.
+     */
     val mentions: Long,
-    /** When something last happened in it. */
+    /** The time of the last activity in the conversation. */
     val active: Long,
     val pinned: Boolean,
-    /** 0: it is not muted. */
+    /** The time at which the user's mute of the conversation ends, or 0 if it is not muted. */
     @SerialName("muted_until") val mutedUntil: JsonPrimitive,
     val hidden: Boolean,
     /** The last message. In Cap'n Proto it is a framed ServerFrame. */
     val last: Message? = null,
-    /** In a push: what lies before `first_seq` and has not come was deleted because of its age. */
+    /**
+     * Retention has deleted the messages before `first_seq` that this device has not received. Only a push has
+     * this field.
+     */
     val trimmed: Boolean? = null,
-    /** In a push: the seq with which this device goes on, unless it holds more already. */
+    /**
+     * The seq of the next message that the node pushes to this device, unless the device already holds more.
+     * Only a push has this field.
+     */
     val next: Long? = null,
     val tags: List<String>? = null,
-    /** The data of the room, if it was asked for. Only current members get it. */
+    /** The app's data of the room, if the request asked for it. Only current members get it. */
     val data: JsonObject? = null,
-    /** The same of the user's membership. */
+    /** The app's data of the user's membership, if the request asked for it. Only current members get it. */
     @SerialName("member_data") val memberData: JsonObject? = null,
-    /** Its messages are encrypted end to end. */
+    /** The messages of the conversation are encrypted end to end. */
     val sealed: Boolean? = null,
-    /** The user has marked it as unread from this seq on. */
+    /** The user has marked the conversation as unread from this seq on. */
     @SerialName("unread_from") val unreadFrom: Long? = null,
     /** See [Notify]. */
     val notify: String? = null,
@@ -950,7 +1019,7 @@ data class Conversation(
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
 @Serializable
 data class ConversationHead(
-    /** When it was created. No message is older. */
+    /** The time at which the conversation was created. No message may be older. */
     val time: Long,
     val title: String? = null,
     val announcement: String? = null,
@@ -964,14 +1033,14 @@ data class ConversationHead(
     val data: JsonObject? = null,
     val directory: String? = null,
     @SerialName("members_mention_all") val membersMentionAll: Boolean? = null,
-    /** Seconds after which new messages disappear. */
+    /** The number of seconds after which new messages disappear. */
     val disappearing: Long? = null,
 )
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
 @Serializable
 data class ConversationHeadInput @JvmOverloads constructor(
-    /** When it was created. No message is older. */
+    /** The time at which the conversation was created. No message may be older. */
     var time: Long,
     var title: String? = null,
     var announcement: String? = null,
@@ -985,27 +1054,33 @@ data class ConversationHeadInput @JvmOverloads constructor(
     var data: JsonObject? = null,
     var directory: String? = null,
     @SerialName("members_mention_all") var membersMentionAll: Boolean? = null,
-    /** Seconds after which new messages disappear. */
+    /** The number of seconds after which new messages disappear. */
     var disappearing: Long? = null,
 )
 
-/** Some of the user's conversations. */
+/** One page of the user's conversations. */
 @Serializable
 data class ConversationsPage(
     val conversations: List<Conversation>,
-    /** How many conversations this list has on all pages. */
+    /** The number of conversations on all pages of this list. */
     val total: Long,
-    /** The unread messages of all conversations that are shown and not muted. */
+    /** The number of unread messages in all conversations that are shown and not muted. */
     val unread: Long,
-    /** The unread messages of all conversations that are shown and muted. */
+    /** The number of unread messages in all conversations that are shown and muted. */
     @SerialName("muted_unread") val mutedUnread: Long,
-    /** The mentions in all conversations that are shown. They are counted only when those are asked for. */
+    /**
+     * The number of unread mentions in all conversations that are shown. The node counts them only for the list
+     * `shown`.
+     */
     val mentions: Long,
-    /** The profiles of the users whom this page names, if they were asked for. */
+    /** The profiles of the users whom this page names, if the request asked for them. */
     val people: List<Profile>? = null,
-    /** The number that notifications put on the app's icon. It is counted while the user has a push token. */
+    /**
+     * The number that notifications put on the app's icon. The node counts it only while the user has a push
+     * token.
+     */
     val badge: Long? = null,
-    /** The `page` of the next request; none: that was all. */
+    /** The `page` of the next request. It is left out on the last page. */
     val next: String? = null,
 )
 
@@ -1017,27 +1092,30 @@ data class CreateRoomBody @JvmOverloads constructor(
     var members: List<String>? = null,
     /** See [Access]. */
     var access: String? = null,
-    /** Messages are not stored: members who are online get them, or are told how many they missed. */
+    /** A live room stores no messages. Members who are online get them, or are told how many they missed. */
     var live: Boolean? = null,
     /**
-     * For API keys: the room has no owner, and only backends invite. A room is also managed if the list of the
-     * key's account is full.
+     * A managed room has no owner, and only backends invite. This field needs an API key. A room also becomes
+     * managed if the conversation list of the key's account is full.
      */
     var managed: Boolean? = null,
     /** See [HistoryAccess]. */
     var history: String? = null,
-    /** For API keys: a JSON object of up to 2 KiB, which current members read. */
+    /** The app's own JSON object of up to 2 KiB, which current members can read. This field needs an API key. */
     var data: JsonObject? = null,
-    /** For API keys: up to 8 words of 32 bytes, by which members filter their lists. */
+    /**
+     * The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field needs an API
+     * key.
+     */
     var tags: List<String>? = null,
-    /** For API keys: the directory in which the room is listed unless it is closed. */
+    /** The directory in which the room is listed, unless its access is `closed`. This field needs an API key. */
     var directory: String? = null,
     /**
-     * For API keys: the answer is `blocked` if one of the members, of whom there are up to 8, has blocked
-     * another.
+     * The node refuses the room with `blocked` if one of its members has blocked another. The room may then
+     * have up to 8 members. This field needs an API key.
      */
     @SerialName("unless_blocked") var unlessBlocked: Boolean? = null,
-    /** For API keys: any member may seal the managed room. */
+    /** Any member may seal the managed room. This field needs an API key. */
     var sealable: Boolean? = null,
 )
 
@@ -1046,7 +1124,7 @@ data class CreateRoomBody @JvmOverloads constructor(
 data class DeletionData(
     /** The name of the user. */
     val user: String,
-    /** With `people`: the users whom the event is about. */
+    /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
     val people: List<Profile>? = null,
     /** The app's id of the user. */
     val id: String? = null,
@@ -1058,29 +1136,29 @@ data class Device(
     val device: String,
     /** See [DeviceKind]. */
     val kind: String,
-    /** What the user calls it. */
+    /** The user's name for the device. */
     val label: String,
-    /** 0: not known. */
+    /** The time at which the device was created, or 0 if it is unknown. */
     val created: Long,
-    /** Exact to some minutes. */
+    /** The time at which the device was last used, accurate to a few minutes. */
     @SerialName("last_used") val lastUsed: Long,
-    /** When its token ends unless it is used before; 0: never. */
+    /** The time at which the device's token expires unless it is used before, or 0 if it never expires. */
     val expires: Long,
     val online: Boolean,
-    /** It is the device that asks. */
+    /** This is the device that sent the request. */
     val current: Boolean,
-    /** The IP address of its last login; empty: not known. */
+    /** The IP address of the device's last login. It is empty if it is unknown. */
     val address: String,
-    /** It has published keys for sealed conversations. */
+    /** The device has published keys for sealed conversations. */
     @SerialName("has_keys") val hasKeys: Boolean? = null,
 )
 
 /** A device logged in for the first time. Temporary devices cause no event. */
 @Serializable
 data class DeviceAddedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: DeviceData,
@@ -1094,7 +1172,7 @@ data class DeviceData(
     val device: String,
     /** See [DeviceKind]. */
     val kind: String,
-    /** With `people`: the users whom the event is about. */
+    /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
     val people: List<Profile>? = null,
     val label: String? = null,
 )
@@ -1102,26 +1180,26 @@ data class DeviceData(
 /** The user's devices. */
 @Serializable
 data class DeviceList(
-    /** The one that was used last comes first. */
+    /** The devices, with the most recently used first. */
     val devices: List<Device>,
 )
 
 /** A device was logged out for good. */
 @Serializable
 data class DeviceRevokedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: DeviceData,
 ) : WebhookEvent
 
-/** Messages of a live room that a device has missed. */
+/** A device has missed messages of a live room. */
 @Serializable
 data class Dropped(
     val conversation: String,
-    /** How many lie between the one shown last and the next. */
+    /** The number of messages that the device has missed since the last one that it got. */
     val count: Long,
 )
 
@@ -1129,8 +1207,8 @@ data class Dropped(
 @Serializable
 data class EditMessageBody @JvmOverloads constructor(
     /**
-     * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may
-     * have none.
+     * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
+     * With `attachments` it may have none of them.
      */
     var text: String? = null,
     var file: FileInput? = null,
@@ -1144,13 +1222,19 @@ data class EditMessageBody @JvmOverloads constructor(
     @SerialName("reply_to") var replyTo: Long? = null,
     /** The names of the members who are mentioned. */
     var mentions: List<String>? = null,
-    /** The sender's own name marks a forwarded message. The node drops any other name. */
+    /**
+     * A sender marks a message as forwarded by putting the sender's own name here. The node drops any other
+     * name.
+     */
     var forwarded: String? = null,
-    /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+    /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
     var data: JsonObject? = null,
-    /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+    /**
+     * The files that go with the text, up to 10. An edit does not change them. A single attachment without a
+     * text is stored as `file`, which an edit replaces.
+     */
     var attachments: List<FileInput>? = null,
-    /** The seq of the message in whose thread this one is a reply. */
+    /** The seq of the thread's root, if this message is a reply in a thread. */
     var thread: Long? = null,
     /** All members of the room are mentioned. */
     @SerialName("mention_all") var mentionAll: Boolean? = null,
@@ -1158,27 +1242,30 @@ data class EditMessageBody @JvmOverloads constructor(
     var alert: String? = null,
 )
 
-/** Enters a room by a link, or shows what the link leads to. */
+/** Joins a room by a link, or shows the room to which the link leads. */
 @Serializable
 data class EnterByLinkBody @JvmOverloads constructor(
-    /** The secret of the link. */
+    /** The secret code of the link. */
     var code: String,
-    /** Only asks what the link leads to. The answer is `invitation`. */
+    /**
+     * The request only shows the room to which the link leads, and does not join it. The answer is
+     * `invitation`.
+     */
     var look: Boolean? = null,
 )
 
-/** A refusal. */
+/** The node has refused a request, or is closing the connection. */
 @Serializable
 data class Error(
     /** See [ErrorCode]. */
     val code: String,
-    /** The cause, for people. */
+    /** The cause in English words, for people to read. */
     val text: String,
-    /** Whether the same request, with the same client message id, may succeed later. */
+    /** This is true if the same request, with the same client message id, may succeed later. */
     val retryable: Boolean,
-    /** With `conflict`, to the writer of a growing message: a reader has stopped it. */
+    /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
     val stopped: Boolean? = null,
-    /** If the request may be repeated: after so many milliseconds. */
+    /** The number of milliseconds after which the request may be repeated, if it is retryable. */
     @SerialName("retry_after_ms") val retryAfterMs: Long? = null,
 )
 
@@ -1186,14 +1273,14 @@ data class Error(
 @Serializable
 data class EventMessage(
     override val conversation: String,
-    /** 1, 2, 3 ... without a gap in each conversation. */
+    /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
     override val seq: Long,
     /**
-     * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read
-     * cursor.
+     * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
+     * last message minus the ordinal at the read cursor.
      */
     override val ordinal: Long,
-    /** When it was stored. */
+    /** The time at which the node stored the message. */
     override val time: Long,
     @SerialName("sender_id") override val senderId: String,
     /** The name of the sender. */
@@ -1201,44 +1288,47 @@ data class EventMessage(
     override val type: String,
     /** See [EventKind]. */
     @SerialName("event_kind") val eventKind: String,
-    /** The names of the users whom it concerns. */
+    /** The names of the users whom the event concerns. */
     val members: List<String>,
-    /** The kind in English words, for people. */
+    /** The kind of the event in English words, for people to read. */
     val event: String,
     @SerialName("client_id") override val clientId: ClientId? = null,
-    /** The new title or announcement, or the reason of a ban. */
+    /** The new title or announcement, or the reason for a ban. */
     val text: String? = null,
-    /** The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link. */
+    /**
+     * The time at which a mute, a ban, an offer of the room or a link ends. With 0 a mute is lifted, and a ban
+     * never ends.
+     */
     val until: Long? = null,
     /**
-     * The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of `banned`: how far
-     * back messages were recalled.
+     * The new number of seconds, in a `slow_changed`, `newcomers_changed` or `disappearing_changed` event. In a
+     * `banned` event, the user's messages of the last so many seconds were recalled.
      */
     val seconds: Long? = null,
-    /** The seq of the message in `pinned` and `unpinned`. */
+    /** The seq of the message, in a `pinned` or `unpinned` event. */
     val target: Long? = null,
-    /** The role in `appointed`, `inviters_changed` and `mention_all_changed`. See [Role]. */
+    /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. See [Role]. */
     val role: String? = null,
-    /** Of `access_changed`. See [Access]. */
+    /** The new access, in an `access_changed` event. See [Access]. */
     @SerialName("access_kind") val accessKind: String? = null,
-    /** The same in English words. */
+    /** The new access in English words, for people to read. */
     val access: String? = null,
-    /** Of `keep_changed`. */
+    /** The new retention, in a `keep_changed` event. */
     val keep: Retention? = null,
 ) : Message
 
-/** Retention has deleted messages before their turn. It passes every filter of event types. */
+/** Retention deleted messages before their events were sent. This event passes every filter of event types. */
 @Serializable
 data class EventsLostEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: LossData,
 ) : WebhookEvent
 
-/** The settings of a conversation, and some of its current and past members. */
+/** The settings of a conversation, and one page of its current and past members. */
 @Serializable
 data class Exported(
     val conversation: String,
@@ -1247,103 +1337,120 @@ data class Exported(
     val head: ConversationHead,
     val members: List<MemberState>,
     val key: String? = null,
-    /** Where the next page begins; none: that was all. */
+    /** The `page` of the next request. It is left out on the last page. */
     val next: String? = null,
 )
 
-/** Up to 100 events of one conversation or user, in their order. */
+/** A batch has up to 100 events of one conversation or user, in their order. */
 @Serializable
 data class FeedBatch(
-    /** Confirms the batch, or extends its lease. */
+    /** The cursor with which the worker confirms the batch or extends its lease. */
     val cursor: String,
-    /** In Cap'n Proto: a JSON array. */
+    /** The events of the batch. In Cap'n Proto they are a text that holds a JSON array. */
     val events: List<WebhookEvent>,
 )
 
-/** Refers to a file that the sender has uploaded or keeps. */
+/** A file in a message. The sender must have uploaded the file, or kept it from another message. */
 @Serializable
 data class File(
     val name: String,
-    /** As in MIME: image/png. May be empty. */
+    /** The media type of the file, such as image/png. It may be empty. */
     val type: String,
-    /** In bytes. */
+    /** The size of the file in bytes. */
     val size: Long,
-    /** The SHA-256 of the bytes. */
+    /** The SHA-256 of the file's bytes. */
     val sha256: String,
-    /** A tiny picture to show until the file is loaded. */
+    /** A tiny picture that clients show until the file has loaded. */
     val preview: String? = null,
-    /** Decrypts the file. It stands only inside a sealed body, and nodes refuse it elsewhere. */
+    /**
+     * The key that decrypts the file. It may appear only inside a sealed body, and the node refuses it
+     * elsewhere.
+     */
     val key: String? = null,
     val thumbnail: Thumbnail? = null,
-    /** The length of a voice note or a film. */
+    /** The length of a voice note or a video in milliseconds. */
     @SerialName("duration_ms") val durationMs: Long? = null,
     /** The loudness of a voice note from its start to its end, in up to 64 bytes. */
     val waveform: String? = null,
-    /** Of a picture or film, in pixels, so that clients can leave room for it. */
+    /** The width of a picture or video in pixels, so that clients can reserve space for it. */
     val width: Long? = null,
+    /** The height of a picture or video in pixels. */
     val height: Long? = null,
-    /** Where the bytes are. It opens this file only, for some hours. Requests may have it, and it is ignored. */
+    /**
+     * The address from which the file can be downloaded. It opens only this file, and expires after some hours.
+     * The node ignores it in requests.
+     */
     val url: String? = null,
 )
 
-/** Refers to a file that the sender has uploaded or keeps. */
+/** A file in a message. The sender must have uploaded the file, or kept it from another message. */
 @Serializable
 data class FileInput @JvmOverloads constructor(
     var name: String,
-    /** In bytes. */
+    /** The size of the file in bytes. */
     var size: Long,
-    /** As in MIME: image/png. May be empty. */
+    /** The media type of the file, such as image/png. It may be empty. */
     var type: String? = null,
-    /** The SHA-256 of the bytes. */
+    /** The SHA-256 of the file's bytes. */
     var sha256: String? = null,
-    /** A tiny picture to show until the file is loaded. */
+    /** A tiny picture that clients show until the file has loaded. */
     var preview: String? = null,
-    /** Decrypts the file. It stands only inside a sealed body, and nodes refuse it elsewhere. */
+    /**
+     * The key that decrypts the file. It may appear only inside a sealed body, and the node refuses it
+     * elsewhere.
+     */
     var key: String? = null,
     var thumbnail: ThumbnailInput? = null,
-    /** The length of a voice note or a film. */
+    /** The length of a voice note or a video in milliseconds. */
     @SerialName("duration_ms") var durationMs: Long? = null,
     /** The loudness of a voice note from its start to its end, in up to 64 bytes. */
     var waveform: String? = null,
-    /** Of a picture or film, in pixels, so that clients can leave room for it. */
+    /** The width of a picture or video in pixels, so that clients can reserve space for it. */
     var width: Long? = null,
+    /** The height of a picture or video in pixels. */
     var height: Long? = null,
-    /** Where the bytes are. It opens this file only, for some hours. Requests may have it, and it is ignored. */
+    /**
+     * The address from which the file can be downloaded. It opens only this file, and expires after some hours.
+     * The node ignores it in requests.
+     */
     var url: String? = null,
 )
 
 /** A piece of a download. */
 @Serializable
 data class FilePiece(
-    /** The bytes of the whole file. */
+    /** The size of the whole file in bytes. */
     val size: Long,
     val offset: Long,
-    /** Up to the end of the 64 KiB in which `offset` lies. */
+    /** The bytes from `offset` to the end of the 64 KiB block in which `offset` lies. */
     val data: String,
 )
 
-/** How far an upload has come. */
+/** The progress of an upload. */
 @Serializable
 data class FileState(
-    /** So many bytes from the first on need not be sent again. The upload goes on there. */
+    /** The number of bytes from the start of the file that the node holds. The upload continues at this offset. */
     val held: Long,
     /** The whole file is durable, and messages may name it. */
     val stored: Boolean,
 )
 
-/** Some results of a search. */
+/** One page of the results of a search. */
 @Serializable
 data class Found(
     val conversation: String,
-    /** Messages as history shows them, newest first. */
+    /** The messages that were found, as history shows them, newest first. */
     val messages: List<Message>,
-    /** The `before` of the next request; none: that was all. There may be more though this page is empty. */
+    /**
+     * The `before` of the next request. It is left out on the last page. An empty page may still be followed by
+     * others.
+     */
     val next: Long? = null,
-    /** The profiles of the users whom this page names, if they were asked for. */
+    /** The profiles of the users whom this page names, if the request asked for them. */
     val people: List<Profile>? = null,
 )
 
-/** How many bytes of the text the room has. The next piece begins there. */
+/** The number of bytes of the growing text that the node holds. The next piece begins at this offset. */
 @Serializable
 data class Grown(
     val held: Long,
@@ -1356,33 +1463,36 @@ data class Hidden(
     val seqs: List<Long>,
 )
 
-/** Some messages of a conversation, oldest first. */
+/** One page of the messages of a conversation, oldest first. */
 @Serializable
 data class HistoryPage(
     val conversation: String,
     /** The seq of the last message of the conversation. */
     val head: Long,
-    /** Each as it was pushed, or with its changes. In Cap'n Proto each is a framed ServerFrame. */
+    /**
+     * The messages, each as it was pushed or with its later changes. In Cap'n Proto each is a framed
+     * ServerFrame.
+     */
     val messages: List<Message>,
-    /** There are more behind the last one, or before the first one if the request went back. */
+    /** The range has more messages after this page, or before it if the request had `back`. */
     val more: Boolean,
-    /** Messages before this seq were deleted because of their age; 0: none were. */
+    /** Retention has deleted the messages before this seq. It is 0 if none were deleted. */
     val first: Long,
-    /** The profiles of the users whom this page names, if they were asked for. */
+    /** The profiles of the users whom this page names, if the request asked for them. */
     val people: List<Profile>? = null,
 )
 
-/** What the before-send hook receives. */
+/** The body of a request that the node sends to the before-send hook. */
 @Serializable
 data class HookQuestion(
-    /** Always before.send. */
+    /** The type is always before.send. */
     val type: String,
-    /** When the request was made, as in RFC 3339. */
+    /** The time at which the request was made, in the format of RFC 3339. */
     val timestamp: String,
     val data: HookQuestionData,
 )
 
-/** What somebody wants to write. A reaction stands in `text`. */
+/** The content that somebody wants to write. For a reaction, `text` has the reaction. */
 @Serializable
 data class HookQuestionData(
     /** See [HookQuestionSubject]. */
@@ -1390,14 +1500,14 @@ data class HookQuestionData(
     val sender: String,
     @SerialName("sender_id") val senderId: String,
     val conversation: String? = null,
-    /** The other user, if the sender has named a user and no conversation. */
+    /** The name of the other user, if the sender has named a user and not a conversation. */
     val to: String? = null,
     @SerialName("client_id") val clientId: ClientId? = null,
     /** The seq of the message that an edit or a reaction is for. */
     val target: Long? = null,
     /**
-     * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may
-     * have none.
+     * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
+     * With `attachments` it may have none of them.
      */
     val text: String? = null,
     val file: File? = null,
@@ -1410,25 +1520,31 @@ data class HookQuestionData(
     @SerialName("reply_to") val replyTo: Long? = null,
     /** The names of the members who are mentioned. */
     val mentions: List<String>? = null,
-    /** The sender's own name marks a forwarded message. The node drops any other name. */
+    /**
+     * A sender marks a message as forwarded by putting the sender's own name here. The node drops any other
+     * name.
+     */
     val forwarded: String? = null,
-    /** The text grew and was not finished. Only the node sets it. */
+    /** The message was a growing message that its writer did not finish. Only the node sets this field. */
     val interrupted: Boolean? = null,
-    /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+    /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
     val data: JsonObject? = null,
     /** The content is encrypted end to end, and is left out. */
     val sealed: Boolean? = null,
-    /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+    /**
+     * The files that go with the text, up to 10. An edit does not change them. A single attachment without a
+     * text is stored as `file`, which an edit replaces.
+     */
     val attachments: List<File>? = null,
-    /** The seq of the message in whose thread this one is a reply. */
+    /** The seq of the thread's root, if this message is a reply in a thread. */
     val thread: Long? = null,
     /** All members of the room are mentioned. */
     @SerialName("mention_all") val mentionAll: Boolean? = null,
-    /** When the message disappears. Only the node sets it. */
+    /** The time at which the message disappears. Only the node sets this field. */
     val expires: Long? = null,
     /**
-     * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the
-     * attachments.
+     * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose
+     * `hello` lacks `rich` gets this field.
      */
     val fallback: Long? = null,
     /** See [Alert]. */
@@ -1439,50 +1555,50 @@ data class HookQuestionData(
 @Serializable
 data class HookVerdict @JvmOverloads constructor(
     var allow: Boolean,
-    /** Why not. The sender gets up to 256 bytes of it. */
+    /** The reason for a refusal. The sender gets up to 256 bytes of it. */
     var text: String? = null,
 )
 
-/** Creates an account without a password, if there is none, and a token for it. */
+/** Makes a device token, and the account without a password if it does not exist. */
 @Serializable
 data class ImportAccountBody @JvmOverloads constructor(
-    /**
-     * The token is for one visit: its device is forgotten an hour after it was used last, and before lasting
-     * ones.
-     */
+    /** The token is for one visit. The node deletes its device an hour after its last use. */
     var temporary: Boolean? = null,
 )
 
-/** Brings a part of a conversation from another system. */
+/** Imports a part of a conversation from another system. */
 @Serializable
 data class ImportBatchBody @JvmOverloads constructor(
-    /** A hash of all that the conversation is to get. A batch with another one is a `conflict`. */
+    /**
+     * A hash of everything that will be imported into the conversation. A later batch with another fingerprint
+     * gets `conflict`.
+     */
     var fingerprint: JsonPrimitive,
     /**
-     * The seq of the first message of this batch, or the one behind all messages. Messages begin at 2 in a room
-     * and at 1 in a direct chat, and each reaction takes a seq behind its message. A batch that does not start
-     * at the `next` of the conversation is ignored.
+     * The seq of this batch's first message, or the seq after all messages if the batch has none. Messages
+     * begin at 2 in a room and at 1 in a direct chat, and each reaction takes a seq after its message. The node
+     * ignores a batch that does not start at the `next` of the conversation.
      */
     var start: Long,
-    /** Exactly one of `room`, `key` and `users` names the conversation. */
+    /** The id of the room. A batch names its conversation with exactly one of `room`, `key` and `users`. */
     var room: String? = null,
     /** The app's key of a room. */
     var key: String? = null,
     /** The two users of a direct chat. */
     var users: List<String>? = null,
-    /** The first batch needs it. */
+    /** The settings of the conversation. The first batch must have them. */
     var head: ConversationHeadInput? = null,
-    /** Oldest first. With their reactions they are at most 256. */
+    /** The messages, oldest first. A batch has at most 256 messages and reactions together. */
     var messages: List<ImportedMessageInput>? = null,
     var members: List<MemberStateInput>? = null,
     var bans: List<ImportedBanInput>? = null,
-    /** The import ends with this batch, and the members' lists get the conversation. */
+    /** The import ends with this batch, and the conversation appears in its members' lists. */
     var last: Boolean? = null,
-    /** With `last`: the room can only be read. */
+    /** The room is imported as dissolved, so it can only be read. This field goes with `last`. */
     var dissolved: Boolean? = null,
 )
 
-/** How far the import of a conversation has come. */
+/** The progress of the import of a conversation. */
 @Serializable
 data class Imported(
     val conversation: String,
@@ -1495,7 +1611,7 @@ data class Imported(
 @Serializable
 data class ImportedBanInput @JvmOverloads constructor(
     var user: String,
-    /** The end of the ban; 0: for ever. */
+    /** The time at which the ban ends, or 0 if it never ends. */
     var until: Long? = null,
     var reason: String? = null,
 )
@@ -1506,8 +1622,8 @@ data class ImportedMessageInput @JvmOverloads constructor(
     var sender: String,
     var time: Long,
     /**
-     * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may
-     * have none.
+     * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
+     * With `attachments` it may have none of them.
      */
     var text: String? = null,
     var file: FileInput? = null,
@@ -1520,24 +1636,30 @@ data class ImportedMessageInput @JvmOverloads constructor(
     @SerialName("reply_to") var replyTo: Long? = null,
     /** The names of the members who are mentioned. */
     var mentions: List<String>? = null,
-    /** The sender's own name marks a forwarded message. The node drops any other name. */
+    /**
+     * A sender marks a message as forwarded by putting the sender's own name here. The node drops any other
+     * name.
+     */
     var forwarded: String? = null,
-    /** The text grew and was not finished. Only the node sets it. */
+    /** The message was a growing message that its writer did not finish. Only the node sets this field. */
     var interrupted: Boolean? = null,
-    /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+    /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
     var data: JsonObject? = null,
     var sealed: SealedInput? = null,
-    /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+    /**
+     * The files that go with the text, up to 10. An edit does not change them. A single attachment without a
+     * text is stored as `file`, which an edit replaces.
+     */
     var attachments: List<FileInput>? = null,
-    /** The seq of the message in whose thread this one is a reply. */
+    /** The seq of the thread's root, if this message is a reply in a thread. */
     var thread: Long? = null,
     /** All members of the room are mentioned. */
     @SerialName("mention_all") var mentionAll: Boolean? = null,
-    /** When the message disappears. Only the node sets it. */
+    /** The time at which the message disappears. Only the node sets this field. */
     var expires: Long? = null,
     /**
-     * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the
-     * attachments.
+     * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose
+     * `hello` lacks `rich` gets this field.
      */
     var fallback: Long? = null,
     /** See [Alert]. */
@@ -1553,109 +1675,112 @@ data class ImportedReactionInput(
     var reaction: String,
 )
 
-/** An invitation to a room, or what a link leads to. */
+/** An invitation to a room, or the description of the room to which a link leads. */
 @Serializable
 data class Invitation(
     val room: String,
     val title: String,
     /** The name of the user who invites. */
     val by: String,
-    /** When it ends; 0: it is over. */
+    /** The time at which the invitation ends, or 0 if it has ended. */
     val until: Long,
-    /** How many members the room has. */
+    /** The number of members of the room. */
     val members: Long,
 )
 
-/** Some of the user's invitations. */
+/** One page of the user's invitations. */
 @Serializable
 data class InvitationsPage(
     val invitations: List<Invitation>,
-    /** The `page` of the next request; none: that was all. */
+    /** The `page` of the next request. It is left out on the last page. */
     val next: String? = null,
 )
 
-/** Makes a short token for a user, and the account if there is none. */
+/** Issues a short token for a user, and creates the account if it does not exist. */
 @Serializable
 data class IssueTokenBody @JvmOverloads constructor(
-    /** How long the token holds, up to a day; 0: an hour. */
+    /** The lifetime of the token in seconds, up to a day. The default is an hour. */
     var seconds: Long? = null,
-    /** The app's word for the device. Without it the device is temporary. */
+    /** The app's name for the device. Without a name the device is temporary. */
     var device: String? = null,
 )
 
-/** Some commits of a conversation. Members of a room get those that were made during their stays. */
+/**
+ * One page of the commits of a conversation. The members of a room get the commits that were made during
+ * their stays.
+ */
 @Serializable
 data class KeyLog(
     /**
-     * The newest epoch; 0: the conversation is not sealed. A past member gets that of the page's last entry, or
-     * 0.
+     * The newest epoch, or 0 if the conversation is not sealed. A past member gets the epoch of the page's last
+     * entry, or 0.
      */
     val epoch: Long,
     /** The seq of the last message. */
     val head: Long,
-    /** Members or `disappearing` have changed since the last commit, so the next message needs another one. */
+    /** The members or `disappearing` have changed since the last commit, so the next message needs a new commit. */
     val stale: Boolean,
-    /** The names of the current members. Past members get none, and neither do those of a room of more than 50. */
+    /** The names of the current members. The list is empty for past members, and in a room of more than 50. */
     val members: List<String>,
     val entries: List<KeyLogEntry>,
-    /** There may be more entries behind the last one. */
+    /** More entries may follow the last one of this page. */
     val more: Boolean,
-    /** Messages of some member disappear, so commits have no history copies. */
+    /** The messages of at least one member disappear, so commits have no history copies. */
     val disappearing: Boolean? = null,
 )
 
-/** One commit. */
+/** One commit in the key log of a conversation. */
 @Serializable
 data class KeyLogEntry(
     val epoch: Long,
-    /** The epoch before it. */
+    /** The epoch on which the commit builds. */
     val base: Long,
-    /** The messages of its epoch come behind this seq. */
+    /** The messages of this epoch come after this seq. */
     val head: Long,
     @SerialName("sender_id") val senderId: String,
     val commit: String,
     val welcome: String,
-    /** The history copy of the user who asks. Each of the three may be empty. */
+    /** The history copy for the user who asks. `commit`, `welcome` and `copy` may each be empty. */
     val copy: String,
 )
 
-/** The public keys of some users. */
+/** The public keys of the users that the request named. */
 @Serializable
 data class KeysPage(
     val users: List<UserKeys>,
 )
 
-/** What a node offers, and how much. */
+/** The features and limits of a node. */
 @Serializable
 data class Limits(
     /** The node's program and its version. */
     val agent: String,
     val features: List<String>,
     @SerialName("max_text_bytes") val maxTextBytes: Long,
-    /** The size of a request's body in JSON. */
+    /** The greatest size of a request's JSON body in bytes. */
     @SerialName("max_body_bytes") val maxBodyBytes: Long,
-    /** The greatest `limit`. */
+    /** The greatest `limit` that a request for a page may have. */
     @SerialName("max_page") val maxPage: Long,
-    /** The users of one POST /v1/messages. */
+    /** The greatest number of receivers of one POST /v1/messages. */
     @SerialName("max_receivers") val maxReceivers: Long,
-    /** Where the web chat sends people to log in. */
+    /** The address to which the web chat sends people to log in. */
     @SerialName("sign_in_url") val signInUrl: String? = null,
-    /** What an operator should change about the proxy through which the request came. */
+    /** Advice to the operator, if the proxy through which the request came needs another setting. */
     val advice: String? = null,
 )
 
-/** Lets the holders of its code into a room, also into a closed one. */
+/** A link lets anybody who has its code join a room, even a closed one. */
 @Serializable
 data class Link(
     val link: String,
-    /** The name of the member who made it. */
+    /** The name of the member who made the link. */
     val by: String,
     val created: Long,
-    /** When it ends. */
+    /** The time at which the link expires. */
     val until: Long,
-    /** How many uses are left. */
+    /** The number of uses that are left. */
     val uses: Long,
-    /** The secret. Only the answer to the request that made the link has it. */
+    /** The secret code of the link. Only the answer to the request that made the link has it. */
     val code: String? = null,
 )
 
@@ -1669,9 +1794,9 @@ data class LinkList(
 /** A place on Earth. */
 @Serializable
 data class Location(
-    /** Degrees north. */
+    /** The latitude in degrees north of the equator. */
     val latitude: Double,
-    /** Degrees east. */
+    /** The longitude in degrees east of Greenwich. */
     val longitude: Double,
     val label: String,
 )
@@ -1679,9 +1804,9 @@ data class Location(
 /** A place on Earth. */
 @Serializable
 data class LocationInput @JvmOverloads constructor(
-    /** Degrees north. */
+    /** The latitude in degrees north of the equator. */
     var latitude: Double,
-    /** Degrees east. */
+    /** The longitude in degrees east of Greenwich. */
     var longitude: Double,
     var label: String? = null,
 )
@@ -1692,16 +1817,16 @@ data class LockData(
     /** The name of the user. */
     val user: String,
     val until: JsonPrimitive,
-    /** With `people`: the users whom the event is about. */
+    /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
     val people: List<Profile>? = null,
 )
 
-/** Logs in, and gives the token for all other requests. */
+/** Logs in, and returns the token for all other requests. */
 @Serializable
 data class LogInBody @JvmOverloads constructor(
     /** The name of the user. It may be left out with a JSON Web Token. */
     var name: String? = null,
-    /** Exactly one of `password`, `token` and `jwt` is given. */
+    /** The user's password. A login has exactly one of `password`, `token` and `jwt`. */
     var password: String? = null,
     /**
      * A JSON Web Token of an issuer that the node trusts, with the user as its subject. It creates the account
@@ -1709,43 +1834,49 @@ data class LogInBody @JvmOverloads constructor(
      */
     var jwt: String? = null,
     /**
-     * The program's word for this device. With a password or a JSON Web Token, the same word is the same
-     * device, with another token. Without a word a new device is created.
+     * The program's name for this device. A login with a password or a JSON Web Token and the same name gets
+     * the same device, with a new token. Without a name the login creates a new device.
      */
     var device: String? = null,
-    /** For the list of devices. If it is not given, it stays as it was. See [DeviceKind]. */
+    /**
+     * The kind of the device, for the list of devices. If it is left out, the kind stays as it was. See
+     * [DeviceKind].
+     */
     var kind: String? = null,
-    /** What the user calls this device. If it is not given, it stays as it was. */
+    /** The user's name for this device. If it is left out, the label stays as it was. */
     var label: String? = null,
-    /** The program cannot keep a token: the device is forgotten an hour after it was used last. */
+    /**
+     * The device is temporary, for a program that cannot store a token. The node deletes the device an hour
+     * after its last use.
+     */
     var temporary: Boolean? = null,
 )
 
-/** Messages whose events are lost. */
+/** A range of messages whose events are lost. */
 @Serializable
 data class LossData(
     val conversation: String,
-    /** The first seq. */
+    /** The first seq of the range. */
     val from: Long,
-    /** The last seq. */
+    /** The last seq of the range. */
     val to: Long,
 )
 
-/** What became of a message to several users. */
+/** The outcome of a message to several users. */
 @Serializable
 data class Mailing(
-    /** In the order of `to`. */
+    /** One result for each receiver, in the order of `to`. */
     val results: List<MailingResult>,
 )
 
-/** Has either the place of the stored message, or the code of its refusal. */
+/** The result for one receiver has either the place of the stored message or the code of its refusal. */
 @Serializable
 data class MailingResult(
     val to: String,
     val conversation: String? = null,
     val seq: Long? = null,
     val time: Long? = null,
-    /** It had been stored before. */
+    /** The request was a repeat, and the message had been stored before. */
     val repeated: Boolean? = null,
     /** See [ErrorCode]. */
     val code: String? = null,
@@ -1754,22 +1885,22 @@ data class MailingResult(
 /** Makes a link into a room; only this answer has its code. */
 @Serializable
 data class MakeLinkBody @JvmOverloads constructor(
-    /** How long a new link holds; by default 7 days. */
+    /** The lifetime of a new link in seconds. The default is 7 days. */
     var seconds: Long? = null,
-    /** How many may come in by a new link; by default 100. */
+    /** The number of times that a new link can be used. The default is 100. */
     var uses: Long? = null,
-    /** Of a new link: 16 random bytes. Without them the node draws some. */
+    /** The code of a new link, which is 16 random bytes. If it is left out, the node chooses one. */
     var code: String? = null,
 )
 
-/** Marks all messages up to this one as read. */
+/** Marks all messages up to the given seq as read. */
 @Serializable
 data class MarkReadBody(
-    /** The number of a message. */
+    /** The seq of the message, which is its number in the conversation. */
     var seq: Long,
 )
 
-/** A member of a room, or a user who asks to be let in, is invited or is banned. */
+/** A member of a room, or a user who asks to join, is invited or is banned. */
 @Serializable
 data class Member(
     @SerialName("user_id") val userId: String,
@@ -1780,35 +1911,38 @@ data class Member(
     val read: Long,
     /** See [Role]. */
     val role: String,
-    /** Only admins and the member get it; 0: not muted. */
+    /**
+     * The time at which the member's mute ends, or 0 if the member is not muted. Only admins and the member get
+     * it.
+     */
     @SerialName("muted_until") val mutedUntil: JsonPrimitive,
-    /** For admins: when the user came, asked, or was banned or invited. */
+    /** The time at which the user joined, asked, or was banned or invited. Only admins get it. */
     val since: Long? = null,
-    /** The end of a ban or an invitation. A ban for ever has none. */
+    /** The time at which the ban or invitation ends. A ban that never ends has none. */
     val until: Long? = null,
-    /** The reason of a ban. */
+    /** The reason for the ban. */
     val reason: String? = null,
-    /** The data of the membership, if it was asked for. */
+    /** The app's data of the membership, if the request asked for it. */
     val data: JsonObject? = null,
 )
 
 /** Users were added to a room. */
 @Serializable
 data class MemberAddedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomData,
 ) : WebhookEvent
 
-/** A user asks to be let into a room. */
+/** A user asks to join a room. */
 @Serializable
 data class MemberAskedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomLogData,
@@ -1817,9 +1951,9 @@ data class MemberAskedEvent(
 /** Users were banned from a room. */
 @Serializable
 data class MemberBannedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomLogData,
@@ -1828,20 +1962,20 @@ data class MemberBannedEvent(
 /** Users were invited to a room. */
 @Serializable
 data class MemberInvitedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomLogData,
 ) : WebhookEvent
 
-/** A user entered a room. */
+/** A user joined a room. */
 @Serializable
 data class MemberJoinedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomData,
@@ -1850,9 +1984,9 @@ data class MemberJoinedEvent(
 /** A member left a room. */
 @Serializable
 data class MemberLeftEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomData,
@@ -1861,20 +1995,20 @@ data class MemberLeftEvent(
 /** Members were muted, or their mute was lifted. */
 @Serializable
 data class MemberMutedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomLogData,
 ) : WebhookEvent
 
-/** Users who asked were not let in. */
+/** An admin refused users who had asked to join. */
 @Serializable
 data class MemberRefusedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomLogData,
@@ -1883,154 +2017,163 @@ data class MemberRefusedEvent(
 /** Members were removed from a room. */
 @Serializable
 data class MemberRemovedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomData,
 ) : WebhookEvent
 
-/** Members have another role. */
+/** Members were given another role. */
 @Serializable
 data class MemberRoleEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomData,
 ) : WebhookEvent
 
-/** A current or past member, as imported or exported. By default a member sees and has read everything. */
+/**
+ * A current or past member, as it is imported or exported. By default a member sees and has read all
+ * messages.
+ */
 @Serializable
 data class MemberState(
     val user: String,
     /** See [Role]. */
     val role: String? = null,
-    /** The messages that the member sees, oldest first. */
+    /** The ranges of messages that the member sees, oldest first. */
     val stays: List<Stay>? = null,
     /** The seq of the first message that the member has not read. */
     @SerialName("unread_from") val unreadFrom: Long? = null,
-    /** Messages that the member has hidden, up to 4,096. */
+    /** The seqs of the messages that the member has hidden, up to 4,096. */
     val hidden: List<Long>? = null,
     @SerialName("muted_until") val mutedUntil: JsonPrimitive? = null,
     val data: JsonObject? = null,
-    /** In a direct chat: seconds after which the user's new messages disappear. */
+    /** The number of seconds after which this user's new messages disappear. Only direct chats have this field. */
     val disappearing: Long? = null,
 )
 
-/** A current or past member, as imported or exported. By default a member sees and has read everything. */
+/**
+ * A current or past member, as it is imported or exported. By default a member sees and has read all
+ * messages.
+ */
 @Serializable
 data class MemberStateInput @JvmOverloads constructor(
     var user: String,
     /** See [Role]. */
     var role: String? = null,
-    /** The messages that the member sees, oldest first. */
+    /** The ranges of messages that the member sees, oldest first. */
     var stays: List<StayInput>? = null,
     /** The seq of the first message that the member has not read. */
     @SerialName("unread_from") var unreadFrom: Long? = null,
-    /** Messages that the member has hidden, up to 4,096. */
+    /** The seqs of the messages that the member has hidden, up to 4,096. */
     var hidden: List<Long>? = null,
     @SerialName("muted_until") var mutedUntil: JsonPrimitive? = null,
     var data: JsonObject? = null,
-    /** In a direct chat: seconds after which the user's new messages disappear. */
+    /** The number of seconds after which this user's new messages disappear. Only direct chats have this field. */
     var disappearing: Long? = null,
 )
 
 /** A ban was lifted. */
 @Serializable
 data class MemberUnbannedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomLogData,
 ) : WebhookEvent
 
-/** Some members of a room, and its settings. */
+/** One page of the members of a room, and the room's settings. */
 @Serializable
 data class MembersPage(
     val members: List<Member>,
-    /** How many people this list has on all pages. */
+    /** The number of people on all pages of this list. */
     val total: Long,
     /** See [Access]. */
     val access: String,
-    /** Only admins may write. */
+    /** The room is quiet, so only admins may write. */
     val quiet: Boolean,
     val announcement: String,
-    /** The setting of the room. The deployment may delete messages sooner. */
+    /** The room's own retention. The operator's retention may delete messages sooner. */
     val keep: Retention,
     val creator: String,
-    /** The member who may claim the room; empty: there is no offer. */
+    /** The name of the member who may claim the room. It is empty if there is no offer. */
     @SerialName("offered_to") val offeredTo: String,
     /** The lowest role that may invite. See [Role]. */
     val inviters: String,
-    /** Seconds between two messages of a member. */
+    /** The number of seconds that a member must wait between two messages. */
     val slow: Long,
-    /** Seconds after joining in which a member may not write. */
+    /** The number of seconds that a new member must wait before writing. */
     val newcomers: Long,
-    /** Left out if it is `joined`. See [HistoryAccess]. */
+    /** The part of the history that members may read. It is left out if it is `joined`. See [HistoryAccess]. */
     val history: String? = null,
-    /** The room has no owner: backends manage it. */
+    /** The room is managed by backends, and has no owner. */
     val managed: Boolean? = null,
-    /** The profiles of the users whom this page names, if they were asked for. */
+    /** The profiles of the users whom this page names, if the request asked for them. */
     val people: List<Profile>? = null,
-    /** Its messages are encrypted end to end. */
+    /** The messages of the room are encrypted end to end. */
     val sealed: Boolean? = null,
     /** Any member may seal the managed room. */
     val sealable: Boolean? = null,
     /** Every member may send with `mention_all`. */
     @SerialName("members_mention_all") val membersMentionAll: Boolean? = null,
-    /** Seconds after which new messages of the user who asks disappear. */
+    /** The number of seconds after which new messages of the user who asks disappear. */
     val disappearing: Long? = null,
-    /** The `page` of the next request; none: that was all. */
+    /** The `page` of the next request. It is left out on the last page. */
     val next: String? = null,
 )
 
 /** A message was stored. */
 @Serializable
 data class MessageCreatedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: MessageData,
 ) : WebhookEvent
 
-/** A message, as in history. */
+/** A message, as history shows it. */
 @Serializable
 data class MessageData(
     val conversation: String,
-    /** 1, 2, 3 ... without a gap in each conversation. */
+    /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
     val seq: Long,
     /**
-     * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read
-     * cursor.
+     * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
+     * last message minus the ordinal at the read cursor.
      */
     val ordinal: Long,
-    /** When it was stored. */
+    /** The time at which the node stored the message. */
     val time: Long,
     @SerialName("sender_id") val senderId: String,
     /** The name of the sender. */
     val sender: String,
-    /** As in history: message, revision, tombstone or event. */
+    /** The type of the entry, as in history: message, revision, tombstone or event. */
     val type: String,
     /** See [ConversationKind]. */
     @SerialName("conversation_kind") val conversationKind: String,
     @SerialName("client_id") val clientId: ClientId? = null,
-    /** In a direct chat: the name of the other user, unless that is a service. */
+    /** The name of the other user of a direct chat, unless that user is a service. */
     val to: String? = null,
-    /** That user does not get the message, because of a block or a setting. */
+    /** The other user does not get the message, because of a block or a privacy setting. */
     val held: Boolean? = null,
-    /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+    /**
+     * The profiles of the sender, of the other user of a direct chat, and of the members whom an event names.
+     * Only a webhook with `people` gets them.
+     */
     val people: List<Profile>? = null,
     val room: RoomContext? = null,
     /**
-     * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may
-     * have none.
+     * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
+     * With `attachments` it may have none of them.
      */
     val text: String? = null,
     val file: File? = null,
@@ -2043,25 +2186,31 @@ data class MessageData(
     @SerialName("reply_to") val replyTo: Long? = null,
     /** The names of the members who are mentioned. */
     val mentions: List<String>? = null,
-    /** The sender's own name marks a forwarded message. The node drops any other name. */
+    /**
+     * A sender marks a message as forwarded by putting the sender's own name here. The node drops any other
+     * name.
+     */
     val forwarded: String? = null,
-    /** The text grew and was not finished. Only the node sets it. */
+    /** The message was a growing message that its writer did not finish. Only the node sets this field. */
     val interrupted: Boolean? = null,
-    /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+    /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
     val data: JsonObject? = null,
     /** The content is encrypted end to end, and is left out. */
     val sealed: Boolean? = null,
-    /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+    /**
+     * The files that go with the text, up to 10. An edit does not change them. A single attachment without a
+     * text is stored as `file`, which an edit replaces.
+     */
     val attachments: List<File>? = null,
-    /** The seq of the message in whose thread this one is a reply. */
+    /** The seq of the thread's root, if this message is a reply in a thread. */
     val thread: Long? = null,
     /** All members of the room are mentioned. */
     @SerialName("mention_all") val mentionAll: Boolean? = null,
-    /** When the message disappears. Only the node sets it. */
+    /** The time at which the message disappears. Only the node sets this field. */
     val expires: Long? = null,
     /**
-     * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the
-     * attachments.
+     * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose
+     * `hello` lacks `rich` gets this field.
      */
     val fallback: Long? = null,
     /** See [Alert]. */
@@ -2071,65 +2220,71 @@ data class MessageData(
 /** A message was edited. */
 @Serializable
 data class MessageEditedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RevisionData,
 ) : WebhookEvent
 
-/** A message was recalled. One that was recalled before its turn comes only as this, without its text. */
+/**
+ * A message was recalled. If that happened before the message's own event was sent, the webhook gets only
+ * this event, without the text.
+ */
 @Serializable
 data class MessageRecalledEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RecallData,
 ) : WebhookEvent
 
-/** Some messages of a conversation, oldest first. */
+/** One page of the messages of a conversation, oldest first. */
 @Serializable
 data class MessagesPage(
     val conversation: String,
     /** The seq of the last message of the conversation. */
     val head: Long,
-    /** Messages before this seq were deleted because of their age; 0: none were. */
+    /** Retention has deleted the messages before this seq. It is 0 if none were deleted. */
     val first: Long,
     val messages: List<Message>,
-    /** The `page` of the next request; none: that was all. */
+    /** The `page` of the next request. It is left out on the last page. */
     val next: String? = null,
-    /** The profiles of the users whom this page names, if they were asked for. */
+    /** The profiles of the users whom this page names, if the request asked for them. */
     val people: List<Profile>? = null,
 )
 
-/** A user was away when a message was written. It has what a push service needs. */
+/**
+ * A notice says that a user was offline when a message was written. It has the facts that a push service
+ * needs.
+ */
 @Serializable
 data class Notice(
     /** The time of the message. */
     val time: Long,
     @SerialName("user_id") val userId: String,
-    /** The name of the user who was away. */
+    /** The name of the user who was offline. */
     val user: String,
     val conversation: String,
     /** See [ConversationKind]. */
     val kind: String,
-    /** As in the user's list. */
+    /** The title of the room, or the name of the other user of a direct chat. */
     val title: String,
     /** The name of the sender. */
     val sender: String,
     val seq: Long,
-    /** The unread messages of the conversation at that time, with this one. */
+    /** The number of unread messages in the conversation at that time, including this one. */
     val unread: Long,
-    /** How many of them mention the user. */
+    /** The number of those unread messages that mention the user. */
     val mentions: Long,
     /** This message mentions the user. */
     val mentioned: Boolean,
 )
 
-/** The fields that name a notice. In JSON a notice may come back whole. */
+/** The fields that identify a notice. In JSON a client may send the whole notice back. */
 @Serializable
 data class NoticePlaceInput(
     var time: Long,
@@ -2138,18 +2293,18 @@ data class NoticePlaceInput(
     var seq: Long,
 )
 
-/** Some notices of one feed. */
+/** The oldest unconfirmed notices of one shard. */
 @Serializable
 data class NoticesPage(
-    /** Oldest first. */
+    /** The notices, oldest first. */
     val notices: List<Notice>,
 )
 
-/** A day of UTC. */
+/** The time that a user was online on one UTC day. */
 @Serializable
 data class OnlineDay(
     val day: String,
-    /** For how long at least one device was online. */
+    /** The number of seconds for which at least one device was online. */
     val seconds: Long,
 )
 
@@ -2159,21 +2314,24 @@ data class OnlineSession(
     val device: String,
     val start: Long,
     val end: Long,
-    /** It still lasts: the end is now. */
+    /** The session still lasts, and `end` is the current time. */
     val online: Boolean,
     val seconds: Long,
 )
 
-/** When a user was online. */
+/** The times at which a user was online. */
 @Serializable
 data class OnlineTimes(
-    /** Oldest first, whole, and apart for each device. The last 1,024 of a user are kept. */
+    /**
+     * The sessions that touch the period, oldest first. Each is given in full and belongs to one device. The
+     * node keeps a user's last 1,024 sessions.
+     */
     val sessions: List<OnlineSession>,
-    /** The days of UTC with some time online, oldest first, within the range that was asked for. */
+    /** The UTC days within the period on which the user was online, oldest first. */
     val days: List<OnlineDay>,
 )
 
-/** The profiles of some users. */
+/** The profiles of the users that the request named or found. */
 @Serializable
 data class PeoplePage(
     val people: List<Profile>,
@@ -2185,97 +2343,97 @@ data class Piece(
     val conversation: String,
     @SerialName("sender_id") val senderId: String,
     val sender: String,
-    /** The stored message has the same sender and counter. */
+    /** The counter of the growing message. The stored message will have the same sender and counter. */
     val counter: String,
-    /** How many bytes of UTF-8 stand before it. */
+    /** The number of UTF-8 bytes of the text that come before this piece. */
     val offset: Long,
-    /** Empty: the message still grows, and has `offset` bytes. */
+    /** The text of the piece. An empty text means that the message is still growing and has `offset` bytes. */
     val text: String,
-    /** The seq of the message that it answers. */
+    /** The seq of the message that the growing message answers. */
     @SerialName("reply_to") val replyTo: Long? = null,
-    /** It grows no more: it was stored, or its writer may not write any more. */
+    /** The message has stopped growing, because it was stored or because its writer may no longer write. */
     val over: Boolean? = null,
-    /** Readers may stop it. */
+    /** Readers may stop the message. */
     val stoppable: Boolean? = null,
-    /** The seq of the message in whose thread it grows. */
+    /** The seq of the thread's root, if the message grows in a thread. */
     val thread: Long? = null,
 )
 
-/** The presence of a user, as far as it may be seen. */
+/** The presence of a user, as far as the user who asks may see it. */
 @Serializable
 data class Presence(
     @SerialName("user_id") val userId: String,
     val name: String,
     /** See [PresenceState]. */
     val state: String,
-    /** When a user who is offline left; 0: not known, or not to be seen. */
+    /** The time at which the user went offline, or 0 if it is unknown or hidden. */
     @SerialName("last_seen") val lastSeen: Long,
 )
 
-/** The presence of some users. */
+/** The presence of the users that the request named. */
 @Serializable
 data class PresenceList(
-    /** In the order in which they were asked for. */
+    /** The presences, in the order of the names in the request. */
     val presences: List<Presence>,
-    /** Who may see the user who asks. See [Visibility]. */
+    /** The people who may see the presence of the user who asks. See [Visibility]. */
     val visibility: String,
 )
 
 /** The privacy settings of a user. */
 @Serializable
 data class Privacy(
-    /** Who may begin a direct chat. See [Audience]. */
+    /** The people who may begin a direct chat with the user. See [Audience]. */
     val write: String,
-    /** Who may add the user to rooms. Others can only invite. See [Audience]. */
+    /** The people who may add the user to rooms. Others can only invite the user. See [Audience]. */
     val add: String,
-    /** Whose mentions count and notify. See [Audience]. */
+    /** The people whose mentions of the user count and notify. See [Audience]. */
     val mention: String,
-    /** Whether others see what the user read, and the user what they read. */
+    /** Others see how far the user has read, and the user sees how far they have read. */
     val receipts: Boolean,
-    /** Others find the user in the public directory. */
+    /** Other users can find the user in the public directory. */
     val listed: Boolean? = null,
 )
 
-/** A refusal over HTTP (RFC 9457). */
+/** The body of a refusal over HTTP, as in RFC 9457. */
 @Serializable
 data class Problem(
-    /** urn:parley:error: and the code. */
+    /** The type of the problem, which is urn:parley:error: followed by the code. */
     val type: String,
-    /** The cause, for people. */
+    /** The cause in English words, for people to read. */
     val title: String,
     val status: Long,
     /** See [ErrorCode]. */
     val code: String,
-    /** Whether the same request, with the same Idempotency-Key, may succeed later. */
+    /** This is true if the same request, with the same Idempotency-Key, may succeed later. */
     val retryable: Boolean? = null,
-    /** Names the request in the node's log. */
+    /** The id under which the node's log has the request. */
     val request: String? = null,
-    /** Of a PATCH: the fields that were changed before the refusal. */
+    /** The fields that a PATCH request had changed before the refusal. */
     val done: List<String>? = null,
-    /** With `conflict`: a reader has stopped the growing message. */
+    /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
     val stopped: Boolean? = null,
 )
 
-/** How a user is shown. */
+/** The public profile of a user. */
 @Serializable
 data class Profile(
     @SerialName("user_id") val userId: String,
     val name: String,
-    /** The name that people see; may be empty. */
+    /** The name that people see. It may be empty. */
     @SerialName("display_name") val displayName: String,
-    /** Where the user's picture is. file:SHA256 names a file that the user has uploaded. */
+    /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
     val avatar: String,
-    /** It is a program of the deployment, not a person. */
+    /** The account belongs to a program of the deployment, and not to a person. */
     val service: Boolean,
     /** The app's id of the user. Only services get it. */
     val id: String? = null,
-    /** What backends have stored about the user. */
+    /** The app's own JSON object about the user, which backends write. */
     val data: JsonObject? = null,
-    /** Where the node serves a picture that the user has uploaded. */
+    /** The address at which the node serves the picture that the user has uploaded. */
     @SerialName("avatar_url") val avatarUrl: String? = null,
 )
 
-/** Only a node that has the hash of the token can compute these bytes. */
+/** The answer to `prove`. Only a node that has the hash of the token can compute these bytes. */
 @Serializable
 data class Proof(
     val bytes: String,
@@ -2284,69 +2442,81 @@ data class Proof(
 /** Confirms batches of a feed, and leases the next ones. */
 @Serializable
 data class PullFeedBody @JvmOverloads constructor(
-    /** The cursors of batches that are handled. With those of `keep` there are at most 32. */
+    /**
+     * The cursors of the batches that the worker has handled. `done` and `keep` together have at most 32
+     * cursors.
+     */
     var done: List<String>? = null,
-    /** The cursors of batches whose leases begin again. */
+    /** The cursors of the batches whose leases start again. */
     var keep: List<String>? = null,
-    /** Seconds for which no other worker gets these conversations, 5 to 600; by default 60. */
+    /**
+     * The length of a lease in seconds, from 5 to 600; the default is 60. No other worker gets these
+     * conversations during the lease.
+     */
     var lease: Long? = null,
-    /** Seconds for which the request waits for events, up to 30. */
+    /** The longest time in seconds that the request waits for events, up to 30. */
     var wait: Long? = null,
-    /** At most so many batches, up to 16; by default 8. */
+    /** The greatest number of batches in the answer, up to 16. The default is 8. */
     var limit: Long? = null,
 )
 
-/** Events of a feed, which are leased to the worker that asked. */
+/** The batches of a feed's events that are now leased to the worker that asked. */
 @Serializable
 data class PulledFeed(
     val batches: List<FeedBatch>,
-    /** Cursors whose leases were over: another worker has their events, or they were confirmed before. */
+    /** The cursors whose leases had ended. Another worker has their events, or they were confirmed before. */
     val conflicts: List<String>,
 )
 
-/** A set of credentials that the operator has added. */
+/** A push app is a set of credentials for one push provider, which the operator has added. */
 @Serializable
 data class PushApp(
     val name: String,
     /** See [PushProvider]. */
     val provider: String,
-    /** This device has a token for it. */
+    /** This device has a push token for the app. */
     val registered: Boolean,
-    /** The `application_server_key` of a Web Push subscription, in base64 for URLs. */
+    /**
+     * The public key in base64url, which a browser needs as the applicationServerKey of its Web Push
+     * subscription.
+     */
     @SerialName("public_key") val publicKey: String? = null,
 )
 
-/** How the user and this device are notified. */
+/** The push settings of the user and of this device. */
 @Serializable
 data class PushState(
     val apps: List<PushApp>,
     @SerialName("quiet_hours") val quietHours: QuietHours? = null,
 )
 
-/** A browser's push subscription, in the JSON that the browser makes of it. */
+/** A browser's push subscription, in the JSON form that the browser gives it. */
 @Serializable
 data class PushSubscriptionInput @JvmOverloads constructor(
     var endpoint: String,
     var keys: PushSubscriptionKeysInput,
-    /** The node ignores it. */
+    /** The node ignores this field. */
     var expirationTime: Double? = null,
 )
 
-/** The browser's keys, in base64 for URLs. */
+/** The keys of a browser's push subscription, in base64url. */
 @Serializable
 data class PushSubscriptionKeysInput(
     var p256dh: String,
     var auth: String,
 )
 
-/** The words that notifications show in place of a text, in the user's language. Each has up to 64 bytes. */
+/**
+ * The words that notifications show in place of a message's text, in the user's language. Each has up to 64
+ * bytes.
+ */
 @Serializable
 data class PushWordsInput @JvmOverloads constructor(
-    /** By default "New message". */
+    /** The words for a new message. The default is "New message". */
     var message: String? = null,
-    /** By default "Message deleted". */
+    /** The words for a recalled message. The default is "Message deleted". */
     var deleted: String? = null,
-    /** By default "Incoming call". */
+    /** The words for a call. The default is "Incoming call". */
     var call: String? = null,
 )
 
@@ -2358,88 +2528,98 @@ data class PutRoomBody @JvmOverloads constructor(
     var members: List<String>? = null,
     /** See [Access]. */
     var access: String? = null,
-    /** Messages are not stored: members who are online get them, or are told how many they missed. */
+    /** A live room stores no messages. Members who are online get them, or are told how many they missed. */
     var live: Boolean? = null,
     /** See [HistoryAccess]. */
     var history: String? = null,
-    /** For API keys: a JSON object of up to 2 KiB, which current members read. */
+    /** The app's own JSON object of up to 2 KiB, which current members can read. This field needs an API key. */
     var data: JsonObject? = null,
-    /** For API keys: up to 8 words of 32 bytes, by which members filter their lists. */
+    /**
+     * The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field needs an API
+     * key.
+     */
     var tags: List<String>? = null,
-    /** For API keys: the directory in which the room is listed unless it is closed. */
+    /** The directory in which the room is listed, unless its access is `closed`. This field needs an API key. */
     var directory: String? = null,
     /**
-     * For API keys: the answer is `blocked` if one of the members, of whom there are up to 8, has blocked
-     * another.
+     * The node refuses the room with `blocked` if one of its members has blocked another. The room may then
+     * have up to 8 members. This field needs an API key.
      */
     @SerialName("unless_blocked") var unlessBlocked: Boolean? = null,
-    /** For API keys: any member may seal the managed room. */
+    /** Any member may seal the managed room. This field needs an API key. */
     var sealable: Boolean? = null,
 )
 
 /** Creates an account without a password, or changes the given fields. */
 @Serializable
 data class PutUserBody @JvmOverloads constructor(
-    /** The name that people see; may be empty. */
+    /** The name that people see. It may be empty. */
     @SerialName("display_name") var displayName: String? = null,
-    /** Where the user's picture is. file:SHA256 names a file that the user has uploaded. */
+    /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
     var avatar: String? = null,
-    /** The user cannot log in. A lock of an operator is not changed by this. */
+    /** A locked user cannot log in. This field does not change a lock that an operator has set. */
     var locked: Boolean? = null,
-    /** The user takes part in the conversations that a backend opens, and reaches nobody else. */
+    /** A confined user takes part in the conversations that a backend opens, and reaches nobody else. */
     var confined: Boolean? = null,
-    /** The directory in which the user is listed and searches, up to 64 bytes; empty: none. */
+    /**
+     * The directory in which the user is listed and searches, of up to 64 bytes. An empty name removes the user
+     * from the directory.
+     */
     var directory: String? = null,
     /** A merge patch (RFC 7396) for the user's data. */
     var data: JsonObject? = null,
 )
 
-/** The time of each day in which notifications make no sound. Without any field there is none. */
+/**
+ * The time of each day in which notifications make no sound. An object without fields means that the user
+ * has no quiet hours.
+ */
 @Serializable
 data class QuietHours(
-    /** As in 22:00. */
+    /** The time of day at which the quiet hours begin, such as 22:00. */
     val from: String? = null,
+    /** The time of day at which the quiet hours end, such as 07:00. */
     val to: String? = null,
-    /** An IANA time zone, such as Europe/Berlin. */
+    /** The IANA time zone of both times, such as Europe/Berlin. */
     val zone: String? = null,
 )
 
 /** A member reacted to a message. */
 @Serializable
 data class ReactionAddedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RevisionData,
 ) : WebhookEvent
 
 /**
- * A reaction was taken back. If an admin has recalled it, `message` stands in the place of `reaction` and
- * `count`.
+ * A reaction was taken back. If an admin has recalled it, the event has `message` in place of `reaction`
+ * and `count`.
  */
 @Serializable
 data class ReactionRemovedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RevisionData,
 ) : WebhookEvent
 
-/** Some of the users who have reacted to a message. */
+/** One page of the users who have reacted to a message. */
 @Serializable
 data class ReactionsPage(
     val conversation: String,
     val seq: Long,
     val reactions: List<Reactor>,
-    /** The `page` of the next request; none: that was all. */
+    /** The `page` of the next request. It is left out on the last page. */
     val next: String? = null,
 )
 
-/** How one user has reacted. */
+/** One user's reactions to a message. */
 @Serializable
 data class Reactor(
     @SerialName("user_id") val userId: String,
@@ -2447,20 +2627,20 @@ data class Reactor(
     val with: List<String>,
 )
 
-/** Who has received and read a message, apart from its sender. */
+/** The members who have received and read a message, apart from its sender. */
 @Serializable
 data class ReadersPage(
     val conversation: String,
     val seq: Long,
-    /** How many members can see the message. */
+    /** The number of members who can see the message. */
     val members: Long,
-    /** How many of them have received it. */
+    /** The number of those members who have received the message. */
     val delivered: Long,
-    /** How many of them have read it. */
+    /** The number of those members who have read the message. */
     val read: Long,
-    /** Some of those who have read it. */
+    /** One page of the members who have read the message. */
     val readers: List<String>,
-    /** The `page` of the next request; none: that was all. */
+    /** The `page` of the next request. It is left out on the last page. */
     val next: String? = null,
 )
 
@@ -2468,43 +2648,46 @@ data class ReadersPage(
 @Serializable
 data class RecallData(
     val conversation: String,
-    /** 1, 2, 3 ... without a gap in each conversation. */
+    /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
     val seq: Long,
     /**
-     * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read
-     * cursor.
+     * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
+     * last message minus the ordinal at the read cursor.
      */
     val ordinal: Long,
-    /** When it was stored. */
+    /** The time at which the node stored the message. */
     val time: Long,
     @SerialName("sender_id") val senderId: String,
     /** The name of the sender. */
     val sender: String,
-    /** As in history: message, revision, tombstone or event. */
+    /** The type of the entry, as in history: message, revision, tombstone or event. */
     val type: String,
     /** See [ConversationKind]. */
     @SerialName("conversation_kind") val conversationKind: String,
     /** The seq of the message that was recalled. */
     val target: Long,
     @SerialName("client_id") val clientId: ClientId? = null,
-    /** In a direct chat: the name of the other user, unless that is a service. */
+    /** The name of the other user of a direct chat, unless that user is a service. */
     val to: String? = null,
-    /** That user does not get the message, because of a block or a setting. */
+    /** The other user does not get the message, because of a block or a privacy setting. */
     val held: Boolean? = null,
-    /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+    /**
+     * The profiles of the sender, of the other user of a direct chat, and of the members whom an event names.
+     * Only a webhook with `people` gets them.
+     */
     val people: List<Profile>? = null,
     val room: RoomContext? = null,
     /** See [RevisionKind]. */
     val change: String? = null,
     /** See [TombstoneWhy]. */
     val why: String? = null,
-    /** The seq of the message whose thread has lost this reply. */
+    /** The seq of the thread's root, if the recalled message was a reply in a thread. */
     val thread: Long? = null,
-    /** The message has disappeared before its turn. One that disappears later causes no event. */
+    /** The message disappeared before its own event was sent. A message that disappears later causes no event. */
     val expired: Boolean? = null,
 )
 
-/** How far a member has come in a conversation. */
+/** A receipt says how far a member has received and read a conversation. */
 @Serializable
 data class Receipt(
     val conversation: String,
@@ -2518,9 +2701,9 @@ data class Receipt(
 /** Creates an account. */
 @Serializable
 data class RegisterBody(
-    /** 1 to 64 of a-z 0-9 . _ - */
+    /** The name of the new user, which has 1 to 64 of the characters a-z, 0-9, full stop, underscore and hyphen. */
     var name: String,
-    /** 8 to 256 bytes. */
+    /** The password, of 8 to 256 bytes. */
     var password: String,
 )
 
@@ -2531,7 +2714,7 @@ data class RegistrationData(
     val user: String,
     /** See [RegistrationMeans]. */
     val by: String,
-    /** With `people`: the users whom the event is about. */
+    /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
     val people: List<Profile>? = null,
 )
 
@@ -2539,7 +2722,7 @@ data class RegistrationData(
 @Serializable
 data class Report(
     val time: Long,
-    /** 0: no message was reported. */
+    /** The seq of the reported message, or 0 if no message was reported. */
     val seq: Long,
     val user: String,
     /** See [Reason]. */
@@ -2552,11 +2735,14 @@ data class Report(
 data class ReportBody @JvmOverloads constructor(
     /** See [Reason]. */
     var reason: String,
-    /** Without it the user is reported. */
+    /**
+     * The conversation that is reported, or that has the reported messages. Without a conversation the report
+     * is about the user.
+     */
     var conversation: String? = null,
-    /** Up to 20 messages. Without any the conversation is reported. */
+    /** The seqs of up to 20 reported messages. Without any, the report is about the conversation. */
     var seqs: List<Long>? = null,
-    /** The reported user. In a live room: who wrote what the text quotes. */
+    /** The reported user. In a live room, this is the author of the words that `text` quotes. */
     var user: String? = null,
     /** A comment for the moderators. */
     var text: String? = null,
@@ -2565,52 +2751,52 @@ data class ReportBody @JvmOverloads constructor(
 /** The reports that the user made. */
 @Serializable
 data class ReportList(
-    /** Oldest first. */
+    /** The reports, oldest first. */
     val reports: List<Report>,
 )
 
-/** What an app's id or key stands for. */
+/** The user's name or the room's id that an app's id or key stands for. */
 @Serializable
 data class Resolved(
     val name: String? = null,
     val room: String? = null,
 )
 
-/** How long messages are kept. A message that is beyond either limit is deleted. */
+/** The limits on how long messages are kept. A message that is beyond either limit is deleted. */
 @Serializable
 data class Retention(
-    /** The greatest age; 0: no limit. */
+    /** The greatest age of a message in seconds, or 0 for no limit. */
     val seconds: Long,
-    /** How many of the last messages stay, without events and changes; 0: no limit. */
+    /** The number of newest messages that are kept, or 0 for no limit. Events and changes do not count. */
     val messages: Long,
 )
 
-/** How long messages are kept. A message that is beyond either limit is deleted. */
+/** The limits on how long messages are kept. A message that is beyond either limit is deleted. */
 @Serializable
 data class RetentionInput @JvmOverloads constructor(
-    /** The greatest age; 0: no limit. */
+    /** The greatest age of a message in seconds, or 0 for no limit. */
     var seconds: Long? = null,
-    /** How many of the last messages stay, without events and changes; 0: no limit. */
+    /** The number of newest messages that are kept, or 0 for no limit. Events and changes do not count. */
     var messages: Long? = null,
 )
 
-/** A change of a message, as in history. */
+/** A change of a message, as history shows it. */
 @Serializable
 data class RevisionData(
     val conversation: String,
-    /** 1, 2, 3 ... without a gap in each conversation. */
+    /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
     val seq: Long,
     /**
-     * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read
-     * cursor.
+     * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
+     * last message minus the ordinal at the read cursor.
      */
     val ordinal: Long,
-    /** When it was stored. */
+    /** The time at which the node stored the message. */
     val time: Long,
     @SerialName("sender_id") val senderId: String,
     /** The name of the sender. */
     val sender: String,
-    /** As in history: message, revision, tombstone or event. */
+    /** The type of the entry, as in history: message, revision, tombstone or event. */
     val type: String,
     /** See [ConversationKind]. */
     @SerialName("conversation_kind") val conversationKind: String,
@@ -2619,16 +2805,19 @@ data class RevisionData(
     /** See [RevisionKind]. */
     val change: String,
     @SerialName("client_id") val clientId: ClientId? = null,
-    /** In a direct chat: the name of the other user, unless that is a service. */
+    /** The name of the other user of a direct chat, unless that user is a service. */
     val to: String? = null,
-    /** That user does not get the message, because of a block or a setting. */
+    /** The other user does not get the message, because of a block or a privacy setting. */
     val held: Boolean? = null,
-    /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+    /**
+     * The profiles of the sender, of the other user of a direct chat, and of the members whom an event names.
+     * Only a webhook with `people` gets them.
+     */
     val people: List<Profile>? = null,
     val room: RoomContext? = null,
     /**
-     * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may
-     * have none.
+     * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
+     * With `attachments` it may have none of them.
      */
     val text: String? = null,
     val file: File? = null,
@@ -2641,33 +2830,39 @@ data class RevisionData(
     @SerialName("reply_to") val replyTo: Long? = null,
     /** The names of the members who are mentioned. */
     val mentions: List<String>? = null,
-    /** The sender's own name marks a forwarded message. The node drops any other name. */
+    /**
+     * A sender marks a message as forwarded by putting the sender's own name here. The node drops any other
+     * name.
+     */
     val forwarded: String? = null,
-    /** The text grew and was not finished. Only the node sets it. */
+    /** The message was a growing message that its writer did not finish. Only the node sets this field. */
     val interrupted: Boolean? = null,
-    /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+    /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
     val data: JsonObject? = null,
     /** The content is encrypted end to end, and is left out. */
     val sealed: Boolean? = null,
-    /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+    /**
+     * The files that go with the text, up to 10. An edit does not change them. A single attachment without a
+     * text is stored as `file`, which an edit replaces.
+     */
     val attachments: List<File>? = null,
-    /** The seq of the message in whose thread this one is a reply. */
+    /** The seq of the thread's root, if this message is a reply in a thread. */
     val thread: Long? = null,
     /** All members of the room are mentioned. */
     @SerialName("mention_all") val mentionAll: Boolean? = null,
-    /** When the message disappears. Only the node sets it. */
+    /** The time at which the message disappears. Only the node sets this field. */
     val expires: Long? = null,
     /**
-     * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the
-     * attachments.
+     * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose
+     * `hello` lacks `rich` gets this field.
      */
     val fallback: Long? = null,
     /** See [Alert]. */
     val alert: String? = null,
     val reaction: String? = null,
-    /** How many members react in this way now. */
+    /** The number of members who now react in this way. */
     val count: Long? = null,
-    /** Of the recall of a reaction: the seq of the message that has lost it. */
+    /** The seq of the message that has lost a reaction, if this change recalls a reaction. */
     val message: Long? = null,
 )
 
@@ -2675,14 +2870,14 @@ data class RevisionData(
 @Serializable
 data class RevisionMessage(
     override val conversation: String,
-    /** 1, 2, 3 ... without a gap in each conversation. */
+    /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
     override val seq: Long,
     /**
-     * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read
-     * cursor.
+     * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
+     * last message minus the ordinal at the read cursor.
      */
     override val ordinal: Long,
-    /** When it was stored. */
+    /** The time at which the node stored the message. */
     override val time: Long,
     @SerialName("sender_id") override val senderId: String,
     /** The name of the sender. */
@@ -2694,8 +2889,8 @@ data class RevisionMessage(
     val change: String,
     @SerialName("client_id") override val clientId: ClientId? = null,
     /**
-     * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may
-     * have none.
+     * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
+     * With `attachments` it may have none of them.
      */
     val text: String? = null,
     val file: File? = null,
@@ -2708,32 +2903,38 @@ data class RevisionMessage(
     @SerialName("reply_to") val replyTo: Long? = null,
     /** The names of the members who are mentioned. */
     val mentions: List<String>? = null,
-    /** The sender's own name marks a forwarded message. The node drops any other name. */
+    /**
+     * A sender marks a message as forwarded by putting the sender's own name here. The node drops any other
+     * name.
+     */
     val forwarded: String? = null,
-    /** The text grew and was not finished. Only the node sets it. */
+    /** The message was a growing message that its writer did not finish. Only the node sets this field. */
     val interrupted: Boolean? = null,
-    /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+    /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
     val data: JsonObject? = null,
     val sealed: Sealed? = null,
-    /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+    /**
+     * The files that go with the text, up to 10. An edit does not change them. A single attachment without a
+     * text is stored as `file`, which an edit replaces.
+     */
     val attachments: List<File>? = null,
-    /** The seq of the message in whose thread this one is a reply. */
+    /** The seq of the thread's root, if this message is a reply in a thread. */
     val thread: Long? = null,
     /** All members of the room are mentioned. */
     @SerialName("mention_all") val mentionAll: Boolean? = null,
-    /** When the message disappears. Only the node sets it. */
+    /** The time at which the message disappears. Only the node sets this field. */
     val expires: Long? = null,
     /**
-     * Over a WebSocket whose `hello` lacks `rich`: so many characters at the end of `text` stand for the
-     * attachments.
+     * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose
+     * `hello` lacks `rich` gets this field.
      */
     val fallback: Long? = null,
     /** See [Alert]. */
     val alert: String? = null,
     val reaction: String? = null,
-    /** How many members react in this way now. */
+    /** The number of members who now react in this way. */
     val count: Long? = null,
-    /** Of the recall of a reaction: the seq of the message that has lost it. */
+    /** The seq of the message that has lost a reaction, if this change recalls a reaction. */
     val message: Long? = null,
 ) : Message
 
@@ -2745,20 +2946,20 @@ data class Room(
     val created: Long,
     /** See [Access]. */
     val access: String,
-    /** Its messages are not stored. */
+    /** The room is a live room, which stores no messages. */
     val live: Boolean,
     val dissolved: Boolean,
-    /** It has no owner: backends manage it. */
+    /** The room is managed by backends, and has no owner. */
     val managed: Boolean? = null,
-    /** Left out if it is `joined`. See [HistoryAccess]. */
+    /** The part of the history that members may read. It is left out if it is `joined`. See [HistoryAccess]. */
     val history: String? = null,
     /** The app's key of the room. Only services get it. */
     val key: String? = null,
     val tags: List<String>? = null,
     val directory: String? = null,
-    /** Lists of rooms leave it out. */
+    /** The app's own JSON object. Lists of rooms leave it out. */
     val data: JsonObject? = null,
-    /** Its messages are encrypted end to end. */
+    /** The messages of the room are encrypted end to end. */
     val sealed: Boolean? = null,
     /** Any member may seal the managed room. */
     val sealable: Boolean? = null,
@@ -2767,15 +2968,18 @@ data class Room(
 /** A setting of a room has changed. `event_kind` says which. */
 @Serializable
 data class RoomChangedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomData,
 ) : WebhookEvent
 
-/** What a webhook with `room` gets of the room, as it is when the event leaves. */
+/**
+ * The key, tags and data of the room at the time when the event is sent. Only a webhook with `room` gets
+ * them.
+ */
 @Serializable
 data class RoomContext(
     val tags: List<String>,
@@ -2786,9 +2990,9 @@ data class RoomContext(
 /** A room was created. */
 @Serializable
 data class RoomCreatedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomData,
@@ -2798,63 +3002,69 @@ data class RoomCreatedEvent(
 @Serializable
 data class RoomData(
     val conversation: String,
-    /** 1, 2, 3 ... without a gap in each conversation. */
+    /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
     val seq: Long,
     /**
-     * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read
-     * cursor.
+     * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
+     * last message minus the ordinal at the read cursor.
      */
     val ordinal: Long,
-    /** When it was stored. */
+    /** The time at which the node stored the message. */
     val time: Long,
     @SerialName("sender_id") val senderId: String,
     /** The name of the sender. */
     val sender: String,
-    /** As in history: message, revision, tombstone or event. */
+    /** The type of the entry, as in history: message, revision, tombstone or event. */
     val type: String,
     /** See [ConversationKind]. */
     @SerialName("conversation_kind") val conversationKind: String,
     /** See [EventKind]. */
     @SerialName("event_kind") val eventKind: String,
-    /** The names of the users whom it concerns. */
+    /** The names of the users whom the event concerns. */
     val members: List<String>,
-    /** The kind in English words, for people. */
+    /** The kind of the event in English words, for people to read. */
     val event: String,
     @SerialName("client_id") val clientId: ClientId? = null,
-    /** In a direct chat: the name of the other user, unless that is a service. */
+    /** The name of the other user of a direct chat, unless that user is a service. */
     val to: String? = null,
-    /** That user does not get the message, because of a block or a setting. */
+    /** The other user does not get the message, because of a block or a privacy setting. */
     val held: Boolean? = null,
-    /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+    /**
+     * The profiles of the sender, of the other user of a direct chat, and of the members whom an event names.
+     * Only a webhook with `people` gets them.
+     */
     val people: List<Profile>? = null,
     val room: RoomContext? = null,
-    /** The new title or announcement, or the reason of a ban. */
+    /** The new title or announcement, or the reason for a ban. */
     val text: String? = null,
-    /** The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link. */
+    /**
+     * The time at which a mute, a ban, an offer of the room or a link ends. With 0 a mute is lifted, and a ban
+     * never ends.
+     */
     val until: Long? = null,
     /**
-     * The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of `banned`: how far
-     * back messages were recalled.
+     * The new number of seconds, in a `slow_changed`, `newcomers_changed` or `disappearing_changed` event. In a
+     * `banned` event, the user's messages of the last so many seconds were recalled.
      */
     val seconds: Long? = null,
-    /** The seq of the message in `pinned` and `unpinned`. */
+    /** The seq of the message, in a `pinned` or `unpinned` event. */
     val target: Long? = null,
-    /** The role in `appointed`, `inviters_changed` and `mention_all_changed`. See [Role]. */
+    /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. See [Role]. */
     val role: String? = null,
-    /** Of `access_changed`. See [Access]. */
+    /** The new access, in an `access_changed` event. See [Access]. */
     @SerialName("access_kind") val accessKind: String? = null,
-    /** The same in English words. */
+    /** The new access in English words, for people to read. */
     val access: String? = null,
-    /** Of `keep_changed`. */
+    /** The new retention, in a `keep_changed` event. */
     val keep: Retention? = null,
 )
 
 /** A room was dissolved. */
 @Serializable
 data class RoomDissolvedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RoomData,
@@ -2866,122 +3076,143 @@ data class RoomLogData(
     val conversation: String,
     val time: Long,
     @SerialName("sender_id") val senderId: String,
-    /** The name of the user who did it. */
+    /** The name of the user who caused the event. */
     val sender: String,
-    /** As in history: message, revision, tombstone or event. */
+    /** The type of the entry, as in history: message, revision, tombstone or event. */
     val type: String,
     /** See [ConversationKind]. */
     @SerialName("conversation_kind") val conversationKind: String,
     /** See [EventKind]. */
     @SerialName("event_kind") val eventKind: String,
-    /** The names of the users whom it concerns. */
+    /** The names of the users whom the event concerns. */
     val members: List<String>,
-    /** The kind in English words, for people. */
+    /** The kind of the event in English words, for people to read. */
     val event: String,
-    /** Only if version 0.1.0 wrote the event into the timeline. */
+    /** The seq of the event. It is present only if version 0.1.0 wrote the event into the timeline. */
     val seq: Long? = null,
     val ordinal: Long? = null,
     @SerialName("client_id") val clientId: ClientId? = null,
-    /** In a direct chat: the name of the other user, unless that is a service. */
+    /** The name of the other user of a direct chat, unless that user is a service. */
     val to: String? = null,
-    /** That user does not get the message, because of a block or a setting. */
+    /** The other user does not get the message, because of a block or a privacy setting. */
     val held: Boolean? = null,
-    /** With `people`: the sender, the other user of a direct chat, and the members whom an event names. */
+    /**
+     * The profiles of the sender, of the other user of a direct chat, and of the members whom an event names.
+     * Only a webhook with `people` gets them.
+     */
     val people: List<Profile>? = null,
     val room: RoomContext? = null,
-    /** The new title or announcement, or the reason of a ban. */
+    /** The new title or announcement, or the reason for a ban. */
     val text: String? = null,
-    /** The end of a mute (0: it is lifted), a ban (0: for ever), an offer or a link. */
+    /**
+     * The time at which a mute, a ban, an offer of the room or a link ends. With 0 a mute is lifted, and a ban
+     * never ends.
+     */
     val until: Long? = null,
     /**
-     * The new value of `slow_changed`, `newcomers_changed` and `disappearing_changed`. Of `banned`: how far
-     * back messages were recalled.
+     * The new number of seconds, in a `slow_changed`, `newcomers_changed` or `disappearing_changed` event. In a
+     * `banned` event, the user's messages of the last so many seconds were recalled.
      */
     val seconds: Long? = null,
-    /** The seq of the message in `pinned` and `unpinned`. */
+    /** The seq of the message, in a `pinned` or `unpinned` event. */
     val target: Long? = null,
-    /** The role in `appointed`, `inviters_changed` and `mention_all_changed`. See [Role]. */
+    /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. See [Role]. */
     val role: String? = null,
-    /** Of `access_changed`. See [Access]. */
+    /** The new access, in an `access_changed` event. See [Access]. */
     @SerialName("access_kind") val accessKind: String? = null,
-    /** The same in English words. */
+    /** The new access in English words, for people to read. */
     val access: String? = null,
-    /** Of `keep_changed`. */
+    /** The new retention, in a `keep_changed` event. */
     val keep: Retention? = null,
 )
 
-/** Some entries of the log of a room, newest first. */
+/** One page of the log of a room, newest first. */
 @Serializable
 data class RoomLogPage(
     val room: String,
-    /** Each is an event, whose seq counts the entries of the log. In Cap'n Proto each is a framed ServerFrame. */
+    /**
+     * The entries of the log. Each is an event whose seq counts the entries of the log. In Cap'n Proto each is
+     * a framed ServerFrame.
+     */
     val messages: List<Message>,
-    /** The `before` of the next request; none: that was all. */
+    /** The `before` of the next request. It is left out on the last page. */
     val next: Long? = null,
 )
 
-/** Some rooms. */
+/** One page of rooms. */
 @Serializable
 data class RoomsPage(
     val rooms: List<Room>,
-    /** Where the next page begins; none: that was all. There may be more though this page is empty. */
+    /**
+     * The `page` of the next request. It is left out on the last page. An empty page may still be followed by
+     * others.
+     */
     val next: String? = null,
 )
 
-/** A content that only the members' devices can read. docs/build/sealed.md has its format. */
+/**
+ * Content that is encrypted end to end, so that only the members' devices can read it. docs/build/sealed.md
+ * has its format.
+ */
 @Serializable
 data class Sealed(
-    /** Names the key. */
+    /** The epoch whose key encrypts the body. */
     val epoch: Long,
-    /** Up to 32 KiB. */
+    /** The encrypted content, of up to 32 KiB. */
     val body: String,
-    /** The files that the body names, and then their thumbnails. */
+    /** The files that the body names, followed by their thumbnails. */
     val files: List<SealedFile>? = null,
 )
 
-/** An encrypted file. */
+/** An encrypted file that belongs to a sealed message. */
 @Serializable
 data class SealedFile(
     /** The SHA-256 of the encrypted bytes. */
     val sha256: String,
-    /** Their number. */
+    /** The size of the encrypted file in bytes. */
     val size: Long,
-    /** Where the bytes are, as for a plain file. */
+    /** The address from which the file's bytes can be downloaded, as for a plain file. */
     val url: String? = null,
 )
 
-/** An encrypted file. */
+/** An encrypted file that belongs to a sealed message. */
 @Serializable
 data class SealedFileInput @JvmOverloads constructor(
-    /** Their number. */
+    /** The size of the encrypted file in bytes. */
     var size: Long,
     /** The SHA-256 of the encrypted bytes. */
     var sha256: String? = null,
-    /** Where the bytes are, as for a plain file. */
+    /** The address from which the file's bytes can be downloaded, as for a plain file. */
     var url: String? = null,
 )
 
-/** A content that only the members' devices can read. docs/build/sealed.md has its format. */
+/**
+ * Content that is encrypted end to end, so that only the members' devices can read it. docs/build/sealed.md
+ * has its format.
+ */
 @Serializable
 data class SealedInput @JvmOverloads constructor(
-    /** Names the key. */
+    /** The epoch whose key encrypts the body. */
     var epoch: Long,
-    /** Up to 32 KiB. */
+    /** The encrypted content, of up to 32 KiB. */
     var body: String,
-    /** The files that the body names, and then their thumbnails. */
+    /** The files that the body names, followed by their thumbnails. */
     var files: List<SealedFileInput>? = null,
 )
 
 /** Finds messages that have all of the words. */
 @Serializable
 data class SearchMessagesBody @JvmOverloads constructor(
-    /** The words. */
+    /** The words to find. A message must have all of them. */
     var text: String,
-    /** Only messages with a lower seq; 0: from the head on. */
+    /** The page has only messages with a lower seq than this. With 0 the search begins at the newest message. */
     var before: Long? = null,
-    /** At most so many. */
+    /** The greatest number of messages on the page, up to 50. */
     var limit: Long? = null,
-    /** The last word may be the beginning of one. The node needs --search-prefixes. */
+    /**
+     * The last word of `text` also matches longer words that begin with it. The node must run with `--search-
+     * prefixes`.
+     */
     var prefix: Boolean? = null,
 )
 
@@ -2989,8 +3220,8 @@ data class SearchMessagesBody @JvmOverloads constructor(
 @Serializable
 data class SendMessageBody @JvmOverloads constructor(
     /**
-     * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may
-     * have none.
+     * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
+     * With `attachments` it may have none of them.
      */
     var text: String? = null,
     var file: FileInput? = null,
@@ -3004,13 +3235,19 @@ data class SendMessageBody @JvmOverloads constructor(
     @SerialName("reply_to") var replyTo: Long? = null,
     /** The names of the members who are mentioned. */
     var mentions: List<String>? = null,
-    /** The sender's own name marks a forwarded message. The node drops any other name. */
+    /**
+     * A sender marks a message as forwarded by putting the sender's own name here. The node drops any other
+     * name.
+     */
     var forwarded: String? = null,
-    /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+    /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
     var data: JsonObject? = null,
-    /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+    /**
+     * The files that go with the text, up to 10. An edit does not change them. A single attachment without a
+     * text is stored as `file`, which an edit replaces.
+     */
     var attachments: List<FileInput>? = null,
-    /** The seq of the message in whose thread this one is a reply. */
+    /** The seq of the thread's root, if this message is a reply in a thread. */
     var thread: Long? = null,
     /** All members of the room are mentioned. */
     @SerialName("mention_all") var mentionAll: Boolean? = null,
@@ -3021,11 +3258,11 @@ data class SendMessageBody @JvmOverloads constructor(
 /** Sends a message to each of several users. */
 @Serializable
 data class SendToManyBody @JvmOverloads constructor(
-    /** Up to 256 users, each with @ before the name. */
+    /** The receivers: up to 256 users, each as @ and the name. */
     var to: List<String>,
     /**
-     * Content has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With `attachments` it may
-     * have none.
+     * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
+     * With `attachments` it may have none of them.
      */
     var text: String? = null,
     var file: FileInput? = null,
@@ -3036,43 +3273,49 @@ data class SendToManyBody @JvmOverloads constructor(
     var body: String? = null,
     /** The names of the members who are mentioned. */
     var mentions: List<String>? = null,
-    /** The sender's own name marks a forwarded message. The node drops any other name. */
+    /**
+     * A sender marks a message as forwarded by putting the sender's own name here. The node drops any other
+     * name.
+     */
     var forwarded: String? = null,
-    /** The app's own JSON object, up to 2 KiB. It is content: a recall erases it. */
+    /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
     var data: JsonObject? = null,
-    /** Up to 10 files beside a text. One without a text is stored as `file`. An edit does not change them. */
+    /**
+     * The files that go with the text, up to 10. An edit does not change them. A single attachment without a
+     * text is stored as `file`, which an edit replaces.
+     */
     var attachments: List<FileInput>? = null,
     /** See [Alert]. */
     var alert: String? = null,
 )
 
-/** A message or a change is durable. */
+/** The message or change is now durable. */
 @Serializable
 data class Sent(
     val conversation: String,
-    /** Its number in the conversation. */
+    /** The number of the message or change in its conversation. */
     val seq: Long,
     val time: Long,
     /**
-     * It had been stored before, and this is the first answer. Over HTTP the header Idempotent-Replayed says
-     * so.
+     * The request was a repeat, and this is the answer to the first one. Over HTTP the header Idempotent-
+     * Replayed says so.
      */
     val repeated: Boolean? = null,
-    /** When the message disappears. A repeated answer lacks it; history has it. */
+    /** The time at which the message disappears. The answer to a repeat lacks this field, but history has it. */
     val expires: Long? = null,
 )
 
-/** What a node sends: exactly one answer or push. */
+/** A frame from a node has exactly one answer or push. */
 @Serializable
 data class ServerFrame(
-    /** The id of the request that it answers. A push has none. */
+    /** The id of the request that the frame answers. A push has none. */
     val id: Long? = null,
-    /** Push: a new message, event or change in a conversation. The client acknowledges it. */
+    /** The node pushes each new message, event or change in a conversation. The client acknowledges it. */
     val message: Message? = null,
     val sent: Sent? = null,
     /** The request was carried out. */
     val done: JsonObject? = null,
-    /** Any request may get it instead of its answer. */
+    /** The node has refused the request. Any request may get this instead of its answer. */
     val error: Error? = null,
     val welcome: Welcome? = null,
     val session: Session? = null,
@@ -3080,65 +3323,71 @@ data class ServerFrame(
     val history: HistoryPage? = null,
     val change: Change? = null,
     val members: MembersPage? = null,
-    /** Also a push: a conversation is new in the list, was left, or was read or changed on another device. */
+    /**
+     * A conversation in the user's list. The node also pushes it when the conversation is new in the list, was
+     * left, or was read or changed on another device.
+     */
     val conversation: Conversation? = null,
-    /** Push: a member has received or read more. */
+    /** The node pushes a receipt when a member has received or read more messages. */
     val receipt: Receipt? = null,
-    /** Push: the node is about to close this connection, and says why. */
+    /** The node pushes this before it closes the connection, with the reason. */
     val closing: Closing? = null,
-    /** Push: the node asks for a `pong`. */
+    /** The node pushes this to a silent client, which must answer with `pong`. */
     val ping: JsonObject? = null,
-    /** Answers the client's `ping`. */
+    /** The node answers the client's `ping` with this. */
     val pong: JsonObject? = null,
     val versions: VersionsPage? = null,
-    /** Push: the user hid messages on some device. */
+    /** The node pushes this when the user has hidden messages on some device. */
     val hidden: Hidden? = null,
-    /** Push: a member is writing. */
+    /** The node pushes this while a member is typing. */
     val typing: Typing? = null,
     @SerialName("file_state") val fileState: FileState? = null,
     @SerialName("file_piece") val filePiece: FilePiece? = null,
-    /** Push: the relation between the user and another user has changed. */
+    /** The node pushes this when the relation between the user and another user has changed. */
     val contact: Contact? = null,
     val contacts: ContactsPage? = null,
     /**
-     * Push: the presence of a contact, or of a user whom this connection watches. Users who were never named
-     * are offline.
+     * The node pushes the presence of contacts, and of users whom this connection watches. A user whose
+     * presence was never pushed is offline.
      */
     val presence: Presence? = null,
     val presences: PresenceList? = null,
     /**
-     * Push: the node has lost its state of presence. Everybody is offline until the node says otherwise, and
-     * this connection is neither away nor watching until it asks again.
+     * The node pushes this when it has lost its state of presence. The client shows everybody as offline until
+     * the next push, and must repeat its `away` and `watch` requests.
      */
     @SerialName("presence_forgotten") val presenceForgotten: JsonObject? = null,
     val readers: ReadersPage? = null,
-    /** Push: a message in a live room. It has no seq, and is not acknowledged. */
+    /** The node pushes each message of a live room. The message has no seq, and is not acknowledged. */
     val live: Message? = null,
-    /** Push: this device has missed messages of a live room. */
+    /** The node pushes this when the device has missed messages of a live room. */
     val dropped: Dropped? = null,
     val devices: DeviceList? = null,
     val profile: Profile? = null,
     @SerialName("online_times") val onlineTimes: OnlineTimes? = null,
     val found: Found? = null,
     val notices: NoticesPage? = null,
-    /** Only a node that has the hash of the token can compute these bytes. */
+    /** The answer to `prove`. Only a node that has the hash of the token can compute these bytes. */
     val proof: Proof? = null,
     val accounts: AccountsPage? = null,
     val rooms: RoomsPage? = null,
     val privacy: Privacy? = null,
-    /** Also a push: the user was invited, or the invitation is over. */
+    /** An invitation to a room. The node also pushes it when the user is invited, and when the invitation ends. */
     val invitation: Invitation? = null,
     val invitations: InvitationsPage? = null,
     val links: LinkList? = null,
     @SerialName("room_log") val roomLog: RoomLogPage? = null,
-    /** Push, to admins: a new entry in the log of a room. It is not acknowledged. */
+    /** The node pushes each new entry of a room's log to the admins. The entry is not acknowledged. */
     val logged: Message? = null,
-    /** Push: another device of the user logged in for the first time, now or while this one was away. */
+    /**
+     * The node pushes this when another device of the user has logged in for the first time. A device that was
+     * offline gets it at its next login.
+     */
     @SerialName("device_added") val deviceAdded: Device? = null,
     val reports: ReportList? = null,
-    /** How many bytes of the text the room has. The next piece begins there. */
+    /** The number of bytes of the growing text that the node holds. The next piece begins at this offset. */
     val grown: Grown? = null,
-    /** Also a push: a message grows. It is not acknowledged. */
+    /** A part of a growing message. The node also pushes it while a message grows, and it is not acknowledged. */
     val piece: Piece? = null,
     val resolved: Resolved? = null,
     val room: Room? = null,
@@ -3152,84 +3401,97 @@ data class ServerFrame(
     @SerialName("key_log") val keyLog: KeyLog? = null,
     val reactions: ReactionsPage? = null,
     val threads: ThreadsPage? = null,
-    /** Also a push: the user has read, followed or unfollowed a thread on some device. */
+    /**
+     * The state of a thread. The node also pushes it when the user has read, followed or unfollowed the thread
+     * on some device.
+     */
     val thread: Thread? = null,
     val push: PushState? = null,
 )
 
-/** A device is logged in. */
+/** The device is now logged in. */
 @Serializable
 data class Session(
     @SerialName("user_id") val userId: String,
     val device: String,
-    /** The node's clock. */
+    /** The current time on the node's clock. */
     val time: Long,
-    /** The secret of the device. There is none if the login was by token. */
+    /** The secret token of the device. It is left out if the login used a token. */
     val token: String? = null,
-    /** A secret that makes tickets for files. */
+    /** The secret with which the client makes tickets for files. */
     @SerialName("ticket_key") val ticketKey: String? = null,
-    /** The name of the user. It comes with `token`. */
+    /** The name of the user. The answer has it whenever it has `token`. */
     val name: String? = null,
 )
 
-/** Sets after how long new messages disappear; in a direct chat your own. */
+/** Makes new messages disappear after a time; in a direct chat, only your own. */
 @Serializable
 data class SetDisappearingBody(
-    /** From 10 seconds to a year, counted from sending; 0: messages stay. */
+    /**
+     * The number of seconds from sending until a message disappears, from 10 seconds to a year. With 0,
+     * messages stay.
+     */
     var seconds: Long,
 )
 
 /** Gives the node the push token of this device. */
 @Serializable
 data class SetPushBody @JvmOverloads constructor(
-    /** The name that the operator has given to the credentials. */
+    /** The name of the push app, which the operator chose when adding its credentials. */
     var app: String,
     /**
-     * The token of APNs in hexadecimal digits, or that of FCM. A request has exactly one of `token`, `fid` and
-     * `subscription`.
+     * The device token of APNs in hexadecimal digits, or the registration token of FCM. A request has exactly
+     * one of `token`, `fid` and `subscription`.
      */
     var token: String? = null,
-    /** A Firebase installation id. */
+    /** The Firebase installation id of the device. */
     var fid: String? = null,
     var subscription: PushSubscriptionInput? = null,
-    /** The token is one of PushKit. It gets only rings, and the device keeps its other token. */
+    /** The token is a PushKit token. It gets only calls, and the device keeps its other token. */
     var voip: Boolean? = null,
-    /** Notifications have no text of a message, whatever the app allows. */
+    /** Notifications to this device never contain the text of a message, even if the push app allows that. */
     @SerialName("hide_text") var hideText: Boolean? = null,
-    /** FCM sends data messages, which the app shows itself. */
+    /** FCM sends data messages to this device, and the app shows the notifications itself. */
     @SerialName("data_only") var dataOnly: Boolean? = null,
     var words: PushWordsInput? = null,
 )
 
-/** Sets when your notifications make no sound; an empty object ends that. */
+/** Sets your quiet hours, or removes them if the object is empty. */
 @Serializable
 data class SetQuietHoursBody @JvmOverloads constructor(
-    /** As in 22:00. */
+    /** The time of day at which the quiet hours begin, such as 22:00. */
     var from: String? = null,
+    /** The time of day at which the quiet hours end, such as 07:00. */
     var to: String? = null,
-    /** An IANA time zone, such as Europe/Berlin. */
+    /** The IANA time zone of both times, such as Europe/Berlin. */
     var zone: String? = null,
 )
 
 /** Confirms batches of a feed, or extends their leases. */
 @Serializable
 data class SettleFeedBody @JvmOverloads constructor(
-    /** The cursors of batches that are handled. With those of `keep` there are at most 32. */
+    /**
+     * The cursors of the batches that the worker has handled. `done` and `keep` together have at most 32
+     * cursors.
+     */
     var done: List<String>? = null,
-    /** The cursors of batches whose leases begin again. */
+    /** The cursors of the batches whose leases start again. */
     var keep: List<String>? = null,
-    /** Seconds for which no other worker gets these conversations, 5 to 600; by default 60. */
+    /**
+     * The length of a lease in seconds, from 5 to 600; the default is 60. No other worker gets these
+     * conversations during the lease.
+     */
     var lease: Long? = null,
 )
 
-/** What became of the cursors of a request. */
+/** The outcome for the cursors that a request confirmed or extended. */
 @Serializable
 data class SettledFeed(
-    /** Cursors whose leases were over: another worker has their events, or they were confirmed before. */
+    /** The cursors whose leases had ended. Another worker has their events, or they were confirmed before. */
     val conflicts: List<String>,
 )
 
-/** A short token. It works where the token of a device does. */
+/** A short token, which a client uses in place of a device's token until it expires. */
 @Serializable
 data class ShortToken(
     val name: String,
@@ -3237,19 +3499,19 @@ data class ShortToken(
     val expires: Long,
 )
 
-/** A range of seqs. */
+/** A stay is one period of membership, given as the range of seqs that the member sees. */
 @Serializable
 data class Stay(
     val first: Long,
-    /** The last stay of a current member has none. */
+    /** The last seq of the stay. The last stay of a current member has none. */
     val last: Long? = null,
 )
 
-/** A range of seqs. */
+/** A stay is one period of membership, given as the range of seqs that the member sees. */
 @Serializable
 data class StayInput @JvmOverloads constructor(
     var first: Long,
-    /** The last stay of a current member has none. */
+    /** The last seq of the stay. The last stay of a current member has none. */
     var last: Long? = null,
 )
 
@@ -3257,7 +3519,7 @@ data class StayInput @JvmOverloads constructor(
 @Serializable
 data class StopGrowingBody(
     @SerialName("sender_id") var senderId: String,
-    /** As in the pieces. */
+    /** The counter of the growing message, as its pieces have it. */
     var counter: JsonPrimitive,
 )
 
@@ -3272,68 +3534,74 @@ data class TestData(
 @Serializable
 data class Thread(
     val conversation: String,
-    /** The seq of the message that begins it. */
+    /** The seq of the message that begins the thread. */
     val root: Long,
     val replies: Long,
     /** The seq of the last reply. */
     val last: Long,
     /** The user has read the replies up to this seq. */
     val read: Long,
-    /** How many stand behind it, counted up to 100. They add nothing to the unread messages of the conversation. */
+    /**
+     * The number of unread replies, counted up to 100. They add nothing to the unread messages of the
+     * conversation.
+     */
     val unread: Long,
     val following: Boolean,
 )
 
-/** Some of the threads that the user follows in a conversation. */
+/** One page of the threads that the user follows in a conversation. */
 @Serializable
 data class ThreadsPage(
     val threads: List<Thread>,
-    /** The `before` of the next request; none: that was all. There may be more though this page is empty. */
+    /**
+     * The `before` of the next request. It is left out on the last page. An empty page may still be followed by
+     * others.
+     */
     val next: Long? = null,
 )
 
-/** A small picture of a file. It is another file of the sender. */
+/** A small picture of a file. The sender uploads the thumbnail as a file of its own. */
 @Serializable
 data class Thumbnail(
-    /** As in MIME: image/webp. */
+    /** The media type of the thumbnail, such as image/webp. */
     val type: String,
-    /** In bytes, up to 256 KiB. */
+    /** The size of the thumbnail in bytes, up to 256 KiB. */
     val size: Long,
-    /** The SHA-256 of the bytes. */
+    /** The SHA-256 of the thumbnail's bytes. */
     val sha256: String,
-    /** Decrypts the thumbnail. It stands only inside a sealed body. */
+    /** The key that decrypts the thumbnail. It may appear only inside a sealed body. */
     val key: String? = null,
-    /** Where the bytes are, as for a plain file. */
+    /** The address from which the file's bytes can be downloaded, as for a plain file. */
     val url: String? = null,
 )
 
-/** A small picture of a file. It is another file of the sender. */
+/** A small picture of a file. The sender uploads the thumbnail as a file of its own. */
 @Serializable
 data class ThumbnailInput @JvmOverloads constructor(
-    /** In bytes, up to 256 KiB. */
+    /** The size of the thumbnail in bytes, up to 256 KiB. */
     var size: Long,
-    /** As in MIME: image/webp. */
+    /** The media type of the thumbnail, such as image/webp. */
     var type: String? = null,
-    /** The SHA-256 of the bytes. */
+    /** The SHA-256 of the thumbnail's bytes. */
     var sha256: String? = null,
-    /** Decrypts the thumbnail. It stands only inside a sealed body. */
+    /** The key that decrypts the thumbnail. It may appear only inside a sealed body. */
     var key: String? = null,
-    /** Where the bytes are, as for a plain file. */
+    /** The address from which the file's bytes can be downloaded, as for a plain file. */
     var url: String? = null,
 )
 
-/** Stands in the place of a message that is gone. */
+/** A tombstone stands in the place of a message that is gone. */
 @Serializable
 data class TombstoneMessage(
     override val conversation: String,
-    /** 1, 2, 3 ... without a gap in each conversation. */
+    /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
     override val seq: Long,
     /**
-     * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read
-     * cursor.
+     * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
+     * last message minus the ordinal at the read cursor.
      */
     override val ordinal: Long,
-    /** When it was stored. */
+    /** The time at which the node stored the message. */
     override val time: Long,
     @SerialName("sender_id") override val senderId: String,
     /** The name of the sender. */
@@ -3342,15 +3610,15 @@ data class TombstoneMessage(
     /** See [TombstoneWhy]. */
     val why: String,
     @SerialName("client_id") override val clientId: ClientId? = null,
-    /** It has disappeared at its time, and nobody has recalled it. */
+    /** The message disappeared at its expiry time. Nobody recalled it. */
     val expired: Boolean? = null,
-    /** In history: how many replies its thread has. */
+    /** The number of replies in the message's thread. Only history has this field. */
     val replies: Long? = null,
-    /** In history: the seq of the last one. */
+    /** The seq of the last reply in the message's thread. Only history has this field. */
     @SerialName("last_reply") val lastReply: Long? = null,
 ) : Message
 
-/** A member is writing. */
+/** A member is typing. */
 @Serializable
 data class Typing(
     val conversation: String,
@@ -3362,14 +3630,14 @@ data class Typing(
 data class UnknownMessage(
     override val type: String,
     override val conversation: String,
-    /** 1, 2, 3 ... without a gap in each conversation. */
+    /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
     override val seq: Long,
     /**
-     * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read
-     * cursor.
+     * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
+     * last message minus the ordinal at the read cursor.
      */
     override val ordinal: Long,
-    /** When it was stored. */
+    /** The time at which the node stored the message. */
     override val time: Long,
     @SerialName("sender_id") override val senderId: String,
     /** The name of the sender. */
@@ -3377,11 +3645,11 @@ data class UnknownMessage(
     @SerialName("client_id") override val clientId: ClientId? = null,
 ) : Message
 
-/** A file is durable, and messages may name it. */
+/** The file is now durable, and messages may name it. */
 @Serializable
 data class Upload(
     val sha256: String,
-    /** In bytes. */
+    /** The size of the file in bytes. */
     val size: Long,
 )
 
@@ -3389,27 +3657,30 @@ data class Upload(
 @Serializable
 data class User(
     val name: String,
-    /** The name that people see; may be empty. */
+    /** The name that people see. It may be empty. */
     @SerialName("display_name") val displayName: String,
-    /** Where the user's picture is. file:SHA256 names a file that the user has uploaded. */
+    /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
     val avatar: String,
-    /** A backend keeps the user out. */
+    /** A backend has locked the account, so the user cannot log in. */
     val locked: Boolean,
     /** The app's id of the user. */
     val id: String? = null,
-    /** The account existed before. */
+    /** The account existed before this request. */
     val repeated: Boolean? = null,
     val confined: Boolean? = null,
     val directory: String? = null,
     val data: JsonObject? = null,
 )
 
-/** A user was away when a message was written. It is meant for push services, and needs no --notices. */
+/**
+ * A user was offline when a message was written. This event is meant for push services, and does not need
+ * `--notices`.
+ */
 @Serializable
 data class UserAwayEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: AbsenceData,
@@ -3418,29 +3689,29 @@ data class UserAwayEvent(
 /** A user has blocked another one. */
 @Serializable
 data class UserBlockedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: BlockData,
 ) : WebhookEvent
 
-/** A user. */
+/** The user whom an event is about. */
 @Serializable
 data class UserData(
     /** The name of the user. */
     val user: String,
-    /** With `people`: the users whom the event is about. */
+    /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
     val people: List<Profile>? = null,
 )
 
 /** An account was closed. */
 @Serializable
 data class UserDeletedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: DeletionData,
@@ -3451,20 +3722,20 @@ data class UserDeletedEvent(
 data class UserKeys(
     @SerialName("user_id") val userId: String,
     val name: String,
-    /** Empty: the user has not set up keys. */
+    /** The user's public identity key. It is empty if the user has not set up keys. */
     val identity: String,
     /** The public keys of the user's devices. */
     val keys: List<String>,
-    /** Their key packages in the same order, if they were asked for. */
+    /** The key packages of the user's devices, in the order of `keys`, if the request asked for them. */
     val packages: List<String>,
 )
 
 /** An account was locked. */
 @Serializable
 data class UserLockedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: LockData,
@@ -3473,31 +3744,31 @@ data class UserLockedEvent(
 /** An account was created. */
 @Serializable
 data class UserRegisteredEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: RegistrationData,
 ) : WebhookEvent
 
-/** A user has ended a block. */
+/** A user has unblocked another one. */
 @Serializable
 data class UserUnblockedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: BlockData,
 ) : WebhookEvent
 
-/** An account was unlocked. A lock that runs out is no event. */
+/** An account was unlocked. A lock that expires causes no event. */
 @Serializable
 data class UserUnlockedEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: UserData,
@@ -3508,34 +3779,37 @@ data class UserUnlockedEvent(
 data class VersionsPage(
     val conversation: String,
     val seq: Long,
-    /** The message as it was sent, then its edits, oldest first. In Cap'n Proto each is a framed ServerFrame. */
+    /**
+     * The message as it was sent, followed by its edits, oldest first. In Cap'n Proto each is a framed
+     * ServerFrame.
+     */
     val messages: List<Message>,
 )
 
-/** Where a user is served best. */
+/** The nodes that serve a user on the shortest path. */
 @Serializable
 data class Way(
-    /** Addresses of nodes, best first. An empty list means: stay. */
+    /** The addresses of nodes, best first. If the list is empty, the client should stay with this node. */
     val nodes: List<String>,
 )
 
-/** What a webhook receives. */
+/** The body of a request that the node sends to a webhook. */
 @Serializable
 data class WebhookBatch(
     /** See [WebhookBatchType]. */
     val type: String,
-    /** When the request was made, as in RFC 3339. */
+    /** The time at which the request was made, in the format of RFC 3339. */
     val timestamp: String,
-    /** The events of one conversation or one user are in order. */
+    /** The events. Those of one conversation or one user are in order. */
     val data: List<WebhookEvent>,
 )
 
 /** An operator tests the webhook. */
 @Serializable
 data class WebhookTestEvent(
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
     override val type: String,
     val data: TestData,
@@ -3550,19 +3824,28 @@ data class Welcome(
     val agent: String,
     @SerialName("max_frame_bytes") val maxFrameBytes: Long,
     @SerialName("max_text_bytes") val maxTextBytes: Long,
-    /** How many sends may be unanswered on this connection. More are refused with `no_credit`. */
+    /** The number of sends that may be unanswered on this connection. The node refuses more with `no_credit`. */
     @SerialName("credit_sends") val creditSends: Long,
-    /** How many bytes these may have. */
+    /** The number of bytes that the unanswered sends may have together. */
     @SerialName("credit_bytes") val creditBytes: Long,
-    /** After so many seconds of silence the node sends a `ping`. */
+    /** The node sends a `ping` after so many seconds of silence. */
     @SerialName("ping_seconds") val pingSeconds: Long,
-    /** Where other nodes of the cluster listen for clients, best first: for when this one is gone. */
+    /**
+     * The client addresses of the cluster's other nodes, best first. A client tries them when this node is
+     * gone.
+     */
     val nodes: List<String>,
-    /** Where the user of the `hello` is served on the shortest path; empty if that is here, or not known. */
+    /**
+     * The address of the node that serves the user of the `hello` on the shortest path. It is empty if that is
+     * this node, or is unknown.
+     */
     val home: String,
     /** The names of the features that the node offers. */
     val features: List<String>,
-    /** Names the node or its cluster, whatever its addresses. Anybody can claim it: see `prove`. */
+    /**
+     * The identity of the node or its cluster, which does not depend on its addresses. Any server can claim it,
+     * so check it with `prove`.
+     */
     val deployment: String,
 )
 
@@ -3570,9 +3853,9 @@ data class Welcome(
 @Serializable
 data class UnknownWebhookEvent(
     override val type: String,
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     override val id: String,
-    /** When it happened. */
+    /** The time at which the event happened. */
     override val time: Long,
 ) : WebhookEvent
 
@@ -3581,14 +3864,14 @@ data class UnknownWebhookEvent(
 sealed interface Message {
     val type: String
     val conversation: String
-    /** 1, 2, 3 ... without a gap in each conversation. */
+    /** The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap. */
     val seq: Long
     /**
-     * The number of countable messages up to this one. Unread is the ordinal of the head less that of the read
-     * cursor.
+     * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
+     * last message minus the ordinal at the read cursor.
      */
     val ordinal: Long
-    /** When it was stored. */
+    /** The time at which the node stored the message. */
     val time: Long
     val senderId: String
     /** The name of the sender. */
@@ -3608,15 +3891,15 @@ internal object MessageSerializer : JsonContentPolymorphicSerializer<Message>(Me
 }
 
 /**
- * Something that happened. A webhook without content gets no text, body, file, attachments, location,
- * reaction, data, title or label.
+ * An event tells a webhook or a feed about one thing that happened. A webhook that was added without
+ * content gets no text, body, file, attachments, location, reaction, data, title or label.
  */
 @Serializable(WebhookEventSerializer::class)
 sealed interface WebhookEvent {
     val type: String
-    /** A repeat of the event has the same id. */
+    /** The id of the event. A repeat of the event has the same id. */
     val id: String
-    /** When it happened. */
+    /** The time at which the event happened. */
     val time: Long
 }
 

@@ -96,8 +96,8 @@ abstract class Routes internal constructor(
     fun getLimitsAsync(): CompletableFuture<Limits> = eagerly { getLimits() }
 
     /**
-     * Shows where a user is served best.
-     * @param user Who is going to log in.
+     * Lists the nodes that serve a user on the shortest path.
+     * @param user The name of the user who is about to log in.
      */
     @JvmSynthetic
     suspend fun findNodes(
@@ -108,7 +108,7 @@ abstract class Routes internal constructor(
         query = mapOf("user" to user),
     ).let { parse(Way.serializer(), it) }
 
-    /** Shows where a user is served best. */
+    /** Lists the nodes that serve a user on the shortest path. */
     @JvmOverloads
     fun findNodesAsync(
         user: String? = null,
@@ -141,8 +141,8 @@ abstract class Routes internal constructor(
 
     /**
      * Lists all accounts.
-     * @param page The `next` of the answer before; none: the first page.
-     * @param limit At most so many, up to 256.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param limit The greatest number of entries on the page, up to 256.
      */
     @JvmSynthetic
     suspend fun listAccounts(
@@ -161,7 +161,7 @@ abstract class Routes internal constructor(
         limit: Long? = null,
     ): CompletableFuture<AccountsPage> = eagerly { listAccounts(page, limit) }
 
-    /** Logs in, and gives the token for all other requests. */
+    /** Logs in, and returns the token for all other requests. */
     @JvmSynthetic
     suspend fun logIn(
         body: LogInBody,
@@ -171,7 +171,7 @@ abstract class Routes internal constructor(
         body = jsonBody(LogInBody.serializer(), body),
     ).let { parse(Session.serializer(), it) }
 
-    /** Logs in, and gives the token for all other requests. */
+    /** Logs in, and returns the token for all other requests. */
     fun logInAsync(
         body: LogInBody,
     ): CompletableFuture<Session> = eagerly { logIn(body) }
@@ -186,7 +186,7 @@ abstract class Routes internal constructor(
     /** Shows your profile. */
     fun getOwnProfileAsync(): CompletableFuture<Profile> = eagerly { getOwnProfile() }
 
-    /** Changes your profile, and who sees whether you are online. */
+    /** Changes your profile, and the audience of your presence. */
     @JvmSynthetic
     suspend fun changeOwnProfile(
         body: ChangeOwnProfileBody,
@@ -196,7 +196,7 @@ abstract class Routes internal constructor(
         body = jsonBody(ChangeOwnProfileBody.serializer(), body),
     ).let { parse(Profile.serializer(), it) }
 
-    /** Changes your profile, and who sees whether you are online. */
+    /** Changes your profile, and the audience of your presence. */
     fun changeOwnProfileAsync(
         body: ChangeOwnProfileBody,
     ): CompletableFuture<Profile> = eagerly { changeOwnProfile(body) }
@@ -213,7 +213,7 @@ abstract class Routes internal constructor(
 
     /**
      * Shows a user's profile.
-     * @param name A user: @ and the name. API keys may also write id: and the app's id.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
     suspend fun getProfile(
@@ -231,7 +231,7 @@ abstract class Routes internal constructor(
 
     /**
      * Creates an account without a password, or changes the given fields.
-     * @param name A user: @ and the name. API keys may also write id: and the app's id.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
     suspend fun putUser(
@@ -252,7 +252,7 @@ abstract class Routes internal constructor(
 
     /**
      * Closes an account.
-     * @param name A user: @ and the name. API keys may also write id: and the app's id.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
     suspend fun closeAccount(
@@ -270,10 +270,10 @@ abstract class Routes internal constructor(
 
     /**
      * Downloads a user's picture.
-     * @param name A user: @ and the name. API keys may also write id: and the app's id.
-     * @param ticket From the `url` of a file or an `avatar_url`. It takes the place of a token.
-     * @param v From an `avatar_url`. The node ignores it; it gives each picture an address of its own.
-     * @param range One range of bytes, as in bytes=0-1023.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
+     * @param ticket The ticket from the `url` of a file or from an `avatar_url`. It takes the place of a token.
+     * @param v A value from an `avatar_url` that gives each picture an address of its own. The node ignores it.
+     * @param range The range of bytes to download, as in bytes=0-1023. A request has at most one range.
      */
     @JvmSynthetic
     suspend fun downloadAvatar(
@@ -300,8 +300,8 @@ abstract class Routes internal constructor(
 
     /**
      * Shows the profiles of several users.
-     * @param names Names of users.
-     * @param with `data` adds the data of the users.
+     * @param names The names of the users whose profiles are wanted.
+     * @param with With `data` in this list, the profiles include the users' data.
      */
     @JvmSynthetic
     suspend fun listPeople(
@@ -322,8 +322,9 @@ abstract class Routes internal constructor(
 
     /**
      * Finds users in a directory by their display names.
-     * @param prefix The beginnings of words. One has at least 2 characters.
-     * @param directory Services name the directory. Users search their own.
+     * @param prefix The beginnings of the words to find. At least one of them must have 2 characters or more.
+     * @param directory The directory to search. Only services name one; users search the directory in which
+     * they are listed.
      */
     @JvmSynthetic
     suspend fun findPeople(
@@ -344,8 +345,9 @@ abstract class Routes internal constructor(
 
     /**
      * Finds rooms in a directory by their titles.
-     * @param prefix The beginnings of words. One has at least 2 characters.
-     * @param directory Services name the directory. Users search their own.
+     * @param prefix The beginnings of the words to find. At least one of them must have 2 characters or more.
+     * @param directory The directory to search. Only services name one; users search the directory in which
+     * they are listed.
      */
     @JvmSynthetic
     suspend fun findRooms(
@@ -366,7 +368,7 @@ abstract class Routes internal constructor(
 
     /**
      * Shows whether users are online.
-     * @param names Names of users.
+     * @param names The names of the users whose presence is wanted.
      */
     @JvmSynthetic
     suspend fun getPresence(
@@ -394,7 +396,7 @@ abstract class Routes internal constructor(
 
     /**
      * Logs all your other devices out.
-     * @param others All devices but the one that asks.
+     * @param others The request logs out all devices but the one that sends it.
      */
     @JvmSynthetic
     suspend fun revokeOtherDevices(
@@ -412,8 +414,8 @@ abstract class Routes internal constructor(
 
     /**
      * Shows when you were online.
-     * @param since From this time on.
-     * @param until Up to this time, which is not included; 0: now.
+     * @param since The start of the period.
+     * @param until The end of the period, which is not included. The default is now.
      */
     @JvmSynthetic
     suspend fun getOwnOnlineTimes(
@@ -434,9 +436,9 @@ abstract class Routes internal constructor(
 
     /**
      * Shows when a user was online.
-     * @param name A user: @ and the name. API keys may also write id: and the app's id.
-     * @param since From this time on.
-     * @param until Up to this time, which is not included; 0: now.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
+     * @param since The start of the period.
+     * @param until The end of the period, which is not included. The default is now.
      */
     @JvmSynthetic
     suspend fun getOnlineTimes(
@@ -493,7 +495,7 @@ abstract class Routes internal constructor(
     /** Removes the push tokens of this device. */
     fun removePushAsync(): CompletableFuture<PushState> = eagerly { removePush() }
 
-    /** Sets when your notifications make no sound; an empty object ends that. */
+    /** Sets your quiet hours, or removes them if the object is empty. */
     @JvmSynthetic
     suspend fun setQuietHours(
         body: SetQuietHoursBody,
@@ -503,7 +505,7 @@ abstract class Routes internal constructor(
         body = jsonBody(SetQuietHoursBody.serializer(), body),
     ).let { parse(PushState.serializer(), it) }
 
-    /** Sets when your notifications make no sound; an empty object ends that. */
+    /** Sets your quiet hours, or removes them if the object is empty. */
     fun setQuietHoursAsync(
         body: SetQuietHoursBody,
     ): CompletableFuture<PushState> = eagerly { setQuietHours(body) }
@@ -534,9 +536,9 @@ abstract class Routes internal constructor(
     fun getPrivacyAsync(): CompletableFuture<Privacy> = eagerly { getPrivacy() }
 
     /**
-     * Lists your invitations: joining the room accepts one, leaving it declines.
-     * @param page The `next` of the answer before; none: the first page.
-     * @param limit At most so many, up to 256.
+     * Lists your invitations; join a room to accept one, or leave it to decline.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param limit The greatest number of entries on the page, up to 256.
      */
     @JvmSynthetic
     suspend fun listInvitations(
@@ -548,7 +550,7 @@ abstract class Routes internal constructor(
         query = mapOf("page" to page, "limit" to limit),
     ).let { parse(InvitationsPage.serializer(), it) }
 
-    /** Lists your invitations: joining the room accepts one, leaving it declines. */
+    /** Lists your invitations; join a room to accept one, or leave it to decline. */
     @JvmOverloads
     fun listInvitationsAsync(
         page: String? = null,
@@ -581,8 +583,8 @@ abstract class Routes internal constructor(
     fun listReportsAsync(): CompletableFuture<ReportList> = eagerly { listReports() }
 
     /**
-     * Asks for a contact, accepts, removes or blocks one.
-     * @param name A user: @ and the name. API keys may also write id: and the app's id.
+     * Sends or answers a contact request, removes a contact, or blocks a user.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
     suspend fun changeContact(
@@ -596,7 +598,7 @@ abstract class Routes internal constructor(
         body = jsonBody(ChangeContactBody.serializer(), body),
     ).takeIf { it.isNotEmpty() }?.let { parse(Change.serializer(), it) }
 
-    /** Asks for a contact, accepts, removes or blocks one. */
+    /** Sends or answers a contact request, removes a contact, or blocks a user. */
     fun changeContactAsync(
         name: String,
         change: String,
@@ -605,8 +607,8 @@ abstract class Routes internal constructor(
 
     /**
      * Lists your contacts, contact requests or blocked users.
-     * @param page Where the page before ended; none: the first page.
-     * @param limit At most so many, up to 256.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param limit The greatest number of users on the page, up to 256.
      */
     @JvmSynthetic
     suspend fun listContacts(
@@ -631,7 +633,8 @@ abstract class Routes internal constructor(
      * Sends a message, and answers once it is durable.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param idempotencyKey Names the request. A repeat changes nothing, and gets the first answer.
+     * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
+     * gets the first answer.
      */
     @JvmSynthetic
     suspend fun sendMessage(
@@ -655,18 +658,21 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Sent> = eagerly { sendMessage(conversation, body, idempotencyKey) }
 
     /**
-     * Reads messages; without bounds the last 50.
+     * Reads a range of messages, by default the last 50.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param before Only messages with a lower seq. The page has the last ones of these.
-     * @param after Only messages with a higher seq. The page has the first ones of these.
-     * @param since Only messages from this time on.
-     * @param until Only messages up to this time.
-     * @param limit At most so many, up to 256; by default 50.
-     * @param page The `next` of the answer before.
-     * @param shared With false, the messages that the room shares with members who joined later are left out.
-     * @param with `people` adds the profiles of the users whom the page names. `data` adds their data.
-     * @param thread Only the replies in the thread of the message with this seq. A page has up to 64.
+     * @param before The page has the last messages whose seq is lower than this.
+     * @param after The page has the first messages whose seq is higher than this.
+     * @param since The page has only messages from this time on.
+     * @param until The page has only messages up to this time.
+     * @param limit The greatest number of messages on the page, up to 256. The default is 50.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param shared If this is false, the page leaves out the messages that the room shares with members who
+     * joined later.
+     * @param with With `people` in this list, the page includes the profiles of the users whom it names. With
+     * `data`, the profiles include the users' data.
+     * @param thread The page has only the replies in the thread whose root has this seq, and at most 64 of
+     * them.
      */
     @JvmSynthetic
     suspend fun listMessages(
@@ -687,7 +693,7 @@ abstract class Routes internal constructor(
         query = mapOf("before" to before, "after" to after, "since" to since, "until" to until, "limit" to limit, "page" to page, "shared" to shared, "with" to with, "thread" to thread),
     ).let { parse(MessagesPage.serializer(), it) }
 
-    /** Reads messages; without bounds the last 50. */
+    /** Reads a range of messages, by default the last 50. */
     @JvmOverloads
     fun listMessagesAsync(
         conversation: String,
@@ -704,7 +710,8 @@ abstract class Routes internal constructor(
 
     /**
      * Sends a message to each of several users.
-     * @param idempotencyKey Names the request. A repeat changes nothing, and gets the first answer.
+     * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
+     * gets the first answer.
      */
     @JvmSynthetic
     suspend fun sendToMany(
@@ -728,8 +735,9 @@ abstract class Routes internal constructor(
      * Edits a message of yours.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param seq The number of a message in its conversation.
-     * @param idempotencyKey Names the request. A repeat changes nothing, and gets the first answer.
+     * @param seq The seq of a message, which is its number in the conversation.
+     * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
+     * gets the first answer.
      */
     @JvmSynthetic
     suspend fun editMessage(
@@ -758,8 +766,9 @@ abstract class Routes internal constructor(
      * Recalls a message for all, or with for=me hides it from you.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param seq The number of a message in its conversation.
-     * @param idempotencyKey Names the request. A repeat changes nothing, and gets the first answer.
+     * @param seq The seq of a message, which is its number in the conversation.
+     * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
+     * gets the first answer.
      */
     @JvmSynthetic
     suspend fun removeMessage(
@@ -785,10 +794,10 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Unit> = eagerly { removeMessage(conversation, seq, `for`, idempotencyKey) }
 
     /**
-     * Shows what an edited message said before.
+     * Lists the original of a message and its edits.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param seq The number of a message in its conversation.
+     * @param seq The seq of a message, which is its number in the conversation.
      */
     @JvmSynthetic
     suspend fun listVersions(
@@ -800,19 +809,19 @@ abstract class Routes internal constructor(
         path = mapOf("conversation" to conversation, "seq" to seq),
     ).let { parse(VersionsPage.serializer(), it) }
 
-    /** Shows what an edited message said before. */
+    /** Lists the original of a message and its edits. */
     fun listVersionsAsync(
         conversation: String,
         seq: Long,
     ): CompletableFuture<VersionsPage> = eagerly { listVersions(conversation, seq) }
 
     /**
-     * Lists who has read a message.
+     * Lists the members who have read a message.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param seq The number of a message in its conversation.
-     * @param page Where the page before ended; none: the first page.
-     * @param limit At most so many, up to 256.
+     * @param seq The seq of a message, which is its number in the conversation.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param limit The greatest number of readers on the page, up to 256.
      */
     @JvmSynthetic
     suspend fun listReaders(
@@ -827,7 +836,7 @@ abstract class Routes internal constructor(
         query = mapOf("page" to page, "limit" to limit),
     ).let { parse(ReadersPage.serializer(), it) }
 
-    /** Lists who has read a message. */
+    /** Lists the members who have read a message. */
     @JvmOverloads
     fun listReadersAsync(
         conversation: String,
@@ -840,9 +849,10 @@ abstract class Routes internal constructor(
      * Reacts to a message.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param seq The number of a message in its conversation.
-     * @param reaction An emoji or a word.
-     * @param idempotencyKey Names the request. A repeat changes nothing, and gets the first answer.
+     * @param seq The seq of a message, which is its number in the conversation.
+     * @param reaction The reaction, which is an emoji or a word.
+     * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
+     * gets the first answer.
      */
     @JvmSynthetic
     suspend fun addReaction(
@@ -868,12 +878,12 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Unit> = eagerly { addReaction(conversation, seq, reaction, idempotencyKey) }
 
     /**
-     * Lists who has reacted to a message, and how.
+     * Lists the users who have reacted to a message, with their reactions.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param seq The number of a message in its conversation.
-     * @param page Where the page before ended; none: the first page.
-     * @param limit At most so many users, up to 256.
+     * @param seq The seq of a message, which is its number in the conversation.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param limit The greatest number of users on the page, up to 256.
      */
     @JvmSynthetic
     suspend fun listReactions(
@@ -888,7 +898,7 @@ abstract class Routes internal constructor(
         query = mapOf("page" to page, "limit" to limit),
     ).let { parse(ReactionsPage.serializer(), it) }
 
-    /** Lists who has reacted to a message, and how. */
+    /** Lists the users who have reacted to a message, with their reactions. */
     @JvmOverloads
     fun listReactionsAsync(
         conversation: String,
@@ -901,9 +911,10 @@ abstract class Routes internal constructor(
      * Takes a reaction back.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param seq The number of a message in its conversation.
-     * @param reaction An emoji or a word.
-     * @param idempotencyKey Names the request. A repeat changes nothing, and gets the first answer.
+     * @param seq The seq of a message, which is its number in the conversation.
+     * @param reaction The reaction, which is an emoji or a word.
+     * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
+     * gets the first answer.
      */
     @JvmSynthetic
     suspend fun removeReaction(
@@ -932,7 +943,7 @@ abstract class Routes internal constructor(
      * Marks the replies to a message as read, or follows or unfollows them.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param seq The number of a message in its conversation.
+     * @param seq The seq of a message, which is its number in the conversation.
      */
     @JvmSynthetic
     suspend fun changeThread(
@@ -957,8 +968,8 @@ abstract class Routes internal constructor(
      * Lists the threads that you follow, with their unread replies.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param page The `next` of the answer before. It takes the place of `before`.
-     * @param limit At most so many, up to 50.
+     * @param page The `next` of the previous answer. It takes the place of `before`.
+     * @param limit The greatest number of threads on the page, up to 50.
      */
     @JvmSynthetic
     suspend fun listThreads(
@@ -985,9 +996,10 @@ abstract class Routes internal constructor(
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
      * @param replyTo The seq of the message that this one answers.
-     * @param stoppable Readers may stop the message. The first piece decides.
-     * @param thread The seq of the message in whose thread this one is a reply.
-     * @param idempotencyKey Names the request. A repeat changes nothing, and gets the first answer.
+     * @param stoppable Readers may stop the message. Only the value in the first piece counts.
+     * @param thread The seq of the thread's root, if this message is a reply in a thread.
+     * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
+     * gets the first answer.
      */
     @JvmSynthetic
     suspend fun growMessage(
@@ -1041,12 +1053,14 @@ abstract class Routes internal constructor(
 
     /**
      * Lists your conversations.
-     * @param which By default those that are shown.
-     * @param page The `next` of the answer before.
-     * @param limit At most so many, up to 256.
-     * @param tag Only rooms with this tag. The totals follow the filters.
-     * @param unread Only conversations that have unread messages, or are marked as unread.
-     * @param with `people` adds the profiles of the users whom the page names. `data` adds all data.
+     * @param which The list to read. The default is `shown`.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param limit The greatest number of conversations on the page, up to 256.
+     * @param tag The list has only rooms with this tag. The totals count only the conversations that pass the
+     * filters.
+     * @param unread The list has only conversations that have unread messages or are marked as unread.
+     * @param with With `people` in this list, the page includes the profiles of the users whom it names. With
+     * `data`, it includes the app's data of rooms, memberships and profiles.
      */
     @JvmSynthetic
     suspend fun listConversations(
@@ -1074,7 +1088,7 @@ abstract class Routes internal constructor(
     ): CompletableFuture<ConversationsPage> = eagerly { listConversations(which, page, limit, tag, unread, with) }
 
     /**
-     * Pins, mutes or hides a conversation, marks it as unread, or sets what notifies.
+     * Pins, mutes or hides a conversation, marks it as unread, or sets its notifications.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
      */
@@ -1089,14 +1103,14 @@ abstract class Routes internal constructor(
         body = jsonBody(ChangeConversationBody.serializer(), body),
     ).let { parse(Conversation.serializer(), it) }
 
-    /** Pins, mutes or hides a conversation, marks it as unread, or sets what notifies. */
+    /** Pins, mutes or hides a conversation, marks it as unread, or sets its notifications. */
     fun changeConversationAsync(
         conversation: String,
         body: ChangeConversationBody,
     ): CompletableFuture<Conversation> = eagerly { changeConversation(conversation, body) }
 
     /**
-     * Sets after how long new messages disappear; in a direct chat your own.
+     * Makes new messages disappear after a time; in a direct chat, only your own.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
      */
@@ -1111,14 +1125,14 @@ abstract class Routes internal constructor(
         body = jsonBody(SetDisappearingBody.serializer(), body),
     ).takeIf { it.isNotEmpty() }?.let { parse(Change.serializer(), it) }
 
-    /** Sets after how long new messages disappear; in a direct chat your own. */
+    /** Makes new messages disappear after a time; in a direct chat, only your own. */
     fun setDisappearingAsync(
         conversation: String,
         body: SetDisappearingBody,
     ): CompletableFuture<Change?> = eagerly { setDisappearing(conversation, body) }
 
     /**
-     * Marks all messages up to this one as read.
+     * Marks all messages up to the given seq as read.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
      */
@@ -1133,14 +1147,14 @@ abstract class Routes internal constructor(
         body = jsonBody(MarkReadBody.serializer(), body),
     ).let { parse(Conversation.serializer(), it) }
 
-    /** Marks all messages up to this one as read. */
+    /** Marks all messages up to the given seq as read. */
     fun markReadAsync(
         conversation: String,
         body: MarkReadBody,
     ): CompletableFuture<Conversation> = eagerly { markRead(conversation, body) }
 
     /**
-     * Shows others that you are writing.
+     * Shows others that you are typing.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
      */
@@ -1153,7 +1167,7 @@ abstract class Routes internal constructor(
         path = mapOf("conversation" to conversation),
     ).let { }
 
-    /** Shows others that you are writing. */
+    /** Shows others that you are typing. */
     fun showTypingAsync(
         conversation: String,
     ): CompletableFuture<Unit> = eagerly { showTyping(conversation) }
@@ -1162,9 +1176,10 @@ abstract class Routes internal constructor(
      * Finds messages that have all of the words.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param page The `next` of the answer before. It takes the place of `before`.
-     * @param limit At most so many.
-     * @param with `people` adds the profiles of the users whom the page names. `data` adds their data.
+     * @param page The `next` of the previous answer. It takes the place of `before`.
+     * @param limit The greatest number of messages on the page, up to 50.
+     * @param with With `people` in this list, the page includes the profiles of the users whom it names. With
+     * `data`, the profiles include the users' data.
      */
     @JvmSynthetic
     suspend fun searchMessages(
@@ -1222,10 +1237,10 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Upload> = eagerly { putFile(body) }
 
     /**
-     * Uploads a part of a file; the answer says how much is held.
+     * Uploads a part of a file; the answer has the number of bytes received so far.
      * @param sha256 The SHA-256 of the whole file.
-     * @param size The bytes of the whole file.
-     * @param from How many bytes stand before this part.
+     * @param size The size of the whole file in bytes.
+     * @param from The number of bytes of the file that come before this part.
      */
     @JvmSynthetic
     suspend fun uploadPart(
@@ -1241,7 +1256,7 @@ abstract class Routes internal constructor(
         body = body,
     ).let { parse(FileState.serializer(), it) }
 
-    /** Uploads a part of a file; the answer says how much is held. */
+    /** Uploads a part of a file; the answer has the number of bytes received so far. */
     @JvmOverloads
     fun uploadPartAsync(
         sha256: String,
@@ -1254,11 +1269,11 @@ abstract class Routes internal constructor(
      * Downloads a file of a message, or a range of it.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param seq The number of a message in its conversation.
-     * @param ticket From the `url` of a file or an `avatar_url`. It takes the place of a token.
-     * @param index Which of the message's attachments, from 0 on.
-     * @param thumbnail Downloads the thumbnail of that file.
-     * @param range One range of bytes, as in bytes=0-1023.
+     * @param seq The seq of a message, which is its number in the conversation.
+     * @param ticket The ticket from the `url` of a file or from an `avatar_url`. It takes the place of a token.
+     * @param index The position of the file among the message's attachments. The first is 0.
+     * @param thumbnail The request downloads the thumbnail of the file, and not the file itself.
+     * @param range The range of bytes to download, as in bytes=0-1023. A request has at most one range.
      */
     @JvmSynthetic
     suspend fun downloadFile(
@@ -1288,11 +1303,12 @@ abstract class Routes internal constructor(
     ): CompletableFuture<ByteArray> = eagerly { downloadFile(conversation, seq, ticket, index, thumbnail, range) }
 
     /**
-     * Makes a file of a message yours, so that you may send it on.
+     * Makes a file of a message yours, so that you may send it in other messages.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param seq The number of a message in its conversation.
-     * @param thumbnail As in `get_file`.
+     * @param seq The seq of a message, which is its number in the conversation.
+     * @param index The position of the file among the message's attachments. The first is 0.
+     * @param thumbnail The request keeps the thumbnail of the file, and not the file itself.
      */
     @JvmSynthetic
     suspend fun keepFile(
@@ -1307,7 +1323,7 @@ abstract class Routes internal constructor(
         query = mapOf("index" to index, "thumbnail" to thumbnail),
     ).let { parse(FileState.serializer(), it) }
 
-    /** Makes a file of a message yours, so that you may send it on. */
+    /** Makes a file of a message yours, so that you may send it in other messages. */
     @JvmOverloads
     fun keepFileAsync(
         conversation: String,
@@ -1318,7 +1334,8 @@ abstract class Routes internal constructor(
 
     /**
      * Creates a room.
-     * @param idempotencyKey Names the request. A repeat changes nothing, and gets the first answer.
+     * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
+     * gets the first answer.
      */
     @JvmSynthetic
     suspend fun createRoom(
@@ -1340,8 +1357,8 @@ abstract class Routes internal constructor(
 
     /**
      * Lists all rooms.
-     * @param page The `next` of the answer before; none: the first page.
-     * @param limit At most so many, up to 256.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param limit The greatest number of entries on the page, up to 256.
      */
     @JvmSynthetic
     suspend fun listRooms(
@@ -1400,7 +1417,7 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Change> = eagerly { changeRoom(room, body) }
 
     /**
-     * Dissolves a room: it can be read, and nothing more.
+     * Dissolves a room, so that members can only read it and leave it.
      * @param room The id of a room. API keys may also write key: and the app's key.
      */
     @JvmSynthetic
@@ -1412,7 +1429,7 @@ abstract class Routes internal constructor(
         path = mapOf("room" to room),
     ).takeIf { it.isNotEmpty() }?.let { parse(Change.serializer(), it) }
 
-    /** Dissolves a room: it can be read, and nothing more. */
+    /** Dissolves a room, so that members can only read it and leave it. */
     fun dissolveRoomAsync(
         room: String,
     ): CompletableFuture<Change?> = eagerly { dissolveRoom(room) }
@@ -1441,7 +1458,7 @@ abstract class Routes internal constructor(
     /**
      * Pins a message for all members.
      * @param room The id of a room. API keys may also write key: and the app's key.
-     * @param seq The number of a message in its conversation.
+     * @param seq The seq of a message, which is its number in the conversation.
      */
     @JvmSynthetic
     suspend fun pinMessage(
@@ -1462,7 +1479,7 @@ abstract class Routes internal constructor(
     /**
      * Unpins a message.
      * @param room The id of a room. API keys may also write key: and the app's key.
-     * @param seq The number of a message in its conversation.
+     * @param seq The seq of a message, which is its number in the conversation.
      */
     @JvmSynthetic
     suspend fun unpinMessage(
@@ -1483,9 +1500,10 @@ abstract class Routes internal constructor(
     /**
      * Reads the pinned messages that you may see.
      * @param room The id of a room. API keys may also write key: and the app's key.
-     * @param limit At most so many, up to 256; by default 50.
-     * @param page The `next` of the answer before.
-     * @param with `people` adds the profiles of the users whom the page names. `data` adds their data.
+     * @param limit The greatest number of messages on the page, up to 256. The default is 50.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param with With `people` in this list, the page includes the profiles of the users whom it names. With
+     * `data`, the profiles include the users' data.
      */
     @JvmSynthetic
     suspend fun listPins(
@@ -1512,9 +1530,10 @@ abstract class Routes internal constructor(
     /**
      * Lists the members of a room, and shows its settings.
      * @param room The id of a room. API keys may also write key: and the app's key.
-     * @param page Where the page before ended; none: the first page.
-     * @param limit At most so many, up to 256.
-     * @param with `people` adds the profiles of the users whom the page names. `data` adds all data.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param limit The greatest number of users on the page, up to 256.
+     * @param with With `people` in this list, the page includes the profiles of the users whom it names. With
+     * `data`, it includes the app's data of memberships and profiles.
      */
     @JvmSynthetic
     suspend fun listMembers(
@@ -1562,9 +1581,9 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Change> = eagerly { addMembers(room, body) }
 
     /**
-     * Appoints or mutes a member, or changes the data of the membership.
+     * Changes a member's role, mute or data.
      * @param room The id of a room. API keys may also write key: and the app's key.
-     * @param member A user: @ and the name. API keys may also write id: and the app's id.
+     * @param member The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
     suspend fun changeMember(
@@ -1578,7 +1597,7 @@ abstract class Routes internal constructor(
         body = jsonBody(ChangeMemberBody.serializer(), body),
     ).let { parse(Change.serializer(), it) }
 
-    /** Appoints or mutes a member, or changes the data of the membership. */
+    /** Changes a member's role, mute or data. */
     fun changeMemberAsync(
         room: String,
         member: String,
@@ -1588,7 +1607,7 @@ abstract class Routes internal constructor(
     /**
      * Removes a member.
      * @param room The id of a room. API keys may also write key: and the app's key.
-     * @param member A user: @ and the name. API keys may also write id: and the app's id.
+     * @param member The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
     suspend fun removeMember(
@@ -1607,9 +1626,9 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Change?> = eagerly { removeMember(room, member) }
 
     /**
-     * Bans a user, and recalls what the user wrote lately.
+     * Bans a user, and can recall the user's recent messages.
      * @param room The id of a room. API keys may also write key: and the app's key.
-     * @param member A user: @ and the name. API keys may also write id: and the app's id.
+     * @param member The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
     suspend fun ban(
@@ -1623,7 +1642,7 @@ abstract class Routes internal constructor(
         body = jsonBody(BanBody.serializer(), body),
     ).takeIf { it.isNotEmpty() }?.let { parse(Change.serializer(), it) }
 
-    /** Bans a user, and recalls what the user wrote lately. */
+    /** Bans a user, and can recall the user's recent messages. */
     fun banAsync(
         room: String,
         member: String,
@@ -1633,7 +1652,7 @@ abstract class Routes internal constructor(
     /**
      * Ends a ban.
      * @param room The id of a room. API keys may also write key: and the app's key.
-     * @param member A user: @ and the name. API keys may also write id: and the app's id.
+     * @param member The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
     suspend fun unban(
@@ -1652,9 +1671,9 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Change?> = eagerly { unban(room, member) }
 
     /**
-     * Lets in a user who has asked.
+     * Admits a user who has asked to join.
      * @param room The id of a room. API keys may also write key: and the app's key.
-     * @param member A user: @ and the name. API keys may also write id: and the app's id.
+     * @param member The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
     suspend fun approveRequest(
@@ -1666,16 +1685,16 @@ abstract class Routes internal constructor(
         path = mapOf("room" to room, "member" to member),
     ).takeIf { it.isNotEmpty() }?.let { parse(Change.serializer(), it) }
 
-    /** Lets in a user who has asked. */
+    /** Admits a user who has asked to join. */
     fun approveRequestAsync(
         room: String,
         member: String,
     ): CompletableFuture<Change?> = eagerly { approveRequest(room, member) }
 
     /**
-     * Refuses a user who has asked.
+     * Refuses a user who has asked to join.
      * @param room The id of a room. API keys may also write key: and the app's key.
-     * @param member A user: @ and the name. API keys may also write id: and the app's id.
+     * @param member The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
     suspend fun refuseRequest(
@@ -1687,18 +1706,19 @@ abstract class Routes internal constructor(
         path = mapOf("room" to room, "member" to member),
     ).takeIf { it.isNotEmpty() }?.let { parse(Change.serializer(), it) }
 
-    /** Refuses a user who has asked. */
+    /** Refuses a user who has asked to join. */
     fun refuseRequestAsync(
         room: String,
         member: String,
     ): CompletableFuture<Change?> = eagerly { refuseRequest(room, member) }
 
     /**
-     * Shows admins what was done to people in a room, newest first.
+     * Shows admins the room's log of invitations, bans and mutes, newest first.
      * @param room The id of a room. API keys may also write key: and the app's key.
-     * @param before Only entries with a lower number; 0: from the last entry on.
-     * @param page The `next` of the answer before. It takes the place of `before`.
-     * @param limit At most so many, up to 256.
+     * @param before The page has only entries with a lower number than this. With 0 it begins at the newest
+     * entry.
+     * @param page The `next` of the previous answer. It takes the place of `before`.
+     * @param limit The greatest number of entries on the page, up to 256.
      */
     @JvmSynthetic
     suspend fun getRoomLog(
@@ -1713,7 +1733,7 @@ abstract class Routes internal constructor(
         query = mapOf("before" to before, "page" to page, "limit" to limit),
     ).let { parse(RoomLogPage.serializer(), it) }
 
-    /** Shows admins what was done to people in a room, newest first. */
+    /** Shows admins the room's log of invitations, bans and mutes, newest first. */
     @JvmOverloads
     fun getRoomLogAsync(
         room: String,
@@ -1744,7 +1764,7 @@ abstract class Routes internal constructor(
     ): CompletableFuture<LinkList> = eagerly { makeLink(room, body) }
 
     /**
-     * Lists your links into a room; for admins all links.
+     * Lists your links into a room; admins get all of its links.
      * @param room The id of a room. API keys may also write key: and the app's key.
      */
     @JvmSynthetic
@@ -1756,13 +1776,13 @@ abstract class Routes internal constructor(
         path = mapOf("room" to room),
     ).let { parse(LinkList.serializer(), it) }
 
-    /** Lists your links into a room; for admins all links. */
+    /** Lists your links into a room; admins get all of its links. */
     fun listLinksAsync(
         room: String,
     ): CompletableFuture<LinkList> = eagerly { listLinks(room) }
 
     /**
-     * Enters a room by a link, or shows what the link leads to.
+     * Joins a room by a link, or shows the room to which the link leads.
      * @param room The id of a room. API keys may also write key: and the app's key.
      */
     @JvmSynthetic
@@ -1776,7 +1796,7 @@ abstract class Routes internal constructor(
         body = jsonBody(EnterByLinkBody.serializer(), body),
     ).let { parse(JsonObject.serializer(), it) }
 
-    /** Enters a room by a link, or shows what the link leads to. */
+    /** Joins a room by a link, or shows the room to which the link leads. */
     fun enterByLinkAsync(
         room: String,
         body: EnterByLinkBody,
@@ -1803,7 +1823,7 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Unit> = eagerly { revokeLink(room, link) }
 
     /**
-     * Enters a room, or asks to be let in (202).
+     * Joins a room, or asks an admin for admission and answers 202.
      * @param room The id of a room. API keys may also write key: and the app's key.
      */
     @JvmSynthetic
@@ -1815,7 +1835,7 @@ abstract class Routes internal constructor(
         path = mapOf("room" to room),
     ).takeIf { it.isNotEmpty() }?.let { parse(Change.serializer(), it) }
 
-    /** Enters a room, or asks to be let in (202). */
+    /** Joins a room, or asks an admin for admission and answers 202. */
     fun joinRoomAsync(
         room: String,
     ): CompletableFuture<Change?> = eagerly { joinRoom(room) }
@@ -1839,8 +1859,8 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Change?> = eagerly { leaveRoom(room) }
 
     /**
-     * Creates an account without a password, if there is none, and a token for it.
-     * @param name A user: @ and the name. API keys may also write id: and the app's id.
+     * Makes a device token, and the account without a password if it does not exist.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
     suspend fun importAccount(
@@ -1853,15 +1873,15 @@ abstract class Routes internal constructor(
         body = jsonBody(ImportAccountBody.serializer(), body),
     ).let { parse(Session.serializer(), it) }
 
-    /** Creates an account without a password, if there is none, and a token for it. */
+    /** Makes a device token, and the account without a password if it does not exist. */
     fun importAccountAsync(
         name: String,
         body: ImportAccountBody,
     ): CompletableFuture<Session> = eagerly { importAccount(name, body) }
 
     /**
-     * Makes a short token for a user, and the account if there is none.
-     * @param name A user: @ and the name. API keys may also write id: and the app's id.
+     * Issues a short token for a user, and creates the account if it does not exist.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
     suspend fun issueToken(
@@ -1874,17 +1894,17 @@ abstract class Routes internal constructor(
         body = jsonBody(IssueTokenBody.serializer(), body),
     ).let { parse(ShortToken.serializer(), it) }
 
-    /** Makes a short token for a user, and the account if there is none. */
+    /** Issues a short token for a user, and creates the account if it does not exist. */
     fun issueTokenAsync(
         name: String,
         body: IssueTokenBody,
     ): CompletableFuture<ShortToken> = eagerly { issueToken(name, body) }
 
     /**
-     * Lists whom a user has blocked.
-     * @param name A user: @ and the name. API keys may also write id: and the app's id.
-     * @param page Where the page before ended; none: the first page.
-     * @param limit At most so many, up to 256.
+     * Lists the users whom a user has blocked.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param limit The greatest number of users on the page, up to 256.
      */
     @JvmSynthetic
     suspend fun listBlocks(
@@ -1898,7 +1918,7 @@ abstract class Routes internal constructor(
         query = mapOf("page" to page, "limit" to limit),
     ).let { parse(ContactsPage.serializer(), it) }
 
-    /** Lists whom a user has blocked. */
+    /** Lists the users whom a user has blocked. */
     @JvmOverloads
     fun listBlocksAsync(
         name: String,
@@ -1906,7 +1926,7 @@ abstract class Routes internal constructor(
         limit: Long? = null,
     ): CompletableFuture<ContactsPage> = eagerly { listBlocks(name, page, limit) }
 
-    /** Brings a part of a conversation from another system. */
+    /** Imports a part of a conversation from another system. */
     @JvmSynthetic
     suspend fun importBatch(
         body: ImportBatchBody,
@@ -1916,7 +1936,7 @@ abstract class Routes internal constructor(
         body = jsonBody(ImportBatchBody.serializer(), body),
     ).let { parse(Imported.serializer(), it) }
 
-    /** Brings a part of a conversation from another system. */
+    /** Imports a part of a conversation from another system. */
     fun importBatchAsync(
         body: ImportBatchBody,
     ): CompletableFuture<Imported> = eagerly { importBatch(body) }
@@ -1925,7 +1945,7 @@ abstract class Routes internal constructor(
      * Shows the settings and the current and past members of a conversation.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
-     * @param page Where the page before ended; none: the first page.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
      */
     @JvmSynthetic
     suspend fun exportConversation(
@@ -1947,8 +1967,8 @@ abstract class Routes internal constructor(
 
     /**
      * Lists all direct chats.
-     * @param page The `next` of the answer before; none: the first page.
-     * @param limit At most so many, up to 256.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param limit The greatest number of entries on the page, up to 256.
      */
     @JvmSynthetic
     suspend fun listChats(
@@ -1969,7 +1989,7 @@ abstract class Routes internal constructor(
 
     /**
      * Confirms batches of a feed, and leases the next ones.
-     * @param feed The id of a webhook with `pull`.
+     * @param feed The id of the feed, which is a webhook that was added with `pull`.
      */
     @JvmSynthetic
     suspend fun pullFeed(
@@ -1990,7 +2010,7 @@ abstract class Routes internal constructor(
 
     /**
      * Confirms batches of a feed, or extends their leases.
-     * @param feed The id of a webhook with `pull`.
+     * @param feed The id of the feed, which is a webhook that was added with `pull`.
      */
     @JvmSynthetic
     suspend fun settleFeed(
@@ -2010,8 +2030,9 @@ abstract class Routes internal constructor(
     ): CompletableFuture<SettledFeed> = eagerly { settleFeed(feed, body) }
 
     /**
-     * Writes to everybody.
-     * @param idempotencyKey Names the request. A repeat changes nothing, and gets the first answer.
+     * Sends a message to every account.
+     * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
+     * gets the first answer.
      */
     @JvmSynthetic
     suspend fun broadcast(
@@ -2024,7 +2045,7 @@ abstract class Routes internal constructor(
         body = jsonBody(BroadcastBody.serializer(), body),
     ).let { parse(Sent.serializer(), it) }
 
-    /** Writes to everybody. */
+    /** Sends a message to every account. */
     @JvmOverloads
     fun broadcastAsync(
         body: BroadcastBody,
@@ -2032,9 +2053,10 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Sent> = eagerly { broadcast(body, idempotencyKey) }
 
     /**
-     * Lists who was away when something was written, from one of 64 feeds.
-     * @param feed 0 to 63: each shard has a feed of its own.
-     * @param limit At most so many, up to 256.
+     * Lists one shard's notices about users who were offline when a message came.
+     * @param feed The number of the shard whose notices are wanted, from 0 to 63. Each shard has its own list
+     * of notices.
+     * @param limit The greatest number of notices in the answer, up to 256.
      */
     @JvmSynthetic
     suspend fun listNotices(
@@ -2046,7 +2068,7 @@ abstract class Routes internal constructor(
         query = mapOf("feed" to feed, "limit" to limit),
     ).let { parse(NoticesPage.serializer(), it) }
 
-    /** Lists who was away when something was written, from one of 64 feeds. */
+    /** Lists one shard's notices about users who were offline when a message came. */
     @JvmOverloads
     fun listNoticesAsync(
         feed: Long? = null,
