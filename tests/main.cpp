@@ -19,6 +19,12 @@ struct other_cases : unit::test_tree_visitor {
 
   using test_tree_visitor::visit;
 
+  /// The cases of a data set exist only after this.
+  bool test_suite_start(const unit::test_suite& x) override {
+    unit::framework::get<unit::test_suite>(x.p_id).generate();
+    return true;
+  }
+
   void visit(const unit::test_case& x) override {
     std::string_view file{x.p_file_name.begin(), x.p_file_name.end()};
     if (std::ranges::none_of(sources, [file](auto source) { return file.ends_with(source); }))

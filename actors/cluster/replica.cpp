@@ -181,14 +181,22 @@ void replica_state::carry_out(core::replica_actions&& out) {
     log(x);
   if (out.cut != 0)
     log::debug("event=log-cut shard={} upto={}", id_.value, out.cut);
-  dir_->groups[id_.value].held = core_->holds_rows();
-  auto is_current = core_->has_current_rows();
-  if (dir_->groups[id_.value].current.exchange(is_current) != is_current && is_current
-      && id_ != map_group)
-    read_settings(*disk_, {id_.value}, dir_->webhooks);
-  dir_->groups[id_.value].awaited = core_->awaits_rows();
+  show_rows();
   if (out.role)
     tell_role(*out.role);
+}
+
+/// Tells readers whether they may use this replica's rows.
+void replica_state::show_rows() {
+  auto& shown = dir_->groups[id_.value];
+  auto is_held = core_->holds_rows();
+  shown.held = is_held;
+  shown.awaited = !is_held && core_->awaits_rows();
+  if (is_held && shown.current)
+    return;
+  shown.current = core_->has_current_rows();
+  if (shown.current && id_ != map_group)
+    read_settings(*disk_, {id_.value}, dir_->webhooks);
 }
 
 void replica_state::tell_role(const raft::role& x) {

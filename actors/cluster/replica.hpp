@@ -62,6 +62,7 @@ private:
   void flush_soon();
   void carry_out(core::replica_actions&& out);
   void answer(writer_id writer, const committed& what);
+  void show_rows();
   void tell_role(const raft::role& x);
   void read(core::load_ticket ticket, waiting_load&& x);
   void refuse(core::load_ticket ticket, const waiting_load& x);

@@ -3,6 +3,7 @@
 #include "persistence/rocks/rocks_store.hpp"
 #include "tests/persistence/rows.hpp"
 #include "tests/support/deadline.hpp"
+#include "tests/support/read_file.hpp"
 #include "tests/support/read_row.hpp"
 
 #include <boost/test/data/monomorphic.hpp>
@@ -25,11 +26,6 @@ namespace data = boost::unit_test::data;
 namespace fs = std::filesystem;
 
 namespace {
-
-std::string read_all(const fs::path& file) {
-  std::ifstream in{file, std::ios::binary};
-  return {std::istreambuf_iterator<char>{in}, {}};
-}
 
 void write_all(const fs::path& file, const std::string& bytes) {
   std::ofstream{file, std::ios::binary} << bytes;
@@ -194,10 +190,10 @@ BOOST_AUTO_TEST_CASE(a_flipped_byte_in_a_log_is_named_before_anything_is_forgott
         flips.emplace_back(record + i, static_cast<uint8_t>(1 << bit));
   for (auto [at, bits] : flips) {
     flip(log, at, bits);
-    auto damaged = read_all(log);
+    auto damaged = testing::read_file(log);
     auto opened = open();
     BOOST_REQUIRE_MESSAGE(names(opened, log), "byte " << at << ": " << opened.text);
-    BOOST_REQUIRE(read_all(log) == damaged); // Which is all that one needs to try again.
+    BOOST_REQUIRE(testing::read_file(log) == damaged); // Which is all that one needs to try again.
     flip(log, at, bits);
   }
 }
@@ -227,7 +223,7 @@ BOOST_AUTO_TEST_CASE(a_torn_write_is_cut_off_whatever_pages_of_it_are_there) {
   write_rows(rows_in_all, rows_in_all); // Of several blocks.
   remember();
   auto log = only(".log");
-  auto whole = read_all(log);
+  auto whole = testing::read_file(log);
   constexpr size_t page = 4096;
   for (int i = 0; i < 20; ++i) {
     begin_again();
@@ -247,7 +243,7 @@ BOOST_AUTO_TEST_CASE(records_that_a_user_wrote_into_a_row_that_was_torn_are_none
   BOOST_REQUIRE(open().ok());
   write_rows(1, rows_in_all - 1);
   auto log = only(".log");
-  auto records = read_all(log).substr(0, 8000);
+  auto records = testing::read_file(log).substr(0, 8000);
   effect x;
   x.put(place_of(rows_in_all), frame{records});
   BOOST_REQUIRE(write(*rows, x).ok());
@@ -307,7 +303,7 @@ BOOST_AUTO_TEST_CASE(a_torn_log_that_was_read_already_harms_nobody) {
   write_rows(1, 30);
   rows.reset();
   auto log = only(".log");
-  auto torn = read_all(log) + std::string(50, '\5');
+  auto torn = testing::read_file(log) + std::string(50, '\5');
   write_all(log, torn);
   BOOST_REQUIRE(open().ok());
   write_rows(31, rows_in_all);
@@ -412,7 +408,7 @@ BOOST_AUTO_TEST_CASE(a_flipped_byte_in_a_manifest_is_named_before_anything_is_fo
   BOOST_REQUIRE(compact(*rows).ok());
   remember();
   auto manifest = only("MANIFEST");
-  auto bytes = read_all(manifest);
+  auto bytes = testing::read_file(manifest);
   std::vector<std::pair<size_t, uint8_t>> flips;
   for (size_t at = 0; at + 7 <= bytes.size(); at += 7 + static_cast<uint8_t>(bytes[at + 4])) {
     BOOST_REQUIRE(bytes[at + 5] == 0); // A record of less than 256 bytes.

@@ -38,13 +38,6 @@ std::vector<char*> pointers(std::vector<std::string>& words) {
 
 } // namespace
 
-std::string read_file(const std::filesystem::path& file) {
-  std::ifstream in{file, std::ios::binary};
-  std::ostringstream out;
-  out << in.rdbuf();
-  return out.str();
-}
-
 std::vector<std::string> preload(const std::string& library, std::vector<std::string> more) {
   auto options = std::getenv("ASAN_OPTIONS");
   more.push_back("LD_PRELOAD=" + library);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "tests/support/deadline.hpp"
+#include "tests/support/read_file.hpp"
 #include "tests/support/temp_dir.hpp"
 
 #include <optional>
@@ -61,7 +62,5 @@ finished run(std::vector<std::string> command, std::vector<std::string> environm
 /// The environment of a program under which this library lies, with `more`; sanitizers
 /// are told that it comes before them.
 std::vector<std::string> preload(const std::string& library, std::vector<std::string> more);
-
-std::string read_file(const std::filesystem::path& file);
 
 } // namespace parley::testing

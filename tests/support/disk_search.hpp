@@ -1,8 +1,8 @@
 #pragma once
 
+#include "tests/support/read_file.hpp"
+
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,11 +15,7 @@ inline std::vector<std::string> places_of(std::string_view what, const std::file
   std::vector<std::string> result;
   for (auto& x : std::filesystem::recursive_directory_iterator{dir}) {
     auto name = x.path().lexically_relative(dir).string();
-    std::string bytes;
-    if (x.is_regular_file()) {
-      std::ifstream in{x.path(), std::ios::binary};
-      bytes.assign(std::istreambuf_iterator<char>{in}, {});
-    }
+    auto bytes = x.is_regular_file() ? read_file(x.path()) : std::string{};
     if (name.find(what) != std::string::npos || bytes.find(what) != std::string::npos)
       result.push_back(name);
   }

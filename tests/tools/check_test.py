@@ -58,9 +58,9 @@ class ThisTree(unittest.TestCase):
     def test_each_file_of_tests_is_run_by_one_test(self):
         run = {path for x in self.tests for path in x.files}
         by_hand = {"tests/packaging/helm_test.py", "tests/packaging/image_test.py"}
-        self.assertEqual([x for x in self.paths if (ctest.ROOT / x).exists()
-                          and changes.matches(x, ["tests/*_test.cpp", "tests/*_test.py", "*.test.ts"])
-                          and x not in run | by_hand], [])
+        kinds = ["tests/*_test.cpp", "tests/*_test.py", "*.test.ts"]
+        self.assertEqual([x for x in self.paths if changes.matches(x, kinds)
+                          and x not in run | by_hand and (ctest.ROOT / x).exists()], [])
 
 
 if __name__ == "__main__":

@@ -42,12 +42,11 @@ def select(paths: Sequence[str] | None, tests: Sequence[Test], rules: Rules) -> 
               if any(matches(path, linted) for path in paths)]
     for path in paths:
         own = [x.name for x in tests if path in x.files]
-        ruled = (x for patterns, x in rules.tests.items() if matches(path, patterns.split()))
-        covering = own or next(ruled, None)
-        if covering is None:
+        ruled = [x for patterns, x in rules.tests.items() if matches(path, patterns.split())]
+        if not own and not ruled:
             print(f"check: tools/checks/changes.toml has no rule for {path}, so everything runs")
             return list(tests)
-        wanted += covering
+        wanted += own or ruled[0]
     return [x for x in tests if is_among(x, wanted)]
 
 

@@ -77,6 +77,6 @@ def cpu_of(name: str) -> float:
 
 def record_costs() -> None:
     def line(x: Result) -> str:
-        shares = math.ceil(SHARES_OF_CORE * x.cpu / max(x.seconds, 0.01))
+        shares = round(SHARES_OF_CORE * x.cpu / max(x.seconds, 0.01))
         return f"{x.name} {math.ceil(x.seconds)} {max(shares, 1)}\n"
     COSTS.write_text(COSTS_HEADER + "".join(map(line, sorted(results()))))

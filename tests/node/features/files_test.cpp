@@ -2,6 +2,7 @@
 #include "schema/limits/files.hpp"
 #include "tests/support/files.hpp"
 #include "tests/support/mounts.hpp"
+#include "tests/support/read_file.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -235,9 +236,7 @@ BOOST_AUTO_TEST_CASE(files_go_from_script_to_script) {
   auto save = [&] {
     auto saved = parley({"--user", "lea", "save", "--to", "kit", "1", copy});
     BOOST_TEST(saved.status == 0, saved.err);
-    std::ifstream in{copy, std::ios::binary};
-    std::string found{std::istreambuf_iterator<char>{in}, {}};
-    BOOST_TEST((found == bytes));
+    BOOST_TEST((read_file(copy) == bytes));
     BOOST_TEST(!fs::exists(copy + ".part"));
   };
   save();

@@ -25,4 +25,4 @@ def paged_requests() -> list[str]:
         subprocess.run(["c++", "-std=c++20", "-I", ROOT, "-x", "c++", "-", "-o", f"{folder}/paged"],
                        input=PROGRAM, text=True, check=True)
         names = subprocess.check_output([f"{folder}/paged"], text=True)
-    return sorted(re.sub("[A-Z]", lambda x: "_" + x[0].lower(), names).split())
+    return sorted(re.sub("(?=[A-Z])", "_", names).lower().split())

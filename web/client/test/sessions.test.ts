@@ -79,7 +79,8 @@ suite("sessions", () => node.remove(), () => {
 
   it("requests for presence and devices take the credit that the node takes for them", async () => {
     const { chat } = await Client.online(node);
-    await Promise.all(Array.from({ length: 60 }, () => [chat.request("ask_presence", { names: [] }), chat.request("devices", {})]).flat());
+    const both = () => [chat.request("ask_presence", { names: [] }), chat.request("devices", {})];
+    assert.equal((await Promise.all(Array.from({ length: 60 }, both).flat())).length, 120);
   });
 
   it("watches and away outlast a reconnect", async () => {

@@ -60,6 +60,7 @@ struct nodes {
   unsigned uncopied = 0;           ///< How often two voted while a third had no rows.
   unsigned unfounded = 0;          ///< How often one claimed rows that it did not have.
   size_t rows;
+  std::function<void()> after_each_step = [] {}; ///< Of any replica, before its writes.
 
   /// One that was alone, with so many rows.
   explicit nodes(uint64_t rows) : rows(rows) {
@@ -104,6 +105,7 @@ struct nodes {
   void carry_out(node_id id, replica_actions&& out) {
     auto& host = hosts[id];
     BOOST_REQUIRE_MESSAGE(out.fatal.empty(), out.fatal);
+    after_each_step();
     host.answers += out.answers.size() + out.fenced.size();
     for (auto ticket : out.readable)
       host.loads[ticket] = true;
@@ -552,13 +554,15 @@ BOOST_FIXTURE_TEST_CASE(the_rows_of_a_restarted_replica_are_current_only_with_al
   write();
   start(late);
   hosts[late].dead = false;
-  auto was_held_but_old = false;
-  for (auto until = now + std::chrono::seconds{10}; now < until; run(step)) {
+  auto followed_with_old_rows = false;
+  after_each_step = [&] {
+    auto& core = *hosts[late].core;
     auto is_old = rows_at(late) < rows;
-    was_held_but_old |= is_old && hosts[late].core->holds_rows();
-    BOOST_REQUIRE(!(is_old && hosts[late].core->has_current_rows()));
-  }
-  BOOST_TEST(was_held_but_old);
+    followed_with_old_rows |= is_old && core.holds_rows() && core.role().leader;
+    BOOST_REQUIRE(!(is_old && core.has_current_rows()));
+  };
+  run(std::chrono::seconds{5});
+  BOOST_TEST(followed_with_old_rows);
   BOOST_TEST(hosts[late].core->has_current_rows());
 }
 

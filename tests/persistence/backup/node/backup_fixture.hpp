@@ -14,6 +14,7 @@
 #include "tests/persistence/log/logged_stores.hpp"
 #include "tests/persistence/rows.hpp"
 #include "tests/support/disk_search.hpp"
+#include "tests/support/read_file.hpp"
 
 #include <boost/test/data/monomorphic.hpp>
 #include <boost/test/data/test_case.hpp>
@@ -180,8 +181,7 @@ struct backup_fixture {
   }
 
   static std::string read(const fs::path& file) {
-    std::ifstream in{file, std::ios::binary};
-    return {std::istreambuf_iterator<char>{in}, {}};
+    return testing::read_file(file);
   }
 
   static void flip(const fs::path& file, size_t at) {
