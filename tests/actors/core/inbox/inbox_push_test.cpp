@@ -311,9 +311,10 @@ BOOST_AUTO_TEST_CASE(a_push_never_has_a_badge_that_the_list_has_left_behind) {
   bob_writes("two"); // Its push waits for the provider's answer to the first.
   holds_other_shards = true;
   BOOST_TEST(asks(laptop, wire::read{{club, 1}}) == ec::none);
+  holds_other_shards = false; // Only the review after the read waits.
   answer();
+  wait_for_job(10s);
   BOOST_TEST(jobs.empty());
-  holds_other_shards = false;
   for (auto& found : std::exchange(held_rows, {}))
     step(found);
   wait_for_job();
