@@ -68,8 +68,8 @@ core::http_answer refuse_key(const operator_call& x) {
   audit("event=admin-refused from={} reason=wrong-key", x.peer);
   return core::http_answer::problem(
     401, name_of(ec::wrong_credentials),
-    "this needs the key in DATA-DIR/admin.key, an operator's key, or for cases that "
-    "in moderator.key, or for webhooks an API key");
+    "this needs the key in DATA-DIR/admin.key or an operator's key; the key in moderator.key is "
+    "enough for cases, and an API key for webhooks");
 }
 
 /// The webhook that an API key adds does not get what the key writes, unless it says otherwise.

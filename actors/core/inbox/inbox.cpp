@@ -229,6 +229,8 @@ void inbox::on(const tick&) {
   if (failed() || !loaded_)
     return;
   heads_.tick();
+  if (state_.devices.empty() && heads_.deadline() == never)
+    conversations_.ask_again(); // A request may wait for a head that no room is asked for.
   contacts_.tick();
   presence_.tick();
   for (auto session : delivery_.resend_late())

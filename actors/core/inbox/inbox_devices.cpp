@@ -177,13 +177,17 @@ void inbox::on(const unsure& x) {
   for (auto session : gone)
     on(detach{session});
   presence_.resync(x);
+  auto is_concerned = false;
   for (auto& [id, known] : state_.list)
     if (x.concerns(shard_of(id))) {
+      is_concerned = true;
       known.own_known = false;
       state_.list.set_head_known(known, false);
     }
   if (!state_.devices.empty())
     heads_.tell_rooms();
+  else if (is_concerned)
+    conversations_.ask_again();
 }
 
 void inbox::on(const pulse& x) {

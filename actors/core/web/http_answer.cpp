@@ -7,13 +7,18 @@
 namespace parley::core {
 
 http_answer http_answer::problem(unsigned status, std::string_view code, std::string_view text) {
+  auto is_retryable = status == 429 || status == 503;
   nlohmann::ordered_json body{{"type", "urn:parley:error:" + std::string{code}},
                               {"title", text},
                               {"status", status},
-                              {"code", code}};
-  return {status,
-          {{"Content-Type", "application/problem+json"}},
-          body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n"};
+                              {"code", code},
+                              {"retryable", is_retryable}};
+  http_answer answer{status,
+                     {{"Content-Type", "application/problem+json"}},
+                     body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n"};
+  if (is_retryable)
+    answer.fields.emplace_back("Retry-After", "1");
+  return answer;
 }
 
 void http_answer::drop_body() {

@@ -142,7 +142,8 @@ class ThreeNodes(unittest.TestCase):
         self.assertIn(unknown, ctl(lone, "cluster", "status", key=key).stderr)
         self.assertIn(unknown, ctl(lone, "operator", "list").stderr)
         with open(key, encoding="utf-8") as file:
-            self.assertEqual(lone.operate("GET", "cluster", key=file.read().strip()).status, 503)
+            said = lone.operate("GET", "cluster", key=file.read().strip())
+        self.assertEqual((said.status, said.json["retryable"]), (503, True))
         self.assertEqual(ctl(lone, "cluster", "status").returncode, 0)
 
     def test_only_a_terminal_is_asked_before_what_cannot_be_undone(self):

@@ -1,4 +1,5 @@
 #include "schema/limits/delivery.hpp"
+#include "schema/limits/engine.hpp"
 #include "tests/actors/core/inbox/inbox_on_disk.hpp"
 
 #include <map>
@@ -40,6 +41,7 @@ struct fixture : inbox_on_disk {
   std::map<session_id, device_id> devices{{phone, {7}}, {laptop, {8}}};
   bool asks_own = false;
   size_t heads_asked = 0;
+  conversation_id silent_room; ///< It does not answer with its head.
 
   fixture() {
     record::account account{"ada", record::role::person, {}, {}, 1};
@@ -114,6 +116,8 @@ struct fixture : inbox_on_disk {
       if (auto asked = std::get_if<subscribe>(&x.what)) {
         asks_own = asked->want_own;
         ++heads_asked;
+        if (x.to == silent_room)
+          continue;
         auto& known = rooms[x.to];
         head answer{x.to, known.head, known.ordinal, known.time};
         answer.has_own = asked->want_own;
@@ -191,6 +195,21 @@ BOOST_AUTO_TEST_CASE(without_a_device_a_further_page_asks_only_its_own_rooms) {
   now.steady += limits::list_order_kept;
   page_after(second.back());
   BOOST_TEST(heads_asked == 30u);
+}
+
+BOOST_AUTO_TEST_CASE(without_a_device_a_list_is_answered_although_a_leader_changes_meanwhile) {
+  add_room(1);
+  add_room(2);
+  begin();
+  silent_room = room_of(2);
+  auto quiet = std::make_shared<const origin>(origin{phone, ada, {7}, {}, "ada", true});
+  step(inbox_event{requests{quiet, {{++numbers, wire::list_conversations{}, {}}}}});
+  step(inbox_event{unsure{UINT64_MAX, {}}}); // The first room has answered already.
+  BOOST_TEST(!answers.contains({phone, numbers}));
+  silent_room = {};
+  now.steady += limits::ask_again_after;
+  step(inbox_event{tick{}});
+  BOOST_TEST(answers.contains({phone, numbers}));
 }
 
 BOOST_AUTO_TEST_CASE(the_list_of_all_ends_whatever_a_client_says_of_the_last_page) {
