@@ -5,7 +5,8 @@ parley_test_program(sanitized_tests SANITIZED
 parley_test(schema_test *.cpp admin/*.cpp client/*.cpp peer/*.cpp rows/*.cpp text/*.cpp
   EXCEPT "/(json|json_request|recorded)_test")
 parley_test(sealing_test sealed/*.cpp UNIT sealed)
-parley_test(mls_test ../tools/sealed/golden_test.cpp ../tools/sealed/mls_test.cpp UNIT sealed)
+set(MLS ${PROJECT_SOURCE_DIR}/tests/tools/sealed)
+parley_test(mls_test ${MLS}/golden_test.cpp ${MLS}/mls_test.cpp UNIT sealed)
 
 parley_test_program(json_tests LIBS parley_mail parley_json CapnProto::capnp
   DEFINES RECORDED="${CMAKE_CURRENT_SOURCE_DIR}/recorded")

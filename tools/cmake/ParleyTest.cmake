@@ -113,7 +113,11 @@ function(parley_test NAME)
     set(T_UNIT all)
   endif()
   parley_unit(${TEST_PROGRAM} ${T_UNIT} ${T_UNPARSED_ARGUMENTS} EXCEPT ${T_EXCEPT})
-  list(TRANSFORM UNIT_FILES REPLACE ".*/tests/" tests/ OUTPUT_VARIABLE PATHS)
+  set(PATHS)
+  foreach(FILE ${UNIT_FILES})
+    file(RELATIVE_PATH FILE ${PROJECT_SOURCE_DIR} ${FILE})
+    list(APPEND PATHS ${FILE})
+  endforeach()
   parley_check(${NAME} COMMAND $<TARGET_FILE:${TEST_PROGRAM}> --color_output=no ${T_OPTIONS}
     AFTER -- ${PATHS} FILES ${UNIT_FILES} NEEDS ${TEST_PROGRAM} ${T_NEEDS} LABEL ${T_LABEL}
     TIMEOUT ${T_TIMEOUT} ENVIRONMENT ${T_ENVIRONMENT})
