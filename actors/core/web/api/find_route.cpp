@@ -54,14 +54,18 @@ std::string_view take_part(std::string_view& path) {
   return part;
 }
 
+/// Most routes differ from a path within their first letters.
 bool has_same_fixed_parts(std::string_view pattern, std::string_view path) {
-  while (pattern.starts_with('/') && path.starts_with('/')) {
-    auto wanted = take_part(pattern);
-    auto part = take_part(path);
-    if (wanted.starts_with('{') ? part.empty() : wanted != part)
+  auto wanted = pattern.begin();
+  auto given = path.begin();
+  while (wanted != pattern.end() && given != path.end())
+    if (*wanted == '{' && *given != '/') {
+      wanted = std::find(wanted, pattern.end(), '/');
+      given = std::find(given, path.end(), '/');
+    } else if (*wanted++ != *given++) {
       return false;
-  }
-  return pattern.empty() && path.empty();
+    }
+  return wanted == pattern.end() && given == path.end();
 }
 
 /// Returns the parameters of `path`, or the mistake in one. Returns nothing if the fixed parts
