@@ -14,9 +14,7 @@ namespace parley::wire {
 
 namespace {
 
-const nlohmann::json::object_t& members_of(const nlohmann::json& object) {
-  return object.get_ref<const nlohmann::json::object_t&>();
-}
+using namespace std::string_view_literals;
 
 /// Returns the start of `x` in JSON, in whole characters.
 std::string quoted_value(const nlohmann::json& x) {
@@ -30,28 +28,35 @@ std::string quoted_value(const nlohmann::json& x) {
 }
 
 template <class T>
-std::optional<T> number_in_text(const std::string& text) {
+std::optional<T> number_in_text(std::string_view text) {
   T result{};
   auto [end, wrong] = std::from_chars(text.data(), text.data() + text.size(), result);
   auto whole = wrong == std::errc{} && end == text.data() + text.size();
   return whole ? std::optional{result} : std::nullopt;
 }
 
+std::optional<double> any_number(const json_token& x) {
+  if (auto number = x.as<uint64_t>())
+    return static_cast<double>(*number);
+  if (auto number = x.as<int64_t>())
+    return static_cast<double>(*number);
+  return x.is<double>() ? std::optional{*x.as<double>()} : std::nullopt;
+}
+
 /// Returns the number that `x` is or spells, if it is at least 0 and no float has rounded it.
-std::optional<double> exact_float(const nlohmann::json& x) {
+std::optional<double> exact_float(const json_token& x) {
   constexpr double exact_below = uint64_t{1} << std::numeric_limits<double>::digits;
-  auto number = x.is_number()   ? x.get<double>()
-                : x.is_string() ? number_in_text<double>(x.get<std::string>()).value_or(-1)
-                                : -1;
+  auto text = x.as<std::string_view>();
+  auto number = (text != nullptr ? number_in_text<double>(*text) : any_number(x)).value_or(-1);
   return number >= 0 && number < exact_below ? std::optional{number} : std::nullopt;
 }
 
 /// 1024, "1024" and 1024.0 are the same number, as in JSON Schema.
-std::optional<uint64_t> whole_number(const nlohmann::json& x) {
-  if (x.is_number_unsigned() || (x.is_number_integer() && x.get<int64_t>() >= 0))
-    return x.get<uint64_t>();
-  if (x.is_string())
-    if (auto number = number_in_text<uint64_t>(x.get_ref<const std::string&>()))
+std::optional<uint64_t> whole_number(const json_token& x) {
+  if (auto number = x.as<uint64_t>())
+    return *number;
+  if (x.is<std::string_view>())
+    if (auto number = number_in_text<uint64_t>(*x.as<std::string_view>()))
       return number;
   auto number = exact_float(x);
   if (!number || std::trunc(*number) != *number)
@@ -60,31 +65,31 @@ std::optional<uint64_t> whole_number(const nlohmann::json& x) {
 }
 
 template <class T>
-T read_number(std::string_view name, const nlohmann::json& x) {
+T read_number(std::string_view name, const json_token& x) {
   constexpr auto most = std::numeric_limits<T>::max();
   auto number = whole_number(x);
   if (!number || *number > most)
-    refuse_value(name, "a whole number from 0 to " + std::to_string(most), x);
+    refuse_value(name, "a whole number from 0 to " + std::to_string(most), x.tree());
   return static_cast<T>(*number);
 }
 
-std::optional<written_time> date_in(const nlohmann::json& x) {
-  return x.is_string() ? read_date(x.get_ref<const std::string&>()) : std::nullopt;
+std::optional<written_time> date_in(const json_token& x) {
+  return x.is<std::string_view>() ? read_date(*x.as<std::string_view>()) : std::nullopt;
 }
 
-[[noreturn]] void refuse_ambiguous(std::string_view name, const nlohmann::json& x,
+[[noreturn]] void refuse_ambiguous(std::string_view name, const json_token& x,
                                    std::string_view readings) {
-  throw bad_json{"'" + std::string{name} + "' is " + quoted_value(x) + ", which may mean "
+  throw bad_json{"'" + std::string{name} + "' is " + quoted_value(x.tree()) + ", which may mean "
                  + std::string{readings}};
 }
 
-time_us checked_date(std::string_view name, const nlohmann::json& x, const written_time& date) {
+time_us checked_date(std::string_view name, const json_token& x, const written_time& date) {
   if (!date.exists)
-    refuse_value(name, "a date that exists, in the order year, month, day", x);
+    refuse_value(name, "a date that exists, in the order year, month, day", x.tree());
   if (!date.has_zone)
     refuse_ambiguous(name, x, "UTC or your local time: add Z, or an offset such as +01:00");
   if (date.time < 0)
-    refuse_value(name, "a time from 1970 on, or be left out", x);
+    refuse_value(name, "a time from 1970 on, or be left out", x.tree());
   return date.time;
 }
 
@@ -95,27 +100,25 @@ void refuse_value(std::string_view name, std::string_view right, const nlohmann:
                  + quoted_value(value)};
 }
 
-fields::fields(const nlohmann::json& from, json_context& context) : from_(from), context_(context) {
-  if (!from.is_object())
+fields::fields(const json_token& from, json_context& context) : from_(from), context_(context) {
+  if (!from.is<json_token::object>())
     throw bad_json{"this is no object"};
 }
 
-/// Objects are small and most names differ in length, so this is quicker than the map's search.
-const nlohmann::json* fields::peek(std::string_view name) const {
-  for (auto& [given, value] : members_of(from_))
-    if (given == name)
-      return value.is_null() ? nullptr : &value;
-  return nullptr;
+fields::fields(const nlohmann::json& from, json_context& context)
+    : fields(context.kept_tapes.emplace_back(tape_of(from)).front(), context) {
+  // nop
 }
 
 bool fields::has(std::string_view name) const {
-  return peek(name) != nullptr;
+  return from_.member(name) != nullptr;
 }
 
-const nlohmann::json* fields::find(std::string_view name) {
-  auto value = peek(name);
+const json_token* fields::find(std::string_view name) {
+  constexpr size_t usual_members = 8;
+  auto value = from_.member(name);
   if (value != nullptr) {
-    read_.reserve(from_.size());
+    read_.reserve(usual_members);
     read_.push_back(value);
   }
   return value;
@@ -129,9 +132,12 @@ void fields::require(std::string_view name) const {
 void fields::end() const {
   if (!context_.is_request || skips_rest_)
     return;
-  for (auto& [name, value] : members_of(from_))
-    if (!value.is_null() && std::ranges::find(read_, &value) == read_.end())
-      throw bad_json{"'" + name + "' is not known here"};
+  std::optional<std::string_view> unknown; // The first by name, whatever order the parser kept.
+  for (auto& x : from_)
+    if (!x.is<std::nullptr_t>() && std::ranges::find(read_, &x) == read_.end())
+      unknown = std::min(unknown.value_or(x.name), x.name);
+  if (unknown)
+    throw bad_json{"'" + std::string{*unknown} + "' is not known here"};
 }
 
 void fields::skip_rest() {
@@ -152,7 +158,7 @@ size_t fields::get_word(std::string_view name, word_list words, size_t otherwise
 
 bool fields::is_blank(std::string_view name) {
   auto value = find(name);
-  return value == nullptr || (value->is_string() && value->get_ref<const std::string&>().empty());
+  return value == nullptr || value->equals(""sv);
 }
 
 time_us fields::get_end(std::string_view name) {
@@ -162,30 +168,37 @@ time_us fields::get_end(std::string_view name) {
 }
 
 void fields::refuse(std::string_view name, std::string_view right) {
-  refuse_value(name, right, from_.value(std::string{name}, nlohmann::json{}));
+  auto value = from_.member(name);
+  refuse_value(name, right, value != nullptr ? value->tree() : nlohmann::json{});
+}
+
+const json_token& fields::need_object(std::string_view name) {
+  auto value = find(name);
+  if (value == nullptr || !value->is<json_token::object>())
+    refuse(name, "an object");
+  return *value;
 }
 
 fields fields::inner(std::string_view name) {
-  return {object(name), context_};
+  return {need_object(name), context_};
 }
 
 const nlohmann::json& fields::object(std::string_view name) {
-  auto value = find(name);
-  if (value == nullptr || !value->is_object())
-    refuse(name, "an object");
-  return *value;
+  return context_.kept_trees.emplace_back(need_object(name).tree());
 }
 
 std::vector<fields> fields::list(std::string_view name) {
   std::vector<fields> result;
   auto value = find(name);
-  auto is_object = [](const nlohmann::json& x) { return x.is_object(); };
-  if (value != nullptr
-      && !(value->is_array() && std::all_of(value->begin(), value->end(), is_object)))
+  if (value == nullptr)
+    return result;
+  if (!value->is<json_token::list>())
     refuse(name, "a list of objects");
-  if (value != nullptr)
-    for (auto& x : *value)
-      result.emplace_back(x, context_);
+  for (auto& x : *value) {
+    if (!x.is<json_token::object>())
+      refuse(name, "a list of objects");
+    result.emplace_back(x, context_);
+  }
   return result;
 }
 
@@ -215,35 +228,36 @@ std::string_view fields::get_bytes(std::string_view name) {
   return context_.kept.emplace_back(*std::move(bytes));
 }
 
-void fields::read(std::string_view name, const nlohmann::json& x, std::string_view& out) {
-  if (!x.is_string())
-    refuse_value(name, "a text", x);
-  out = x.get_ref<const std::string&>();
+void fields::read(std::string_view name, const json_token& x, std::string_view& out) {
+  if (!x.is<std::string_view>())
+    refuse_value(name, "a text", x.tree());
+  out = *x.as<std::string_view>();
 }
 
-void fields::read(std::string_view name, const nlohmann::json& x, bool& out) {
-  auto is_true = x == true || x == "true";
-  if (!is_true && x != false && x != "false")
-    refuse_value(name, "true or false", x);
+void fields::read(std::string_view name, const json_token& x, bool& out) {
+  auto is_true = x.equals(true) || x.equals("true"sv);
+  if (!is_true && !x.equals(false) && !x.equals("false"sv))
+    refuse_value(name, "true or false", x.tree());
   out = is_true;
 }
 
-void fields::read(std::string_view name, const nlohmann::json& x, double& out) {
-  if (!x.is_number())
-    refuse_value(name, "a number", x);
-  out = x.get<double>();
+void fields::read(std::string_view name, const json_token& x, double& out) {
+  auto number = any_number(x);
+  if (!number)
+    refuse_value(name, "a number", x.tree());
+  out = *number;
 }
 
-void fields::read(std::string_view name, const nlohmann::json& x, uint64_t& out) {
+void fields::read(std::string_view name, const json_token& x, uint64_t& out) {
   out = read_number<uint64_t>(name, x);
 }
 
-void fields::read(std::string_view name, const nlohmann::json& x, uint32_t& out) {
+void fields::read(std::string_view name, const json_token& x, uint32_t& out) {
   out = read_number<uint32_t>(name, x);
 }
 
-void fields::read(std::string_view name, const nlohmann::json& x, time_us& out) {
-  if (x == "forever") {
+void fields::read(std::string_view name, const json_token& x, time_us& out) {
+  if (x.equals("forever"sv)) {
     out = for_ever;
     return;
   }
@@ -254,81 +268,75 @@ void fields::read(std::string_view name, const nlohmann::json& x, time_us& out) 
   auto whole = whole_number(x);
   auto number = whole ? static_cast<double>(*whole) : exact_float(x);
   if (!number || whole > uint64_t{for_ever})
-    refuse_value(name, "a time: microseconds since 1970, or as in 2026-11-30T14:05:30Z", x);
+    refuse_value(name, "a time: microseconds since 1970, or as in 2026-11-30T14:05:30Z", x.tree());
   if (auto doubt = context_.is_request ? doubt_about_time(*number) : ""; !doubt.empty())
     refuse_ambiguous(name, x, doubt);
   out = whole ? static_cast<time_us>(*whole) : static_cast<time_us>(*number);
 }
 
 /// "@bob" is the chat with bob, which need not exist.
-void fields::read(std::string_view name, const nlohmann::json& x, conversation_id& out) {
+void fields::read(std::string_view name, const json_token& x, conversation_id& out) {
   std::string_view text;
   read(name, x, text);
   if (text.starts_with('@')) {
     auto other = normalize_name(text.substr(1));
     if (!other)
-      refuse_value(name, "@ and a name, or 32 hexadecimal digits", x);
+      refuse_value(name, "@ and a name, or 32 hexadecimal digits", x.tree());
     out = direct_conversation(context_.by.self, user_of(*other));
   } else if (!from_hex(text, out)) {
-    refuse_value(name, "@ and a name, or 32 hexadecimal digits", x);
+    refuse_value(name, "@ and a name, or 32 hexadecimal digits", x.tree());
   }
 }
 
-void fields::read(std::string_view name, const nlohmann::json& x, user_id& out) {
+void fields::read(std::string_view name, const json_token& x, user_id& out) {
   std::string_view text;
   read(name, x, text);
   if (!from_hex(text, out))
-    refuse_value(name, "32 hexadecimal digits", x);
+    refuse_value(name, "32 hexadecimal digits", x.tree());
 }
 
-void fields::read(std::string_view name, const nlohmann::json& x, device_id& out) {
+void fields::read(std::string_view name, const json_token& x, device_id& out) {
   std::string_view text;
   read(name, x, text);
   if (!from_hex(text, out))
-    refuse_value(name, "16 hexadecimal digits", x);
+    refuse_value(name, "16 hexadecimal digits", x.tree());
+}
+
+template <class T>
+void fields::read_items(std::string_view name, const json_token& x, std::vector<T>& out) {
+  if (!x.is<json_token::list>())
+    refuse_value(name, "a list", x.tree());
+  for (auto& item : x)
+    read(name, item, out.emplace_back());
 }
 
 /// In the query of a URL they are one text, with commas.
-void fields::read(std::string_view name, const nlohmann::json& x,
-                  std::vector<std::string_view>& out) {
-  if (x.is_string())
-    for (std::string_view rest = x.get_ref<const std::string&>(); !rest.empty();) {
+void fields::read(std::string_view name, const json_token& x, std::vector<std::string_view>& out) {
+  if (x.is<std::string_view>())
+    for (std::string_view rest = *x.as<std::string_view>(); !rest.empty();) {
       auto end = std::min(rest.find(','), rest.size());
       out.push_back(rest.substr(0, end));
       rest.remove_prefix(std::min(end + 1, rest.size()));
     }
-  else if (x.is_array())
-    for (auto& item : x)
-      read(name, item, out.emplace_back());
   else
-    refuse_value(name, "a list", x);
+    read_items(name, x, out);
   for (auto& item : out)
     if (item.starts_with('@') && name != "tags") // Other lists are of names.
       item.remove_prefix(1);
 }
 
-void fields::read(std::string_view name, const nlohmann::json& x, std::vector<uint64_t>& out) {
-  if (!x.is_array())
-    refuse_value(name, "a list", x);
-  for (auto& item : x)
-    read(name, item, out.emplace_back());
+void fields::read(std::string_view name, const json_token& x, std::vector<uint64_t>& out) {
+  read_items(name, x, out);
 }
 
-void fields::read(std::string_view name, const nlohmann::json& x, std::vector<device_id>& out) {
-  if (x.is_string())
+void fields::read(std::string_view name, const json_token& x, std::vector<device_id>& out) {
+  if (x.is<std::string_view>())
     return read(name, x, out.emplace_back());
-  if (!x.is_array())
-    refuse_value(name, "a list", x);
-  for (auto& item : x)
-    read(name, item, out.emplace_back());
+  read_items(name, x, out);
 }
 
-void fields::read(std::string_view name, const nlohmann::json& x,
-                  std::vector<conversation_id>& out) {
-  if (!x.is_array())
-    refuse_value(name, "a list", x);
-  for (auto& item : x)
-    read(name, item, out.emplace_back());
+void fields::read(std::string_view name, const json_token& x, std::vector<conversation_id>& out) {
+  read_items(name, x, out);
 }
 
 std::string_view user_in(fields& in, std::string_view field) {

@@ -17,6 +17,8 @@ struct json_context {
   const json_asker& by;
   std::list<std::string> kept{}; ///< What was made of texts, for views to point to.
   std::vector<frame> kept_frames{};
+  std::list<json_tape> kept_tapes{};
+  std::list<nlohmann::json> kept_trees{};
 
   /// Answers are read leniently: their times are surely microseconds, and they may have fields that
   /// this build does not know.
@@ -32,6 +34,7 @@ struct json_context {
 /// what the context keeps.
 class fields {
 public:
+  fields(const json_token& from, json_context& context);
   fields(const nlohmann::json& from, json_context& context);
 
   bool has(std::string_view name) const;
@@ -89,7 +92,7 @@ public:
   /// The value of a field that must be there, whatever its type.
   const nlohmann::json& value(std::string_view name) {
     require(name);
-    return *find(name);
+    return context_.kept_trees.emplace_back(find(name)->tree());
   }
 
   /// The objects of a list; none if there is no list.
@@ -109,34 +112,35 @@ public:
   }
 
 private:
-  /// Returns null if the field is not given.
-  const nlohmann::json* peek(std::string_view name) const;
+  /// Returns null if the field is not given. Otherwise the field counts as read.
+  const json_token* find(std::string_view name);
+  const json_token& need_object(std::string_view name);
 
-  /// The same, and the field counts as read.
-  const nlohmann::json* find(std::string_view name);
+  template <class T>
+  void read_items(std::string_view name, const json_token& x, std::vector<T>& out);
 
-  void read(std::string_view name, const nlohmann::json& x, std::string_view& out);
-  void read(std::string_view name, const nlohmann::json& x, bool& out);
-  void read(std::string_view name, const nlohmann::json& x, double& out);
-  void read(std::string_view name, const nlohmann::json& x, uint64_t& out);
-  void read(std::string_view name, const nlohmann::json& x, uint32_t& out);
-  void read(std::string_view name, const nlohmann::json& x, time_us& out);
-  void read(std::string_view name, const nlohmann::json& x, conversation_id& out);
-  void read(std::string_view name, const nlohmann::json& x, user_id& out);
-  void read(std::string_view name, const nlohmann::json& x, std::vector<conversation_id>& out);
-  void read(std::string_view name, const nlohmann::json& x, device_id& out);
-  void read(std::string_view name, const nlohmann::json& x, std::vector<std::string_view>& out);
-  void read(std::string_view name, const nlohmann::json& x, std::vector<uint64_t>& out);
-  void read(std::string_view name, const nlohmann::json& x, std::vector<device_id>& out);
+  void read(std::string_view name, const json_token& x, std::string_view& out);
+  void read(std::string_view name, const json_token& x, bool& out);
+  void read(std::string_view name, const json_token& x, double& out);
+  void read(std::string_view name, const json_token& x, uint64_t& out);
+  void read(std::string_view name, const json_token& x, uint32_t& out);
+  void read(std::string_view name, const json_token& x, time_us& out);
+  void read(std::string_view name, const json_token& x, conversation_id& out);
+  void read(std::string_view name, const json_token& x, user_id& out);
+  void read(std::string_view name, const json_token& x, std::vector<conversation_id>& out);
+  void read(std::string_view name, const json_token& x, device_id& out);
+  void read(std::string_view name, const json_token& x, std::vector<std::string_view>& out);
+  void read(std::string_view name, const json_token& x, std::vector<uint64_t>& out);
+  void read(std::string_view name, const json_token& x, std::vector<device_id>& out);
 
   template <has_words Enum>
-  void read(std::string_view name, const nlohmann::json&, Enum& out) {
+  void read(std::string_view name, const json_token&, Enum& out) {
     out = static_cast<Enum>(get_word(name, words_of(out)));
   }
 
-  const nlohmann::json& from_;
+  const json_token& from_;
   json_context& context_;
-  std::vector<const nlohmann::json*> read_;
+  std::vector<const json_token*> read_;
   bool skips_rest_ = false;
 };
 

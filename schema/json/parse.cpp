@@ -71,9 +71,13 @@ bad_json too_deep() {
                   + " levels deep"};
 }
 
-bool is_deeper_than(size_t levels, const nlohmann::json& x) {
-  auto is_deeper = [levels](const auto& inner) { return is_deeper_than(levels - 1, inner); };
-  return x.is_structured() && (levels == 0 || std::any_of(x.begin(), x.end(), is_deeper));
+bool is_deeper_than(size_t levels, const json_token& x) {
+  if (levels == 0)
+    return x.is<json_token::object>() || x.is<json_token::list>();
+  for (auto& inner : x)
+    if (inner.size >= levels && is_deeper_than(levels - 1, inner))
+      return true;
+  return false;
 }
 
 /// Returns the parser's cause without its prefix, and without the input that it repeats.
@@ -110,7 +114,7 @@ nlohmann::json parse_requests(std::string_view text) {
   return parse_prepared(prepared);
 }
 
-void check_nesting(const nlohmann::json& request) {
+void check_nesting(const json_token& request) {
   if (is_deeper_than(limits::json_nesting, request))
     throw too_deep();
 }

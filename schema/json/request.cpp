@@ -198,12 +198,17 @@ void read_rest_of_notice(fields& in, notice_place&) {
 
 frame read_request(uint64_t number, std::string_view member, const json& given,
                    const json_asker& by) {
+  return read_request(number, member, tape_of(given).front(), by);
+}
+
+frame read_request(uint64_t number, std::string_view member, const json_token& given,
+                   const json_asker& by) {
   auto& members = in_json::ClientFrame::members;
   auto at = std::ranges::find(members, member);
   if (member.empty() || at == std::end(members))
     throw bad_json{"'" + std::string{member} + "' is no request"};
-  if (!given.is_object())
-    refuse_value(member, "an object", given);
+  if (!given.is<json_token::object>())
+    refuse_value(member, "an object", given.tree());
   json_context context{by};
   fields in{given, context};
   client_frame result{number, {}};

@@ -2,6 +2,7 @@
 
 #include "schema/frame.hpp"
 #include "schema/ids.hpp"
+#include "schema/json/tape.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -29,7 +30,7 @@ nlohmann::json parse_json(std::string_view text);
 nlohmann::json parse_requests(std::string_view text);
 
 /// Throws bad_json if the request is nested deeper than limits::json_nesting.
-void check_nesting(const nlohmann::json& request);
+void check_nesting(const json_token& request);
 
 /// What a request in JSON leaves to who takes it.
 struct json_asker {
@@ -40,6 +41,8 @@ struct json_asker {
 /// The frame of a request. `member` is that of client.capnp, in snake_case. Throws bad_json; a
 /// member that is not known is one, too.
 frame read_request(uint64_t number, std::string_view member, const nlohmann::json& fields,
+                   const json_asker& by);
+frame read_request(uint64_t number, std::string_view member, const json_token& fields,
                    const json_asker& by);
 
 } // namespace parley::wire

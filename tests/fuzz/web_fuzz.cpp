@@ -56,7 +56,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   if (words.size() > limits::refusal_bytes || !is_utf8(words))
     std::abort();
   if (auto quick = core::parse_ordinary_json(bytes))
-    if (quick->dump() != wire::parse_json(bytes).dump())
+    if (quick->tree().dump() != wire::parse_json(bytes).dump())
       std::abort();
   return 0;
 }

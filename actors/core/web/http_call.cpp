@@ -86,7 +86,7 @@ void http_call::read_arguments() {
       wire::fields{arguments_, context}.get<std::vector<std::string_view>>("names");
   }
   auto ordinary = parse_ordinary_json(asked_.body.empty() ? std::string_view{"{}"} : asked_.body);
-  auto body = ordinary ? *std::move(ordinary) : wire::parse_json(asked_.body);
+  auto body = ordinary != nullptr ? ordinary->tree() : wire::parse_json(asked_.body);
   if (!body.is_object())
     wire::refuse_value("body", "an object in JSON", body);
   for (auto& [name, value] : body.items())

@@ -1,15 +1,15 @@
 #pragma once
 
-#include <nlohmann/json.hpp>
+#include "schema/json/tape.hpp"
 
-#include <optional>
 #include <string_view>
 
 namespace parley::core {
 
-/// Parses ordinary JSON with simdjson, to the value that wire::parse_json() gives. Returns nothing
-/// for a text that is broken, long or deep, or that needs mending. The caller then asks that
-/// function, so it alone words the refusals.
-std::optional<nlohmann::json> parse_ordinary_json(std::string_view text);
+/// Parses ordinary JSON with simdjson, to the value that wire::parse_json() gives. The result lasts
+/// until this thread's next call. Returns null for a text that is broken, long or deep, that needs
+/// mending, or that may repeat a name. The caller then asks that function, so it alone words the
+/// refusals.
+const wire::json_token* parse_ordinary_json(std::string_view text);
 
 } // namespace parley::core

@@ -15,6 +15,7 @@ namespace parley::core {
 namespace {
 
 using json = nlohmann::json;
+using wire::json_token;
 
 /// In one message. Each may be refused in more words than it has, and the client need not read
 /// them.
@@ -50,8 +51,8 @@ std::string text_of(const wire::server_frame& x, const wire::json_style& style) 
 }
 
 /// Throws wire::bad_json.
-uint64_t id_of(const json& request) {
-  if (!request.is_object())
+uint64_t id_of(const json_token& request) {
+  if (!request.is<json_token::object>())
     throw wire::bad_json{R"(say an object in JSON, as in {"id": 1, "login": {..}})"};
   wire::json_asker nobody;
   wire::json_context context{nobody};
@@ -59,14 +60,15 @@ uint64_t id_of(const json& request) {
 }
 
 /// Returns the one member besides `id` that is not null. Throws wire::bad_json.
-json::object_t::value_type& member_of(json& request) {
-  auto& all = request.get_ref<json::object_t&>();
-  auto is_request = [](auto& x) {
-    return x.first != std::string_view{"id"} && !x.second.is_null();
-  };
-  if (std::ranges::count_if(all, is_request) != 1)
+const json_token& member_of(const json_token& request) {
+  const json_token* found = nullptr;
+  size_t count = 0;
+  for (auto& x : request)
+    if (x.name != "id" && !x.is<std::nullptr_t>() && ++count == 1)
+      found = &x;
+  if (count != 1)
     throw wire::bad_json{R"(an object has an id and one request, as in {"id": 1, "ping": {}})"};
-  return *std::ranges::find_if(all, is_request);
+  return *found;
 }
 
 /// The node writes the tickets for a client that speaks JSON.
@@ -93,55 +95,58 @@ void json_stream::add(std::string text) {
 }
 
 bool json_stream::hear(std::string_view text, std::vector<char>& frames) {
-  json said;
   try {
-    auto ordinary = parse_ordinary_json(text);
-    said = ordinary ? *std::move(ordinary) : wire::parse_requests(text);
+    if (auto ordinary = parse_ordinary_json(text))
+      hear_all(*ordinary, frames);
+    else
+      hear_all(wire::tape_of(wire::parse_requests(text)).front(), frames);
   } catch (const wire::bad_json& wrong) {
     add(text_of(refusal(0, wrong.what())));
-    return true;
   }
-  if (said.is_array() && said.size() > most_requests)
-    add(text_of(refusal(0, "a message has up to 1,024 requests")));
-  else if (said.is_array())
-    for (auto& x : said)
-      hear_or_hold(x, frames);
-  else
-    hear_or_hold(said, frames);
   return held_bytes_ <= limits::json_behind_login_bytes;
 }
 
-void json_stream::hear_or_hold(json& x, std::vector<char>& frames) {
+void json_stream::hear_all(const json_token& said, std::vector<char>& frames) {
+  if (!said.is<json_token::list>())
+    return hear_or_hold(said, frames);
+  size_t count = 0;
+  for (auto at = said.begin(); at != said.end(); ++at)
+    if (++count > most_requests)
+      throw wire::bad_json{"a message has up to 1,024 requests"};
+  for (auto& x : said)
+    hear_or_hold(x, frames);
+}
+
+void json_stream::hear_or_hold(const json_token& x, std::vector<char>& frames) {
   if (!login_ && held_.empty())
     return hear_one(x, frames);
-  held_bytes_ += sizeof(std::string) + held_.emplace_back(text_of(x)).size();
+  held_bytes_ += sizeof(std::string) + held_.emplace_back(text_of(x.tree())).size();
 }
 
 void json_stream::go_on(std::vector<char>& frames) {
   for (; can_go_on(); held_.pop_front()) {
     held_bytes_ -= sizeof(std::string) + held_.front().size();
-    auto request = json::parse(held_.front());
-    hear_one(request, frames);
+    hear_one(wire::tape_of(json::parse(held_.front())).front(), frames);
   }
 }
 
-void json_stream::hear_one(json& x, std::vector<char>& frames) {
+void json_stream::hear_one(const json_token& x, std::vector<char>& frames) {
   uint64_t id = 0;
   try {
     id = id_of(x);
     wire::check_nesting(x);
-    auto& [name, fields] = member_of(x);
-    std::string_view member = name;
+    auto& fields = member_of(x);
+    auto member = fields.name;
     if (!std::exchange(greeted_, true) && member != "hello")
       append(frames, wire::encode(wire::client_frame{own_hello, wire::hello{}}));
-    if (member == "hello" && fields.contains("features"))
-      is_rich_ = std::ranges::count(fields["features"], json(wire::feature_rich)) != 0;
-    if (member == "login" && fields.is_object())
-      note_login(fields);
+    if (auto features = member == "hello" ? fields.member("features") : nullptr)
+      is_rich_ = std::ranges::count(features->tree(), json(wire::feature_rich)) != 0;
     auto logs_in = id != 0 && (member == "login" || member == "quiet_login" || member == "act_for");
     ++by_.counter;
-    auto request = wire::read_request(logs_in ? own_login : id, member, fields, by_);
-    append(frames, member == "login" ? taking_ticket_key(request) : request);
+    auto number = logs_in ? own_login : id;
+    append(frames, member == "login" && fields.is<json_token::object>()
+                     ? read_login(number, fields.tree())
+                     : wire::read_request(number, member, fields, by_));
     if (logs_in)
       login_ = open_login{id, member != "login"};
   } catch (const std::exception& wrong) {
@@ -150,7 +155,7 @@ void json_stream::hear_one(json& x, std::vector<char>& frames) {
 }
 
 /// Takes `auto_ack` out of the fields. A name or token of another type is refused later.
-void json_stream::note_login(json& fields) {
+frame json_stream::read_login(uint64_t number, json fields) {
   auto text = [&fields](const char* name) {
     auto at = fields.find(name);
     return at != fields.end() && at->is_string() ? at->get<std::string>() : std::string{};
@@ -159,6 +164,7 @@ void json_stream::note_login(json& fields) {
   fields.erase("auto_ack");
   user_ = normalize_name(text("name")).value_or("");
   token_ = from_hex(text("token")).value_or("");
+  return taking_ticket_key(wire::read_request(number, "login", fields, by_));
 }
 
 /// The counters of a device must rise from one connection to the next, so they start at the time.

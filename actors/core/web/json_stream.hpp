@@ -85,9 +85,10 @@ private:
     bool quiet = false;
   };
 
-  void hear_or_hold(nlohmann::json& x, std::vector<char>& frames);
-  void hear_one(nlohmann::json& x, std::vector<char>& frames);
-  void note_login(nlohmann::json& fields);
+  void hear_all(const wire::json_token& said, std::vector<char>& frames);
+  void hear_or_hold(const wire::json_token& x, std::vector<char>& frames);
+  void hear_one(const wire::json_token& x, std::vector<char>& frames);
+  frame read_login(uint64_t number, nlohmann::json fields);
   void end_login(wire::server_frame& answer);
   void add(std::string text);
   void note(const wire::server_frame& x);

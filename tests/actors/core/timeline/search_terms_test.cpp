@@ -97,4 +97,14 @@ BOOST_AUTO_TEST_CASE(the_number_of_a_term_is_golden) {
   BOOST_TEST(number_of_term("hello") == 18154334548830330602u);
 }
 
+BOOST_AUTO_TEST_CASE(a_text_in_ascii_has_the_terms_that_it_has_beside_other_signs) {
+  std::string text = "The the THEM 42nd " + std::string(70, 'x') + " " + std::string(71, 'x');
+  for (int letter = 0; letter < 0x80; ++letter)
+    text += " ab" + std::string(1, static_cast<char>(letter)) + "c";
+  for (size_t most : {2, 1000})
+    for (auto prefixes : {false, true})
+      BOOST_TEST(parley::terms_of(text, most, prefixes)
+                 == parley::terms_of(text + " §", most, prefixes));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
