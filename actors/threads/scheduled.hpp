@@ -2,6 +2,7 @@
 
 #include "actors/threads/held_wakeups.hpp"
 #include "actors/threads/letters.hpp"
+#include "actors/threads/parking.hpp"
 #include "actors/threads/run_queue.hpp"
 
 #include <caf/actor_config.hpp>
@@ -73,8 +74,27 @@ public:
     Base::initialize();
   }
 
-  /// An actor that takes letters needs neither CAF's rounds over four queues nor its clock.
   caf::resumable::resume_result resume(caf::execution_unit* on, size_t most) override {
+    if (!this->getf(Base::is_detached_flag))
+      return take_mail(on, most);
+    parking_.announce();
+    auto result = take_mail(on, most);
+    if (result != caf::resumable::awaiting_message || !parking_.wait())
+      return result;
+    intrusive_ptr_release(this->ctrl()); // The sender has added a reference for the next run.
+    return caf::resumable::resume_later;
+  }
+
+  caf::invoke_message_result consume(caf::mailbox_element& x) override {
+    this->current_element_ = &x;
+    if (open_letter_ != nullptr && x.mid.is_async() && x.stages.empty() && open_letter_(*this, x))
+      return caf::invoke_message_result::consumed;
+    return Base::consume(x);
+  }
+
+private:
+  /// An actor that takes letters needs neither CAF's rounds over four queues nor its clock.
+  caf::resumable::resume_result take_mail(caf::execution_unit* on, size_t most) {
     if (open_letter_ == nullptr || this->getf(Base::is_shutting_down_flag))
       return Base::resume(on, most);
     auto& mailbox = this->mailbox();
@@ -94,14 +114,6 @@ public:
     return caf::resumable::resume_later;
   }
 
-  caf::invoke_message_result consume(caf::mailbox_element& x) override {
-    this->current_element_ = &x;
-    if (open_letter_ != nullptr && x.mid.is_async() && x.stages.empty() && open_letter_(*this, x))
-      return caf::invoke_message_result::consumed;
-    return Base::consume(x);
-  }
-
-private:
   void deliver(caf::mailbox_element_ptr what, urgency how) {
     if (this->mailbox().push_back(std::move(what))
         == caf::intrusive::inbox_result::unblocked_reader)
@@ -114,7 +126,10 @@ private:
     intrusive_ptr_add_ref(this->ctrl()); // The thread that runs it releases it.
     auto chosen = how == urgency::usual && uses_slow_lane_.load(std::memory_order_relaxed);
     if (this->getf(Base::is_detached_flag))
-      held_wakeups::wake(this, [thread = this->private_thread_] { thread->resume(); });
+      held_wakeups::wake(this, [this] {
+        if (!parking_.wake())
+          this->private_thread_->resume();
+      });
     else if (chosen || how == urgency::low)
       queue_->push_slow(this, slow_place_);
     else
@@ -124,6 +139,7 @@ private:
   run_queue* queue_ = nullptr; ///< Null for a broker, and under another scheduler.
   letter_opener open_letter_ = nullptr;
   run_queue::slow_place slow_place_;
+  parking parking_;
   std::atomic<bool> uses_slow_lane_{false};
 };
 
