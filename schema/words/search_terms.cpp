@@ -172,8 +172,10 @@ std::optional<search_term> term_at(const run& x, size_t at) {
 }
 
 /// The mark is no part of any word. DO NOT CHANGE: it is on disk, in keys.
+constexpr char prefix_mark = '^';
+
 std::string prefix_term(std::u32string_view letters) {
-  return "^" + utf8(letters);
+  return prefix_mark + utf8(letters);
 }
 
 /// Returns the terms of the beginnings of a run.
@@ -198,9 +200,41 @@ std::vector<search_term> words_of(const std::vector<run>& runs, size_t most) {
   return result;
 }
 
+bool is_ascii(std::string_view text) {
+  return std::ranges::all_of(text, [](unsigned char x) { return x < 0x80; });
+}
+
+/// Returns the terms that ICU would give for this text, which needs none of its tables.
+std::vector<std::string> ascii_terms(std::string text, size_t most, bool prefixes) {
+  for (auto& x : text)
+    if (x >= 'A' && x <= 'Z')
+      x += 'a' - 'A';
+    else if ((x < 'a' || x > 'z') && (x < '0' || x > '9'))
+      x = ' ';
+  std::vector<std::string_view> words;
+  for (auto at = text.find_first_not_of(' '); at != std::string::npos;) {
+    auto end = text.find(' ', at);
+    words.push_back(std::string_view{text}.substr(at, std::min(end - at, longest_word)));
+    at = text.find_first_not_of(' ', end);
+  }
+  std::vector<std::string> result;
+  std::unordered_set<std::string_view> known(words.size());
+  for (auto word : words)
+    if (result.size() < most && known.insert(word).second)
+      result.emplace_back(word);
+  known.clear();
+  for (auto word : words)
+    if (auto start = word.substr(0, limits::prefix_letters);
+        prefixes && start.size() == limits::prefix_letters && known.insert(start).second)
+      result.push_back(prefix_mark + std::string{start});
+  return result;
+}
+
 } // namespace
 
 std::vector<std::string> terms_of(std::string_view text, size_t most, bool prefixes) {
+  if (is_ascii(text))
+    return ascii_terms(std::string{text}, most, prefixes);
   std::vector<std::string> result;
   std::unordered_set<std::string> known;
   auto add = [&](const std::string& term) {
