@@ -3,11 +3,12 @@
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/record.hpp"
 
+#include <boost/iterator/indirect_iterator.hpp>
+
 #include <algorithm>
 #include <map>
 #include <memory>
 #include <span>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -106,22 +107,19 @@ struct list_entry {
   }
 };
 
-/// The conversations of one user.
+/// The conversations of one user, in the order of their ids. Entries keep their addresses. A pass
+/// over an array of them overlaps its cache misses, which a pass over a hash table's nodes cannot.
 class conversation_list {
 public:
-  auto begin() noexcept {
+  using value_type = std::pair<const conversation_id, list_entry>;
+  using iterator =
+    boost::indirect_iterator<std::vector<std::unique_ptr<value_type>>::const_iterator>;
+
+  iterator begin() const noexcept {
     return entries_.begin();
   }
 
-  auto begin() const noexcept {
-    return entries_.begin();
-  }
-
-  auto end() noexcept {
-    return entries_.end();
-  }
-
-  auto end() const noexcept {
+  iterator end() const noexcept {
     return entries_.end();
   }
 
@@ -133,40 +131,45 @@ public:
     return entries_.empty();
   }
 
-  auto find(conversation_id id) {
-    return entries_.find(id);
-  }
-
-  auto find(conversation_id id) const {
-    return entries_.find(id);
+  iterator find(conversation_id id) const {
+    auto at = std::ranges::lower_bound(ids_, id);
+    return at != ids_.end() && *at == id ? begin() + (at - ids_.begin()) : end();
   }
 
   /// The caller may change the tags of this entry.
-  auto try_emplace(conversation_id id) {
+  std::pair<iterator, bool> try_emplace(conversation_id id) {
     by_tag_.reset();
-    return entries_.try_emplace(id);
+    if (auto found = find(id); found != end())
+      return {found, false};
+    auto at = ids_.insert(std::ranges::lower_bound(ids_, id), id);
+    auto index = at - ids_.begin();
+    entries_.insert(entries_.begin() + index, std::make_unique<value_type>(id, list_entry{}));
+    return {begin() + index, true};
   }
 
   /// What is known of a conversation; of one that was forgotten meanwhile, nothing.
   list_entry& at(conversation_id id) {
-    if (auto found = entries_.find(id); found != entries_.end())
+    if (auto found = find(id); found != end())
       return found->second;
-    forgotten_ = {};
-    forgotten_.box.joined = forgotten_.box.left = 1;
-    forgotten_.head_known = true;
-    return forgotten_;
+    if (!forgotten_)
+      forgotten_ = std::make_unique<list_entry>();
+    *forgotten_ = {};
+    forgotten_->box.joined = forgotten_->box.left = 1;
+    forgotten_->head_known = true;
+    return *forgotten_;
   }
 
   void erase(conversation_id id) {
-    if (auto found = entries_.find(id); found != entries_.end()) {
+    if (auto found = find(id); found != end()) {
       set_head_known(found->second, false);
-      entries_.erase(found);
+      ids_.erase(ids_.begin() + (found - begin()));
+      entries_.erase(found.base());
       by_tag_.reset();
     }
   }
 
   void set_head_known(list_entry& x, bool yes) noexcept {
-    if (&x == &forgotten_)
+    if (&x == forgotten_.get())
       return;
     known_heads_ = known_heads_ + yes - x.head_known;
     x.head_known = yes;
@@ -174,17 +177,14 @@ public:
   }
 
   std::vector<conversation_id> ids() const {
-    std::vector<conversation_id> result;
-    for (auto& [id, x] : entries_)
-      result.push_back(id);
-    return result;
+    return ids_;
   }
 
   /// Returns the rooms that have this tag. The first call after a change builds an index.
   std::span<const conversation_id> tagged(std::string_view tag) {
     if (!by_tag_) {
       by_tag_ = std::make_unique<tag_index>();
-      for (auto& [id, x] : entries_)
+      for (auto& [id, x] : *this)
         for (auto& own : x.box.tags)
           if (auto& ids = (*by_tag_)[own]; ids.empty() || ids.back() != id)
             ids.push_back(id);
@@ -195,7 +195,7 @@ public:
 
   /// Other mentions count from now on: they are counted again.
   void forget_mentions() noexcept {
-    for (auto& [id, x] : entries_)
+    for (auto& [id, x] : *this)
       if (x.counted.any_mention)
         x.counted = {.read = x.counted.read, .gone = x.counted.gone};
   }
@@ -212,10 +212,11 @@ public:
 private:
   using tag_index = std::map<std::string, std::vector<conversation_id>, std::less<>>;
 
-  std::unordered_map<conversation_id, list_entry> entries_;
+  std::vector<conversation_id> ids_;
+  std::vector<std::unique_ptr<value_type>> entries_; ///< One for each of `ids_`.
   std::unique_ptr<tag_index> by_tag_;
   size_t known_heads_ = 0;
-  list_entry forgotten_;
+  std::unique_ptr<list_entry> forgotten_;
 };
 
 } // namespace parley::core
