@@ -195,6 +195,8 @@ bool websocket::open(std::string_view arrived, std::vector<char>& plain, std::ve
 void websocket::append(uint8_t opcode, std::string_view payload, std::vector<char>& sealed) const {
   auto has_mask = shared_.side == websocket_side::client;
   auto size = payload.size();
+  if (sealed.empty()) // An idle connection has no buffer, which would grow with each byte.
+    sealed.reserve(header_bytes(size) + mask_bytes + size);
   sealed.push_back(static_cast<char>(0x80 | opcode));
   auto append_size = [&](size_t kind, int bytes) {
     sealed.push_back(static_cast<char>(kind | (has_mask ? 0x80 : 0)));
