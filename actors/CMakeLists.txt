@@ -11,11 +11,12 @@ target_link_libraries(parley_mail PUBLIC parley_schema parley_words
 parley_library(parley_room)
 parley_unit(parley_room room core/room/*.cpp core/room/members/*.cpp core/room/timeline/*.cpp)
 parley_unit(parley_room requests core/room/requests/*.cpp core/room/moderation/*.cpp)
+parley_unit(parley_room additions core/room/additions/*.cpp)
 
 parley_library(parley_inbox)
 parley_unit(parley_inbox inbox core/inbox/*.cpp core/inbox/delivery/*.cpp core/inbox/logins/*.cpp
   core/inbox/tenants/*.cpp)
-parley_unit(parley_inbox people core/inbox/erasing/*.cpp core/inbox/nobody/*.cpp
+parley_unit(parley_inbox people core/inbox/queries/*.cpp core/inbox/erasing/*.cpp core/inbox/nobody/*.cpp
   core/inbox/people/*.cpp core/inbox/push/*.cpp core/settings/*.cpp)
 
 parley_library(parley_session core/session/*.cpp EXCEPT "jwt|key_ring")

@@ -30,6 +30,9 @@ using decoder = bool (*)(std::string_view);
 
 /// Of all rows of shards but those of messages.
 constexpr std::pair<char, decoder> decoders[] = {
+  {'1', is_a<record::picture>},
+  {'2', is_a<record::counter>},
+  {'3', is_a<record::scheduled>},
   {'B', is_a<record::counter>},
   {'C', [](std::string_view x) { return is_a<record::words>(x) || is_a<record::counter>(x); }},
   {'D', is_a<record::counter>},

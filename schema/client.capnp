@@ -153,6 +153,12 @@ struct Content $byHand $shape("Content") {
     alert @10 :Alert;
     mentionSpans @11 :List(MentionSpan) $sparse;
     # The places of mentions in the text, in their order. The node adds their users to `mentions`.
+    summary @12 :Text $sparse;
+    # The text that stands for the message in lists, quotes and notifications.
+    push @13 :PushText $sparse;
+    poll @14 :Poll $sparse;
+    alsoInRoom @15 :Bool;
+    # The reply also stands in the timeline of a room whose type keeps threads apart.
   }
 
   struct MentionSpan $json("MentionSpan") {
@@ -164,6 +170,26 @@ struct Content $byHand $shape("Content") {
     # The number of bytes of UTF-8 before the @.
     length @2 :UInt32 $required;
     # The number of bytes of UTF-8, with the @.
+  }
+
+  struct PushText $json("PushText") {
+    # The words of a message's push notification. A field that is left out has its usual value.
+    title @0 :Text $sparse $optional;
+    # The title, of up to 256 bytes.
+    text @1 :Text $sparse $optional;
+    # The text, of up to 256 bytes.
+    sound @2 :Text $sparse $optional;
+    # The name of a sound in the app, of up to 64 bytes.
+  }
+
+  struct Poll $json("Poll") {
+    # A poll, whose question is the text of its message.
+    options @0 :List(Text) $required;
+    # The 2 to 20 answers, of up to 128 bytes each.
+    votes @1 :UInt32 $optional;
+    # The number of options that each member may choose, by default 1.
+    ends @2 :Int64 $optional;
+    # The time from which the poll takes no votes. Without it, a request ends the poll.
   }
 }
 
@@ -201,6 +227,34 @@ struct Reaction $json("") {
   # The seq of the latest of these reactions, by which an admin recalls it, or 0 if it is unknown.
 }
 
+struct Annotation $shape("PictureAddress") {
+  # Named data that a backend or the node has added to a message.
+  name @0 :Text $required;
+  # The name `preview` is that of the link preview.
+  data @1 :Text $required $form("json");
+  # A JSON object.
+  seq @2 :UInt64;
+  # The seq of the event that told of it. An annotation from before the message's `edited` may
+  # describe an earlier text.
+  picture @3 :Bool $optional;
+  # The link preview has a picture.
+}
+
+struct Tally {
+  # The state of a poll.
+  counts @0 :List(UInt64);
+  # The number of votes for each option.
+  voters @1 :UInt32;
+  # The number of members who have voted.
+  ended @2 :Bool $optional;
+  # A request has ended the poll. A poll also ends at its time `ends`, without this field.
+  chosen @3 :List(UInt64) $sparse $optional;
+  # The positions of the options that the reader has chosen, from 0 on. In an event they are those
+  # of the event's sender.
+  seq @4 :UInt64;
+  # The seq of the event that has led to this state.
+}
+
 struct Revised $json("") {
   # The current state of a message that was changed. History shows it in place of the first content.
   content @0 :Content;
@@ -210,6 +264,8 @@ struct Revised $json("") {
   replies @3 :UInt32;
   lastReply @4 :UInt64;
   # The number of replies in the message's thread, and the seq of the last reply.
+  annotations @5 :List(Annotation) $sparse;
+  tally @6 :Tally $sparse;
 }
 
 struct Tombstone {
@@ -288,9 +344,14 @@ struct Event $shape("EventValues") {
   # The new number of seconds, in a `slowChanged`, `newcomersChanged` or `disappearingChanged`
   # event. In a `banned` event, the user's messages of the last so many seconds were recalled.
   target @8 :UInt64 $optional;
-  # The seq of the message, in a `pinned` or `unpinned` event.
+  # The seq of the message, in a `pinned`, `unpinned` or `dataChanged` event.
   unlisted @9 :Bool $json("");
   # In the log of a room: the timeline does not name these members.
+  annotation @10 :Text $sparse $optional;
+  # In a `dataChanged` event, the name of the annotation of `target` that was set or removed.
+  # Clients read that message again.
+  tally @11 :Tally $sparse $optional;
+  # In a `dataChanged` event, the new state of the poll `target`.
 
   enum Kind {
     # The kind of change that happened in a room.
@@ -345,7 +406,8 @@ struct Event $shape("EventValues") {
     managed @29;
     # Backends manage the room from now on, and it has no owner.
     dataChanged @30;
-    # A backend has changed the data of the room, or of the named members.
+    # A backend has changed the data of the room or of the named members. With a `target`, an
+    # annotation or the poll of that message has changed.
     tagsChanged @31;
     directoryChanged @32;
     sealed @33;
@@ -363,6 +425,8 @@ struct Event $shape("EventValues") {
     # Members or their roles have changed, and the event does not say how. Clients do not show it.
     typeChanged @40;
     # The room has another type, whose name is in `text`.
+    pictureChanged @41;
+    # The room's picture was set or removed.
   }
 }
 
@@ -391,6 +455,12 @@ struct Message $variant("body") $otherwise("unknown") $shape("MessageBody") {
     revised @11 :Revised;
     tombstone @12 :Tombstone;
   }
+  aside @13 :UInt32 $optional;
+  # The record is not shown, and does not move its conversation. The last record that does lies so
+  # many seqs before it, and this one has that record's time.
+  apart @14 :Bool $optional;
+  # The record belongs only to a thread. It does not raise the ordinal, and does not mark the
+  # conversation as read.
 }
 
 enum ErrorCode {
@@ -453,8 +523,9 @@ enum ErrorCode {
   # The user has `devices_per_user` devices and all are online, or a service has `keys_per_service`
   # API keys.
   tooManyMembers @26;
-  # The room has too many members for this request (`members_per_room`, `renamed_members`,
-  # `readers_members`), or too many people who are asking, invited or banned (`outsiders_per_room`).
+  # The room has too many members for this request (`members_per_room`, `readers_members`,
+  # `reminded_members`, `signalled_members`), or too many people who are asking, invited or banned
+  # (`outsiders_per_room`).
   tooManyConversations @27;
   # A user's list of conversations is full (`conversations_per_user`).
   replaced @28;
@@ -653,6 +724,26 @@ enum CaseDecision {
   locked @3;
 }
 
+enum ScheduledState {
+  # The state of a scheduled message.
+  waiting @0;
+  sent @1;
+  refused @2;
+  # The sender was not allowed to send it when it was due.
+  cancelled @3;
+}
+
+enum FileFilter {
+  # The files that a message must have to be found.
+  none @0;
+  # The message needs no file.
+  any @1;
+  pictures @2;
+  # The message has a picture or a video.
+  others @3;
+  # The message has another file. All files of sealed messages count as such.
+}
+
 struct RoomType {
   # A named table of roles and their permissions.
   type @0 :Text $required;
@@ -661,6 +752,8 @@ struct RoomType {
   # The app's own roles, and those of member, admin and owner that differ from the usual.
   hideMemberEvents @2 :Bool;
   # The timeline does not say who came, went or got a role. The room's log and webhooks do.
+  threadsApart @3 :Bool $optional;
+  # Replies stand and count only in their thread, unless they have `alsoInRoom`.
 
   struct TypedRole $json("TypedRole") {
     # A role and all of its permissions.
@@ -713,6 +806,7 @@ struct ConversationHead {
   # The owner has left, so a member may claim the room. Any other room without an owner is managed.
   type @18 :Text $sparse $optional;
   # The name of the room's type, if it has one.
+  picture @19 :Data $sparse $optional $form("base64");
 
   enum Inviters {
     # The lowest role that may invite to an imported room.
@@ -999,6 +1093,32 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Shows a case with its evidence.
     decideCase @106 :DecideCase $answer("reportCase");
     # Dismisses a case, or erases its messages.
+    annotate @107 :Annotate $answer("done");
+    # Sets or removes an annotation. Only backends may, but a sender may remove a link preview.
+    vote @108 :Vote $answer("tally");
+    # Votes in a poll.
+    endPoll @109 :EndPoll $answer("tally");
+    # Ends a poll.
+    signal @110 :SendSignal $answer("done");
+    # Sends a small event to the members who are online. It is never stored.
+    schedule @111 :Schedule $answer("scheduled");
+    # Stores a message that the node sends later.
+    unschedule @112 :Unschedule $answer("scheduled");
+    # Cancels a scheduled message, or dismisses one that was refused.
+    listScheduled @113 :ScheduledRequest $answer("scheduledPage");
+    # Lists the scheduled messages of the user that wait or were refused.
+    remind @114 :Remind $answer("done");
+    # Asks for the event `timer.unread` for each member who has not read a message in time.
+    files @115 :FilesRequest $answer("found");
+    # Lists the messages of a conversation that have pictures or files, newest first.
+    searchAll @116 :SearchAll $answer("foundAll");
+    # Searches the conversations of the user, the most recently active first.
+    unreadThreads @117 :UnreadThreads $answer("unreadThreads");
+    # Lists the threads with unread replies that the user follows, in all conversations.
+    readAll @118 :Void $answer("done");
+    # Marks all conversations and threads of the user as read.
+    queryRooms @119 :QueryRooms $answer("activeRooms");
+    # Lists rooms by tags, type and member, the most recently active first.
   }
 
   struct TenantRequest {
@@ -1091,6 +1211,111 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # A message for those who reported, and after `erased` also for the author.
   }
 
+  struct Annotate {
+    conversation @0 :Id;
+    seq @1 :UInt64 $required;
+    name @2 :Text $required $json("annotation");
+    # The name has 1 to 64 of the characters a-z, A-Z, 0-9, dot, colon, underscore and hyphen.
+    data @3 :Text $sparse $optional $form("json");
+    # A JSON object. Without it the annotation is removed.
+    picture @4 :Data $sparse $optional $form("base64");
+    # A PNG, JPEG, GIF or WebP. Only the annotation `preview` has one.
+  }
+
+  struct Vote {
+    conversation @0 :Id;
+    seq @1 :UInt64 $required;
+    options @2 :List(UInt64) $required;
+    # The positions of all options that the user chooses, from 0 on. They replace the user's earlier
+    # vote, so an empty list takes that back.
+  }
+
+  struct EndPoll {
+    conversation @0 :Id;
+    seq @1 :UInt64 $required;
+  }
+
+  struct SendSignal {
+    conversation @0 :Id;
+    kind @1 :Text $required;
+    # The app's word for the signal, with the characters of an annotation's name.
+    data @2 :Text $sparse $optional $form("json");
+    # A JSON object of up to 1 KiB.
+  }
+
+  struct Schedule $shape("Addressee") {
+    conversation @0 :Id $json("");
+    user @1 :Text $sparse $json("");
+    counter @2 :UInt64 $form("own_counter");
+    # A number other than 0, by which the node knows a repeat of this request.
+    at @3 :Int64 $required;
+    # The time at which the message is sent, at most a year ahead.
+    content @4 :Content $flat;
+  }
+
+  struct Unschedule {
+    conversation @0 :Id;
+    id @1 :UInt64 $required $json("scheduled") $form("short_id");
+  }
+
+  struct ScheduledRequest {
+    conversation @0 :Id $optional;
+    # Without it, the list covers all conversations of the user.
+    page @1 :Data $sparse $optional;
+    # The `next` of the page before.
+  }
+
+  struct Remind {
+    conversation @0 :Id;
+    seq @1 :UInt64 $required;
+    seconds @2 :UInt32 $required;
+    # The number of seconds after the time of the message. 0 cancels the reminder.
+  }
+
+  struct FilesRequest $shape("PageBefore") {
+    conversation @0 :Id;
+    before @1 :UInt64;
+    # Only messages before this seq are listed.
+    limit @2 :UInt32;
+    with @3 :List(Text) $sparse $optional;
+    # With `people`, the page has the profiles of the users that it names.
+    sender @4 :Text $sparse $optional $form("name");
+    # Only messages of this user are found.
+    files @5 :FileFilter $optional;
+  }
+
+  struct SearchAll {
+    text @0 :Text $sparse $optional;
+    # The words to find. With `files` it may be left out.
+    prefix @1 :Bool $optional;
+    # The last word may be the beginning of one.
+    sender @2 :Text $sparse $optional $form("name");
+    # Only messages of this user are found.
+    files @3 :FileFilter $optional;
+    page @4 :Data $sparse $optional;
+    # The `next` of the page before.
+    limit @5 :UInt32;
+    with @6 :List(Text) $sparse $optional;
+    # With `people`, the page has the profiles of the users that it names.
+  }
+
+  struct UnreadThreads {
+    page @0 :Data $sparse $optional;
+    # The `next` of the page before.
+  }
+
+  struct QueryRooms {
+    tags @0 :List(Text) $sparse $optional;
+    # The rooms have all of these tags. The query is quickest if the first is the rarest.
+    type @1 :Text $sparse $optional;
+    # The rooms have this type.
+    name @2 :Text $sparse $optional $json("member") $form("name");
+    # The rooms have this member.
+    page @3 :Data $sparse $optional;
+    # The `next` of the page before.
+    limit @4 :UInt32;
+  }
+
   struct SetPush {
     app @0 :Text $optional;
     # The name of the push app, which the operator chose when adding its credentials.
@@ -1161,6 +1386,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # The `next` of the previous answer. Leave it out to get the first page.
     limit @3 :UInt32;
     # The greatest number of users on the page, up to 256.
+    votes @4 :Bool $optional;
+    # The page lists the votes in the message's poll, and not the reactions.
   }
 
   struct ThreadsRequest $shape("PageBefore") {
@@ -1170,6 +1397,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # thread.
     limit @2 :UInt32;
     # The greatest number of threads on the page, up to 50.
+    unread @3 :Bool $optional;
+    # The page has only threads with unread replies.
   }
 
   struct ChangeThread $tag("what") {
@@ -1352,12 +1581,24 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       # The message is marked as edited. The mark takes the seq after it, before its reactions.
       deleted @6 :Bool $optional;
       # The message is gone, and stands here as the root of a thread. Its `text` is empty.
+      annotations @7 :List(Annotation) $sparse $optional;
+      ballots @8 :List(Ballot) $sparse $optional;
+      # The votes in its poll. Each takes a seq, behind those of the reactions.
+      pollEnded @9 :Bool $optional;
+      apart @10 :Bool $optional;
+      # The reply stands only in its thread.
     }
 
     struct Reacted $json("ImportedReaction") {
       # A reaction from another system. It gets the time of its message.
       user @0 :Text $required $form("name");
       reaction @1 :Text $required;
+    }
+
+    struct Ballot $json("ImportedBallot") {
+      # One member's vote in an imported poll.
+      user @0 :Text $required $form("name");
+      options @1 :List(UInt64) $required;
     }
 
     struct Ban $json("ImportedBan") {
@@ -1771,6 +2012,9 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # message. The first is 0.
     thumbnail @5 :Bool $optional;
     # The request asks for the thumbnail of the file, and not for the file itself.
+    picture @6 :Bool $optional;
+    # The request is for the picture of the message's link preview. With a room's `picture` as the
+    # seq, it is for the room's.
   }
 
   struct Ack {
@@ -1802,6 +2046,11 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     changedSince @9 :Text $sparse $optional;
     # The `cursor` of an earlier page. The page then has the conversations that have changed since,
     # whether they are hidden or not, and the next cursor.
+    tags @10 :List(Text) $sparse $optional;
+    # The page has only rooms that have all of these tags.
+    title @11 :Text $sparse $optional;
+    # The page has only conversations whose title contains each of these words, whatever their case
+    # and accents.
 
     enum Which $json("ConversationList") {
       # The conversations that a list has, and their order.
@@ -1872,6 +2121,9 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     prefix @5 :Bool $optional;
     # The last word of `text` also matches longer words that begin with it. The node must run with
     # `--search-prefixes`.
+    sender @6 :Text $sparse $optional $form("name");
+    # Only messages of this user are found.
+    files @7 :FileFilter $optional;
   }
 
   struct CreateRoom $shape("Entrance") {
@@ -1957,6 +2209,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       # Every member may send with `mentionAll`, and not only admins.
       type @19 :Text $member("text");
       # The name of the room's type, or an empty text for none. Only backends set it.
+      picture @20 :Data $member("text") $form("base64");
+      # A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture.
     }
   }
 
@@ -2201,6 +2455,15 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     reportCase @68 :Case;
     can @69 :Can;
     # The node pushes this when what the user may do has changed.
+    tally @70 :Tally;
+    signal @71 :Signal;
+    # The node pushes this when a member or a backend sends a signal.
+    scheduled @72 :Scheduled;
+    # The node also pushes this to the sender's devices when the state changes.
+    scheduledPage @73 :ScheduledPage;
+    foundAll @74 :FoundAll;
+    unreadThreads @75 :UnreadThreadsPage;
+    activeRooms @76 :ActiveRooms;
   }
 
   struct Tenant $json("Tenant") {
@@ -2336,6 +2599,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       user @0 :Id $json("user_id");
       name @1 :Text $json("user");
       with @2 :List(Text);
+      chosen @3 :List(UInt64) $sparse $optional;
+      # The positions of the options for which the user has voted.
     }
   }
 
@@ -2361,6 +2626,62 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     next @1 :UInt64 $optional;
     # The `before` of the next request. It is left out on the last page. An empty page may still be
     # followed by others.
+  }
+
+  struct Signal {
+    # A small event from a member or a backend. It is not stored, and may be lost.
+    conversation @0 :Id;
+    sender @1 :Id $json("sender_id");
+    senderName @2 :Text $json("sender");
+    kind @3 :Text;
+    # The app's word for the signal.
+    data @4 :Text $sparse $optional $form("json");
+  }
+
+  struct Scheduled {
+    # A message that is scheduled for later.
+    conversation @0 :Id;
+    id @1 :UInt64 $json("scheduled") $form("short_id");
+    at @2 :Int64;
+    state @3 :ScheduledState;
+    message @4 :Data $sparse $optional $form("message");
+    # The message as it will look, with the seq 0, while it waits or after it was refused.
+    seq @5 :UInt64 $optional;
+    # The seq under which it was sent.
+    refusal @6 :Text $sparse $optional;
+    # The error code with which it was refused.
+    reason @7 :Text $sparse $optional;
+    # The cause of the refusal in English words.
+  }
+
+  struct ScheduledPage {
+    # Scheduled messages.
+    scheduled @0 :List(Scheduled);
+    next @1 :Data $sparse $optional;
+    # The `page` of the next request. A page that has it may be short or empty.
+  }
+
+  struct FoundAll {
+    # Messages that were found in several conversations.
+    records @0 :List(Data) $json("messages") $form("message");
+    # The messages, newest first.
+    next @1 :Data $sparse $optional;
+    # The `page` of the next request. A page that has it may be short or empty.
+    people @2 :List(UserProfile) $sparse $optional;
+  }
+
+  struct UnreadThreadsPage {
+    # Threads with unread replies. Those of the most recently active conversation come first.
+    threads @0 :List(Thread);
+    next @1 :Data $sparse $optional;
+    # The `page` of the next request. A page that has it may be short or empty.
+  }
+
+  struct ActiveRooms {
+    # Rooms with their data, the most recently active first.
+    rooms @0 :List(RoomsPage.Room);
+    next @1 :Data $sparse $optional;
+    # The `page` of the next request. A page that has it may be short or empty.
   }
 
   struct Keys $json("KeysPage") {
@@ -2687,7 +3008,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     incomplete @2 :Bool $optional;
     # A search in a directory may have further hits. More letters or words find them.
 
-    struct Room $json("Room") {
+    struct Room $json("Room") $shape("PictureAddress") {
       # A room, without its members.
       room @0 :Id $member("id");
       title @1 :Text;
@@ -2718,6 +3039,12 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       # The permissions that the asker has here now. Lists of rooms leave them out.
       announcement @17 :Text $sparse $optional;
       # The announcement, for a member who may not list the members.
+      picture @18 :UInt64 $optional;
+      # The seq by which `getFile` gets the room's picture. It changes with the picture.
+      active @19 :Int64 $optional;
+      # The time of its last message or event. Only a query for rooms has this field.
+      threadsApart @20 :Bool $optional;
+      # The type of the room keeps replies in their threads. Only `getRoom` has this field.
     }
   }
 
@@ -2867,7 +3194,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The room existed before. Only the answer to `createRoom` sets this field.
   }
 
-  struct Conversation {
+  struct Conversation $shape("PictureAddress") {
     # A conversation in the user's list.
     id @0 :Id $json("conversation");
     kind @1 :Kind;
@@ -2913,6 +3240,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     notify @21 :Notify $optional;
     revised @22 :Bool $optional;
     # Messages were edited, reacted to, erased or hidden since the cursor in `changedSince`.
+    picture @23 :UInt64 $optional;
+    # The seq by which `getFile` gets the room's picture. It changes with the picture.
 
     enum Kind {
       # The kind of a conversation.

@@ -17,6 +17,9 @@ std::optional<client_frame> decode_client(const frame&&) = delete;
 /// The number of a send, without a look at what it says; nothing for other requests.
 std::optional<uint64_t> peek_send(const frame& bytes);
 
+/// Returns the `aside` of a stored record without decoding the rest.
+uint32_t peek_aside(const frame& record);
+
 /// What refuses a request, for who refuses by the thousand: valid until the thread asks for
 /// the next one.
 std::string_view refusal(uint64_t request, ec code);

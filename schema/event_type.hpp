@@ -42,6 +42,8 @@ enum class event_type : uint8_t {
   report_created,
   report_decided,
   tenant_deleted,
+  timer_unread,
+  timer_refused,
   types ///< No type; their number.
 };
 
@@ -53,7 +55,8 @@ inline constexpr std::array<std::string_view, static_cast<size_t>(event_type::ty
   "member.invited",  "member.banned",    "member.unbanned",  "member.muted",   "user.registered",
   "user.deleted",    "user.locked",      "user.unlocked",    "user.away",      "device.added",
   "device.revoked",  "contact.accepted", "events.lost",      "webhook.test",   "user.blocked",
-  "user.unblocked",  "report.created",   "report.decided",   "tenant.deleted"};
+  "user.unblocked",  "report.created",   "report.decided",   "tenant.deleted", "timer.unread",
+  "timer.refused"};
 
 constexpr std::string_view name_of(event_type x) noexcept {
   return event_names[static_cast<size_t>(x)];

@@ -168,6 +168,12 @@ struct Shape {
     mentionSpans @17 :List(Client.Content.MentionSpan) $optional;
     # The places of mentions in `text`, in their order. The node adds their users to `mentions`. A
     # message that the node shows also has a span for each @ with a derived name.
+    summary @18 :Text $optional;
+    # The text that stands for the message in lists, quotes and notifications, of up to 256 bytes.
+    push @19 :Client.Content.PushText $optional;
+    poll @20 :Client.Content.Poll $optional;
+    alsoInRoom @21 :Bool $optional;
+    # The reply also stands in the timeline of a room whose type keeps threads apart.
   }
 
   struct FileAddress {
@@ -217,6 +223,10 @@ struct Shape {
     # The number of replies in the message's thread. Only history has this field.
     lastReply @5 :UInt64 $optional;
     # The seq of the last reply in the message's thread. Only history has this field.
+    annotations @6 :List(Client.Annotation) $optional;
+    # The data that backends have added to the message. Only history has this field.
+    tally @7 :Client.Tally $optional;
+    # The state of its poll, once somebody has voted or ended it. Only history has this field.
   }
 
   struct Revision {
@@ -251,6 +261,11 @@ struct Shape {
   struct AvatarAddress {
     avatarUrl @0 :Text $optional;
     # The address at which the node serves the picture that the user has uploaded.
+  }
+
+  struct PictureAddress {
+    pictureUrl @0 :Text $optional;
+    # The address at which the node serves the picture.
   }
 
   struct SessionLength {
@@ -357,6 +372,10 @@ struct PathRequest {
   # The name of the profile of rights.
   action @13 :Text;
   # The list is the one to refuse, to mask or to flag.
+  annotation @14 :Text;
+  # The name of the annotation.
+  scheduled @15 :UInt64 $form("short_id");
+  # The id of the scheduled message.
 }
 
 struct SettleFeedRequest {
@@ -463,6 +482,8 @@ struct DownloadRequest {
   # The position of the file among the message's attachments. The first is 0.
   thumbnail @3 :Bool;
   # The request downloads the thumbnail of the file, and not the file itself.
+  picture @4 :Bool;
+  # The request downloads the picture of a link preview or of a room.
 }
 
 struct Problem {
@@ -647,6 +668,10 @@ struct Event $json("WebhookEvent") $tag("type") {
     # A case was decided.
     tenantDeleted @35 :TenantData $json("tenant.deleted");
     # The deletion of a tenant has ended.
+    timerUnread @36 :ReminderData $json("timer.unread");
+    # A member has not read a message by the time of its reminder.
+    timerRefused @37 :RefusalData $json("timer.refused");
+    # A scheduled message was refused when it was due.
   }
 }
 
@@ -817,6 +842,24 @@ struct ReportData {
   people @8 :List(Client.ServerFrame.UserProfile) $optional;
   # The list is always empty.
   room @9 :RoomContext $optional;
+}
+
+struct ReminderData {
+  # A message that the user has not read in time.
+  user @0 :UserData $flat;
+  conversation @1 :Id;
+  seq @2 :UInt64;
+  room @3 :RoomContext $optional;
+}
+
+struct RefusalData {
+  # A scheduled message that was refused. The user is its sender.
+  user @0 :UserData $flat;
+  conversation @1 :Id;
+  scheduled @2 :UInt64 $form("short_id");
+  refusal @3 :Text;
+  # The error code.
+  room @4 :RoomContext $optional;
 }
 
 struct TenantData {

@@ -166,6 +166,40 @@ key reply(conversation_id conversation, seq_t root, seq_t seq) {
   return start(conversation, 'P').number(root).number(seq);
 }
 
+key picture(conversation_id conversation, seq_t seq) {
+  return start(conversation, '1').number(seq);
+}
+
+key room_picture(conversation_id room) {
+  return picture(room, UINT64_MAX);
+}
+
+key active_room(user_id label, time_us active, conversation_id room) {
+  return shard_key(shard_of(room), '2').id(label).number(~static_cast<uint64_t>(active)).id(room);
+}
+
+key_range active_rooms(shard_id shard, user_id label, time_us active, conversation_id after) {
+  auto result = with_prefix(shard_key(shard, '2').id(label));
+  result.from.number(~static_cast<uint64_t>(active)).id(after).byte(0);
+  return result;
+}
+
+time_us time_of_active_room(std::string_view key) {
+  return static_cast<time_us>(~seq_at_end(key.substr(0, owner_bytes + sizeof(time_us))));
+}
+
+key scheduled(conversation_id conversation, user_id user, uint64_t id) {
+  return start(conversation, '3').id(user).number(id);
+}
+
+key_range scheduled(conversation_id conversation, user_id user) {
+  return with_prefix(start(conversation, '3').id(user));
+}
+
+key_range scheduled(conversation_id conversation) {
+  return with_prefix(start(conversation, '3'));
+}
+
 key follower(conversation_id conversation, user_id user, seq_t root) {
   return start(conversation, 'N').id(user).number(~root);
 }
@@ -349,11 +383,16 @@ key cases_prefix() {
 
 std::vector<key_range> lesser_rows_of(conversation_id conversation) {
   std::vector<key_range> result;
-  for (auto kind : std::string_view{"mdierjwqhZPNYlLGsWF"})
+  for (auto kind : std::string_view{"mdierjwqhZPNYlLGsWF13"})
     result.push_back(with_prefix(start(conversation, kind)));
-  for (auto kind : {'V', 'F'})
-    result.push_back(with_prefix(start(source_of_reports(conversation), kind)));
+  for (auto& range : own_events(conversation))
+    result.push_back(range);
   return result;
+}
+
+std::array<key_range, 2> own_events(conversation_id conversation) {
+  auto source = source_of_reports(conversation);
+  return {with_prefix(start(source, 'V')), with_prefix(start(source, 'F'))};
 }
 
 std::vector<key_range> lesser_rows_of(user_id user) {
@@ -708,6 +747,7 @@ std::optional<place> place_of(std::string_view key) {
     case 'h':
     case 'P':
     case 'Z':
+    case '1':
       result.seq = seq_at_end(key);
       return result;
     case 'r':

@@ -37,6 +37,9 @@
 //                | 'Z' conversation seq                  Counter (a bit for each message up to seq that is gone)
 //                | 'P' conversation root seq             Counter (it is a reply in that thread: 1)
 //                | 'N' conversation user -root           Follower
+//                | '1' conversation seq                  Picture (of a link preview; the highest seq: of the room)
+//                | '2' label -time conversation          Counter (the room has the tag or type, and was active then: 1)
+//                | '3' conversation user number          Scheduled
 //                | 'Y' owner time number                 Task
 //                | 'T' user time owner is-user           Counter (of nobody: the owner's first task is due then: 1)
 //                | 'l' conversation -index               ServerFrame (an entry of the room's log)
@@ -89,7 +92,8 @@
 //   tenant, type                              = 16 bytes: the inbox that owns its rows (tenants.hpp)
 //   entry                                     = 1 byte: a keys::entry_kind; only a case has a seq
 //   device, seq, version, index, term, time   = 8 bytes
-//   -seq, -index, -root                       = 8 bytes: the complement of the number
+//   label                                     = 16 bytes: a hash of a tenant, and of a tag or a room type
+//   -seq, -index, -root, -time                = 8 bytes: the complement of the number
 //   conversation2                             = 8 bytes: the last of a conversation
 //   name, webhook, number, epoch, root        = 8 bytes
 //   directory                                 = 16 bytes: a hash of its name and of what it lists
@@ -202,6 +206,10 @@ key gone(conversation_id conversation, seq_t seq);
 key follower(conversation_id conversation, user_id user, seq_t root);
 key posting(conversation_id conversation, uint64_t term, seq_t seq);
 key room_log_entry(conversation_id room, uint64_t index);
+key picture(conversation_id conversation, seq_t seq);
+key room_picture(conversation_id room);
+key active_room(user_id label, time_us active, conversation_id room);
+key scheduled(conversation_id conversation, user_id user, uint64_t id);
 key links(conversation_id room);
 key report_case(conversation_id conversation, seq_t seq);
 key evidence(conversation_id conversation, seq_t seq);
@@ -355,6 +363,8 @@ key_range gone_from(conversation_id conversation, seq_t from);
 key_range reacted(conversation_id conversation, seq_t seq);
 key_range reactors(conversation_id conversation, seq_t seq, user_id after);
 key_range replies(conversation_id conversation, seq_t root, seq_t from, seq_t to);
+key_range scheduled(conversation_id conversation, user_id user);
+key_range scheduled(conversation_id conversation);
 key_range alerted(user_id user);
 key_range invitations(user_id user);
 key_range unlisted(user_id user);
@@ -382,6 +392,13 @@ key_range log_entries(group_id group, uint64_t from, uint64_t to);
 /// All of a shard, in the order of ids, behind one of them.
 key_range accounts(shard_id shard, user_id after);
 key_range conversations(shard_id shard, conversation_id after);
+
+/// The rooms of a shard that have the label, newest first, from behind that time and room on.
+key_range active_rooms(shard_id shard, user_id label, time_us active, conversation_id after);
+time_us time_of_active_room(std::string_view key);
+
+/// The events that a conversation has written as rows, and their dead letters.
+std::array<key_range, 2> own_events(conversation_id conversation);
 
 /// Oldest first.
 key_range notices(shard_id shard);

@@ -4,6 +4,7 @@
 // nodes and the engine may do stands in one of these parts, with its unit and its reason. Parley's
 // own sources include only the parts that they need, so that a changed limit compiles few of them.
 
+#include "schema/limits/additions.hpp"
 #include "schema/limits/apps.hpp"
 #include "schema/limits/backups.hpp"
 #include "schema/limits/cluster.hpp"

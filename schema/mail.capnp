@@ -194,6 +194,7 @@ struct UserChecked {
   blocksOne @17 :Bool;
   hasKeys @18 :Bool;
   outsider @19 :Bool;
+  locked @20 :Bool;
 }
 
 struct ToInbox $variant("what") {

@@ -239,6 +239,12 @@ struct Conversation $rule("open_implies_access") {
   # The name of the room type.
   revisions @48 :UInt64;
   # It rises when stored messages are edited, reacted to or erased.
+  picture @49 :UInt64;
+  picturedBy @50 :Id $sparse;
+  active @51 :Int64;
+  reorders @52 :Bool;
+  listedUpto @53 :Id $sparse;
+  filesFrom @54 :UInt64;
 
   struct Disappearing {
     user @0 :Id;
@@ -396,6 +402,7 @@ struct Member $rule("truly_covers_shown") {
   rests @28 :Bool;
   # The member's inbox does not ask for the head, so the next change leaves a note.
   hasNote @29 :Bool;
+  threadsRead @30 :UInt64;
 
   struct Blocked {
     # Another member, and how far each of the two was when the room learned of the block.
@@ -571,6 +578,7 @@ struct ClientId {
   # The results that follow it and were stored with it; they have none themselves.
   rewritten @8 :Bool;
   # The stored text is not the one that was sent.
+  apart @9 :Bool;
 }
 
 struct Revised {
@@ -583,12 +591,31 @@ struct Revised {
   replies @3 :UInt32;
   lastReply @4 :UInt64;
   # This belongs to its thread, which outlives a recall.
+  annotations @5 :List(Annotation) $sparse;
+  tally @6 :Tally $with("tally.seq");
+  noPreview @7 :Bool;
+  remindAt @8 :Int64;
+  reminded @9 :Bool;
 
   struct Reaction {
     what @0 :Text;
     count @1 :UInt32;
     records @2 :List(UInt64);
     # Seqs of the latest few that stand, oldest first.
+  }
+
+  struct Tally {
+    counts @0 :List(UInt64);
+    voters @1 :UInt32;
+    ended @2 :Bool;
+    seq @3 :UInt64;
+  }
+
+  struct Annotation {
+    name @0 :Text;
+    data @1 :Text;
+    seq @2 :UInt64;
+    picture @3 :Bool;
   }
 }
 
@@ -597,6 +624,8 @@ struct Reacted $rule("give_each_reaction_a_record") {
   with @0 :List(Text);
   records @1 :List(UInt64);
   # The seq of each; format 9 has none.
+  chosen @2 :List(UInt64) $sparse;
+  voted @3 :UInt64;
 }
 
 struct Follower {
@@ -611,6 +640,7 @@ struct Follower {
 struct Task {
   # A task that a room or an inbox has at a time, in its shard. The key has the time and a number.
   kind @0 :Kind;
+  user @1 :Id $sparse;
 
   enum Kind {
     expiry @0;
@@ -619,7 +649,28 @@ struct Task {
     # The room writes its push note.
     notify @2;
     # The inbox goes on with its notifications.
+    order @3;
+    lists @4;
+    scheduled @5;
+    reminder @6;
   }
+}
+
+struct Scheduled {
+  # A message that its room sends later, and then its outcome.
+  at @0 :Int64;
+  due @1 :Int64;
+  state @2 :Client.ScheduledState;
+  message @3 :Data $sparse;
+  role @4 :Account.Role;
+  seq @5 :UInt64;
+  refusal @6 :Text $sparse;
+  reason @7 :Text $sparse;
+}
+
+struct Picture {
+  # The picture of a link preview or of a room.
+  bytes @0 :Data;
 }
 
 struct Mailbox {
@@ -644,6 +695,7 @@ struct Mailbox {
   sealed @13 :Bool;
   rest @14 :Rest $sparse;
   stamp @15 :Stamp $sparse;
+  picture @16 :UInt64;
 
   struct Rest {
     # How the conversation stood when the inbox asked its room for a note of the next change.
@@ -676,7 +728,7 @@ struct Mailbox {
   }
 
   struct Stamp {
-    # What requests for changes have last seen of the conversation.
+    # The state of the conversation at the last request for changes.
     digest @0 :UInt64;
     revisions @1 :UInt64;
     changed @2 :UInt64;
@@ -889,6 +941,8 @@ struct Outbox {
   order @20 :TenantOrder $with("order.tenant");
   ordered @21 :List(Id) $with("order.tenant");
   # The users or conversations that get it.
+  picture @22 :UInt64;
+  asOf @23 :UInt64;
 
   struct Change {
     user @0 :Id;

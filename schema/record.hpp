@@ -98,6 +98,9 @@ inline constexpr uint16_t format_with_policy = 12;
 /// Rooms leave notes for members who rest, and lists have cursors.
 inline constexpr uint16_t format_with_changes = 12;
 
+/// Nodes that cannot read this one lack the feature `additions`.
+inline constexpr uint16_t format_with_additions = 12;
+
 enum class role : uint16_t { person, service };
 
 /// How long a device is remembered.
@@ -322,6 +325,12 @@ struct conversation {
   std::string tenant{};
   std::string type{};     ///< The name of the room type; empty: it has none.
   uint64_t revisions = 0; ///< Rises when stored messages are edited, reacted to or erased.
+  seq_t picture = 0;      ///< The event that set its picture; 0: it has none.
+  user_id pictured_by{};
+  time_us active = 0;    ///< The time under which queries find the room; 0: they do not.
+  bool reorders = false; ///< A task is planned that moves `active`.
+  user_id listed_upto{}; ///< The lists of later members lack a change, for which a task is planned.
+  seq_t files_from = 0;  ///< Messages with files are in the index from here on; 0: none is.
 
   /// Returns the seconds after which new messages of this user disappear, or 0.
   uint32_t disappearing_for(user_id user) const noexcept {
@@ -412,6 +421,7 @@ struct member {
   uint32_t hides = 0;     ///< How often the member has hidden messages.
   bool rests = false;     ///< The next change leaves a note for the member.
   bool has_note = false;
+  seq_t threads_read = 0; ///< The member has read all threads up to here.
 
   /// Null unless this member has blocked that one.
   const blocked_member* block_of(user_id other) const noexcept {
@@ -559,6 +569,38 @@ struct client_id {
   uint64_t digest = 0;
   ec refused = ec::none;  ///< Why it was not stored, and never will be.
   bool rewritten = false; ///< The stored text is not the one that was sent.
+  bool apart = false;     ///< The record does not mark the conversation as read.
+};
+
+struct annotation {
+  std::string name;
+  std::string data;
+  seq_t seq = 0; ///< The event that told of it.
+  bool picture = false;
+};
+
+struct tally {
+  std::vector<uint64_t> counts{};
+  uint32_t voters = 0;
+  bool ended = false;
+  seq_t seq = 0; ///< The event of its last change; 0: there was none.
+};
+
+/// The bytes of the picture of a link preview or of a room.
+struct picture {
+  std::string bytes;
+};
+
+/// A message that its room sends later, and then its outcome.
+struct scheduled {
+  time_us at = 0;
+  time_us due = 0; ///< The time of its task, which sends it or forgets the outcome.
+  wire::scheduled_state state = wire::scheduled_state::waiting;
+  std::string message{}; ///< A record with the seq 0. It is empty once sent or cancelled.
+  record::role role = role::person;
+  seq_t seq = 0;
+  std::string refusal{};
+  std::string reason{};
 };
 
 /// What has become of a message.
@@ -580,10 +622,16 @@ struct revised {
   std::vector<reaction> reactions;
   uint32_t replies = 0; ///< In its thread, which outlives a recall.
   seq_t last_reply = 0;
+  std::vector<annotation> annotations{};
+  record::tally tally{};
+  bool no_preview = false; ///< The link preview was removed, so the node adds none.
+  time_us remind_at = 0;   ///< The time of its reminder; 0: it has none.
+  bool reminded = false;
 
   /// Returns true if the message is as it was stored.
   bool empty() const noexcept {
-    return edits.empty() && recalled == 0 && reactions.empty() && replies == 0;
+    return edits.empty() && recalled == 0 && reactions.empty() && replies == 0
+           && annotations.empty() && tally.seq == 0 && !no_preview && remind_at == 0;
   }
 };
 
@@ -596,17 +644,20 @@ struct follower {
   friend bool operator==(const follower&, const follower&) = default;
 };
 
-enum class task_kind : uint16_t { expiry, note, notify };
+enum class task_kind : uint16_t { expiry, note, notify, order, lists, scheduled, reminder };
 
 /// Work that a room or an inbox does at a time. The key has the time and a number.
 struct task {
   task_kind kind = task_kind::expiry;
+  user_id user{}; ///< The sender of a scheduled message.
 };
 
 /// How one member reacted to one message.
 struct reacted {
   std::vector<std::string> with;
-  std::vector<seq_t> records{}; ///< Of each; 0: not known.
+  std::vector<seq_t> records{};   ///< Of each; 0: not known.
+  std::vector<uint64_t> chosen{}; ///< The options of its poll for which the member has voted.
+  seq_t voted = 0;                ///< The event of that vote.
 };
 
 /// What a user made of a conversation.
@@ -641,7 +692,7 @@ struct rest {
   friend bool operator==(const rest&, const rest&) = default;
 };
 
-/// What requests for changes have last seen of a conversation.
+/// The state of a conversation at the last request for changes.
 struct stamp {
   uint64_t digest = 0;
   uint64_t revisions = 0;
@@ -669,6 +720,7 @@ struct mailbox {
   bool sealed = false;
   record::rest rest{};
   record::stamp stamp{};
+  seq_t picture = 0;
 
   /// Whether nobody is to be bothered with what is written in it.
   bool is_muted(time_us now) const noexcept {
@@ -847,6 +899,8 @@ struct outbox {
   token_claim claim{};
   tenant_order order{};
   std::vector<user_id> ordered{}; ///< The users or conversations that get `order`.
+  seq_t picture = 0;              ///< The room's picture, for the lists of `members`.
+  seq_t as_of = 0; ///< The seq at which `members` stood so, unless `version` is that seq.
 };
 
 struct counter {
@@ -888,6 +942,8 @@ frame encode(const revised& x);
 frame encode(const reacted& x);
 frame encode(const follower& x);
 frame encode(const task& x);
+frame encode(const picture& x);
+frame encode(const scheduled& x);
 frame encode(const mailbox& x);
 frame encode(const contact& x);
 frame encode(const cursor& x);

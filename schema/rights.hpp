@@ -145,6 +145,7 @@ struct room_type {
   std::string name;
   std::vector<typed_role> roles{};
   bool hide_member_events = false;
+  bool threads_apart = false;
 
   friend bool operator==(const room_type&, const room_type&) = default;
 };

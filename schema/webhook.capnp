@@ -36,6 +36,7 @@ struct Rights {
     name @0 :Text;
     roles @1 :List(Role) $sparse;
     hideMemberEvents @2 :Bool;
+    threadsApart @3 :Bool;
   }
 
   struct Role {

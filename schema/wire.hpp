@@ -92,6 +92,24 @@ struct mention_span {
   uint32_t length = 0;
 };
 
+/// The words of a message's push notification. Empty ones are the usual ones.
+struct push_text {
+  std::string_view title{};
+  std::string_view text{};
+  std::string_view sound{};
+
+  bool empty() const noexcept {
+    return title.empty() && text.empty() && sound.empty();
+  }
+};
+
+/// The text of its message is the question.
+struct poll {
+  std::vector<std::string_view> options{};
+  uint32_t votes = 0; ///< The options that each member may choose; 0: one.
+  time_us ends = 0;   ///< 0: a request ends it.
+};
+
 /// What few contents have: another thing than a text or custom body, or something
 /// around it.
 struct content_extra {
@@ -109,6 +127,10 @@ struct content_extra {
   time_us expires = 0; ///< When the message disappears. Only the node sets it.
   wire::alert alert = alert::normal;
   std::vector<mention_span> mention_spans{}; ///< See schema/client/mentions.hpp.
+  std::string_view summary{};                ///< The text for lists, quotes and notifications.
+  push_text push{};
+  std::shared_ptr<const wire::poll> poll{};
+  bool also_in_room = false;
 
   /// Returns true if it has one of the fields that no edit changes.
   bool is_rich() const noexcept {
@@ -119,7 +141,12 @@ struct content_extra {
   /// Returns true if something stands around the text or the thing.
   bool is_composed() const noexcept {
     return reply_to != 0 || !mentions.empty() || !forwarded.empty() || !data.empty() || is_rich()
-           || !mention_spans.empty();
+           || !mention_spans.empty() || has_additions();
+  }
+
+  /// Returns true if it needs the feature `additions`.
+  bool has_additions() const noexcept {
+    return !summary.empty() || !push.empty() || poll || also_in_room;
   }
 };
 
@@ -175,6 +202,11 @@ struct content {
     auto changed = extra ? *extra : content_extra{};
     change(changed);
     return {kind, body, std::make_shared<const content_extra>(std::move(changed))};
+  }
+
+  /// Returns null unless the text is the question of a poll.
+  const poll* as_poll() const noexcept {
+    return extra ? extra->poll.get() : nullptr;
   }
 
   /// Returns null for a plain content.
@@ -239,8 +271,29 @@ enum class event_kind : uint16_t {
   mention_all_changed,
   disappearing_changed,
   members_changed,
-  type_changed
+  type_changed,
+  picture_changed
 };
+
+/// The state of a poll.
+struct tally {
+  std::vector<uint64_t> counts{};
+  uint32_t voters = 0;
+  bool ended = false;
+  std::vector<uint64_t> chosen{}; ///< The reader's options, or in an event the sender's.
+  seq_t seq = 0;                  ///< The event that has led to this state.
+};
+
+/// Named data that a backend or the node has added to a message.
+struct annotation {
+  std::string_view name;
+  std::string_view data; ///< A JSON object.
+  seq_t seq = 0;         ///< The event that told of it.
+  bool picture = false;
+};
+
+/// The name of the annotation that is a link preview.
+inline constexpr std::string_view link_preview = "preview";
 
 struct event {
   event_kind kind = event_kind::created;
@@ -251,8 +304,10 @@ struct event {
   room_access access = room_access::closed;
   retention keep{};
   uint32_t seconds = 0;
-  seq_t target = 0;      ///< The message that is pinned or unpinned.
-  bool unlisted = false; ///< In the room's log: the timeline does not name these members.
+  seq_t target = 0;              ///< The message that is pinned or unpinned.
+  bool unlisted = false;         ///< In the room's log: the timeline does not name these members.
+  std::string_view annotation{}; ///< The name of the annotation of `target` that has changed.
+  std::shared_ptr<const wire::tally> tally{}; ///< The new state of the poll `target`.
 };
 
 enum class revision_kind : uint16_t { edit, recall, react, unreact };
@@ -283,6 +338,8 @@ struct revised {
   std::vector<reaction> reactions{};
   uint32_t replies = 0; ///< In its thread.
   seq_t last_reply = 0;
+  std::vector<annotation> annotations{};
+  std::shared_ptr<const wire::tally> tally{};
 };
 
 enum class tombstone_kind : uint16_t { recalled, hidden };
@@ -313,6 +370,8 @@ struct message {
   device_id device;
   uint64_t counter = 0;
   message_body body;
+  uint32_t aside = 0; ///< The record is not shown. The last one that is lies so many seqs back.
+  bool apart = false; ///< The record belongs only to a thread.
 };
 
 /// What is written in a live room is not stored.
@@ -342,6 +401,7 @@ struct conversation {
   seq_t unread_from = 0; ///< The user has marked it as unread from here on.
   notify_level notify = notify_level::all;
   bool revised = false; ///< Stored messages have changed since the cursor of the request.
+  seq_t picture = 0;
 };
 
 struct error {
@@ -502,6 +562,13 @@ struct list_conversations {
   bool unread = false;    ///< Only conversations with unread messages.
   bool with_cursor = false;
   std::string_view changed_since{};
+  std::vector<std::string_view> tags{}; ///< Only rooms that have all of them.
+  std::string_view title{};             ///< Only conversations whose title has these words.
+
+  /// Returns one of the tags that the rooms must have, or an empty text.
+  std::string_view first_tag() const noexcept {
+    return tag.empty() && !tags.empty() ? tags.front() : tag;
+  }
 
   bool wants_cursor() const noexcept {
     return with_cursor || !changed_since.empty();
@@ -621,13 +688,14 @@ enum class room_change : uint16_t {
   directory,
   sealable,
   members_mention_all,
-  type
+  type,
+  picture
 };
 
 struct change_room {
   conversation_id room;
   room_change what = room_change::title;
-  std::string_view text{}; ///< The value of a setting that is a text, a name or a patch.
+  std::string_view text{}; ///< The value of a setting that is a text, a name, a patch or a picture.
   room_access access = room_access::closed;
   bool quiet = false;
   retention keep{};
@@ -695,6 +763,7 @@ struct get_file {
   bool about = false; ///< Only what it is.
   uint32_t index = 0; ///< Which of the attachments.
   bool thumbnail = false;
+  bool picture = false; ///< Asks for the picture of a link preview or of the room.
 };
 
 /// Makes the file that a message names one's own.
@@ -785,6 +854,9 @@ struct read_online_times {
   time_us until = 0; ///< Not included; 0: now.
 };
 
+/// The files that a message must have to be found.
+enum class file_filter : uint16_t { none, any, pictures, others };
+
 struct search {
   conversation_id conversation;
   std::string_view text;
@@ -792,6 +864,8 @@ struct search {
   uint32_t limit = 0;
   extras with{};
   bool prefix = false; ///< The last word may be the beginning of one.
+  std::string_view sender{};
+  file_filter files = file_filter::none;
 };
 
 /// Whether the node knows a device's token.
@@ -1003,6 +1077,7 @@ struct conversation_head {
   bool sealable = false;
   bool orphaned = false; ///< The owner has left, and the room is not managed.
   std::string_view type{};
+  std::string_view picture{};
 };
 
 /// `last` is 0 while it lasts.
@@ -1034,6 +1109,11 @@ struct imported_reaction {
   std::string_view reaction;
 };
 
+struct imported_ballot {
+  std::string_view user;
+  std::vector<uint64_t> options{};
+};
+
 struct imported_message {
   std::string_view sender;
   time_us time = 0;
@@ -1042,10 +1122,14 @@ struct imported_message {
   bool pinned = false;
   bool edited = false;
   bool deleted = false; ///< It is only the root of a thread, and may lack its sender.
+  std::vector<annotation> annotations{};
+  std::vector<imported_ballot> ballots{};
+  bool poll_ended = false;
+  bool apart = false;
 
-  /// Returns how many seqs the message takes with its edit and its reactions.
+  /// Returns how many seqs the message takes with its edit, its reactions and its ballots.
   seq_t seqs() const noexcept {
-    return 1 + (edited ? 1 : 0) + reactions.size();
+    return 1 + (edited ? 1 : 0) + reactions.size() + ballots.size();
   }
 };
 
@@ -1161,12 +1245,14 @@ struct list_reactions {
   seq_t seq = 0;
   user_id after{};
   uint32_t limit = 0;
+  bool votes = false; ///< Lists the votes in a poll instead.
 };
 
 struct list_threads {
   conversation_id conversation;
   seq_t before = 0; ///< 0: from the head on.
   uint32_t limit = 0;
+  bool unread = false;
 };
 
 enum class thread_change : uint16_t { read, following };
@@ -1262,6 +1348,7 @@ struct room_type {
   std::string_view type;
   std::vector<typed_role> roles{};
   bool hide_member_events = false;
+  bool threads_apart = false;
 };
 
 struct delete_room_type {
@@ -1335,6 +1422,91 @@ struct judge_case {
   std::string_view tell{};
 };
 
+/// Without `data` it removes the annotation.
+struct annotate {
+  conversation_id conversation;
+  seq_t seq = 0;
+  std::string_view name;
+  std::string_view data{};
+  std::string_view picture{}; ///< Only a link preview has one.
+};
+
+/// Replaces the user's vote in a poll.
+struct vote {
+  conversation_id conversation;
+  seq_t seq = 0;
+  std::vector<uint64_t> options{};
+};
+
+struct end_poll {
+  conversation_id conversation;
+  seq_t seq = 0;
+};
+
+struct send_signal {
+  conversation_id conversation;
+  std::string_view kind;
+  std::string_view data{};
+};
+
+/// For a conversation, or for the chat with a user if `user` is not empty.
+struct schedule {
+  conversation_id conversation;
+  std::string_view user{};
+  uint64_t counter = 0;
+  time_us at = 0;
+  wire::content content{};
+};
+
+struct unschedule {
+  conversation_id conversation;
+  uint64_t id = 0;
+};
+
+struct list_scheduled {
+  conversation_id conversation{}; ///< None: all of the user's.
+  std::string_view page{};
+};
+
+struct remind {
+  conversation_id conversation;
+  seq_t seq = 0;
+  uint32_t seconds = 0; ///< After the time of the message; 0 cancels the reminder.
+};
+
+struct list_files {
+  conversation_id conversation;
+  seq_t before = 0; ///< 0: from the head on.
+  uint32_t limit = 0;
+  extras with{};
+  std::string_view sender{};
+  file_filter files = file_filter::none; ///< Here `none` stands for `any`.
+};
+
+struct search_all {
+  std::string_view text{};
+  bool prefix = false;
+  std::string_view sender{};
+  file_filter files = file_filter::none;
+  std::string_view page{};
+  uint32_t limit = 0;
+  extras with{};
+};
+
+struct unread_threads {
+  std::string_view page{};
+};
+
+struct read_all {};
+
+struct query_rooms {
+  std::vector<std::string_view> tags{};
+  std::string_view type{};
+  std::string_view name{}; ///< The name of a member.
+  std::string_view page{};
+  uint32_t limit = 0;
+};
+
 using client_body = one_of<std::variant<
   unknown, hello, register_account, login, logout, change_password, import_account, send, ack, read,
   list_conversations, read_history, create_room, invite, kick, join, leave, list_members, ping,
@@ -1349,7 +1521,9 @@ using client_body = one_of<std::variant<
   read_key_log, pin_message, set_disappearing, list_reactions, list_threads, change_thread,
   set_push, ask_push, quiet_hours, use_vault, put_tenant, get_tenant, delete_tenant, list_tenants,
   add_outsiders, room_type, delete_room_type, rights_profile, delete_profile, ask_rights,
-  set_roster, put_words, ask_words, find_cases, get_case, judge_case>>;
+  set_roster, put_words, ask_words, find_cases, get_case, judge_case, annotate, vote, end_poll,
+  send_signal, schedule, unschedule, list_scheduled, remind, list_files, search_all, unread_threads,
+  read_all, query_rooms>>;
 
 struct client_frame {
   uint64_t request = 0;
@@ -1458,6 +1632,9 @@ inline constexpr std::string_view feature_policy = "policy";
 /// A node that names this one tells what has changed in a conversation list since a cursor.
 inline constexpr std::string_view feature_changes = "changes";
 
+/// A node that names this one has what docs/build/additions.md and queries.md describe.
+inline constexpr std::string_view feature_additions = "additions";
+
 struct session {
   user_id user;
   device_id device;
@@ -1528,6 +1705,9 @@ struct room {
   std::string_view type{};
   std::vector<std::string_view> can{};
   std::string_view announcement{}; ///< Only for a member who gets no page of members.
+  seq_t picture = 0;
+  time_us active = 0;
+  bool threads_apart = false;
 };
 
 struct rooms_page {
@@ -1946,6 +2126,7 @@ struct reactor {
   user_id user;
   std::string_view name;
   std::vector<std::string_view> with;
+  std::vector<uint64_t> chosen{};
 };
 
 struct reactions_page {
@@ -2050,6 +2231,48 @@ struct can_change {
   bool stale = false; ///< Room types or profiles have changed, and `can` says nothing.
 };
 
+struct signal {
+  conversation_id conversation;
+  user_id sender;
+  std::string_view sender_name;
+  std::string_view kind;
+  std::string_view data{};
+};
+
+enum class scheduled_state : uint16_t { waiting, sent, refused, cancelled };
+
+struct scheduled {
+  conversation_id conversation;
+  uint64_t id = 0;
+  time_us at = 0;
+  scheduled_state state = scheduled_state::waiting;
+  std::string_view message{}; ///< A record with the seq 0, while it waits or after its refusal.
+  seq_t seq = 0;
+  std::string_view refusal{}; ///< The name of an error code.
+  std::string_view reason{};
+};
+
+struct scheduled_page {
+  std::vector<wire::scheduled> scheduled{};
+  std::string_view next{};
+};
+
+struct found_all {
+  std::vector<std::string_view> records{}; ///< Newest first.
+  std::string_view next{};
+  std::vector<user_profile> people{};
+};
+
+struct unread_threads_page {
+  std::vector<thread> threads{};
+  std::string_view next{};
+};
+
+struct active_rooms {
+  std::vector<room> rooms{};
+  std::string_view next{};
+};
+
 using server_body = one_of<std::variant<
   unknown, message, sent, done, error, welcome, session, conversations_page, history_page, change,
   members_page, conversation, receipt, closing, ping, pong, versions_page, hidden, typing,
@@ -2059,7 +2282,8 @@ using server_body = one_of<std::variant<
   logged, device_added, reports, grown, piece, resolved, room, app_user, short_token, profiles,
   imported, exported, feed_batches, keys_page, key_log_page, reactions_page, threads_page, thread,
   push_state, vault, tenant, tenants_page, rights, listed_words, cases_page, report_case,
-  can_change>>;
+  can_change, tally, signal, scheduled, scheduled_page, found_all, unread_threads_page,
+  active_rooms>>;
 
 struct server_frame {
   uint64_t request = 0;

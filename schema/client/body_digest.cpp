@@ -92,6 +92,17 @@ uint64_t digest_of(const wire::content& x) {
     all.add(static_cast<uint64_t>(x.extra->alert));
   for (auto& file : x.extra->attachments)
     thing_adder{all}(file);
+  if (auto& push = x.extra->push; x.extra->has_additions())
+    all.add(x.extra->summary)
+      .add(push.title)
+      .add(push.text)
+      .add(push.sound)
+      .add(uint64_t{x.extra->also_in_room});
+  if (auto poll = x.as_poll()) {
+    all.add(poll->votes).add(static_cast<uint64_t>(poll->ends));
+    for (auto option : poll->options)
+      all.add(option);
+  }
   return all.digest(content_kind);
 }
 

@@ -171,6 +171,13 @@ frame encode_content(const content& x) {
   return mapping::encode<schema::Content>(x);
 }
 
+uint32_t peek_aside(const frame& record) {
+  auto read = [](auto root) {
+    return std::optional{root.isMessage() ? root.getMessage().getAside() : 0};
+  };
+  return with_root<schema::ServerFrame>(record.bytes(), read).value_or(0);
+}
+
 std::optional<uint64_t> peek_send(const frame& bytes) {
   return with_root<schema::ClientFrame>(bytes.bytes(), [](auto root) {
     return root.isSend() ? std::optional<uint64_t>{root.getRequestId()} : std::nullopt;

@@ -52,6 +52,36 @@ std::optional<file> file_at(const content& x, size_t index, bool thumbnail) {
   return thumbnail ? as_file(all[index].thumbnail) : all[index];
 }
 
+bool has_files(const content& x, file_filter which) {
+  if (which == file_filter::none)
+    return true;
+  if (auto closed = x.as_sealed())
+    return !closed->files.empty() && which != file_filter::pictures;
+  return std::ranges::any_of(shown_files(x), [which](const file& one) {
+    auto is_picture = one.type.starts_with("image/") || one.type.starts_with("video/");
+    return which == file_filter::any || is_picture == (which == file_filter::pictures);
+  });
+}
+
+std::string_view picture_type(std::string_view bytes) {
+  if (bytes.starts_with("\x89PNG"))
+    return "image/png";
+  if (bytes.starts_with("\xff\xd8\xff"))
+    return "image/jpeg";
+  if (bytes.starts_with("GIF8"))
+    return "image/gif";
+  return bytes.starts_with("RIFF") && bytes.find("WEBP") == 8 ? "image/webp" : "";
+}
+
+std::string_view first_link(std::string_view text) {
+  auto start = std::min(text.find("http://"), text.find("https://"));
+  if (start == std::string_view::npos)
+    return {};
+  auto link = text.substr(start, text.find_first_of(" \t\r\n<>\"`", start) - start);
+  std::string_view closing = link.find('(') == std::string_view::npos ? ".,;:!?'*])" : ".,;:!?'*]";
+  return link.substr(0, link.find_last_not_of(closing) + 1);
+}
+
 std::string fallback_line(size_t attachments, bool behind_text) {
   return (behind_text ? "\n[+" : "[+") + std::to_string(attachments)
          + (attachments == 1 ? " file]" : " files]");
@@ -77,6 +107,7 @@ content after_edit(const content& before, content edit, bool keeps_file) {
     extra.mention_all = first.mention_all;
     extra.expires = first.expires;
     extra.alert = first.alert;
+    extra.also_in_room = first.also_in_room;
     extra.reply_to = extra.reply_to != 0 ? extra.reply_to : first.reply_to;
     extra.forwarded = extra.forwarded.empty() ? first.forwarded : extra.forwarded;
   });

@@ -39,4 +39,13 @@ content simplified(content x);
 /// `keeps_file` its `file` becomes its attachment.
 content after_edit(const content& before, content edit, bool keeps_file);
 
+/// Returns true if the content passes the filter.
+bool has_files(const content& x, file_filter which);
+
+/// Returns the media type of a PNG, JPEG, GIF or WebP by its first bytes, or an empty text.
+std::string_view picture_type(std::string_view bytes);
+
+/// Returns the first http or https address in a text, without the punctuation behind it.
+std::string_view first_link(std::string_view text);
+
 } // namespace parley::wire

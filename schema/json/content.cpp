@@ -27,7 +27,38 @@ void write_fallback(json_writer& out, const content& x) {
   write_value(out, "fallback", line.size());
 }
 
+void write_additions(json_writer& out, const content_extra& x) {
+  if (!x.summary.empty())
+    write_value(out, "summary", x.summary);
+  if (!x.push.empty())
+    write_object<in_json::PushText>(out, "push", x.push);
+  if (x.poll)
+    write_object<in_json::Poll>(out, "poll", x.poll);
+  if (x.also_in_room)
+    write_value(out, "also_in_room", true);
+}
+
+void write_picture_url(json_writer& out, cursor at) {
+  if (at.seq == 0 || out.style.addresses == nullptr)
+    return;
+  if (auto address = out.style.addresses->of_message(at); !address.empty())
+    write_value(out, "picture_url", address + "&picture=true");
+}
+
 } // namespace
+
+void write_picture_address(json_writer& out, const annotation& x) {
+  if (x.picture)
+    write_picture_url(out, out.message);
+}
+
+void write_picture_address(json_writer& out, const conversation& x) {
+  write_picture_url(out, {x.id, x.picture});
+}
+
+void write_picture_address(json_writer& out, const room& x) {
+  write_picture_url(out, {x.id, x.picture});
+}
 
 void write_picture_size(json_writer& out, const file& x) {
   if (x.width != 0 || x.height != 0) {
@@ -85,6 +116,7 @@ void write_content(json_writer& out, const content& x) {
       write_value(out, "expires", x.extra->expires);
     if (x.extra->alert != alert::normal)
       write_enum(out, "alert", x.extra->alert, words::alert);
+    write_additions(out, *x.extra);
     if (auto what = std::get_if<file>(&x.extra->thing))
       return write_object<in_json::File>(out, "file", *what);
     if (auto where = std::get_if<location>(&x.extra->thing))
@@ -131,6 +163,10 @@ void read_content(fields& in, content& x) {
   read_value(in, "mention_all", extra.mention_all);
   read_exact_time(in, "expires", extra.expires);
   read_enum(in, "alert", extra.alert, words::alert);
+  read_value(in, "summary", extra.summary);
+  read_object<in_json::PushText>(in, "push", extra.push);
+  read_object<in_json::Poll>(in, "poll", extra.poll);
+  read_value(in, "also_in_room", extra.also_in_room);
   if (auto fallback = in.get<uint32_t>("fallback"); !extra.attachments.empty())
     x.body.remove_suffix(std::min<size_t>(fallback, x.body.size()));
   if (extra.thing.index() != 0 || extra.interrupted || extra.is_composed())

@@ -207,6 +207,14 @@ void read_content(fields& in, content& x);
 void write_message_body(json_writer& out, const message& x);
 void read_message_body(fields& in, message& x);
 
+void write_picture_address(json_writer& out, const annotation& x);
+void write_picture_address(json_writer& out, const conversation& x);
+void write_picture_address(json_writer& out, const room& x);
+
+void read_picture_address(fields& in, auto&) {
+  in.get<std::string_view>("picture_url");
+}
+
 void write_picture_size(json_writer& out, const file& x);
 void read_picture_size(fields& in, file& x);
 

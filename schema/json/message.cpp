@@ -116,6 +116,10 @@ struct body_writer {
       write_value(out, "last_reply", x.last_reply);
     }
     write_reactions(out, x.reactions);
+    if (!x.annotations.empty())
+      write_objects<in_json::Annotation>(out, "annotations", x.annotations);
+    if (x.tally)
+      write_object<in_json::Tally>(out, "tally", x.tally);
   }
 
   void operator()(const tombstone& x) const {
@@ -146,6 +150,8 @@ void read_revised(fields& in, revised& x) {
   read_value(in, "edited", x.edited);
   read_value(in, "replies", x.replies);
   read_value(in, "last_reply", x.last_reply);
+  read_objects<in_json::Annotation>(in, "annotations", x.annotations);
+  read_object<in_json::Tally>(in, "tally", x.tally);
   if (in.has("reactions"))
     for (auto& [what, count] : in.object("reactions").items())
       x.reactions.push_back({in.keep(what), count.get<uint32_t>()});
@@ -164,6 +170,7 @@ void write_message_body(json_writer& out, const message& x) {
     });
   if (out.style.addresses != nullptr)
     out.files = {address_of_files(x, *out.style.addresses)};
+  out.message = {x.conversation, x.seq};
   std::visit(body_writer{out}, x.body);
 }
 
@@ -188,7 +195,8 @@ void read_message_body(fields& in, message& x) {
     in_json::Tombstone::read(in, x.body.emplace<tombstone>());
   else if (!type.empty() && type != "message") // A later kind fills its place, and shows nothing.
     x.body.emplace<tombstone>().why = tombstone_kind::hidden;
-  else if (in.has("edited") || in.has("reactions") || in.has("replies"))
+  else if (in.has("edited") || in.has("reactions") || in.has("replies") || in.has("annotations")
+           || in.has("tally"))
     read_revised(in, x.body.emplace<revised>());
   else
     read_content(in, x.body.emplace<content>());

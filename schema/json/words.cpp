@@ -109,7 +109,8 @@ std::string_view phrase_of(event_kind x) {
                                               "who may mention all",
                                               "messages disappear",
                                               "changed the members",
-                                              "room type"};
+                                              "room type",
+                                              "changed the picture"};
   static_assert(std::size(phrases) == std::size(words::event_kind));
   return static_cast<size_t>(x) < std::size(phrases) ? phrases[static_cast<size_t>(x)] : "changed";
 }

@@ -91,6 +91,9 @@ public:
     size_t written = 0;
   } files;
 
+  /// The message that is being written, for the address of its link preview's picture.
+  cursor message{};
+
 private:
   /// Writes the comma before a value or a key if one is due. Returns the place of the next `bytes`.
   char* begin_value(size_t bytes) {

@@ -15,8 +15,7 @@ inline constexpr size_t announcement_bytes = 2048;
 
 /// A room that is awake has all of its members in memory.
 inline constexpr size_t members_per_room = 100'000;
-/// Members of a room that can be renamed: each has its title in their list, and one
-/// outbox row names them all.
+/// Members whose lists get a room's new title, tags or picture from one outbox row.
 inline constexpr size_t renamed_members = 400;
 
 /// Who may ask to be let into a room, or be banned from it, at a time; a room has

@@ -27,6 +27,14 @@ struct complaint {
   }
 };
 
+/// Returns the first of several complaints, if there is one.
+inline complaint first_of(std::initializer_list<complaint> all) {
+  for (auto& x : all)
+    if (x != ec::none)
+      return x;
+  return ec::none;
+}
+
 inline complaint over(uint64_t limit, std::string_view what) {
   return {ec::too_large, "at most " + std::to_string(limit) + " " + std::string{what}};
 }

@@ -14,6 +14,11 @@ struct rate {
   unsigned burst = 1;
 };
 
+/// Returns the rate of `count` a second, whose burst has those of so many `seconds`.
+constexpr rate per_second(unsigned count, unsigned seconds = 10) noexcept {
+  return {std::chrono::microseconds{std::chrono::seconds{1}} / count, count * seconds};
+}
+
 /// Counts against a rate, by the generic cell rate algorithm (ITU-T I.371): one number,
 /// the time at which all that was taken is paid for. Safe to share.
 class rate_limit {

@@ -236,6 +236,7 @@ void inbox::on(const check_user& x) {
     what.young =
       state_.account && state_.now.trusted() < state_.account->created + young_for.count();
     what.write = state_.privacy().write;
+    what.locked = what.exists && state_.is_locked();
     what.confined = state_.is_confined();
     what.outsider = x.as_outsider;
     what.closed = state_.account && !state_.is_open();

@@ -23,7 +23,8 @@ void inbox::on(const membership_change& x) {
   auto [at, fresh] = state_.list.try_emplace(x.conversation);
   auto& known = at->second;
   auto& box = known.box;
-  if (x.version <= box.version) {
+  auto version = x.as_of != 0 ? x.as_of : x.version;
+  if (version <= box.version) {
     if (x.version == box.joined && x.kind != wire::conversation_kind::direct)
       enters_late(x.conversation, known, x.what.ordinal);
     return io_.commit({}, confirm);
@@ -34,18 +35,19 @@ void inbox::on(const membership_change& x) {
   auto goes_on = box.left != 0 && x.what.left == 0; // As after a block in which nobody wrote.
   auto renamed = !fresh
                  && ((box.title != x.what.title && !box.title.empty()) || box.tags != x.tags
-                     || box.sealed != x.sealed);
+                     || box.sealed != x.sealed || box.picture != x.picture);
   auto& headstart = x.what.headstart;
   if (!fresh)
     state_.places.discount(x.conversation, box);
   box.kind = x.kind;
   box.title = x.what.title;
-  box.version = x.version;
+  box.version = version;
   box.joined = x.what.joined;
   box.left = x.what.left;
   box.earlier = x.what.earlier;
   box.tags = x.tags;
   box.sealed = x.sealed;
+  box.picture = x.picture;
   box.imported = headstart.delivered;
   box.rest.state = record::rest_state::ended; // A room forgets the rest of a member who leaves.
   if (moves) {                                // Worth showing.

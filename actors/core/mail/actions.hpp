@@ -46,6 +46,7 @@ struct actions {
   std::vector<dispatcher_event> webhooks;
   std::vector<outcome> outcomes;
   std::vector<push_job> pushes;
+  std::vector<preview_job> previews;
 
   // Where what a step does is counted and followed, if anybody cares.
   parley::meters* meters = nullptr;

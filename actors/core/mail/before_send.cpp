@@ -15,6 +15,10 @@ struct question_in {
     return question{"message", x.content};
   }
 
+  result operator()(const wire::schedule& x) const {
+    return question{"message", x.content};
+  }
+
   result operator()(const wire::revise& x) const {
     if (x.what.kind == wire::revision_kind::react)
       return of_text("reaction", x.what.reaction);

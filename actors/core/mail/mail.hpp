@@ -201,6 +201,7 @@ struct user_checked {
   bool blocks_one = false;    ///< Has blocked one of `among`.
   bool has_keys = false;      ///< Has an identity for sealed conversations.
   bool outsider = false;      ///< Was asked for as a user of no tenant, and is one.
+  bool locked = false;
 };
 
 /// Answers check_file.
@@ -276,8 +277,9 @@ struct stored_message {
   time_us time = 0;
   user_id sender;
   device_id device;
-  uint64_t counter = 0; ///< 0: a membership event.
-  frame bytes;          ///< As it is stored, and as it is pushed.
+  uint64_t counter = 0;   ///< 0: a membership event.
+  frame bytes;            ///< As it is stored, and as it is pushed.
+  bool marks_read = true; ///< It is neither aside nor apart, so its sender has read all before it.
 };
 
 /// Consecutive messages of one conversation. Shared by all who are told.
@@ -370,6 +372,8 @@ struct membership_change {
   record::membership what;
   std::vector<std::string> tags{}; ///< The room's tags.
   bool sealed = false;
+  seq_t picture = 0;
+  seq_t as_of = 0; ///< As in record::outbox.
 };
 
 /// One side's part of an outbox row.
@@ -521,6 +525,14 @@ struct hash_job {
   std::string password;
   std::string hash;
   std::string bearer{};
+};
+
+/// A durable message has a link. The previewer answers with an `annotate`, or not at all.
+struct preview_job {
+  conversation_id conversation;
+  seq_t seq = 0;
+  std::string tenant;
+  std::string link;
 };
 
 // -- to the file replicator ------------------------------------------------------------

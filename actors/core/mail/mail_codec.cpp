@@ -119,8 +119,8 @@ bool get_membership(ToInbox::Reader in, membership_change& x) {
   auto row = row_in<record::outbox>(in.getMembership());
   if (!row || row->members.size() != 1)
     return false;
-  x = {row->conversation,          row->version,         row->kind,
-       std::move(row->members[0]), std::move(row->tags), row->sealed};
+  x = {row->conversation,    row->version, row->kind,    std::move(row->members[0]),
+       std::move(row->tags), row->sealed,  row->picture, row->as_of};
   return true;
 }
 
@@ -128,6 +128,8 @@ void put_membership(ToInbox::Builder out, const membership_change& x) {
   record::outbox row{x.conversation, x.version, x.kind, {x.what}};
   row.tags = x.tags;
   row.sealed = x.sealed;
+  row.picture = x.picture;
+  row.as_of = x.as_of;
   out.setMembership(data_of(record::encode(row)));
 }
 
@@ -269,8 +271,8 @@ bool get_message(capnp::Data::Reader in, std::vector<stored_message>& all) {
   auto decoded = mapping::get(in, bytes) ? wire::decode_server(bytes) : std::nullopt;
   auto x = decoded ? std::get_if<wire::message>(&decoded->body) : nullptr;
   if (x != nullptr)
-    all.push_back(
-      {x->seq, x->ordinal, x->time, x->sender, x->device, x->counter, std::move(bytes)});
+    all.push_back({x->seq, x->ordinal, x->time, x->sender, x->device, x->counter, std::move(bytes),
+                   x->aside == 0 && !x->apart});
   return x != nullptr;
 }
 

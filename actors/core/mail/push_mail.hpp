@@ -56,6 +56,7 @@ struct push_job {
   bool others_remain = false; ///< Other conversations of the user have notifications.
   time_us since = 0;          ///< When the message was written, or else the state changed.
   time_us expires = 0;
+  std::string sound{}; ///< The name of a sound in the app; empty: the default one.
 };
 
 enum class push_outcome : uint8_t {

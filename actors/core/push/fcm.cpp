@@ -38,7 +38,9 @@ nlohmann::json android_notification_of(const push_job& x) {
   if (x.conversation)
     result["tag"] = payload::conversation_of(x);
   result["channel_id"] = android_channel_of(x);
-  if (x.sounds)
+  if (x.sounds && !x.sound.empty())
+    result["sound"] = x.sound;
+  else if (x.sounds)
     result["default_sound"] = true;
   else
     result["notification_priority"] = "PRIORITY_LOW";

@@ -108,7 +108,7 @@ for_apple apple_parts(const push_job& x, time_us now, words said) {
   if (x.conversation)
     aps["thread-id"] = conversation_of(x);
   if (x.sounds)
-    aps["sound"] = "default";
+    aps["sound"] = x.sound.empty() ? "default" : x.sound;
   return result;
 }
 

@@ -29,7 +29,10 @@ void housekeeping::look(bool reclaimed) {
   if (ends)
     return reads_.load({entries, {keys::cases(room_.id)}},
                        [this](const rows& found) { end_what_is_over(found); });
-  std::vector<query> rest{entries, {keys::with_prefix(keys::links(room_.id))}};
+  std::vector<query> rest{entries,
+                          {keys::with_prefix(keys::links(room_.id))},
+                          {keys::scheduled(room_.id)},
+                          {keys::with_prefix(keys::room_picture(room_.id))}};
   for (auto& range : keys::results(room_.id))
     rest.push_back({range});
   for (auto& x : rest)
@@ -87,6 +90,7 @@ void housekeeping::delete_some(const rows& found) {
   drop_outsiders(room_, log_, page);
   forget_room_in_notices(room_, log_);
   room_.conversation->tags.clear();
+  room_.conversation->picture = 0;
   record::outbox news{room_.id, log_.next_version(), room_.conversation->kind, {}};
   while (news.members.size() < limits::page_rows / 2 && !room_.members.empty()) {
     auto user = room_.members.members().begin()->first;
@@ -101,7 +105,7 @@ void housekeeping::delete_some(const rows& found) {
     return;
   auto& x = *room_.conversation;
   x.title = x.announcement = x.creator = x.offered_to = x.key = x.data = x.directory = {};
-  x.titled_by = {};
+  x.titled_by = x.pictured_by = {};
   x.titled_before.clear();
   x.pins.clear();
   x.access = wire::room_access::closed;

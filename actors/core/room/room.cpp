@@ -47,14 +47,18 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
       imports_(state_, log_, reads_, checks_, kept_, subjects_, threads_),
       exports_(state_, log_, reads_), leases_(state_, log_, places_),
       key_log_(state_, log_, reads_, checks_, sends_), pins_(state_, log_, subjects_),
-      reactions_(state_, log_, reads_), followers_(state_, log_, reads_, threads_),
+      reactions_(state_, log_, reads_), followers_(state_, log_, reads_, threads_, notes_),
       disappearing_(state_, log_, sends_, key_log_),
-      tasks_(state_, log_, reads_, redaction_, notes_), verdicts_(state_, log_, reads_, cases_),
+      tasks_(state_, log_, reads_, redaction_, notes_, backlog_),
+      verdicts_(state_, log_, reads_, cases_),
       wipes_(state_, log_, reads_,
              [this](const origin& by, std::span<const seq_t> targets) {
                return revisions_.recall_by_order(by, targets);
              }),
-      rosters_(state_, log_, checks_, members_) {
+      rosters_(state_, log_, checks_, members_), rates_(state_, log_),
+      annotations_(state_, log_, subjects_, rates_), polls_(state_, log_, subjects_, rates_),
+      signals_(state_, log_, online_, rates_), reminders_(state_, log_, reads_, subjects_, rates_),
+      scheduled_(state_, log_, reads_, checks_, sends_, rates_) {
   // nop
 }
 
@@ -125,6 +129,7 @@ void room::load(const rows& found) {
     state_.due = conversation->due;
     state_.tenant = conversation->tenant;
     state_.listed.load(state_.id, *conversation);
+    state_.ordered.load(state_.id, *conversation);
   }
   if (conversation && conversation->created == 0)
     conversation.reset(); // The row has nothing but the relation of two users.
@@ -136,6 +141,7 @@ void room::load(const rows& found) {
       state_.head = state_.committed_head = message.seq;
       state_.ordinal = state_.committed_ordinal = message.ordinal;
       state_.last_time = message.time;
+      state_.aside = message.aside;
     }
   for (auto& x : found.results[5])
     if (auto counter = record::decode<record::counter>(x.value.bytes()))
@@ -168,6 +174,9 @@ void room::load(const rows& found) {
       state_.relation.forget_old_greetings(state_.now.trusted());
       log_.put_conversation();
     });
+  if (conversation && conversation->active == 0 && has_labels(*conversation)
+      && state_.rules.format >= record::format_with_additions && !state_.rules.writes_fail)
+    log_.reorder(); // An earlier format has no entries.
   // An earlier life may have stored something and told nobody.
   for (auto user : online_)
     state_.out->inboxes.push_back(
@@ -434,6 +443,10 @@ bool room::decide_next() {
     decide(next);
   else
     return false;
+  if (!std::holds_alternative<wire::send>(next.what.body)) { // A send touches no cold part.
+    reminders_.next();
+    scheduled_.next();
+  }
   backlog_.pop_front();
   before_chore_ -= before_chore_ != 0;
   checks_.forget();
@@ -507,7 +520,8 @@ void room::release(pending_append& done, untold& news) {
     state_.committed_ordinal = x.ordinal;
     if (out.traces())
       out.tracer->note({state_.now.wall, state_.id, x.seq, passed::durable, {}, x.device});
-    cursors_.note_sent(x.sender, x.seq);
+    if (x.marks_read)
+      cursors_.note_sent(x.sender, x.seq);
   }
   move_behind(news.messages, done.messages);
   if (!done.removed.empty() || !done.shows.empty())
@@ -521,6 +535,8 @@ void room::release(pending_append& done, untold& news) {
   move_behind(out.tells, done.shows);
   move_behind(out.rooms, done.mails);
   move_behind(out.inboxes, done.to_inboxes);
+  if (!done.previews.empty())
+    move_behind(out.previews, done.previews);
   move_behind(out.outcomes, done.outcomes);
   for (auto& x : done.reports)
     out.webhooks.emplace_back(std::move(x));

@@ -1,6 +1,11 @@
 #pragma once
 
 #include "actors/core/base/fifo.hpp"
+#include "actors/core/room/additions/annotations.hpp"
+#include "actors/core/room/additions/polls.hpp"
+#include "actors/core/room/additions/reminders.hpp"
+#include "actors/core/room/additions/scheduled_messages.hpp"
+#include "actors/core/room/additions/signals.hpp"
 #include "actors/core/room/backfill.hpp"
 #include "actors/core/room/housekeeping.hpp"
 #include "actors/core/room/lookups.hpp"
@@ -173,7 +178,7 @@ private:
     return f(sends_, revisions_, contacts_, members_, moderation_, settings_, lists_, history_,
              search_, files_, links_, reports_, trail_, growing_, imports_, exports_, leases_,
              key_log_, pins_, reactions_, followers_, disappearing_, member_keys_, rosters_,
-             verdicts_);
+             verdicts_, annotations_, polls_, signals_, reminders_, scheduled_);
   }
 
   void release(pending_append& done, untold& news);
@@ -246,6 +251,12 @@ private:
   case_commands verdicts_;
   wipes wipes_;
   roster_requests rosters_;
+  addition_rates rates_;
+  annotations annotations_;
+  polls polls_;
+  signals signals_;
+  reminders reminders_;
+  scheduled_messages scheduled_;
 
   bool reads_webhooks_ = false;
   early_events early_;

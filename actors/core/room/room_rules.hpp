@@ -22,6 +22,7 @@ struct room_rules {
   core::retention_rules keep{}; ///< How long messages are, unless the room lets them go sooner.
   std::chrono::seconds keep_reports = limits::decided_case_for; ///< After their decision.
   uint16_t format = record::format_released; ///< The disk format that all nodes have agreed on.
+  bool previews = false;                     ///< The node fetches link previews.
 };
 
 } // namespace parley

@@ -55,6 +55,10 @@ std::optional<record::revised> room_state::revised_for(const origin& who, const 
   if (!now)
     return now;
   auto unseen = [seen = view_of(who)](seq_t seq) { return !is_in_stay(seen, seq); };
+  auto end = visible_end(view_of(who), head);
+  std::erase_if(now->annotations, [end](const record::annotation& y) { return y.seq > end; });
+  if (now->tally.seq > end)
+    now->tally = {};
   std::erase_if(now->edits, unseen);
   std::erase_if(now->reactions, [&unseen](record::revised::reaction& kind) {
     auto all_known = kind.records.size() == kind.count;
@@ -143,7 +147,7 @@ judged_text room_state::judge(const origin& who, std::string_view text, size_t m
 }
 
 /// Only a text can be replaced, so the hook's replacement refuses anything else. The names of files
-/// and the label of a place are not rewritten: a word that would be masked refuses them.
+/// and the other texts beside it are not rewritten: a word that would be masked refuses them.
 judged_text room_state::judge(const origin& who, wire::content& x) {
   auto result = x.is_text() ? judge(who, x.body, limits::text_bytes)
                             : judged_text{.refused = who.verdict == verdict::replaced};
@@ -158,6 +162,10 @@ judged_text room_state::judge(const origin& who, wire::content& x) {
     labels.push_back(file->name);
   if (auto place = std::get_if<wire::location>(&x.extra->thing))
     labels.push_back(place->label);
+  if (auto poll = x.as_poll())
+    labels.insert(labels.end(), poll->options.begin(), poll->options.end());
+  if (x.extra->has_additions())
+    labels.insert(labels.end(), {x.extra->summary, x.extra->push.title, x.extra->push.text});
   for (auto label : labels) {
     auto one = judge_text(label, {}, {tenant_policy.words(), type_policy.words()});
     result.refused = result.refused || one.refused || one.rewritten;
@@ -222,12 +230,13 @@ record::reach room_state::reach_of(user_id member, user_id asker) const {
 /// The session has checked the scopes of an API key, so the rest of its requests manage the room.
 bool room_state::is_open_to_service(const waiting_request& x) const {
   auto& body = x.what.body;
-  if (std::holds_alternative<wire::revise>(body))
+  if (wire::is_any<wire::revise, wire::annotate, wire::end_poll, wire::send_signal, wire::schedule,
+                   wire::unschedule, wire::list_scheduled, wire::remind>(body))
     return !is_vacant();
   if (wire::is_any<wire::get_case, wire::judge_case>(body))
     return has_row();
   if (wire::is_any<wire::read_history, wire::read_versions, wire::search, wire::get_file,
-                   wire::export_page, wire::settle, wire::list_reactions>(body))
+                   wire::export_page, wire::settle, wire::list_reactions, wire::list_files>(body))
     return is_read_by(*x.from);
   return is_managed_by(*x.from);
 }
@@ -252,8 +261,15 @@ ec room_state::answer_to_other_tenant(const waiting_request& x) const {
 bool room_state::is_hidden_from(const waiting_request& x) const {
   auto user = x.from->user;
   auto& body = x.what.body;
+  auto is_due_timer = [&] {
+    return !x.from->session && wire::is_any<wire::schedule, wire::remind>(body);
+  };
   if (auto member = members.find(user))
-    return member->name == deleted_name && !wire::is_any<wire::leave, wire::change_contact>(body);
+    return member->name == deleted_name && !wire::is_any<wire::leave, wire::change_contact>(body)
+           && !is_due_timer();
+  if (auto later = std::get_if<wire::schedule>(&body);
+      is_due_timer() || (later && !later->user.empty()))
+    return false;
   if (auto message = std::get_if<wire::send>(&body))
     return message->user.empty() && !x.from->is_service();
   if (auto step = std::get_if<wire::grow>(&body))

@@ -10,6 +10,7 @@
 #include "actors/core/room/permissions.hpp"
 #include "actors/core/room/room_rules.hpp"
 #include "actors/core/timeline/directories.hpp"
+#include "actors/core/timeline/room_order.hpp"
 #include "schema/limits/rooms.hpp"
 #include "schema/limits/sealed.hpp"
 
@@ -38,12 +39,14 @@ struct room_state {
   contact_relation relation;                        ///< Of the two users of a direct chat.
   roster members;
   directory_rows listed;
+  order_rows ordered;
   std::string tenant; ///< Until the conversation has a row, that of the request that is decided.
   policy_view tenant_policy;
   policy_view type_policy;
   std::string flagged; ///< The listed words in the request that is decided, if they open a case.
   seq_t head = 0;
   ordinal_t ordinal = 0;
+  uint32_t aside = 0; ///< That of the last record.
   time_us last_time = 0;
   time_us due = 0; ///< When something ends that is kept for a time (housekeeping.hpp); 0: never.
 
@@ -166,6 +169,12 @@ struct room_state {
 
   bool hides_member_events() const noexcept {
     return type() != nullptr && type()->hide_member_events;
+  }
+
+  /// Returns true if a new message with this content belongs only to its thread.
+  bool keeps_apart(const wire::content& x) const noexcept {
+    return x.thread() != 0 && !x.extra->also_in_room && !x.extra->mention_all && type() != nullptr
+           && type()->threads_apart;
   }
 
   standing standing_of(const record::member& x) const {

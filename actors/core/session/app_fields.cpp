@@ -1,5 +1,6 @@
 #include "actors/core/session/app_fields.hpp"
 
+#include "actors/core/session/additions_check.hpp"
 #include "actors/core/session/requests.hpp"
 #include "actors/core/session/rich_check.hpp"
 #include "schema/client/moved_state.hpp"
@@ -134,6 +135,8 @@ struct has_spans {
 } // namespace
 
 uint16_t format_of(const wire::client_body& x) {
+  if (has_additions(x))
+    return record::format_with_additions;
   if (x.visit(has_policy_field{}))
     return record::format_with_policy;
   if (x.visit(has_spans{}))

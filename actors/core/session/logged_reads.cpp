@@ -13,7 +13,7 @@ bool reads_conversation(const wire::client_body& x) {
   if (auto change = std::get_if<wire::change_room>(&x))
     return change->history == wire::history_access::all;
   return wire::is_any<wire::read_history, wire::read_versions, wire::search, wire::get_file,
-                      wire::export_page, wire::list_reactions>(x);
+                      wire::export_page, wire::list_reactions, wire::list_files>(x);
 }
 
 } // namespace

@@ -54,6 +54,10 @@ struct named_users {
     add_records(x.records);
   }
 
+  void operator()(const wire::found_all& x) {
+    add_records(x.records);
+  }
+
   void operator()(const wire::report_case& x) {
     add(x.user);
     for (auto& report : x.reports)

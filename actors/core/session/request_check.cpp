@@ -1,6 +1,7 @@
 #include "actors/core/session/request_check.hpp"
 
 #include "actors/core/base/new_password.hpp"
+#include "actors/core/session/additions_check.hpp"
 #include "actors/core/session/app_fields.hpp"
 #include "actors/core/session/import_check.hpp"
 #include "actors/core/session/policy_check.hpp"
@@ -10,6 +11,7 @@
 #include "schema/app_ids.hpp"
 #include "schema/client/mentions.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/additions.hpp"
 #include "schema/limits/apps.hpp"
 #include "schema/limits/files.hpp"
 #include "schema/limits/logins.hpp"
@@ -142,7 +144,8 @@ complaint check_spans(const wire::content& x) {
 
 complaint check_content(const wire::content& x) {
   if (x.extra)
-    for (auto& wrong : {check_attachments(x), check_extra(*x.extra), check_spans(x)})
+    for (auto& wrong :
+         {check_attachments(x), check_extra(*x.extra), check_spans(x), check_additions(x)})
       if (wrong != ec::none)
         return wrong;
   if (x.extra && x.extra->thing.index() != 0)
@@ -163,7 +166,8 @@ complaint check_piece(const wire::grow& x) {
     return {ec::bad_text, "a piece has whole characters of UTF-8"};
   if (x.content.has_mention_spans())
     return {ec::malformed, "'mention_spans' come with the end of a growing message"};
-  return x.content.extra ? check_extra(*x.content.extra) : ec::none;
+  return x.content.extra ? first_of({check_extra(*x.content.extra), check_additions(x.content)})
+                         : ec::none;
 }
 
 complaint check_revision(const wire::revision& x) {
@@ -187,12 +191,6 @@ complaint check_name_or_id(std::string_view name, std::string_view id) {
   if (!normalize_name(name) && (!name.empty() || id.empty()))
     return ec::bad_name;
   return id.empty() ? ec::none : check_app_id(id);
-}
-
-/// Returns the first of several complaints, if there is one.
-complaint first_of(std::initializer_list<complaint> all) {
-  auto at = std::ranges::find_if(all, [](const complaint& x) { return x != ec::none; });
-  return at == all.end() ? complaint{ec::none} : *at;
 }
 
 complaint check_prefix(const wire::directory_search& x) {
@@ -271,7 +269,7 @@ struct body_check {
   complaint operator()(const wire::search& x) const {
     if (x.text.size() > limits::search_bytes)
       return over(limits::search_bytes, "bytes to search for");
-    return !x.text.empty() && is_utf8(x.text) ? check_extras(x.with) : ec::bad_text;
+    return !x.text.empty() && is_utf8(x.text) ? check_additions(x) : ec::bad_text;
   }
 
   complaint operator()(const wire::set_profile& x) const {
@@ -371,6 +369,11 @@ struct body_check {
     return x.counter == 0 ? no_counter() : check_content(x.content);
   }
 
+  complaint operator()(const wire::schedule& x) const {
+    return first_of(
+      {check_additions(x), (*this)(wire::send{x.conversation, x.user, x.counter, 0, x.content})});
+  }
+
   complaint operator()(const wire::grow& x) const {
     if (!x.user.empty() && !normalize_name(x.user))
       return ec::bad_name;
@@ -378,7 +381,7 @@ struct body_check {
       return no_counter();
     if (x.step > wire::grow_step::interrupt)
       return ec::malformed;
-    if (!x.content.is_text() || x.content.has_attachments())
+    if (!x.content.is_text() || x.content.has_attachments() || x.content.as_poll() != nullptr)
       return {ec::malformed, "only a text can grow"};
     if (x.content.extra && x.content.extra->mention_all)
       return {ec::malformed, "a growing message cannot have 'mention_all'"};
@@ -455,6 +458,8 @@ struct body_check {
         "keep.seconds", "at most " + std::to_string(limits::retention_seconds_max), x.keep.seconds);
     if (x.seconds > limits::room_wait_seconds_max)
       return over(limits::room_wait_seconds_max, "seconds of waiting");
+    if (x.what == wire::room_change::picture)
+      return check_picture(x.text, limits::room_picture_bytes);
     if (x.what == wire::room_change::type)
       return check_rights_name_if_any(x.text, "room type");
     if (x.what == wire::room_change::transfer)
@@ -511,7 +516,8 @@ struct body_check {
     if (x.wants_cursor() && (x.after || x.unread || !x.tag.empty()))
       return {ec::malformed,
               "a cursor is for the whole list: leave out 'page', 'tag' and 'unread'"};
-    return first_of({check_extras(x.with), x.tag.empty() ? ec::none : check_tags({x.tag})});
+    return first_of(
+      {check_extras(x.with), x.tag.empty() ? ec::none : check_tags({x.tag}), check_additions(x)});
   }
 
   complaint operator()(const wire::read_history& x) const {
@@ -619,6 +625,8 @@ struct body_check {
   complaint operator()(const T& x) const {
     if constexpr (requires { check_policy(x); })
       return check_policy(x);
+    if constexpr (requires { check_additions(x); })
+      return check_additions(x);
     if constexpr (requires { x.tenant; })
       return check_tenant_name(x.tenant);
     return ec::none;

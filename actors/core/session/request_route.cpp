@@ -23,16 +23,13 @@ struct request_route::by_contents {
     return route.chat_with(from, x.user);
   }
 
-  decider operator()(const wire::grow& x) const {
+  template <is_among<wire::grow, wire::commit_keys, wire::set_disappearing, wire::schedule> T>
+  decider operator()(const T& x) const {
     return x.user.empty() ? x.conversation : route.chat_with(from, x.user);
   }
 
-  decider operator()(const wire::commit_keys& x) const {
-    return x.user.empty() ? x.conversation : route.chat_with(from, x.user);
-  }
-
-  decider operator()(const wire::set_disappearing& x) const {
-    return x.user.empty() ? x.conversation : route.chat_with(from, x.user);
+  decider operator()(const wire::list_scheduled& x) const {
+    return x.conversation ? decider{x.conversation} : decider{from.user};
   }
 
   decider operator()(const wire::change_contact& x) const {

@@ -91,6 +91,7 @@ inline constexpr auto features = std::to_array<feature_row>({
   {wire::feature_readers, record::format_with_readers},
   {wire::feature_policy, record::format_with_policy},
   {wire::feature_changes, record::format_with_changes},
+  {wire::feature_additions, record::format_with_additions},
 });
 
 /// What requests of the feature `safety` have in common.
@@ -145,6 +146,14 @@ consteval request_extras of_policy(parley::scopes needed, bool paged = false,
           .feature = wire::feature_policy,
           .paged = paged,
           .audited = audited,
+          .scopes = needed};
+}
+
+/// Returns the extras that requests of the feature `additions` share.
+consteval request_extras of_additions(parley::scopes needed = scope::none, bool paged = false) {
+  return {.format = record::format_with_additions,
+          .feature = wire::feature_additions,
+          .paged = paged,
           .scopes = needed};
 }
 
@@ -335,6 +344,22 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::get_case>("getCase", right::service, by::room, of_policy(scope::moderate, true)),
   row_for<wire::judge_case>("decideCase", right::service, by::room,
                             of_policy(scope::moderate, false, "decide-case")),
+  row_for<wire::annotate>("annotate", right::member, by::room, of_additions(scope::send)),
+  row_for<wire::vote>("vote", right::member, by::room, of_additions()),
+  row_for<wire::end_poll>("endPoll", right::member, by::room, of_additions(scope::send)),
+  row_for<wire::send_signal>("signal", right::member, by::room, of_additions(scope::send)),
+  row_for<wire::schedule>("schedule", right::member, by::contents, of_additions(scope::send)),
+  row_for<wire::unschedule>("unschedule", right::member, by::room, of_additions(scope::send)),
+  row_for<wire::list_scheduled>("listScheduled", right::member, by::contents,
+                                of_additions(scope::send, true)),
+  row_for<wire::remind>("remind", right::service, by::room, of_additions(scope::send)),
+  row_for<wire::list_files>("files", right::member, by::room, of_additions(scope::read, true)),
+  row_for<wire::search_all>("searchAll", right::user, by::inbox, of_additions(scope::none, true)),
+  row_for<wire::unread_threads>("unreadThreads", right::user, by::inbox,
+                                of_additions(scope::none, true)),
+  row_for<wire::read_all>("readAll", right::user, by::inbox, of_additions()),
+  row_for<wire::query_rooms>("queryRooms", right::service, by::named_inbox,
+                             of_additions(scope::rooms, true)),
 }};
 
 constexpr bool in_order(const decltype(request_table)& table) {

@@ -11,6 +11,7 @@
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/additions.hpp"
 #include "schema/limits/growing.hpp"
 #include "schema/limits/messages.hpp"
 
@@ -241,6 +242,13 @@ complaint session::check(const request& x) const {
   return wrong != ec::none ? wrong : check_reserved(x.body);
 }
 
+complaint session::check_wide(const wire::client_body& x) const {
+  if (auto search = std::get_if<wire::search_all>(&x);
+      search && !search->text.empty() && !node_.search)
+    return {ec::unsupported, "a search for words needs --search"};
+  return wide_.size() < limits::wide_requests_open ? ec::none : ec::no_credit;
+}
+
 complaint session::check_reserved(const wire::client_body& x) const {
   auto& reserved = node_.reserved_names;
   if (auto account = std::get_if<wire::register_account>(&x)) {
@@ -330,10 +338,16 @@ void session::route(request&& x) {
   if (auto step = std::get_if<wire::grow>(&x.body))
     if (!unfinished_.note(who_, std::get<conversation_id>(to), *step, heard_at_))
       return refuse(x.number, ec::too_fast, "too many messages grow on this connection");
+  auto spans_rooms = is_wide(x.body);
+  if (spans_rooms)
+    if (auto wrong = check_wide(x.body); wrong != ec::none)
+      return refuse(x.number, wrong.code, wrong.text);
   if (!std::holds_alternative<wire::ack>(x.body) && !credit_.take(x, shard, heard_at_))
     return refuse(x.number, ec::no_credit);
   if (row_of(x.body).paged)
     pages_.expect(who_, x);
+  if (spans_rooms)
+    return post(to, wide_.begin(who_, std::move(x)));
   if (logs_in(x.body))
     phase_ = phase::logging_in; // What follows waits for the answer.
   if (auto login = std::get_if<wire::login>(&x.body)) {
@@ -389,7 +403,8 @@ bool session::log_in_now() {
 bool session::take(parcel& x) {
   auto only_writes = phase_ == phase::logged_in && !host_.speaks_http() && on_their_way_ == 0
                      && !x.login && !x.ended && x.close == ec::none && x.id_secret.empty()
-                     && pages_.empty() && host_.unread() <= limits::session_queue_bytes;
+                     && pages_.empty() && wide_.size() == 0
+                     && host_.unread() <= limits::session_queue_bytes;
   if (only_writes)
     write(x);
   else
@@ -430,7 +445,7 @@ void session::write(parcel& x) {
   time now{};
   for (auto& item : x.frames) {
     auto is_answer = item.request != 0;
-    if (is_answer && !pages_.empty() && holds_back(item))
+    if (is_answer && (!pages_.empty() || wide_.size() != 0) && holds_back(item))
       continue;
     auto asked_at = is_answer ? credit_.give_back(item.request) : std::nullopt;
     auto wanted = is_answer ? asked_at.has_value() : phase_ == phase::logged_in;
@@ -460,10 +475,12 @@ void session::write(parcel& x) {
 }
 
 bool session::holds_back(outgoing& answer) {
-  auto question = pages_.complete(answer);
-  if (!question)
-    return false;
-  to_inboxes_.push_back(*std::move(question));
+  if (!wide_.takes(answer, to_rooms_)) {
+    auto question = pages_.complete(answer);
+    if (!question)
+      return false;
+    to_inboxes_.push_back(*std::move(question));
+  }
   send_out();
   return true;
 }
@@ -523,6 +540,7 @@ void session::refuse(const std::vector<uint64_t>& lost) {
     (void)credit_.give_back(number);
     stop_awaiting(number);
     pages_.forget(number);
+    wide_.forget(number);
     refuse(number, ec::retry);
   }
   if (phase_ == phase::logging_in && credit_.empty()) {

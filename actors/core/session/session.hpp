@@ -8,6 +8,7 @@
 #include "actors/core/session/request_route.hpp"
 #include "actors/core/session/session_host.hpp"
 #include "actors/core/session/unfinished_messages.hpp"
+#include "actors/core/session/wide_requests.hpp"
 #include "schema/command.hpp"
 #include "schema/limits/requests.hpp"
 
@@ -96,6 +97,7 @@ private:
   void take(request&& x);
   void welcome(uint64_t number);
   complaint check(const request& x) const;
+  complaint check_wide(const wire::client_body& x) const;
   complaint check_reserved(const wire::client_body& x) const;
   bool allows(const request& x) const;
   bool log_read(const wire::client_body& x);
@@ -153,6 +155,7 @@ private:
   login_attempts attempts_;
   unfinished_messages unfinished_;
   pages_with_people pages_;
+  wide_requests wide_;
   std::vector<room_mail> to_rooms_; ///< Of this step.
   std::vector<inbox_mail> to_inboxes_;
   std::optional<inbox_mail> held_login_; ///< Until it is its turn.

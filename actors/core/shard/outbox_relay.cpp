@@ -175,7 +175,7 @@ void outbox_relay::deliver(delivery& x) {
     if (x.missing.contains(member.user))
       out_->inboxes.push_back(
         {member.user, membership_change{x.row.conversation, x.row.version, x.row.kind, member,
-                                        x.row.tags, x.row.sealed}});
+                                        x.row.tags, x.row.sealed, x.row.picture, x.row.as_of}});
   if (x.row.keeper)
     out_->inboxes.push_back(
       {x.row.keeper, naming_change{x.row.conversation, x.row.version, x.row.namings}});

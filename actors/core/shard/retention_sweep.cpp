@@ -1,5 +1,6 @@
 #include "actors/core/shard/retention_sweep.hpp"
 
+#include "actors/core/timeline/room_order.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/rooms.hpp"
 
@@ -40,7 +41,8 @@ std::vector<conversation_id> retention_sweep::look_at(const std::vector<row>& ro
     auto made = what->created != 0;
     if ((made && is_over(oldest_of(*what), keep, now.trusted())) || is_due(what->due, now.trusted())
         || is_to_delete(*what, general.dissolved, now.trusted())
-        || has_old_greeting(what->pair, now.trusted()) || (needs_backfill(*what) && !upgrading)) {
+        || (what->active == 0 && has_labels(*what)) || has_old_greeting(what->pair, now.trusted())
+        || (needs_backfill(*what) && !upgrading)) {
       over.push_back(id);
     } else if (made && (keep.messages != 0 || what->first > 1)) {
       queries.push_back({.range = keys::messages(id, 0, UINT64_MAX), .last = true});

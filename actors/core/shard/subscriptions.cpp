@@ -113,7 +113,7 @@ void subscriptions::answered(const rows& found, actions& out) {
     if (x.want_own)
       for (auto& row : *next++)
         for (auto& result : record::decode_client_ids(row.value.bytes()))
-          if (result.seq > answer.own_seq) {
+          if (result.seq > answer.own_seq && !result.apart) {
             answer.own_seq = result.seq;
             answer.own_ordinal = result.ordinal;
           }

@@ -1,5 +1,6 @@
 #include "actors/core/timeline/present.hpp"
 
+#include "actors/core/timeline/shown_rows.hpp"
 #include "schema/client/content.hpp"
 #include "schema/rows/message_row.hpp"
 
@@ -25,7 +26,8 @@ std::vector<frame> messages_of(const frame& row) {
   return result;
 }
 
-frame present(const frame& bytes, const record::revised& now, const frame& last_edit) {
+frame present(const frame& bytes, const record::revised& now, const frame& last_edit,
+              const std::vector<uint64_t>& chosen) {
   auto found = now.empty() ? std::nullopt : wire::decode_server(bytes);
   auto message = found ? std::get_if<wire::message>(&found->body) : nullptr;
   if (message == nullptr)
@@ -49,6 +51,10 @@ frame present(const frame& bytes, const record::revised& now, const frame& last_
     }
   for (auto& x : now.reactions)
     shown.reactions.push_back({x.what, x.count, x.records.empty() ? 0 : x.records.back()});
+  for (auto& x : now.annotations)
+    shown.annotations.push_back({x.name, x.data, x.seq, x.picture});
+  if (now.tally.seq != 0)
+    shown.tally = std::make_shared<const wire::tally>(tally_of(now.tally, chosen));
   message->body = std::move(shown);
   return wire::encode_answer(0, std::move(*message));
 }

@@ -50,7 +50,14 @@ inline wire::room room_of(conversation_id id, const record::conversation& x, boo
           x.is_sealed(),
           x.sealable,
           for_service ? x.tenant : std::string_view{},
-          x.type};
+          x.type,
+          {},
+          {},
+          x.picture};
+}
+
+inline wire::tally tally_of(const record::tally& x, std::vector<uint64_t> chosen) {
+  return {x.counts, x.voters, x.ended, std::move(chosen), x.seq};
 }
 
 } // namespace parley::core

@@ -15,13 +15,23 @@ struct naming_field {
   std::string_view scope{};   ///< Stands before an app's id when that is resolved.
 };
 
-constexpr naming_field naming_fields[]{
-  {"name", "@"},   {"conversation", "@"}, {"to", "@"},    {"room", ""},
-  {"members", ""}, {"mentions", ""},      {"owner", ""},  {"user", ""},
-  {"users", ""},   {"names", ""},         {"sender", ""}, {"outsiders", "", no_tenant_mark}};
+constexpr naming_field naming_fields[]{{"name", "@"},
+                                       {"conversation", "@"},
+                                       {"to", "@"},
+                                       {"room", ""},
+                                       {"members", ""},
+                                       {"mentions", ""},
+                                       {"owner", ""},
+                                       {"member", ""},
+                                       {"user", ""},
+                                       {"users", ""},
+                                       {"names", ""},
+                                       {"sender", ""},
+                                       {"outsiders", "", no_tenant_mark}};
 
 /// The lists whose objects have such fields too.
-constexpr const char* nesting_fields[]{"messages", "reactions", "members", "bans", "mention_spans"};
+constexpr const char* nesting_fields[]{"messages", "reactions", "members",
+                                       "bans",     "ballots",   "mention_spans"};
 
 /// Calls `f` with each text in these fields, and with its field.
 template <class Json, class F>

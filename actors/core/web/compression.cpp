@@ -90,7 +90,7 @@ bool may_be_compressed(const wire::server_body& x) {
   return is_one_of<accounts_page, cases_page, contacts_page, conversations_page, found,
                    history_page, invitations_page, members_page, notices_page, presences, profiles,
                    reactions_page, readers_page, room_log_page, rooms_page, tenants_page,
-                   threads_page, versions_page>(x);
+                   threads_page, versions_page, active_rooms, found_all, unread_threads_page>(x);
 }
 
 /// RFC 1952. The padding is the name of the file, which clients skip.

@@ -107,7 +107,7 @@ bool is_sealed(const wire::message& x) {
 void append_members(std::string& out, nlohmann::json x, bool content) {
   if (!content)
     for (auto name : {"text", "body", "file", "attachments", "location", "reaction", "data",
-                      "title", "label", "mention_spans"})
+                      "title", "label", "mention_spans", "summary", "push", "poll"})
       x.erase(name);
   auto text = x.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   out.append(text, 1, text.size() - 2);
@@ -146,7 +146,7 @@ std::vector<std::string_view> names_with_parties(const conversation_events& in,
 bool add_record(const webhook& hook, const event_context& context, const conversation_events& in,
                 const wire::message& x, bool of_log, event_batch& out) {
   auto type = of_log ? type_in_log(x) : std::visit(type_of{}, x.body);
-  if (!type || !passes(hook, *type, x))
+  if (!type || x.aside != 0 || !passes(hook, *type, x))
     return true;
   auto data = [&](std::string& text) {
     auto is_gone = std::holds_alternative<wire::tombstone>(x.body);

@@ -16,6 +16,8 @@ std::vector<std::string_view> names_in(const question& asked, const origin& from
   auto result = whole.extra ? whole.extra->mentions : std::vector<std::string_view>{};
   if (auto message = std::get_if<wire::send>(&x))
     result.insert(result.begin(), message->user);
+  else if (auto later = std::get_if<wire::schedule>(&x))
+    result.insert(result.begin(), later->user);
   else if (auto request = std::get_if<wire::change_contact>(&x))
     result.insert(result.begin(), request->name);
   result.insert(result.begin(), from.name);
@@ -37,10 +39,15 @@ std::string text_of(const question& asked, const origin& from, conversation_id i
   auto add_client_id = [&](uint64_t counter) {
     data["client_id"] = {{"device", in_hex(from.sender())}, {"counter", std::to_string(counter)}};
   };
-  if (auto message = std::get_if<wire::send>(&x)) {
-    add_client_id(message->counter);
-    if (auto to = normalize_name(message->user))
+  auto add_message = [&](const auto& message) {
+    add_client_id(message.counter);
+    if (auto to = normalize_name(message.user))
       data["to"] = *to;
+  };
+  if (auto message = std::get_if<wire::send>(&x)) {
+    add_message(*message);
+  } else if (auto later = std::get_if<wire::schedule>(&x)) {
+    add_message(*later);
   } else if (auto change = std::get_if<wire::revise>(&x)) {
     add_client_id(change->counter);
     data["target"] = change->what.target;

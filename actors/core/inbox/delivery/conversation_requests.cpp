@@ -8,6 +8,7 @@
 #include "schema/codec.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/requests.hpp"
+#include "schema/words/search_terms.hpp"
 
 #include <algorithm>
 #include <deque>
@@ -35,10 +36,35 @@ bool has_tag(const list_entry& x, std::string_view tag) {
   return std::ranges::count(x.box.tags, tag) != 0;
 }
 
-bool passes_filters(const list_entry& x, const wire::list_conversations& asked) {
-  return (!asked.unread || x.unread() != 0 || x.box.settings.unread_from != 0)
-         && (asked.tag.empty() || has_tag(x, asked.tag));
-}
+class list_filter {
+public:
+  explicit list_filter(const wire::list_conversations& asked) : asked_(asked) {
+    if (!asked.title.empty())
+      words_ = plain_words(asked.title);
+  }
+
+  bool passes(const list_entry& x) const {
+    return (!asked_.unread || x.unread() != 0 || x.box.settings.unread_from != 0)
+           && (asked_.tag.empty() || has_tag(x, asked_.tag))
+           && std::ranges::all_of(asked_.tags, [&x](auto tag) { return has_tag(x, tag); })
+           && (asked_.title.empty() || has_words(x.box.title));
+  }
+
+private:
+  /// A filter without a word, such as an emoji, must stand in the title as it is.
+  bool has_words(std::string_view title) const {
+    if (words_.empty())
+      return title.find(asked_.title) != std::string_view::npos;
+    std::string plain;
+    for (auto& word : plain_words(title))
+      plain += word + " ";
+    return std::ranges::all_of(
+      words_, [&plain](auto& word) { return plain.find(word) != std::string::npos; });
+  }
+
+  const wire::list_conversations& asked_;
+  std::vector<std::string> words_;
+};
 
 /// The data of a room and of the user's membership.
 struct listed_data {
@@ -156,7 +182,7 @@ void conversation_requests::read_all_that_expired(const waiting_request& x, conv
     if (!stored)
       return io_.refuse(x, ec::retry);
     auto& message = std::get<wire::message>(stored->body);
-    auto counts = std::holds_alternative<wire::content>(message.body);
+    auto counts = std::holds_alternative<wire::content>(message.body) && !message.apart;
     move_read_cursor(x, id, first - 1, message.ordinal - counts);
   });
 }
@@ -222,26 +248,36 @@ ec conversation_requests::apply(list_entry& of, const wire::change_conversation&
   return ec::unsupported;
 }
 
-/// Answers when it is durable, and shows all devices what has become of it.
-void conversation_requests::write_box(const waiting_request& x, conversation_id id) {
+void conversation_requests::put_box(effect& change, conversation_id id) {
   pushes_.before_change(id);
   auto& known = state_.list.at(id);
   known.box.stamp.digest = 0; // Devices may see this state, also if the next change undoes it.
-  effect change;
   change.put(keys::mailbox(state_.id, id), record::encode(known.box));
   known.box_dirty = false;
+}
+
+void conversation_requests::tell_devices(conversation_id id, session_id except) {
+  std::vector<std::pair<session_id, frame>> told;
+  for (auto& to : state_.devices)
+    if (to.who->session != except && to.cursors_loaded)
+      told.emplace_back(to.who->session,
+                        wire::encode_answer(0, describe_to(to, id, state_.list.at(id))));
+  if (told.empty())
+    return;
+  // As an answer from memory: more may have changed, and not be durable yet.
+  io_.commit({}, [this, told = std::move(told)] {
+    for (auto& [session, bytes] : told)
+      state_.out->answer(session, 0, bytes);
+  });
+}
+
+/// Answers when it is durable, and shows all devices what has become of it.
+void conversation_requests::write_box(const waiting_request& x, conversation_id id) {
+  effect change;
+  put_box(change, id);
   io_.commit_for(x, std::move(change), [this, x, id] {
     count_unread({id}, [this, x, id] {
-      std::vector<std::pair<session_id, frame>> told;
-      for (auto& to : state_.devices)
-        if (to.who->session != x.from->session && to.cursors_loaded)
-          told.emplace_back(to.who->session,
-                            wire::encode_answer(0, describe_to(to, id, state_.list.at(id))));
-      // As an answer from memory: more may have changed, and not be durable yet.
-      io_.commit({}, [this, told = std::move(told)] {
-        for (auto& [session, bytes] : told)
-          state_.out->answer(session, 0, bytes);
-      });
+      tell_devices(id, x.from->session);
       show_state(x, id);
     });
   });
@@ -307,7 +343,7 @@ void conversation_requests::decide(const waiting_request& x, const wire::list_co
     ask_for_page(body);
   else if (body.wants_cursor() && !going_on_)
     heads_.ask_all_again();
-  if (!knows_heads(body.tag)) {
+  if (!knows_heads(body.first_tag())) {
     waiting_.push_back(x);
     return;
   }
@@ -315,12 +351,12 @@ void conversation_requests::decide(const waiting_request& x, const wire::list_co
     return count_unread(not_counted({}, true), [this, x] { show_changes(x); });
   if (body.unread) // The filter needs the counts.
     return count_unread(
-      not_counted(body.tag, body.which != wire::conversation_list::shown),
+      not_counted(body.first_tag(), body.which != wire::conversation_list::shown),
       [this, x] { show_page(x, select(std::get<wire::list_conversations>(x.what.body))); });
   auto what = select(body);
   for (auto id : what.ids)
     state_.list.at(id).doubt_counts(state_.now.trusted());
-  auto counted = what.sums ? not_counted(body.tag, false) : what.ids;
+  auto counted = what.sums ? not_counted(body.first_tag(), false) : what.ids;
   count_unread(std::move(counted), [this, x, what = std::move(what)] { show_page(x, what); });
 }
 
@@ -350,14 +386,14 @@ bool conversation_requests::knows_heads(std::string_view tag) const {
 /// The first page needs all heads of its list, for the order and the sums. Further pages ask only
 /// for their own.
 void conversation_requests::ask_for_page(const wire::list_conversations& what) {
-  auto keeps_order =
-    state_.now.steady < order_kept_until_ && (tag_of_order_.empty() || tag_of_order_ == what.tag);
-  if (what.after && keeps_order && knows_heads(what.tag))
+  auto keeps_order = state_.now.steady < order_kept_until_
+                     && (tag_of_order_.empty() || tag_of_order_ == what.first_tag());
+  if (what.after && keeps_order && knows_heads(what.first_tag()))
     return heads_.ask_once(select(what).ids);
   order_kept_until_ = state_.now.steady + limits::list_order_kept;
-  tag_of_order_ = what.tag;
+  tag_of_order_ = what.first_tag();
   std::vector<conversation_id> all;
-  for_each_concerned(what.tag, [&all](auto id, auto&) { all.push_back(id); });
+  for_each_concerned(what.first_tag(), [&all](auto id, auto&) { all.push_back(id); });
   heads_.ask_once(all);
 }
 
@@ -379,10 +415,11 @@ conversation_requests::select(const wire::list_conversations& what) const {
                                        : sort_key{what.pinned, what.active, what.after};
   std::vector<sort_key> found;
   selection result;
+  list_filter filter{what};
   result.sums = what.which == list::shown;
-  for_each_concerned(what.tag, [&](conversation_id id, const list_entry& x) {
+  for_each_concerned(what.first_tag(), [&](conversation_id id, const list_entry& x) {
     if ((what.which != list::all && x.hidden() != (what.which == list::hidden))
-        || !passes_filters(x, what))
+        || !filter.passes(x))
       return;
     ++result.total;
     auto at = what.which == list::all ? sort_key{{}, {}, id}
@@ -424,8 +461,10 @@ void conversation_requests::show_page(const waiting_request& x, const selection&
       queries.push_back(query::of_row(keys::member(id, state_.id)));
   }
   io_.load(queries, [this, x, what, queries](const rows& found) {
-    complete_lasts(what, queries, found,
-                   [this, x, what](const rows& complete) { answer_page(x, what, complete); });
+    complete_lasts(what, queries, found, [this, x, what](const rows& complete) {
+      skip_asides(what, complete,
+                  [this, x, what](const rows& shown) { answer_page(x, what, shown); });
+    });
   });
 }
 
@@ -448,6 +487,33 @@ void conversation_requests::complete_lasts(const selection& what, const std::vec
       again.push_back(asked[at]);
     }
   }
+  replace_results(found, places, std::move(again), then);
+}
+
+/// Replaces each last record that is not shown by the last one that is.
+void conversation_requests::skip_asides(const selection& what, const rows& found,
+                                        const std::function<void(const rows&)>& then) {
+  std::vector<size_t> places;
+  std::vector<query> queries;
+  for (size_t i = 0; i < what.ids.size(); ++i) {
+    auto at = i * (found.results.size() / what.ids.size());
+    auto& last = found.results[at];
+    auto aside = last.empty() ? 0 : wire::peek_aside(last[0].value);
+    if (aside == 0)
+      continue;
+    auto id = what.ids[i];
+    auto seq = last_in_stays(state_.list.at(id).box, keys::seq_at_end(last[0].key.bytes()) - aside);
+    places.insert(places.end(), {at, at + 1});
+    queries.push_back({.range = keys::messages(id, 0, seq), .last = true});
+    queries.push_back(query::of_row(keys::hidden(id, state_.id, seq)));
+  }
+  replace_results(found, places, std::move(queries), then);
+}
+
+/// Reads the results at `places` anew from their leaders. If that fails, they stay as they are.
+void conversation_requests::replace_results(const rows& found, const std::vector<size_t>& places,
+                                            std::vector<query> again,
+                                            const std::function<void(const rows&)>& then) {
   if (again.empty())
     return then(found);
   auto replace = [complete = found, places, then](const rows& latest) mutable {
@@ -499,8 +565,9 @@ void conversation_requests::answer_page(const waiting_request& x, const selectio
 void conversation_requests::sum_up(const wire::list_conversations& asked,
                                    wire::conversations_page& page) const {
   page.badge = pushes_.badge();
-  for_each_concerned(asked.tag, [&](conversation_id, const list_entry& x) {
-    if (x.hidden() || x.unread() == 0 || !passes_filters(x, asked))
+  list_filter filter{asked};
+  for_each_concerned(asked.first_tag(), [&](conversation_id, const list_entry& x) {
+    if (x.hidden() || x.unread() == 0 || !filter.passes(x))
       return;
     (x.box.is_muted(state_.now.trusted()) ? page.muted_unread : page.unread) += x.unread();
     page.mentions += x.counted.mentions;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/base/rate_limit.hpp"
 #include "actors/core/inbox/delivery/conversation_heads.hpp"
 #include "actors/core/inbox/delivery/conversation_rests.hpp"
 #include "actors/core/inbox/delivery/list_changes.hpp"
@@ -25,6 +26,13 @@ public:
   void decide(const waiting_request& x, const wire::list_conversations& body);
   void decide(const waiting_request& x, const wire::change_conversation& body);
 
+  // Requests about all conversations (conversation_requests_wide.cpp).
+  void decide(const waiting_request& x, const wire::search_all& body);
+  void decide(const waiting_request& x, const wire::unread_threads& body);
+  void decide(const waiting_request& x, const wire::list_scheduled& body);
+  void decide(const waiting_request& x, const wire::read_all& body);
+  void decide(const waiting_request& x, const wire::query_rooms& body);
+
   /// All heads are known.
   void go_on();
 
@@ -46,11 +54,16 @@ private:
 
   bool must_ask() const noexcept;
 
+  /// Returns false if the request waits for heads, or was refused for its rate.
+  bool admits_wide(const waiting_request& x, bool needs_heads = true);
+
   /// Null if the request was refused, or waits until it is known how far that one goes.
   list_entry* entry_or_wait(const waiting_request& x, conversation_id id, seq_t named);
   void read_all_that_expired(const waiting_request& x, conversation_id id);
   void move_read_cursor(const waiting_request& x, conversation_id id, seq_t seq, ordinal_t ordinal);
   ec apply(list_entry& of, const wire::change_conversation& what) const;
+  void put_box(effect& change, conversation_id id);
+  void tell_devices(conversation_id id, session_id except);
   void write_box(const waiting_request& x, conversation_id id);
   void show_state(const waiting_request& x, conversation_id id);
 
@@ -69,6 +82,10 @@ private:
   void show_page(const waiting_request& x, const selection& what);
   void complete_lasts(const selection& what, const std::vector<query>& asked, const rows& found,
                       const std::function<void(const rows&)>& then);
+  void skip_asides(const selection& what, const rows& found,
+                   const std::function<void(const rows&)>& then);
+  void replace_results(const rows& found, const std::vector<size_t>& places,
+                       std::vector<query> again, const std::function<void(const rows&)>& then);
   void answer_page(const waiting_request& x, const selection& what, const rows& found);
   void sum_up(const wire::list_conversations& asked, wire::conversations_page& page) const;
 
@@ -82,6 +99,7 @@ private:
   std::vector<waiting_request> waiting_;
   std::chrono::microseconds order_kept_until_{};
   std::string tag_of_order_;
+  rate_limit wide_rate_;
   bool going_on_ = false;
 };
 

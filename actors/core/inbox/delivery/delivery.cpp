@@ -67,7 +67,7 @@ void delivery::on(const new_messages& x) {
     return;
   auto& [id, known] = *at;
   for (auto& message : x.what->messages) {
-    if (message.sender == state_.id && message.counter != 0)
+    if (message.sender == state_.id && message.counter != 0 && message.marks_read)
       cursors_.note_own(id, known, message.seq,
                         message.ordinal); // Also if the head was asked for meanwhile.
     known.own_upto += message.seq == known.own_upto + 1;

@@ -65,6 +65,7 @@ wire::conversation describe(conversation_id id, const list_entry& x) {
   result.muted_until = x.box.settings.muted_until;
   result.hidden = x.hidden();
   result.tags = views_of(x.box.tags);
+  result.picture = x.box.picture;
   result.sealed = x.box.sealed;
   result.unread_from = x.box.settings.unread_from;
   result.notify = x.box.settings.notify;

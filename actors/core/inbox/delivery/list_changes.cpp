@@ -47,15 +47,16 @@ uint64_t digest_of_row(const list_entry& x) {
   for (auto& tag : box.tags)
     tags += digest_of({}, tag);
   auto mentions = x.unread() == 0 ? 0 : x.counted.mentions;
-  std::array<uint64_t, 9> numbers{x.visible_head(),
-                                  box.read_seq,
-                                  x.unread(),
-                                  mentions,
-                                  box.joined,
-                                  box.left,
-                                  box.sealed,
-                                  static_cast<uint64_t>(box.since),
-                                  tags};
+  std::array<uint64_t, 10> numbers{x.visible_head(),
+                                   box.read_seq,
+                                   x.unread(),
+                                   mentions,
+                                   box.joined,
+                                   box.left,
+                                   box.sealed,
+                                   box.picture,
+                                   static_cast<uint64_t>(box.since),
+                                   tags};
   return digest_of(box.title, {reinterpret_cast<const char*>(numbers.data()), sizeof numbers}) | 1;
 }
 

@@ -8,7 +8,7 @@
 
 namespace parley::core {
 
-/// What has changed in a user's list since a cursor (docs/decisions/0076-changes-of-a-list.md).
+/// The changes of a user's list since a cursor (docs/decisions/0076-changes-of-a-list.md).
 /// Nothing is logged when a conversation changes: a request compares each entry with its stamp, and
 /// gives the next version of the list to each that differs.
 class list_changes {

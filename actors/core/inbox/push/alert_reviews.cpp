@@ -75,7 +75,8 @@ void alert_reviews::finish(conversation_id id, cause why, const rows& found) {
     return start(id, why);
   for (auto& [seq, message] :
        seen.messages) // Without a device online, nothing else tells of these.
-    if (message.sender == state_.id && message.counter != 0 && listed.box.left == 0)
+    if (message.sender == state_.id && message.counter != 0 && !message.apart
+        && listed.box.left == 0)
       cursors_.note_own(id, listed, seq, message.ordinal);
   auto& x = book_.at(id);
   auto crowded =

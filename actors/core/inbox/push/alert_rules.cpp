@@ -3,8 +3,10 @@
 #include "actors/core/inbox/delivery/mentions.hpp"
 #include "actors/core/timeline/gone_messages.hpp"
 #include "schema/codec.hpp"
+#include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/push.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 
@@ -27,6 +29,7 @@ enum excerpt_part : uint8_t {
   of_names,
   of_everybody,
   of_gone,
+  of_threads,
   of_members
 };
 
@@ -69,6 +72,7 @@ std::vector<query> conversation_excerpt::queries(conversation_id id, user_id use
                             {keys::hidden(id, user, unread, upto), limits::mentions_counted}};
   add_mention_queries(id, user, box.read_seq + 1, UINT64_MAX - 1, limits::mentions_counted, result);
   result.push_back(gone_behind(id, box.read_seq));
+  result.push_back({keys::followed(id, user, UINT64_MAX), limits::page_rows});
   if (now.uncounted && box.kind != wire::conversation_kind::direct)
     result.push_back({keys::members(id), limits::members_counted_for_push});
   return result;
@@ -86,6 +90,9 @@ conversation_excerpt::conversation_excerpt(const rows& found)
     if (auto member = record::decode<record::member>(x.value.bytes())) {
       is_member = member->left == 0;
       read = member->truly.read;
+      for (auto& y : found.results[of_threads])
+        if (auto own = record::decode<record::follower>(y.value.bytes()); own && own->following)
+          followed[~keys::seq_at_end(y.key.bytes())] = std::max(own->read, member->threads_read);
     }
   for (auto part : {of_recent, of_shown, of_ring, of_own})
     for (auto& x : found.results[part])
@@ -140,6 +147,17 @@ std::string_view alert_rules::why_none() const {
                                                           : "";
 }
 
+/// A reply that stands only in its thread has no rows for its mentions.
+bool alert_rules::mentions_user(const wire::message& x) const {
+  if (!x.apart)
+    return mentions_.contains(x.seq);
+  auto is_user = [this](std::string_view name) {
+    return normalize_name(name) == state_.account->name;
+  };
+  return std::ranges::any_of(std::get<wire::content>(x.body).extra->mentions, is_user)
+         && people_.is_among(x.sender, state_.privacy().mention);
+}
+
 std::string_view alert_rules::why_not(const wire::message& x) const {
   auto content = std::get_if<wire::content>(&x.body);
   if (auto why = why_none(); !why.empty())
@@ -156,7 +174,10 @@ std::string_view alert_rules::why_not(const wire::message& x) const {
     return "its 'alert' is none";
   if (after(x.time, limits::push_life) <= state_.now.trusted())
     return "it is older than a day";
-  if (counts_only_mentions() && !mentions_.contains(x.seq))
+  if (auto thread = seen_.followed.find(content->thread());
+      x.apart && (thread == seen_.followed.end() ? !mentions_user(x) : thread->second >= x.seq))
+    return "it stands only in a thread, which the user has read or does not follow";
+  if (counts_only_mentions() && !mentions_user(x))
     return crowded_
              ? "it has no mention that the user allows, and in so large a room only those by name notify"
              : "it has no mention that the user allows, and the user has set 'notify' to mentions";

@@ -36,6 +36,8 @@ public:
   seq_t read = 0; ///< As the room has it. It is ahead of the inbox if the user wrote while offline.
   std::map<seq_t, wire::message> messages;
   std::set<seq_t> hidden;
+  std::map<seq_t, seq_t>
+    followed; ///< The roots of the newest followed threads, and how far each is read.
   std::map<seq_t, record::mention> by_name; ///< The unread mentions of the user ...
   std::map<seq_t, record::mention> of_all;  ///< ... and of all members.
   std::vector<row> gone;                    ///< See core/timeline/gone_messages.hpp.
@@ -55,6 +57,7 @@ public:
   std::string_view why_not(const wire::message& x) const;
 
 private:
+  bool mentions_user(const wire::message& x) const;
   struct pick {
     record::alert_kind kind = record::alert_kind::withdrawal;
     seq_t seq = 0;

@@ -24,6 +24,22 @@ void note_orphaned(room_state& room, room_log& log, seq_t owner_left) {
   log.put_conversation();
 }
 
+/// Returns true if members are left, with whom a task goes on.
+bool add_lists_behind(room_state& room, room_log& log, user_id after, record::outbox& row) {
+  auto& all = room.members.members();
+  auto at = all.upper_bound(after);
+  for (; at != all.end() && (at->second.left != 0 || row.members.size() < limits::renamed_members);
+       ++at)
+    if (at->second.left == 0)
+      row.members.push_back(listed_as(room, at->first, room.conversation->title));
+  if (at == all.end())
+    return false;
+  if (!std::exchange(room.conversation->listed_upto, row.members.back().user))
+    log.put_task({room.now.trusted() + 1, lists_task, {record::task_kind::lists}});
+  log.put_conversation();
+  return true;
+}
+
 } // namespace
 
 seq_t store_member_event(room_state& room, room_log& log, const origin& from, wire::event what,
@@ -197,7 +213,8 @@ void change_conversation(room_state& room, room_log& log, const waiting_request&
 
 bool can_tell_all_lists(const room_state& room, room_log& log, const waiting_request& x,
                         std::string_view change) {
-  if (room.members.size() <= limits::renamed_members)
+  if (room.members.size() <= limits::renamed_members
+      || room.rules.format >= record::format_with_additions)
     return true;
   log.refuse(x, ec::too_many_members,
              std::string{change} + " while it has at most "
@@ -230,10 +247,27 @@ outbox_added news_for_all_lists(room_state& room, room_log& log, const origin& f
   log.put_conversation();
   auto seq = log.store(from, 0, std::move(what)).seq;
   outbox_added news{{room.id, seq, room.conversation->kind, {}}, {}, 0};
-  for (auto& [user, member] : room.members.members())
-    if (member.left == 0)
-      news.row.members.push_back(listed_as(room, user, room.conversation->title));
+  news.pending = add_lists_behind(room, log, {}, news.row);
   return news;
+}
+
+void tell_further_lists(room_state& room, room_log& log) {
+  auto after = std::exchange(room.conversation->listed_upto, {});
+  if (!after)
+    return;
+  record::outbox row{room.id, log.next_version(), room.conversation->kind, {}};
+  row.as_of = room.head;
+  if (!add_lists_behind(room, log, after, row))
+    log.put_conversation();
+  if (!row.members.empty())
+    log.put_outbox({std::move(row), {}, 0});
+}
+
+void set_picture(room_state& room, room_log& log, user_id by, std::string_view bytes) {
+  room.conversation->picture = bytes.empty() ? 0 : room.head + 1;
+  room.conversation->pictured_by = bytes.empty() ? user_id{} : by;
+  log.rows().put(keys::room_picture(room.id),
+                 bytes.empty() ? frame{} : record::encode(record::picture{std::string{bytes}}));
 }
 
 void change_in_all_lists(room_state& room, room_log& log, const waiting_request& x,

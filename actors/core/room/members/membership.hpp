@@ -60,8 +60,8 @@ bool may_have_titled(const record::conversation& x, user_id user);
 void change_conversation(room_state& room, room_log& log, const waiting_request& x,
                          wire::event what);
 
-/// Whether the room is small enough to change what each member's list has a copy of. Refuses the
-/// request if not; `change` names it.
+/// Whether the room can change what each member's list has a copy of. Before format 12 only a small
+/// one can. Refuses the request if not; `change` names it.
 bool can_tell_all_lists(const room_state& room, room_log& log, const waiting_request& x,
                         std::string_view change);
 
@@ -72,9 +72,15 @@ void refuse_too_many_to_seal(const room_state& room, room_log& log, const waitin
 /// A member has written a sealed message, so the member's commits count against no limit any more.
 void forget_commits(room_state& room, room_log& log, user_id writer);
 
-/// Writes the conversation's row and the event. Returns the news for the lists of all members.
+/// Writes the conversation's row and the event. Returns the news for the lists of the members.
+/// In a large room these are the first ones, and a task calls tell_further_lists().
 outbox_added news_for_all_lists(room_state& room, room_log& log, const origin& from,
                                 wire::event what);
+
+void tell_further_lists(room_state& room, room_log& log);
+
+/// Empty bytes remove the room's picture. The event of the change is to be stored next.
+void set_picture(room_state& room, room_log& log, user_id by, std::string_view bytes);
 
 /// Like change_conversation(), for such a change. Answers when the lists have it.
 void change_in_all_lists(room_state& room, room_log& log, const waiting_request& x,

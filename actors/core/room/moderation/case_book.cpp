@@ -94,19 +94,8 @@ void case_book::flag(const stored_message& x, std::string words) {
 
 /// The event has no names and no words, so that erasing need not find it.
 void case_book::tell_webhooks(event_type type, seq_t seq, const record::report_case& x) {
-  if (!room_.hooks || room_.rules.format < record::format_with_policy)
-    return;
-  auto time = static_cast<time_us>(log_.next_version(0));
-  auto source = source_of_reports(room_.id);
-  auto bytes = encode(stored_event{type, time, event_facts_of(room_.id, seq, x, room_.tenant)});
-  auto tags = room_.conversation ? room_.conversation->tags : std::vector<std::string>{};
-  for (auto& hook : room_.hooks->all)
-    if (hook.wants(type) && hook.covers(room_.id) && hook.covers_tenant(room_.tenant)
-        && hook.covers_tags(tags) && hook.user_ids.empty()) {
-      log_.rows().put(keys::person_event(source, hook.id, time), bytes);
-      log_.building().reports.push_back(
-        {same_bits<event_source>(source), {.webhook = hook.id, .since = time}});
-    }
+  if (room_.rules.format >= record::format_with_policy)
+    log_.tell_webhooks(type, event_facts_of(room_.id, seq, x, room_.tenant));
 }
 
 void case_book::remember(seq_t seq, const record::report_case& x) {

@@ -128,6 +128,7 @@ void conversation_end::erase_rows(const rows& found) {
 void conversation_end::erase_own_row() {
   auto& rows = log_.rows();
   room_.listed.follow(room_.id, record::conversation{}, room_.rules.format, rows);
+  room_.ordered.follow(room_.id, {}, rows);
   if (room_.timer() != 0)
     rows.erase(keys::timer(room_.id, room_.timer()));
   rows.erase(log_.tenant_entry());

@@ -122,6 +122,14 @@ void forget_earlier_titles(room_state& room, room_log& log) {
   log.put_conversation();
 }
 
+void forget_picture(room_state& room, room_log& log, const origin& by) {
+  set_picture(room, log, {}, {});
+  if (auto news = news_for_all_lists(room, log, by, {wire::event_kind::picture_changed, {}});
+      !news.row.members.empty())
+    log.put_outbox(std::move(news));
+  log.flush();
+}
+
 void say_farewell(room_state& room, room_log& log, user_id other, user_id gone) {
   record::outbox row{room.id, room.relation.next_version(), wire::conversation_kind::direct, {}};
   row.contacts = {{other, farewell_of(gone, room.now.wall)}};
@@ -201,6 +209,8 @@ void forget_words(room_state& room, room_log& log, const record::wipe& what) {
     if (room.is_direct() && what.since == 0 && room.members.find(user) != nullptr)
       forget_knock(room, log, user); // Its message may have expired.
     auto& x = room.conversation;
+    if (x && x->pictured_by == user)
+      forget_picture(room, log, on_behalf_of(what.by));
     if (!x || x->titled_at < what.since)
       continue;
     if (x->titled_by == user)

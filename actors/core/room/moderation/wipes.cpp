@@ -1,5 +1,6 @@
 #include "actors/core/room/moderation/wipes.hpp"
 
+#include "actors/core/room/additions/scheduled_messages.hpp"
 #include "actors/core/room/moderation/forgetting.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
 #include "actors/core/room/timeline/find_place.hpp"
@@ -74,6 +75,8 @@ void wipes::begin(walk& x) {
     return;
   if (what.forget) // First, so that nothing is written behind the walk.
     forget_member(room_, log_, what.users.front());
+  if (what.forget || what.all_words)
+    erase_timers_of(room_, log_, reads_, what);
   auto read = [this](auto queries, auto then) { reads_.load(std::move(queries), std::move(then)); };
   find_time(read, room_.id, room_.first(), room_.committed_head, what.since,
             [&x](seq_t first) { x.next = first; });

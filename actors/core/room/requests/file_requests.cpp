@@ -2,6 +2,8 @@
 
 #include "actors/core/room/timeline/file_names.hpp"
 #include "schema/codec.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits/files.hpp"
 
 namespace parley::core {
 
@@ -20,6 +22,8 @@ file_requests::file_requests(room_state& room, room_log& log, lookups& reads)
 }
 
 void file_requests::decide(const waiting_request& x, const wire::get_file& body) {
+  if (body.picture)
+    return show_picture(x, body);
   find_file(x, {body.seq, body.index, body.thumbnail},
             [this, x, body](const wire::file& file, shard_id home) {
               if (body.about)
@@ -35,6 +39,37 @@ void file_requests::decide(const waiting_request& x, const wire::keep_file& body
               room_.out->inboxes.push_back(
                 {x.from->user, take_file{{x.from->session, x.what.number}, ref_of(file), home}});
             });
+}
+
+/// The picture of a room or of a link preview is a row, and not a user's file.
+void file_requests::show_picture(const waiting_request& x, const wire::get_file& body) {
+  auto of_room = body.seq == room_.conversation->picture;
+  if (!room_.sees(*x.from, body.seq)
+      && !(of_room && (room_.participant(x.from->user) || room_.is_read_by(*x.from))))
+    return log_.refuse(x, ec::unknown_file);
+  auto show = [this, x, body](const rows& found) {
+    auto picture = found.results[0].empty() || !found.results[1].empty()
+                     ? std::nullopt
+                     : record::decode<record::picture>(found.results[0][0].value.bytes());
+    if (!picture)
+      return log_.refuse(x, ec::unknown_file);
+    std::string_view bytes = picture->bytes;
+    auto offset = std::min<uint64_t>(body.offset, bytes.size());
+    if (!body.about)
+      return log_.answer(
+        x, wire::file_piece{bytes.size(), offset, bytes.substr(offset, limits::file_piece_bytes)});
+    sha256 hash;
+    hash.feed(bytes);
+    log_.answer(
+      x,
+      wire::file_piece{
+        bytes.size(), 0, {}, {"picture", wire::picture_type(bytes), bytes.size(), hash.finish()}});
+  };
+  reads_.load_for(
+    x,
+    {query::of_row(of_room ? keys::room_picture(room_.id) : keys::picture(room_.id, body.seq)),
+     query::of_row(keys::hidden(room_.id, x.from->user, body.seq))},
+    show);
 }
 
 /// `then` gets the file of a message that the user sees, and the shard whose nodes have it.

@@ -22,6 +22,7 @@ private:
     bool thumbnail = false;
   };
 
+  void show_picture(const waiting_request& x, const wire::get_file& body);
   void find_file(const waiting_request& x, place at,
                  std::function<void(const wire::file&, shard_id)> then);
 

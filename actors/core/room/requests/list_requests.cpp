@@ -24,6 +24,7 @@ void list_requests::decide(const waiting_request& x, const wire::get_room&) {
     return log_.refuse(x, ec::not_member);
   auto shown = room_of(room_.id, *room_.conversation, x.from->is_service());
   shown.data = room_.conversation->data;
+  shown.threads_apart = room_.type() != nullptr && room_.type()->threads_apart;
   shown.tenant = x.from->is_service() ? room_.tenant : std::string_view{};
   shown.can = names_in(permissions, room_.can(*x.from));
   if (room_.allows(*x.from, permission::see_members) != ec::none)

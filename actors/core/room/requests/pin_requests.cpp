@@ -27,8 +27,7 @@ void pin_requests::decide(const waiting_request& x, const wire::pin_message& bod
 }
 
 void pin_requests::pin(const waiting_request& x, seq_t seq) {
-  auto of = subjects_.find(seq);
-  if (of == nullptr || of->is != subject::message || !room_.may_refer_to(*x.from, seq))
+  if (subjects_.message_for(*x.from, seq) == nullptr)
     return log_.refuse(x, ec::unknown_message);
   auto& pins = room_.conversation->pins;
   std::erase_if(pins, [this](seq_t other) { return !room_.keeps(other); });

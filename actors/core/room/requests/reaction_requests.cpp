@@ -25,7 +25,8 @@ void reaction_requests::read_after(const waiting_request& x, user_id after,
     size_t bytes = 0;
     for (auto& row : page) {
       auto seen = seen_by(*x.from, body.seq, row);
-      if (seen.with.empty())
+      body.votes ? seen.with.clear() : seen.chosen.clear();
+      if (seen.with.empty() && seen.chosen.empty())
         continue;
       if (found.size() == rows_of_page(body.limit) || bytes > limits::page_bytes / 2)
         return answer(x, found, true);
@@ -46,6 +47,8 @@ record::reacted reaction_requests::seen_by(const origin& reader, seq_t message,
   auto all = record::decode<record::reacted>(stored.value.bytes()).value_or(record::reacted{});
   auto view = room_.view_of(reader);
   record::reacted result;
+  if (all.voted <= visible_end(view, room_.head))
+    result.chosen = std::move(all.chosen);
   for (size_t i = 0; i < all.with.size(); ++i)
     if (auto at = all.records[i]; at != 0 ? is_in_stay(view, at) : sees_all_from(view, message)) {
       result.with.push_back(std::move(all.with[i]));
@@ -59,8 +62,8 @@ void reaction_requests::answer(const waiting_request& x, const std::vector<react
                                bool more) {
   std::vector<query> records;
   for (auto& one : found)
-    if (auto seq = one.seen.records.front(); room_.members.find(one.user) == nullptr)
-      records.push_back({keys::messages(room_.id, seq, seq)});
+    if (auto& seqs = one.seen.records; !seqs.empty() && room_.members.find(one.user) == nullptr)
+      records.push_back({keys::messages(room_.id, seqs.front(), seqs.front())});
   reads_.load_for(x, std::move(records), [this, x, found, more](const rows& read) {
     std::map<user_id, std::string_view> services;
     for (auto& result : read.results)
@@ -73,7 +76,7 @@ void reaction_requests::answer(const waiting_request& x, const std::vector<react
       auto member = room_.members.find(one.user);
       page.reactions.push_back(
         {one.user, member != nullptr ? std::string_view{member->name} : services[one.user],
-         views_of(one.seen.with)});
+         views_of(one.seen.with), one.seen.chosen});
     }
     log_.answer(x, std::move(page));
   });

@@ -1,10 +1,13 @@
 #include "actors/core/room/requests/revision_requests.hpp"
 
+#include "actors/core/room/additions/annotations.hpp"
+#include "actors/core/room/additions/polls.hpp"
 #include "actors/core/room/members/direct_chat.hpp"
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
 #include "actors/core/room/timeline/search_index.hpp"
 #include "schema/client/body_digest.hpp"
+#include "schema/client/content.hpp"
 #include "schema/client/mentions.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
@@ -128,7 +131,7 @@ void revision_requests::revise(const waiting_request& x, const wire::revise& bod
   }
   results_.store(x, body.counter, digest, std::move(what),
                  room_.members.current(from.user) != nullptr || from.is_service(),
-                 judged.rewritten != nullptr);
+                 judged.rewritten != nullptr, of.apart);
   if (takes_back)
     log_.flush(); // What is redacted weighs enough for an append.
 }
@@ -151,6 +154,12 @@ bool revision_requests::recall_by_order(const origin& by, std::span<const seq_t>
   for (auto target : targets) {
     if (!redaction_.can_redact(target))
       continue;
+    if (subjects_.find(target)->is == subject::vote) {
+      redaction_.redact(target, {});
+      erase_vote(room_, log_, subjects_, target);
+      log_.flush_if_complete();
+      continue;
+    }
     if (!subjects_.find(target)->now.edits.empty())
       log_.flush(); // The rows of its edits may weigh enough for an append.
     redaction_.mark_gone(target);
@@ -184,8 +193,11 @@ complaint revision_requests::edit(const origin& from, wire::revision& what, subj
   if (auto code = checks_.may_name(from.user, what.content); code != ec::none)
     return code;
   put_terms(room_, log_, what.target, what.content);
+  if (wire::first_link(what.content.body) != wire::first_link(before.content().body))
+    remove_annotation(room_, log_, from, what.target, of, wire::link_preview);
   put_naming(room_, log_, from.user, what.content);
-  move_mentions(from.user, before.content(), what, silent);
+  if (!of.apart)
+    move_mentions(from.user, before.content(), what, silent);
   if (room_.is_sealed())
     forget_commits(room_, log_, from.user);
   of.now.edits.push_back(room_.head + 1);
@@ -286,13 +298,7 @@ ec revision_requests::react(const origin& from, wire::revision& what, subject& o
     if (counted->count == 0)
       all.erase(counted);
   }
-  auto at = keys::reacted(room_.id, what.target, from.user);
-  if (with.empty())
-    log_.rows().erase(at);
-  else
-    log_.rows().put(at, record::encode(mine.now));
-  mine.last_append = log_.last();
-  mine.last_used = room_.now.steady;
+  subjects_.write({what.target, from.user});
   return ec::none;
 }
 

@@ -87,21 +87,32 @@ void send_requests::store(const waiting_request& x, const wire::send& body, as_s
   put_terms(room_, log_, room_.head + 1, body.content);
   if (has_shut_view() || room_.relation.blocked())
     look_after_views(x, body.content);
+  auto apart = room_.keeps_apart(body.content);
   if (extra != nullptr) {
     if (room_.is_sealed())
       forget_commits(room_, log_, x.from->user);
-    put_mentions(*x.from, *extra);
+    if (!apart)
+      put_mentions(*x.from, *extra);
     put_naming(room_, log_, x.from->user, body.content);
     if (extra->thread != 0) {
       threads_.add_reply(*x.from, body.content);
       threads_.forget_some();
     }
   }
-  away_.note(*x.from, body.content);
+  if (!apart)
+    away_.note(*x.from, body.content);
+  if (room_.rules.previews && x.confirms.version == 0) // A broadcast would fetch for each user.
+    ask_for_preview(body.content);
   notes_.on_message(*x.from, body.content);
   auto expires = room_.conversation->is_disappearing() ? log_.put_expiry(x.from->user) : 0;
   results_.store(x, body.counter, digest, as_stored(*x.from, body.content, expires), true,
-                 rewritten);
+                 rewritten, apart);
+}
+
+void send_requests::ask_for_preview(const wire::content& x) {
+  auto link = x.is_text() ? wire::first_link(x.body) : "";
+  if (!link.empty() && room_.rules.format >= record::format_with_additions)
+    log_.building().previews.push_back({room_.id, room_.head + 1, room_.tenant, std::string{link}});
 }
 
 /// Returns why the sender may not send what stands around this content.
@@ -109,6 +120,8 @@ complaint send_requests::check_extra(const origin& from, const wire::content& x)
   auto& extra = *x.extra;
   if (extra.reply_to != 0 && !room_.may_refer_to(from, extra.reply_to))
     return ec::unknown_message;
+  if (extra.poll && room_.is_live())
+    return {ec::forbidden, "a live room stores nothing, so it has no polls"};
   if (extra.mention_all && !room_.may_mention_all(from))
     return {ec::forbidden, lack_of(permissions, permission::mention_all)};
   if (extra.thread != 0)

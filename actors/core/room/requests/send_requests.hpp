@@ -65,6 +65,7 @@ private:
 
   void store(const waiting_request& x, const wire::send& body, as_sent sent);
   complaint check_extra(const origin& from, const wire::content& x);
+  void ask_for_preview(const wire::content& x);
   bool passes_hook(const waiting_request& x, const wire::send& body);
   bool has_shut_view() const noexcept;
   bool is_welcome(const origin& from, user_id to) const;

@@ -18,6 +18,7 @@ constexpr std::string_view has_no_owner = "a managed room has no owner";
 permission permission_for(const wire::change_room& x) {
   switch (x.what) {
     case wire::room_change::title:
+    case wire::room_change::picture:
       return permission::rename;
     case wire::room_change::announcement:
       return permission::announce;
@@ -84,6 +85,9 @@ void settings_requests::decide(const waiting_request& x, const wire::change_room
   switch (body.what) {
     case wire::room_change::title:
       return rename(x, judged.text);
+    case wire::room_change::picture:
+      set_picture(room_, log_, x.from->user, body.text);
+      return change_in_all_lists(room_, log_, x, {wire::event_kind::picture_changed, {}});
     case wire::room_change::transfer:
       return offer(x, body.text);
     case wire::room_change::announcement:

@@ -9,8 +9,9 @@
 
 namespace parley::core {
 
-thread_requests::thread_requests(room_state& room, room_log& log, lookups& reads, threads& all)
-    : room_(room), log_(log), reads_(reads), threads_(all) {
+thread_requests::thread_requests(room_state& room, room_log& log, lookups& reads, threads& all,
+                                 push_notes& notes)
+    : room_(room), log_(log), reads_(reads), threads_(all), notes_(notes) {
   // nop
 }
 
@@ -19,8 +20,23 @@ bool thread_requests::ready(const waiting_request& x, const wire::change_thread&
 }
 
 void thread_requests::decide(const waiting_request& x, const wire::change_thread& body) {
+  if (body.root == 0 && body.what == wire::thread_change::read)
+    return read_all(x, body.read);
   change(x, body);
   threads_.forget_some();
+}
+
+void thread_requests::read_all(const waiting_request& x, seq_t upto) {
+  auto found = room_.members.find(x.from->user);
+  if (found == nullptr)
+    return log_.refuse(x, ec::not_member);
+  upto = std::min(upto, visible_end(*found, room_.committed_head));
+  if (auto member = *found; member.threads_read < upto) {
+    member.threads_read = upto;
+    room_.members.put(x.from->user, member, log_.rows());
+    notes_.on_hidden(x.from->user);
+  }
+  log_.answer(x, wire::thread{.conversation = room_.id, .read = upto});
 }
 
 void thread_requests::change(const waiting_request& x, const wire::change_thread& body) {
@@ -37,6 +53,8 @@ void thread_requests::change(const waiting_request& x, const wire::change_thread
   else
     now = {body.following && !now.following ? end : now.read, body.following, !body.following};
   threads_.put_follower(body.root, user, now);
+  if (now != before && room_.type() != nullptr && room_.type()->threads_apart)
+    notes_.on_hidden(user); // Devices may show a notification of a reply.
   wire::thread shown{room_.id, body.root, 0, 0, now.read, 0, now.following};
   count(x, {shown}, [this, x, is_news = now != before](std::vector<wire::thread> counted) {
     log_.answer(x, counted.front());
@@ -61,6 +79,8 @@ void thread_requests::decide(const waiting_request& x, const wire::list_threads&
     }
     auto next = found.results[0].size() == limit && room_.keeps(root) ? root : 0;
     count(x, std::move(followed), [this, x, next](std::vector<wire::thread> counted) {
+      if (std::get<wire::list_threads>(x.what.body).unread)
+        std::erase_if(counted, [](const wire::thread& one) { return one.unread == 0; });
       log_.answer(x, wire::threads_page{std::move(counted), next});
     });
   });
@@ -70,7 +90,9 @@ void thread_requests::count(const waiting_request& x, std::vector<wire::thread> 
                             std::function<void(std::vector<wire::thread>)> then) {
   auto view = room_.view_of(*x.from);
   std::vector<query> queries;
+  auto member = room_.members.find(x.from->user);
   for (auto& one : some) {
+    one.read = std::max(one.read, member != nullptr ? member->threads_read : 0);
     queries.push_back(sees_all_from(view, one.root)
                         ? query::of_row(keys::revised(room_.id, one.root))
                         : replies_in_view(room_, view, one.root, 0));

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/room/timeline/push_notes.hpp"
 #include "actors/core/room/timeline/threads.hpp"
 
 #include <functional>
@@ -10,7 +11,7 @@ namespace parley::core {
 /// The threads that a user follows, and how far the user has read them.
 class thread_requests {
 public:
-  thread_requests(room_state& room, room_log& log, lookups& reads, threads& all);
+  thread_requests(room_state& room, room_log& log, lookups& reads, threads& all, push_notes& notes);
 
   bool ready(const waiting_request& x, const wire::change_thread& body);
 
@@ -18,6 +19,7 @@ public:
   void decide(const waiting_request& x, const wire::list_threads& body);
 
 private:
+  void read_all(const waiting_request& x, seq_t upto);
   void change(const waiting_request& x, const wire::change_thread& body);
 
   /// Completes threads that have only their root and the user's part.
@@ -28,6 +30,7 @@ private:
   room_log& log_;
   lookups& reads_;
   threads& threads_;
+  push_notes& notes_;
 };
 
 } // namespace parley::core

@@ -32,6 +32,8 @@ edited_message::edited_message(frame first, frame last_edit)
 
 complaint edited_message::check(const wire::revision& edit) const {
   auto& x = edit.content;
+  if (x.as_poll() != nullptr || now_.as_poll() != nullptr)
+    return {ec::malformed, "a poll cannot be edited, and an edit cannot add one"};
   if (x.thread() != 0 && x.thread() != now_.thread())
     return {ec::malformed, "an edit cannot move a message into a thread"};
   if (x.extra && x.extra->mention_all && !(now_.extra && now_.extra->mention_all))

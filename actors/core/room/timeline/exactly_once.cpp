@@ -93,12 +93,14 @@ bool exactly_once::has_digest(user_id user, uint64_t name, uint64_t digest) {
 }
 
 void exactly_once::store(const waiting_request& x, uint64_t counter, uint64_t digest,
-                         decltype(wire::message::body) body, bool seen, bool rewritten) {
+                         decltype(wire::message::body) body, bool seen, bool rewritten,
+                         bool apart) {
   auto& now = room_.now;
   auto change = std::get_if<wire::revision>(&body);
   auto content = change != nullptr ? &change->content : std::get_if<wire::content>(&body);
   auto expires = content != nullptr ? content->expires() : 0;
-  auto& stored = log_.store(*x.from, counter, std::move(body));
+  auto& stored =
+    log_.store(*x.from, counter, std::move(body), 0, apart ? shown_in::thread : shown_in::timeline);
   auto seq = stored.seq;
   if (x.read_at.count() != 0)
     room_.trace(passed::received, *x.from, seq, now.wall - (now.steady - x.read_at).count());
@@ -106,7 +108,7 @@ void exactly_once::store(const waiting_request& x, uint64_t counter, uint64_t di
   if (!seen)
     seq = 0;
   remember(*x.from,
-           {0, counter, seq, stored.ordinal, room_.last_time, digest, ec::none, rewritten});
+           {0, counter, seq, stored.ordinal, room_.last_time, digest, ec::none, rewritten, apart});
   log_.answer(x, wire::sent{room_.id, seq, room_.last_time, false, expires, rewritten});
 }
 

@@ -94,7 +94,7 @@ void named_results::add(const origin& from, record::client_id result) {
   auto& pending = log_.building();
   auto row = keys::named_result(room_.id, user, day_of(room_.now.trusted()), result.counter);
   pending.what.put(row, record::encode({&result, 1}));
-  if (result.seq != 0) {
+  if (result.seq != 0 && !result.apart) {
     record::client_id last{0, 0, result.seq, result.ordinal, result.time};
     pending.what.put(keys::client_id(room_.id, user, from.sender(), 0), record::encode({&last, 1}));
   }

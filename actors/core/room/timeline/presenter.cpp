@@ -78,6 +78,8 @@ void presenter::present_rows(const waiting_request& x, const stored_page& page, 
     }
     if (next.now.replies != 0 && !sees_all_from(view, seq))
       next.replies = ask(replies_in_view(room_, view, seq, seq));
+    if (next.now.tally.voters != 0)
+      next.vote = ask(query::of_row(keys::reacted(room_.id, seq, x.from->user)));
     items.push_back(std::move(next));
   }
   reads_.load_for(x, std::move(queries),
@@ -98,7 +100,11 @@ std::vector<row> presenter::finish(const origin& reader, const std::vector<item>
     frame last_edit;
     if (x.last_edit && !found.results[*x.last_edit].empty())
       last_edit = found.results[*x.last_edit].front().value;
-    x.stored.value = present(x.stored.value, x.now, last_edit);
+    record::reacted own;
+    if (x.vote && !found.results[*x.vote].empty())
+      own =
+        record::decode<record::reacted>(found.results[*x.vote].front().value.bytes()).value_or(own);
+    x.stored.value = present(x.stored.value, x.now, last_edit, own.chosen);
     bytes += x.stored.value.size_bytes();
     if (bytes > limits::page_bytes && !result.empty())
       break;

@@ -37,6 +37,7 @@ private:
     record::revised now{};
     std::optional<size_t> last_edit{};
     std::optional<size_t> replies{};
+    std::optional<size_t> vote{};
   };
 
   std::vector<row> finish(const origin& reader, const std::vector<item>& items,

@@ -147,8 +147,8 @@ bool redaction::can_redact(seq_t target) {
 }
 
 void redaction::mark_gone(seq_t target) {
-  if (subjects_.find(target)->is != subject::message
-      || room_.rules.format < record::format_with_gone_messages)
+  if (auto of = subjects_.find(target); of->is != subject::message || of->apart
+                                        || room_.rules.format < record::format_with_gone_messages)
     return;
   auto at = keys::gone(room_.id, target);
   log_.put_again(at, record::encode(record::counter{rows_->gone[at] |= gone_bit(target)}));
@@ -158,6 +158,8 @@ void redaction::redact(seq_t target, wire::tombstone left) {
   auto& of = *subjects_.find(target);
   erase_words(target, left);
   log_.note_revision();
+  if (std::ranges::any_of(of.now.annotations, &record::annotation::picture))
+    log_.rows().erase(keys::picture(room_.id, target));
   if (of.is == subject::message && (left.by != 0 || !of.now.empty())) {
     of.now = {{}, left.by, {}, of.now.replies, of.now.last_reply};
     subjects_.write(target);
@@ -199,6 +201,9 @@ void redaction::erase_words(seq_t target, wire::tombstone left) {
     changed.insert(at);
   }
   erase_terms(room_, log_, target, texts);
+  if (!files.empty())
+    for (auto term : file_terms(wire::file_filter::any))
+      log_.rows().erase(keys::posting(room_.id, term, target));
   for (auto& row : rows.reacted[target]) {
     log_.rows().erase(row.key);
     log_.flush_if_complete();

@@ -2,6 +2,9 @@
 
 #include "actors/core/timeline/retention.hpp"
 #include "schema/codec.hpp"
+#include "schema/id_text.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits/additions.hpp"
 #include "schema/limits/messages.hpp"
 #include "schema/limits/requests.hpp"
 #include "schema/rows/message_row.hpp"
@@ -39,23 +42,88 @@ pending_append& room_log::building() {
 }
 
 stored_message& room_log::store(const origin& from, uint64_t counter,
-                                decltype(wire::message::body) body, time_us at) {
+                                decltype(wire::message::body) body, time_us at, shown_in where) {
   auto& pending = building();
-  room_.ordinal += std::holds_alternative<wire::content>(body);
+  room_.ordinal += std::holds_alternative<wire::content>(body) && where == shown_in::timeline;
+  room_.aside = where == shown_in::nowhere ? room_.aside + 1 : 0;
   room_.last_time = std::max(room_.last_time, at != 0 ? at : room_.now.wall);
   if (room_.conversation->first_time == nothing_left) {
     room_.conversation->first_time = room_.last_time;
     put_conversation();
   }
+  if (has_labels(*room_.conversation) && where != shown_in::nowhere)
+    plan_reorder();
   room_.members.note_change(pending.what);
   auto seq = ++room_.head;
   auto bytes =
     wire::encode_answer(0, wire::message{room_.id, seq, room_.ordinal, room_.last_time, from.user,
-                                         from.name, from.sender(), counter, std::move(body)});
+                                         from.name, from.sender(), counter, std::move(body),
+                                         room_.aside, where == shown_in::thread});
   pending.bytes_to_come += bytes.size_bytes();
   expect_burst(pending.messages);
-  return pending.messages.emplace_back(stored_message{
-    seq, room_.ordinal, room_.last_time, from.user, from.sender(), counter, std::move(bytes)});
+  return pending.messages.emplace_back(
+    stored_message{seq, room_.ordinal, room_.last_time, from.user, from.sender(), counter,
+                   std::move(bytes), where == shown_in::timeline});
+}
+
+void room_log::store_aside(const origin& from, wire::event what) {
+  what.kind = wire::event_kind::data_changed;
+  store(from, 0, std::move(what), room_.last_time, shown_in::nowhere);
+  note_revision();
+}
+
+/// A room that was quiet moves at once, and a busy one after the lag.
+void room_log::plan_reorder() {
+  constexpr std::chrono::microseconds lag = limits::room_order_lag;
+  auto& row = *room_.conversation;
+  if (row.reorders || row.active == room_.last_time
+      || room_.rules.format < record::format_with_additions)
+    return;
+  if (room_.last_time >= row.active + lag.count() && !room_.is_importing())
+    return reorder();
+  row.reorders = true;
+  std::ignore = timers().add(
+    {room_.now.trusted() + lag.count(), order_task, {record::task_kind::order}}, rows());
+  put_conversation();
+}
+
+void room_log::reorder() {
+  auto& row = *room_.conversation;
+  row.active = room_.last_time != 0 ? room_.last_time : row.created;
+  row.reorders = false;
+  put_conversation();
+}
+
+void room_log::tell_webhooks(event_type type, facts what, user_id about) {
+  if (!room_.hooks)
+    return;
+  auto time = static_cast<time_us>(next_version(0));
+  auto source = source_of_reports(room_.id);
+  auto bytes = encode(stored_event{type, time, std::move(what)});
+  auto tags = room_.conversation ? room_.conversation->tags : std::vector<std::string>{};
+  for (auto& hook : room_.hooks->all)
+    if (hook.wants(type) && hook.covers(room_.id) && hook.covers_tenant(room_.tenant)
+        && hook.covers_tags(tags) && (about ? hook.covers(about) : hook.user_ids.empty())) {
+      rows().put(keys::person_event(source, hook.id, time), bytes);
+      building().reports.push_back(
+        {same_bits<event_source>(source), {.webhook = hook.id, .since = time}});
+    }
+}
+
+void room_log::tell_webhooks(event_type type, std::string_view user, facts what) {
+  what.insert(what.begin(), {fact{"user", user}, fact{"conversation", in_hex(room_.id)}});
+  if (!room_.tenant.empty())
+    what.emplace_back("tenant", room_.tenant);
+  tell_webhooks(type, std::move(what), user_of(user));
+}
+
+frame room_log::take_answer() {
+  auto& parcels = building().answers;
+  auto result = std::move(parcels.back().frames.back().bytes);
+  parcels.back().frames.pop_back();
+  if (parcels.back().frames.empty())
+    parcels.pop_back();
+  return result;
 }
 
 void room_log::note_revision() {
@@ -76,6 +144,8 @@ void room_log::put_again(const key& at, frame value) {
 }
 
 void room_log::put_conversation() {
+  if (room_.conversation && room_.head == 0 && room_.rules.format >= record::format_with_additions)
+    room_.conversation->files_from = 1;
   auto row = room_.conversation.value_or(record::conversation{});
   row.pair = room_.relation.state();
   row.due = room_.due;
@@ -83,6 +153,7 @@ void room_log::put_conversation() {
   if (!std::exchange(room_.row_written, true) && !room_.tenant.empty())
     enter_tenant();
   room_.listed.follow(room_.id, row, room_.rules.format, rows());
+  room_.ordered.follow(room_.id, row, rows());
   rows().put(keys::conversation(room_.id), record::encode(row));
 }
 
@@ -120,6 +191,7 @@ time_us room_log::put_expiry(user_id user) {
 void room_log::put_outbox(outbox_added news) {
   if (!news.row.members.empty() && room_.conversation) {
     news.row.tags = room_.conversation->tags;
+    news.row.picture = room_.conversation->picture;
     news.row.sealed = room_.is_sealed();
   }
   rows().put(keys::outbox(room_.id, news.row.version), record::encode(news.row));

@@ -19,6 +19,14 @@ namespace parley::core {
 /// Whose sends are counted together.
 using sender_key = std::pair<user_id, device_id>;
 
+/// Where a record is shown (docs/decisions/0077-records-aside.md).
+enum class shown_in : uint8_t { timeline, thread, nowhere };
+
+/// The numbers of tasks that no seq names. A reminder adds the seq of its message to its number.
+inline constexpr uint64_t order_task = uint64_t{1} << 61;
+inline constexpr uint64_t lists_task = uint64_t{1} << 62;
+inline constexpr uint64_t reminder_task = uint64_t{1} << 63;
+
 /// One append, and what may leave once it is durable.
 struct pending_append {
   uint64_t number = 0;
@@ -34,8 +42,9 @@ struct pending_append {
   std::vector<outbox_confirmed> confirmed; ///< Of broadcasts and wipes.
   std::vector<outcome> outcomes;           ///< Of commands.
   bool droppable = false; ///< Found again by a later life, if the disk takes nothing now.
-  std::vector<events_wait> reports{}; ///< Events about cases, for the dispatcher.
+  std::vector<events_wait> reports{}; ///< Events about cases and timers, for the dispatcher.
   std::vector<inbox_mail> to_inboxes{};
+  std::vector<preview_job> previews{};
   bool revises = false; ///< It changes stored messages.
 
   /// Whether what comes next belongs into another one.
@@ -65,7 +74,22 @@ public:
 
   /// Numbers a message or event and adds it. `at` is the time of one that is imported.
   stored_message& store(const origin& from, uint64_t counter, decltype(wire::message::body) body,
-                        time_us at = 0);
+                        time_us at = 0, shown_in where = shown_in::timeline);
+
+  /// Adds an event that tells devices of a change of its `target`, and that nobody is shown.
+  void store_aside(const origin& from, wire::event what);
+
+  /// Lets queries find the room under the time of its last record.
+  void reorder();
+
+  /// Writes an event as a row for each webhook that wants it. It may be `about` a user.
+  void tell_webhooks(event_type type, facts what, user_id about = {});
+
+  /// The same, with the conversation, its tenant and the user's name.
+  void tell_webhooks(event_type type, std::string_view user, facts what);
+
+  /// Takes back the answer that was given last, to a request that the room has made itself.
+  frame take_answer();
 
   /// Counts that this append changes stored messages, for devices that ask for changes.
   void note_revision();
@@ -174,6 +198,7 @@ public:
   }
 
 private:
+  void plan_reorder();
   void enter_tenant();
   void put_messages(pending_append& x) const;
   void put_results(pending_append& x) const;

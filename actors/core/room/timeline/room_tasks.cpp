@@ -1,4 +1,6 @@
 #include "actors/core/room/timeline/room_tasks.hpp"
+#include "actors/core/room/members/membership.hpp"
+#include "schema/limits/additions.hpp"
 #include "schema/limits/rich.hpp"
 
 #include <algorithm>
@@ -48,7 +50,8 @@ bool room_tasks::step() {
   return true;
 }
 
-/// Notes come last, because they add a task, which the rows that were read do not have.
+/// Expiries come first, because the others may add a task, which the rows that were read do not
+/// have.
 void room_tasks::do_due_tasks(const std::vector<seq_t>& expired) {
   auto timers = log_.timers();
   auto is_expiry = [](const timer_rows::task& x) {
@@ -66,10 +69,37 @@ void room_tasks::do_due_tasks(const std::vector<seq_t>& expired) {
   }
   if (timers.advance(*found_, due_.size(), log_.rows()))
     log_.put_conversation();
-  if (expired.size() < due_.size())
-    notes_.write_planned();
+  for (auto& task : due_)
+    follow_up(task);
   if (!expired.empty())
     notes_.on_expiries();
+}
+
+void room_tasks::follow_up(const timer_rows::task& x) {
+  switch (x.what.kind) {
+    case record::task_kind::note:
+      return notes_.write_planned();
+    case record::task_kind::order:
+      return log_.reorder();
+    case record::task_kind::lists:
+      return tell_further_lists(room_, log_);
+    case record::task_kind::scheduled:
+      return ask_for(x, wire::schedule{.conversation = room_.id, .counter = x.number});
+    case record::task_kind::reminder:
+      return ask_for(x, wire::remind{room_.id, x.number - reminder_task});
+    case record::task_kind::expiry:
+    case record::task_kind::notify:
+      break;
+  }
+}
+
+/// The number of the request is the time at which its task repeats.
+void room_tasks::ask_for(timer_rows::task x, wire::client_body what) {
+  x.at = room_.now.trusted() + std::chrono::microseconds{limits::timer_again_after}.count();
+  log_.put_task(x);
+  origin from{.user = x.what.user, .verdict = verdict::allowed, .tenant = room_.tenant};
+  backlog_.push_back({std::make_shared<const origin>(std::move(from)),
+                      {static_cast<uint64_t>(x.at), std::move(what), {}}});
 }
 
 } // namespace parley::core

@@ -19,14 +19,39 @@ std::string text_of(const wire::content& x) {
   return result;
 }
 
+void put_file_terms(room_state& room, room_log& log, seq_t seq, const wire::content& x) {
+  for (auto which : {wire::file_filter::pictures, wire::file_filter::others}) {
+    if (!wire::has_files(x, which))
+      continue;
+    if (room.conversation->files_from == 0) {
+      room.conversation->files_from = room.head + 1;
+      log.put_conversation();
+    }
+    log.rows().put(keys::posting(room.id, file_terms(which).front(), seq),
+                   record::encode(record::counter{1}));
+  }
+}
+
 } // namespace
+
+/// DO NOT CHANGE: these terms are on disk. No word has their mark.
+std::vector<uint64_t> file_terms(wire::file_filter which) {
+  std::vector<uint64_t> result;
+  if (which != wire::file_filter::others)
+    result.push_back(number_of_term("#picture"));
+  if (which != wire::file_filter::pictures)
+    result.push_back(number_of_term("#file"));
+  return result;
+}
 
 std::string searched_text(const wire::message& x) {
   auto content = wire::content_of(x);
   return content != nullptr ? text_of(*content) : std::string{};
 }
 
-void put_terms(const room_state& room, room_log& log, seq_t seq, const wire::content& x) {
+void put_terms(room_state& room, room_log& log, seq_t seq, const wire::content& x) {
+  if (x.extra && room.rules.format >= record::format_with_additions)
+    put_file_terms(room, log, seq, x);
   if (!room.rules.search)
     return;
   for (size_t count = 0;

@@ -11,13 +11,16 @@ namespace parley::core {
 //
 //   term -> seqs, newest first
 
+/// Returns the terms of messages with such files. These have rows also without --search.
+std::vector<uint64_t> file_terms(wire::file_filter which);
+
 /// What a search looks at; empty if clients have a kind of their own for it.
 std::string searched_text(const wire::message& x);
 
 /// The terms of a message, or of an edit of it. Those of a long text begin in appends of their own,
 /// so this comes before all other rows of the message. A crash between leaves terms that find
 /// nothing, because each hit is compared with the text.
-void put_terms(const room_state& room, room_log& log, seq_t seq, const wire::content& x);
+void put_terms(room_state& room, room_log& log, seq_t seq, const wire::content& x);
 
 /// Of a message that is recalled. All of it is one append unless its edits were many and long;
 /// then a crash may leave words that find nothing until the recall comes again.

@@ -25,7 +25,8 @@ inline wire::content as_stored(const origin& from, const wire::content& x, time_
 inline void keep_what_an_edit_has(wire::content_extra& x) {
   x.attachments.clear();
   x.thread = 0;
-  x.mention_all = false;
+  x.mention_all = x.also_in_room = false;
+  x.push = {};
   x.alert = wire::alert::normal;
 }
 

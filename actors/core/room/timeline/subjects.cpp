@@ -8,12 +8,17 @@ namespace parley::core {
 namespace {
 
 subject subject_of(const wire::message& x) {
-  subject result{.by = x.sender, .time = x.time};
+  subject result{.by = x.sender, .time = x.time, .apart = x.apart};
   auto change = std::get_if<wire::revision>(&x.body);
   auto event = std::get_if<wire::event>(&x.body);
   if (auto content = std::get_if<wire::content>(&x.body)) {
     result.is = subject::message;
     result.thread = content->thread();
+    if (auto poll = content->as_poll())
+      result.poll = {poll->options.size(), std::max(poll->votes, 1u), poll->ends};
+  } else if (event != nullptr && event->tally && !event->tally->chosen.empty()) {
+    result.is = subject::vote;
+    result.stands_at = event->target;
   } else if (change != nullptr && is_reaction(change->kind)) {
     result.is = subject::reaction;
     result.stands_at = change->kind == wire::revision_kind::react ? change->target : 0;
@@ -81,6 +86,12 @@ cached<subject>* subjects::find(seq_t target) {
   return at != records_.end() && room_.keeps(target) ? &at->second : nullptr;
 }
 
+subject* subjects::message_for(const origin& who, seq_t target) {
+  auto of = find(target);
+  return of != nullptr && of->is == subject::message && room_.may_refer_to(who, target) ? of
+                                                                                        : nullptr;
+}
+
 cached<subjects::reactions>* subjects::find(const reactor_key& who) {
   auto at = reactions_.find(who);
   return at != reactions_.end() ? &at->second : nullptr;
@@ -97,6 +108,17 @@ void subjects::write(seq_t target) {
   else
     log_.rows().put(at, record::encode(x.now));
   x.last_append = log_.last();
+}
+
+void subjects::write(const reactor_key& who) {
+  auto& x = reactions_.at(who);
+  if (auto at = keys::reacted(room_.id, who.first, who.second);
+      x.now.with.empty() && x.now.chosen.empty())
+    log_.rows().erase(at);
+  else
+    log_.rows().put(at, record::encode(x.now));
+  x.last_append = log_.last();
+  x.last_used = room_.now.steady;
 }
 
 void subjects::forget_some() {

@@ -13,15 +13,23 @@ namespace parley::core {
 
 /// A record that a request changes or refers to.
 struct subject {
-  enum kind : uint8_t { nothing, message, reaction, words_of_event };
+  enum kind : uint8_t { nothing, message, reaction, words_of_event, vote };
 
   kind is = nothing; ///< Also what was recalled.
   user_id by{};
   time_us time = 0;
   record::revised now{};
-  seq_t stands_at = 0; ///< The message to which this record has put a reaction.
+  seq_t stands_at = 0; ///< The message to which this record has put a reaction or a vote.
   std::string text{};  ///< Of a reaction or an event.
   seq_t thread = 0;    ///< The message in whose thread it is a reply.
+
+  bool apart = false; ///< It belongs only to a thread.
+
+  struct {
+    size_t options = 0; ///< 0: the message is no poll.
+    size_t votes = 0;
+    time_us ends = 0;
+  } poll{};
 
   /// Whether a member may ask for that. The words of events go by order only.
   bool takes(wire::revision_kind x) const noexcept {
@@ -56,6 +64,9 @@ public:
   /// Returns null unless the record is known, and the conversation keeps it.
   cached<subject>* find(seq_t target);
 
+  /// The same, and null unless it is a message that stands, and that this user may name.
+  subject* message_for(const origin& who, seq_t target);
+
   /// Returns null unless it is known.
   cached<reactions>* find(const reactor_key& who);
 
@@ -64,6 +75,9 @@ public:
 
   /// Puts the row that says what has become of a known record.
   void write(seq_t target);
+
+  /// Puts the row with a known user's reactions and vote.
+  void write(const reactor_key& who);
 
   /// Only between requests: what the one at the front has loaded stays.
   void forget_some();

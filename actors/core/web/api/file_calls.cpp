@@ -4,6 +4,7 @@
 #include "actors/core/web/byte_range.hpp"
 #include "actors/core/web/http_call.hpp"
 #include "schema/avatar.hpp"
+#include "schema/client/content.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/fields.hpp"
 #include "schema/limits/files.hpp"
@@ -134,15 +135,11 @@ http_answer head_of(const wire::file& x) {
            {"ETag", "\"" + to_hex(x.hash) + "\""}}};
 }
 
-/// By its first bytes; empty if it is no picture that browsers show.
-std::string_view type_of_picture(std::string_view bytes) {
-  if (bytes.starts_with("\x89PNG"))
-    return "image/png";
-  if (bytes.starts_with("\xff\xd8\xff"))
-    return "image/jpeg";
-  if (bytes.starts_with("GIF8"))
-    return "image/gif";
-  return bytes.starts_with("RIFF") && bytes.find("WEBP") == 8 ? "image/webp" : "";
+bool take_flag(http_call& x, const std::string& name) {
+  auto text = x.take_text(name);
+  if (!text.empty() && text != "true" && text != "false")
+    wire::refuse_value(name, "true or false", text);
+  return text == "true";
 }
 
 /// The request for the piece of a file that begins at an offset.
@@ -236,7 +233,8 @@ void show_avatar(http_call& x, const wire::user_profile& of) {
     return wire::get_avatar{name, file->hash_bytes(), offset};
   };
   expect<wire::file_piece>(x, piece_at(0), [&x, file, piece_at](const wire::file_piece& first) {
-    show_file(x, {"avatar", type_of_picture(first.data), first.size, file->hash_bytes()}, piece_at);
+    show_file(x, {"avatar", wire::picture_type(first.data), first.size, file->hash_bytes()},
+              piece_at);
   });
 }
 
@@ -262,17 +260,17 @@ void upload_part(http_call& x) {
 void download_file(http_call& x) {
   auto seq = x.take_number("seq");
   auto index = static_cast<uint32_t>(std::min<uint64_t>(x.take_number("index"), UINT32_MAX));
-  auto thumbnail = x.take_text("thumbnail");
-  if (!thumbnail.empty() && thumbnail != "true" && thumbnail != "false")
-    wire::refuse_value("thumbnail", "true or false", thumbnail);
-  log_in_for(x, {x.conversation(), seq}, [&x, seq, index, small = thumbnail == "true"] {
-    auto in = x.conversation(); // What @bob means depends on the login.
-    expect<wire::file_piece>(x, wire::get_file{in, seq, 0, true, index, small},
-                             [&x, in, seq, index, small](const wire::file_piece& found) {
-                               show_file(x, found.about, [in, seq, index, small](uint64_t offset) {
-                                 return wire::get_file{in, seq, offset, false, index, small};
-                               });
-                             });
+  wire::get_file asked{{}, seq, 0, true, index, take_flag(x, "thumbnail"), take_flag(x, "picture")};
+  log_in_for(x, {x.conversation(), seq}, [&x, asked]() mutable {
+    asked.conversation = x.conversation(); // What @bob means depends on the login.
+    expect<wire::file_piece>(x, asked, [&x, asked](const wire::file_piece& found) {
+      show_file(x, found.about, [asked](uint64_t offset) {
+        auto piece = asked;
+        piece.about = false;
+        piece.offset = offset;
+        return piece;
+      });
+    });
   });
 }
 

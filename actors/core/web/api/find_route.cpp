@@ -35,7 +35,7 @@ std::string_view misfit(std::string_view parameter, std::string_view part) {
     return unless(is_user || is_id, "@ and a name, as in @bob, or 32 hexadecimal digits");
   if (parameter == "room")
     return unless(is_id, "32 hexadecimal digits");
-  if (parameter == "device" || parameter == "link")
+  if (parameter == "device" || parameter == "link" || parameter == "scheduled")
     return unless(parse_hex<device_id>(part).has_value(), "16 hexadecimal digits");
   if (parameter == "sha256")
     return unless(from_hex(part).value_or("").size() == limits::file_hash_bytes,

@@ -23,6 +23,13 @@ void ask_request(http_call& x) {
   x.try_to(x.way().member, x.arguments(), [&x](const wire::server_body& said) { x.reply(said); });
 }
 
+/// A request without `data` would remove the annotation.
+void annotate_message(http_call& x) {
+  if (!x.arguments().contains("data"))
+    throw wire::bad_json{"'data' is missing"};
+  ask_request(x);
+}
+
 /// Up to release 0.2.0 the key and the device named the room. If that room exists, this is a
 /// repeat.
 void create_room(http_call& x) {

@@ -8,6 +8,7 @@ class http_call;
 // that says.
 
 void ask_request(http_call& x);
+void annotate_message(http_call& x);
 
 /// Creates a room, or finds the one that this Idempotency-Key has made.
 void create_room(http_call& x);

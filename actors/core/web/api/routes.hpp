@@ -47,7 +47,7 @@ struct route {
   /// Returns whether a repeat of the request gets the first answer.
   bool takes_idempotency_key() const noexcept {
     return member == "send" || member == "revise" || (member == "create_room" && !may_exist)
-           || member == "broadcast" || member == "grow";
+           || member == "broadcast" || member == "grow" || member == "schedule";
   }
 };
 

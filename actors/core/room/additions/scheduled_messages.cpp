@@ -1,0 +1,269 @@
+#include "actors/core/room/additions/scheduled_messages.hpp"
+
+#include "actors/core/room/timeline/room_tasks.hpp"
+#include "actors/core/timeline/present.hpp"
+#include "schema/codec.hpp"
+#include "schema/id_text.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits/additions.hpp"
+#include "schema/limits/requests.hpp"
+
+#include <algorithm>
+
+namespace parley::core {
+
+namespace {
+
+using wire::scheduled_state;
+
+wire::scheduled shown_scheduled(conversation_id in, uint64_t id, const record::scheduled& x) {
+  return {in, id, x.at, x.state, x.message, x.seq, x.refusal, x.reason};
+}
+
+/// A request over HTTP has the same name on each device.
+uint64_t scheduled_id(const origin& from, uint64_t counter) {
+  auto device = from.quiet ? 0 : from.device.value;
+  return digest_of("scheduled", key{}.id(from.user).number(device).number(counter).bytes()) | 1;
+}
+
+/// Returns the send by which a scheduled message begins a direct chat. Its result has a name, so it
+/// takes no place among those that the device counts.
+waiting_request as_first_send(waiting_request x, const wire::schedule& body) {
+  auto from = *x.from;
+  from.quiet = true;
+  x.from = std::make_shared<const origin>(std::move(from));
+  x.what.body = wire::send{{}, body.user, body.counter, 0, body.content};
+  return x;
+}
+
+const wire::send& send_in(const waiting_request& x) {
+  return std::get<wire::send>(x.what.body);
+}
+
+bool is_event_about(user_id user, const row& x) {
+  auto event = decode_stored_event(x.value.bytes());
+  auto is_of_timer =
+    event && (event->type == event_type::timer_unread || event->type == event_type::timer_refused)
+    && !event->what.empty();
+  auto name = is_of_timer ? std::get_if<std::string>(&event->what.front().value) : nullptr;
+  return name != nullptr && user_of(*name) == user;
+}
+
+} // namespace
+
+// -- what a request needs ---------------------------------------------------------------------
+
+bool scheduled_messages::know_rows(user_id user) {
+  if (!found_ && log_.is_settled() && !reads_.hold_up())
+    reads_.load({{keys::scheduled(room_.id, user)}}, [this](const rows& found) {
+      found_ = std::make_unique<rows_by_id>();
+      for (auto& x : found.results[0])
+        if (auto row = record::decode<record::scheduled>(x.value.bytes()))
+          found_->emplace(keys::seq_at_end(x.key.bytes()), *std::move(row));
+    });
+  return found_ != nullptr;
+}
+
+record::scheduled* scheduled_messages::find(uint64_t id) const {
+  auto at = found_->find(id);
+  return at == found_->end() ? nullptr : &at->second;
+}
+
+bool scheduled_messages::ready(const waiting_request& x, const wire::schedule& body) {
+  auto user = x.from->user;
+  if (!know_rows(user))
+    return false;
+  if (!room_.conversation) {
+    auto first = as_first_send(x, body);
+    return sends_.ready(first, send_in(first));
+  }
+  auto row = is_due_timer(x) ? find(body.counter) : nullptr;
+  if (row == nullptr || row->state != scheduled_state::waiting)
+    return true;
+  auto due = as_due_send(*row, body.counter);
+  return (due.from->is_service() || checks_.know_user(user, user))
+         && sends_.ready(due, send_in(due));
+}
+
+bool scheduled_messages::ready(const waiting_request& x, const wire::unschedule&) {
+  return know_rows(x.from->user);
+}
+
+bool scheduled_messages::ready(const waiting_request& x, const wire::list_scheduled&) {
+  return know_rows(x.from->user);
+}
+
+// -- requests ---------------------------------------------------------------------------------
+
+void scheduled_messages::decide(const waiting_request& x, const wire::schedule& body) {
+  if (is_due_timer(x))
+    return fire(x, body.counter);
+  if (auto id = scheduled_id(*x.from, body.counter); auto known = find(id))
+    return known->at == body.at ? log_.answer(x, shown_scheduled(room_.id, id, *known))
+                                : log_.refuse(x, ec::conflict);
+  if (body.at > room_.now.trusted() + std::chrono::microseconds{limits::timer_ahead_max}.count())
+    return log_.refuse(x, {ec::malformed, "'at' must be at most a year ahead"});
+  if (!rates_.admits(x))
+    return;
+  if (auto first = as_first_send(x, body);
+      room_.conversation || sends_.create_direct(first, send_in(first)))
+    add(x, body);
+}
+
+void scheduled_messages::add(const waiting_request& x, const wire::schedule& body) {
+  auto& from = *x.from;
+  if (auto wrong = room_.allows(from, needed_to_send(body.content)); wrong != ec::none)
+    return log_.refuse(x, wrong);
+  if (room_.is_sealed())
+    return log_.refuse(
+      x,
+      {ec::sealed_only, "a sealed conversation takes no scheduled messages, which would be plain"});
+  if (room_.is_live())
+    return log_.refuse(
+      x, {ec::forbidden, "a live room stores nothing, so it has no scheduled messages"});
+  auto content = body.content;
+  auto judged = room_.judges(from) ? room_.judge(from, content) : judged_text{};
+  auto message = wire::encode_answer(
+    0, wire::message{room_.id, 0, 0, body.at, from.user, from.name, {}, 0, content});
+  if (auto wrong = judged.refused ? judged.refusal() : check_space(message.size_bytes());
+      wrong != ec::none)
+    return log_.refuse(x, wrong);
+  auto id = scheduled_id(from, body.counter);
+  record::scheduled row{.at = body.at, .message = std::string{message.bytes()}, .role = from.role};
+  put(from.user, id, row);
+  log_.answer(x, shown_scheduled(room_.id, id, row));
+}
+
+complaint scheduled_messages::check_space(size_t bytes) const {
+  size_t count = 0;
+  for (auto& [id, row] : *found_) {
+    count += !row.message.empty();
+    bytes += row.message.size();
+  }
+  if (count >= limits::scheduled_per_conversation || bytes > limits::page_bytes)
+    return {ec::too_many, "a user has at most " + std::to_string(limits::scheduled_per_conversation)
+                            + " scheduled messages of together "
+                            + std::to_string(limits::page_bytes) + " bytes in a conversation"};
+  if (found_->size() >= limits::scheduled_remembered)
+    return {ec::too_many, "a user schedules at most " + std::to_string(limits::scheduled_remembered)
+                            + " messages a week in a conversation"};
+  return ec::none;
+}
+
+void scheduled_messages::decide(const waiting_request& x, const wire::unschedule& body) {
+  if (!rates_.admits(x))
+    return;
+  auto row = find(body.id);
+  if (row == nullptr)
+    return log_.refuse(x, {ec::unknown_message, "the user has no such scheduled message here"});
+  if (row->state == scheduled_state::sent)
+    return log_.refuse(x, {ec::too_late, "the scheduled message has been sent"});
+  if (row->state != scheduled_state::cancelled) {
+    *row = {row->at, row->due, scheduled_state::cancelled};
+    put(x.from->user, body.id, *row);
+  }
+  log_.answer(x, shown_scheduled(room_.id, body.id, *row));
+}
+
+void scheduled_messages::decide(const waiting_request& x, const wire::list_scheduled&) {
+  if (!rates_.admits(x))
+    return;
+  wire::scheduled_page page;
+  for (auto& [id, row] : *found_)
+    if (!row.message.empty())
+      page.scheduled.push_back(shown_scheduled(room_.id, id, row));
+  std::ranges::sort(page.scheduled, {}, &wire::scheduled::at);
+  log_.answer(x, std::move(page));
+}
+
+/// Writes the row with the task that its state needs, and tells the user's devices.
+void scheduled_messages::put(user_id user, uint64_t id, record::scheduled& row) {
+  constexpr std::chrono::microseconds kept = limits::scheduled_outcome_kept;
+  if (row.due != 0)
+    log_.timers().erase({row.due, id}, log_.rows());
+  auto now = room_.now.trusted();
+  row.due = row.state == scheduled_state::waiting ? std::max(row.at, now) : now + kept.count();
+  log_.put_task({row.due, id, {record::task_kind::scheduled, user}});
+  log_.rows().put(keys::scheduled(room_.id, user, id), record::encode(row));
+  log_.building().shows.push_back(
+    {room_.id, {user}, show{wire::encode_answer(0, shown_scheduled(room_.id, id, row))}});
+}
+
+// -- when it is due ---------------------------------------------------------------------------
+
+/// The before-send hook was asked when the message was scheduled.
+waiting_request scheduled_messages::as_due_send(const record::scheduled& row, uint64_t id) const {
+  frame bytes{row.message};
+  auto message = written(bytes).value_or(wire::message{});
+  origin from{.user = message.sender,
+              .role = row.role,
+              .name = std::string{message.sender_name},
+              .quiet = true,
+              .verdict = verdict::allowed,
+              .tenant = room_.tenant};
+  return {std::make_shared<const origin>(std::move(from)),
+          {id, wire::send{room_.id, {}, id, 0, std::get<wire::content>(message.body)}, bytes}};
+}
+
+void scheduled_messages::fire(const waiting_request& x, uint64_t id) {
+  auto user = x.from->user;
+  auto row = find(id);
+  if (row == nullptr || row->state != scheduled_state::waiting || room_.is_forgotten(user)) {
+    end_repeats(log_, x, id);
+    if (row != nullptr && row->due <= room_.now.trusted())
+      log_.rows().erase(keys::scheduled(room_.id, user, id));
+    return;
+  }
+  auto due = as_due_send(*row, id);
+  send(due);
+  auto bytes = log_.take_answer();
+  auto outcome = std::move(wire::decode_server(bytes)->body);
+  if (auto stored = std::get_if<wire::sent>(&outcome)) {
+    *row = {.at = row->at, .due = row->due, .state = scheduled_state::sent, .seq = stored->seq};
+  } else {
+    auto& why = std::get<wire::error>(outcome);
+    if (why.retryable)
+      return;
+    row->state = scheduled_state::refused;
+    row->refusal = name_of(why.code);
+    row->reason = why.text;
+    log_.tell_webhooks(event_type::timer_refused, due.from->name,
+                       {fact{"scheduled", in_hex(device_id{id})}, fact{"refusal", row->refusal}});
+  }
+  end_repeats(log_, x, id);
+  put(user, id, *row);
+}
+
+/// A session would have kept out a sender who is locked.
+void scheduled_messages::send(const waiting_request& x) {
+  auto& account = checks_.of(x.from->user);
+  if (auto closed = room_.tenant_policy.why_closed(); closed != ec::none)
+    log_.refuse(x, closed);
+  else if (!x.from->is_service() && (!account.exists || account.locked))
+    log_.refuse(x, ec::locked);
+  else
+    sends_.decide(x, send_in(x));
+}
+
+void erase_timers_of(room_state& room, room_log& log, lookups& reads, const record::wipe& what) {
+  if (room.rules.format < record::format_with_additions)
+    return;
+  for (auto user : what.users)
+    reads.load({{keys::scheduled(room.id, user)}}, [&log](const rows& found) {
+      for (auto& x : found.results[0]) {
+        log.rows().erase(x.key);
+        if (auto row = record::decode<record::scheduled>(x.value.bytes()))
+          log.timers().erase({row->due, keys::seq_at_end(x.key.bytes())}, log.rows());
+      }
+    });
+  if (!what.forget)
+    return;
+  for (auto& range : keys::own_events(room.id))
+    reads.load({{range}}, [&log, user = what.users.front()](const rows& found) {
+      for (auto& x : found.results[0])
+        if (is_event_about(user, x))
+          log.rows().erase(x.key);
+    });
+}
+
+} // namespace parley::core

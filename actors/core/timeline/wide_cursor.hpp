@@ -1,0 +1,40 @@
+#pragma once
+
+#include "schema/wire.hpp"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace parley::core {
+
+/// A place among conversations that are sorted by their activity, newest first.
+struct activity_place {
+  time_us active = INT64_MAX;
+  conversation_id id{};
+
+  friend bool operator<(const activity_place& x, const activity_place& y) noexcept {
+    return x.active != y.active ? x.active > y.active : x.id < y.id;
+  }
+};
+
+/// The `page` of a request that spans conversations.
+struct wide_cursor {
+  /// The conversations behind this place were not looked at. Its time is 0 if there are none.
+  activity_place after{};
+
+  /// The conversations before it that have more to give, each before its seq, or from its head on.
+  std::vector<wire::cursor> open{};
+
+  /// Empty bytes stand for the first page. Returns nothing for bytes that are no cursor.
+  static std::optional<wide_cursor> from(std::string_view bytes);
+
+  std::string bytes() const;
+
+  /// Returns the `next` of an answer, which is empty at the end.
+  std::string next() const {
+    return after.active == 0 && open.empty() ? "" : bytes();
+  }
+};
+
+} // namespace parley::core
