@@ -834,6 +834,152 @@ export class Backend extends Transport {
     });
   }
 
+  /** Adds named data to anybody's message. */
+  async annotateMessage(
+    conversation: string, seq: number, annotation: string, body: api.AnnotateMessageBody, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "PUT", path: path`/v1/conversations/${conversation}/messages/${seq}/annotations/${annotation}`,
+      json: body, options,
+    });
+  }
+
+  /** Removes an annotation, or the link preview of your message. */
+  async removeAnnotation(
+    conversation: string, seq: number, annotation: string, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "DELETE", path: path`/v1/conversations/${conversation}/messages/${seq}/annotations/${annotation}`,
+      options,
+    });
+  }
+
+  /** Replaces your vote in a poll. */
+  async vote(
+    conversation: string, seq: number, body: api.VoteBody, options?: CallOptions,
+  ): Promise<api.Tally> {
+    return this.call({
+      method: "PUT", path: path`/v1/conversations/${conversation}/messages/${seq}/vote`, json: body, options,
+    });
+  }
+
+  /** Lists who has voted for what in a poll. */
+  async listVotes(
+    conversation: string, seq: number, options?: CallOptions & api.ListVotesQuery,
+  ): Promise<api.ReactionsPage> {
+    return this.call({
+      method: "GET", path: path`/v1/conversations/${conversation}/messages/${seq}/votes`, options,
+    });
+  }
+
+  /** Ends a poll. */
+  async endPoll(
+    conversation: string, seq: number, options?: CallOptions,
+  ): Promise<api.Tally> {
+    return this.call({
+      method: "POST", path: path`/v1/conversations/${conversation}/messages/${seq}/end-poll`, options,
+    });
+  }
+
+  /** Sends a small event to the members who are online, without storing it. */
+  async sendSignal(
+    conversation: string, body: api.SendSignalBody, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "POST", path: path`/v1/conversations/${conversation}/signals`, json: body, options,
+    });
+  }
+
+  /** Stores a message that the node sends later. */
+  async scheduleMessage(
+    conversation: string, body: api.ScheduleMessageBody, options?: KeyedOptions,
+  ): Promise<api.Scheduled> {
+    return this.call({
+      method: "POST", path: path`/v1/conversations/${conversation}/scheduled`, json: body, options, keyed: true,
+    });
+  }
+
+  /** Lists your scheduled messages that wait or were refused. */
+  async listScheduled(
+    options?: CallOptions & api.ListScheduledQuery,
+  ): Promise<api.ScheduledPage> {
+    return this.call({
+      method: "GET", path: path`/v1/scheduled`, options,
+    });
+  }
+
+  /** Cancels a scheduled message, or dismisses one that was refused. */
+  async cancelScheduled(
+    conversation: string, scheduled: api.ShortId, options?: CallOptions,
+  ): Promise<api.Scheduled> {
+    return this.call({
+      method: "DELETE", path: path`/v1/conversations/${conversation}/scheduled/${scheduled}`, options,
+    });
+  }
+
+  /** Asks for the event timer.unread for each member who has not read the message in time. */
+  async setReminder(
+    conversation: string, seq: number, body: api.SetReminderBody, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "PUT", path: path`/v1/conversations/${conversation}/messages/${seq}/reminder`, json: body, options,
+    });
+  }
+
+  /** Cancels the reminder of a message. */
+  async cancelReminder(
+    conversation: string, seq: number, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "DELETE", path: path`/v1/conversations/${conversation}/messages/${seq}/reminder`, options,
+    });
+  }
+
+  /** Lists the messages with pictures or files, newest first. */
+  async listFiles(
+    conversation: string, options?: CallOptions & api.ListFilesQuery,
+  ): Promise<api.Found> {
+    return this.call({
+      method: "GET", path: path`/v1/conversations/${conversation}/files`, options,
+    });
+  }
+
+  /** Searches your conversations, the most recently active first. */
+  async searchAll(
+    body: api.SearchAllBody, options?: CallOptions & api.SearchAllQuery,
+  ): Promise<api.FoundAll> {
+    return this.call({
+      method: "POST", path: path`/v1/search`, json: body, options,
+    });
+  }
+
+  /** Lists the threads with unread replies that you follow, in all conversations. */
+  async listUnreadThreads(
+    options?: CallOptions & api.ListUnreadThreadsQuery,
+  ): Promise<api.UnreadThreadsPage> {
+    return this.call({
+      method: "GET", path: path`/v1/threads`, options,
+    });
+  }
+
+  /** Marks all your conversations and threads as read. */
+  async markAllRead(
+    options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "POST", path: path`/v1/read`, options,
+    });
+  }
+
+  /** Lists rooms by tags, type and member, the most recently active first. */
+  async queryRooms(
+    options?: CallOptions & api.QueryRoomsQuery,
+  ): Promise<api.ActiveRooms> {
+    return this.call({
+      method: "GET", path: path`/v1/active-rooms`, options,
+    });
+  }
+
   /** Creates, suspends or resumes a tenant. */
   async putTenant(
     tenant: string, body: api.PutTenantBody, options?: CallOptions,

@@ -1,11 +1,11 @@
 // Generated from openapi.json by `npm run generate`. Do not edit.
 
 import type {
-  Access, Alert, AppData, Audience, Bytes, CaseDecision, ContactList, ConversationHeadInput, ConversationInput,
-  ConversationList, CounterInput, DeviceKind, ErrorCode, FeedBatch, FileInput, HistoryAccess, Id, ImportedBanInput,
-  ImportedMessageInput, LocationInput, MemberList, MemberStateInput, MentionSpanInput, Message, NoticePlaceInput,
-  Notify, Profile, PushSubscriptionInput, PushWordsInput, Reason, RetentionInput, Role, RosterEntryInput, SealedInput,
-  Time, TimeInput, TimeOrForever, TypedRoleInput, Visibility,
+  Access, Alert, AppData, Audience, Base64, Bytes, CaseDecision, ContactList, ConversationHeadInput, ConversationInput,
+  ConversationList, CounterInput, DeviceKind, ErrorCode, FeedBatch, FileFilter, FileInput, HistoryAccess, Id,
+  ImportedBanInput, ImportedMessageInput, LocationInput, MemberList, MemberStateInput, MentionSpanInput, Message,
+  NoticePlaceInput, Notify, PollInput, Profile, PushSubscriptionInput, PushTextInput, PushWordsInput, Reason,
+  RetentionInput, Role, RosterEntryInput, SealedInput, Time, TimeInput, TimeOrForever, TypedRoleInput, Visibility,
 } from "../wire/json.js";
 
 export type * from "../wire/json.js";
@@ -20,6 +20,14 @@ export type AddMembersBody = {
 export type AddOutsidersBody = {
   /** The names of users of no tenant. Over HTTP, id:ID is here an id outside of all tenants. */
   outsiders: string[];
+};
+
+/** Adds named data to anybody's message. */
+export type AnnotateMessageBody = {
+  /** A JSON object. Without it the annotation is removed. */
+  data: AppData;
+  /** A PNG, JPEG, GIF or WebP. Only the annotation `preview` has one. */
+  picture?: Base64;
 };
 
 /** Bans a user, and can recall the user's recent messages. */
@@ -48,6 +56,9 @@ export type BroadcastBody = {
   forwarded?: string;
   /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
   data?: AppData;
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushTextInput;
 };
 
 /** Sends or answers a contact request, removes a contact, or blocks a user. */
@@ -164,6 +175,8 @@ export type ChangeRoomBody = {
   members_mention_all?: boolean;
   /** The name of the room's type, or an empty text for none. Only backends set it. */
   type?: string;
+  /** A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture. */
+  picture?: Base64;
 };
 
 /** Marks the replies to a message as read, or follows or unfollows them. */
@@ -269,6 +282,12 @@ export type EditMessageBody = {
    * shows also has a span for each @ with a derived name.
    */
   mention_spans?: MentionSpanInput[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushTextInput;
+  poll?: PollInput;
+  /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+  also_in_room?: boolean;
 };
 
 /** Joins a room by a link, or shows the room to which the link leads. */
@@ -502,6 +521,8 @@ export type PutRoomTypeBody = {
   roles?: TypedRoleInput[];
   /** The timeline does not say who came, went or got a role. The room's log and webhooks do. */
   hide_member_events?: boolean;
+  /** Replies stand and count only in their thread, unless they have `also_in_room`. */
+  threads_apart?: boolean;
 };
 
 /** Makes a managed room equal to a roster, and creates it if the path has its key. */
@@ -581,6 +602,57 @@ export type ReportBody = {
   text?: string;
 };
 
+/** Stores a message that the node sends later. */
+export type ScheduleMessageBody = {
+  /** The time at which the message is sent, at most a year ahead. */
+  at: TimeInput;
+  /**
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
+   */
+  text?: string;
+  location?: LocationInput;
+  /** The kind of a custom message, which the app chooses. */
+  kind?: string;
+  /** The body of a custom message. The node does not look into it. */
+  body?: Bytes;
+  /** The seq of the message that this one answers. */
+  reply_to?: number;
+  /** The names of the members who are mentioned. */
+  mentions?: string[];
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
+  forwarded?: string;
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
+  data?: AppData;
+  /** The seq of the thread's root, if this message is a reply in a thread. */
+  thread?: number;
+  /** All members of the room are mentioned. */
+  mention_all?: boolean;
+  alert?: Alert;
+  /**
+   * The places of mentions in `text`, in their order. The node adds their users to `mentions`. A message that the node
+   * shows also has a span for each @ with a derived name.
+   */
+  mention_spans?: MentionSpanInput[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushTextInput;
+  poll?: PollInput;
+  /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+  also_in_room?: boolean;
+};
+
+/** Searches your conversations, the most recently active first. */
+export type SearchAllBody = {
+  /** The words to find. With `files` it may be left out. */
+  text?: string;
+  /** The last word may be the beginning of one. */
+  prefix?: boolean;
+  /** Only messages of this user are found. */
+  sender?: string;
+  files?: FileFilter;
+};
+
 /** Finds messages that have all of the words. */
 export type SearchMessagesBody = {
   /** The words to find. A message must have all of them. */
@@ -593,6 +665,9 @@ export type SearchMessagesBody = {
    * The last word of `text` also matches longer words that begin with it. The node must run with `--search-prefixes`.
    */
   prefix?: boolean;
+  /** Only messages of this user are found. */
+  sender?: string;
+  files?: FileFilter;
 };
 
 /** Sends a message, and answers once it is durable. */
@@ -632,6 +707,20 @@ export type SendMessageBody = {
    * shows also has a span for each @ with a derived name.
    */
   mention_spans?: MentionSpanInput[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushTextInput;
+  poll?: PollInput;
+  /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+  also_in_room?: boolean;
+};
+
+/** Sends a small event to the members who are online, without storing it. */
+export type SendSignalBody = {
+  /** The app's word for the signal, with the characters of an annotation's name. */
+  kind: string;
+  /** A JSON object of up to 1 KiB. */
+  data?: AppData;
 };
 
 /** Sends a message to each of several users. */
@@ -666,6 +755,10 @@ export type SendToManyBody = {
    * shows also has a span for each @ with a derived name.
    */
   mention_spans?: MentionSpanInput[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushTextInput;
+  poll?: PollInput;
 };
 
 /** Makes new messages disappear after a time; in a direct chat, only your own. */
@@ -707,6 +800,12 @@ export type SetQuietHoursBody = {
   zone?: string;
 };
 
+/** Asks for the event timer.unread for each member who has not read the message in time. */
+export type SetReminderBody = {
+  /** The number of seconds after the time of the message. 0 cancels the reminder. */
+  seconds: number;
+};
+
 /** Confirms batches of a feed, or extends their leases. */
 export type SettleFeedBody = {
   /** The cursors of the batches that the worker has handled. `done` and `keep` together have at most 32 cursors. */
@@ -738,6 +837,15 @@ export type Upload = {
   sha256: Bytes;
   /** The size of the file in bytes. */
   size: number;
+};
+
+/** Replaces your vote in a poll. */
+export type VoteBody = {
+  /**
+   * The positions of all options that the user chooses, from 0 on. They replace the user's earlier vote, so an empty
+   * list takes that back.
+   */
+  options: number[];
 };
 
 /** The nodes that serve a user on the shortest path. */
@@ -882,6 +990,8 @@ export type ListThreadsQuery = {
   page?: number;
   /** The greatest number of threads on the page, up to 50. */
   limit?: number;
+  /** The page has only threads with unread replies. */
+  unread?: boolean;
 };
 
 export type GrowMessageQuery = {
@@ -919,6 +1029,10 @@ export type ListConversationsQuery = {
    * hidden or not, and the next cursor.
    */
   changed_since?: string;
+  /** The page has only rooms that have all of these tags. */
+  tags?: string[];
+  /** The page has only conversations whose title contains each of these words, whatever their case and accents. */
+  title?: string;
 };
 
 export type SearchMessagesQuery = {
@@ -947,6 +1061,8 @@ export type DownloadFileQuery = {
   index?: number;
   /** The request downloads the thumbnail of the file, and not the file itself. */
   thumbnail?: boolean;
+  /** The request downloads the picture of a link preview or of a room. */
+  picture?: boolean;
 };
 
 export type KeepFileQuery = {
@@ -1023,6 +1139,56 @@ export type ListNoticesQuery = {
   limit?: number;
   /** Each notice also has the app's ids of its users, and the app's key of its room. */
   app_ids?: boolean;
+};
+
+export type ListVotesQuery = {
+  /** The `next` of the previous answer. Leave it out to get the first page. */
+  page?: string;
+  /** The greatest number of users on the page, up to 256. */
+  limit?: number;
+};
+
+export type ListScheduledQuery = {
+  /** Without it, the list covers all conversations of the user. */
+  conversation?: ConversationInput;
+  /** The `next` of the page before. */
+  page?: Bytes;
+};
+
+export type ListFilesQuery = {
+  files?: FileFilter;
+  /** Only messages of this user are found. */
+  sender?: string;
+  /** The `next` of the previous answer. It takes the place of `before`. */
+  page?: number;
+  limit?: number;
+  /** With `people`, the page has the profiles of the users that it names. */
+  with?: string[];
+};
+
+export type SearchAllQuery = {
+  /** The `next` of the page before. */
+  page?: Bytes;
+  limit?: number;
+  /** With `people`, the page has the profiles of the users that it names. */
+  with?: string[];
+};
+
+export type ListUnreadThreadsQuery = {
+  /** The `next` of the page before. */
+  page?: Bytes;
+};
+
+export type QueryRoomsQuery = {
+  /** The rooms have all of these tags. The query is quickest if the first is the rarest. */
+  tags?: string[];
+  /** The rooms have this type. */
+  type?: string;
+  /** The rooms have this member. */
+  member?: string;
+  /** The `next` of the page before. */
+  page?: Bytes;
+  limit?: number;
 };
 
 export type ListTenantsQuery = {

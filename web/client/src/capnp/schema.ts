@@ -14,6 +14,17 @@ export const Alert = { names: [
   "normal", "none", "ring",
 ] } as const;
 
+export interface Annotation {
+  name: string; data: string; seq: bigint; picture: boolean;
+}
+export const Annotation: Struct<Annotation> =
+  struct(2, 2, 0, () => [
+    ["name", "Text", 0], ["data", "Text", 1], ["seq", "BigUint64", 0], ["picture", "Bool", 64],
+  ], {
+    $: { shape: "PictureAddress" }, name: { required: true }, data: { required: true, form: "json" },
+    picture: { optional: true },
+  });
+
 export type Audience =
   typeof Audience.names[number] | "unknown";
 export const Audience = { names: [
@@ -60,6 +71,11 @@ export interface ClientFrame {
   put_profile?: RightsProfile; delete_profile?: ClientFrame_ProfileName; rights?: null;
   set_roster?: ClientFrame_SetRoster; put_words?: ClientFrame_PutWords; words?: ClientFrame_WordsRequest;
   cases?: ClientFrame_CasesRequest; get_case?: ClientFrame_CaseRequest; decide_case?: ClientFrame_DecideCase;
+  annotate?: ClientFrame_Annotate; vote?: ClientFrame_Vote; end_poll?: ClientFrame_EndPoll;
+  signal?: ClientFrame_SendSignal; schedule?: ClientFrame_Schedule; unschedule?: ClientFrame_Unschedule;
+  list_scheduled?: ClientFrame_ScheduledRequest; remind?: ClientFrame_Remind; files?: ClientFrame_FilesRequest;
+  search_all?: ClientFrame_SearchAll; unread_threads?: ClientFrame_UnreadThreads; read_all?: null;
+  query_rooms?: ClientFrame_QueryRooms;
 }
 export const ClientFrame: Struct<ClientFrame> =
   struct(2, 1, 4, () => [
@@ -109,7 +125,13 @@ export const ClientFrame: Struct<ClientFrame> =
     ["rights", "Void", 0, 99], ["set_roster", ClientFrame_SetRoster, 0, 100],
     ["put_words", ClientFrame_PutWords, 0, 101], ["words", ClientFrame_WordsRequest, 0, 102],
     ["cases", ClientFrame_CasesRequest, 0, 103], ["get_case", ClientFrame_CaseRequest, 0, 104],
-    ["decide_case", ClientFrame_DecideCase, 0, 105],
+    ["decide_case", ClientFrame_DecideCase, 0, 105], ["annotate", ClientFrame_Annotate, 0, 106],
+    ["vote", ClientFrame_Vote, 0, 107], ["end_poll", ClientFrame_EndPoll, 0, 108],
+    ["signal", ClientFrame_SendSignal, 0, 109], ["schedule", ClientFrame_Schedule, 0, 110],
+    ["unschedule", ClientFrame_Unschedule, 0, 111], ["list_scheduled", ClientFrame_ScheduledRequest, 0, 112],
+    ["remind", ClientFrame_Remind, 0, 113], ["files", ClientFrame_FilesRequest, 0, 114],
+    ["search_all", ClientFrame_SearchAll, 0, 115], ["unread_threads", ClientFrame_UnreadThreads, 0, 116],
+    ["read_all", "Void", 0, 117], ["query_rooms", ClientFrame_QueryRooms, 0, 118],
   ], {
     request_id: { member: "request", json: "id" }, none: { json: "" }, login: { shape: "Resume" },
     read: { member: "to" }, join: { member: "room" }, leave: { member: "room" }, typing: { member: "conversation" },
@@ -134,6 +156,17 @@ export const ClientFrame_AddOutsiders: Struct<ClientFrame_AddOutsiders> =
     ["room", Id, 0], ["outsiders", { list: "Text" }, 1],
   ], {
     outsiders: { required: true },
+  });
+
+export interface ClientFrame_Annotate {
+  conversation: Id; seq: bigint; name: string; data: string; picture: Uint8Array;
+}
+export const ClientFrame_Annotate: Struct<ClientFrame_Annotate> =
+  struct(1, 4, 0, () => [
+    ["conversation", Id, 0], ["seq", "BigUint64", 0], ["name", "Text", 1], ["data", "Text", 2], ["picture", "Data", 3],
+  ], {
+    seq: { required: true }, name: { required: true, json: "annotation" }, data: { optional: true, form: "json" },
+    picture: { optional: true, form: "base64" },
   });
 
 export interface ClientFrame_BlocksRequest {
@@ -228,7 +261,7 @@ export interface ClientFrame_ChangeRoom {
   room: Id; title?: string; announcement?: string; access?: Access; quiet?: boolean; transfer?: string; dissolve?: null;
   keep?: Retention; claim?: null; inviters?: Role; slow?: number; newcomers?: number; history?: HistoryAccess;
   managed?: null; data?: string; tags?: string[]; directory?: string; sealable?: boolean; members_mention_all?: boolean;
-  type?: string;
+  type?: string; picture?: Uint8Array;
 }
 export const ClientFrame_ChangeRoom: Struct<ClientFrame_ChangeRoom> =
   struct(1, 2, 0, () => [
@@ -237,9 +270,9 @@ export const ClientFrame_ChangeRoom: Struct<ClientFrame_ChangeRoom> =
     ["claim", "Void", 0, 7], ["inviters", Role, 1, 8], ["slow", "Uint32", 1, 9], ["newcomers", "Uint32", 1, 10],
     ["history", HistoryAccess, 1, 11], ["managed", "Void", 0, 12], ["data", "Text", 1, 13],
     ["tags", { list: "Text" }, 1, 14], ["directory", "Text", 1, 15], ["sealable", "Bool", 16, 16],
-    ["members_mention_all", "Bool", 16, 17], ["type", "Text", 1, 18],
+    ["members_mention_all", "Bool", 16, 17], ["type", "Text", 1, 18], ["picture", "Data", 1, 19],
   ], {
-    transfer: { json: "owner", form: "name" }, data: { form: "json" },
+    transfer: { json: "owner", form: "name" }, data: { form: "json" }, picture: { form: "base64" },
   });
 
 export interface ClientFrame_ChangeThread {
@@ -322,17 +355,19 @@ export const ClientFrame_ContactsRequest_Which = { names: [
 
 export interface ClientFrame_ConversationsRequest {
   after: Id; limit: number; which: ClientFrame_ConversationsRequest_Which; active: bigint; pinned: boolean;
-  with: string[]; tag: string; unread: boolean; with_cursor: boolean; changed_since: string;
+  with: string[]; tag: string; unread: boolean; with_cursor: boolean; changed_since: string; tags: string[];
+  title: string;
 }
 export const ClientFrame_ConversationsRequest: Struct<ClientFrame_ConversationsRequest> =
-  struct(2, 4, 0, () => [
+  struct(2, 6, 0, () => [
     ["after", Id, 0], ["limit", "Uint32", 0], ["which", ClientFrame_ConversationsRequest_Which, 2],
     ["active", "BigInt64", 1], ["pinned", "Bool", 48], ["with", { list: "Text" }, 1], ["tag", "Text", 2],
-    ["unread", "Bool", 49], ["with_cursor", "Bool", 50], ["changed_since", "Text", 3],
+    ["unread", "Bool", 49], ["with_cursor", "Bool", 50], ["changed_since", "Text", 3], ["tags", { list: "Text" }, 4],
+    ["title", "Text", 5],
   ], {
     $: { shape: "ListPlace" }, after: { json: "" }, which: { json: "" }, active: { json: "" }, pinned: { json: "" },
     with: { optional: true }, tag: { optional: true }, unread: { optional: true }, with_cursor: { optional: true },
-    changed_since: { optional: true },
+    changed_since: { optional: true }, tags: { optional: true }, title: { optional: true },
   });
 
 export type ClientFrame_ConversationsRequest_Which =
@@ -381,6 +416,16 @@ export const ClientFrame_DirectoryRequest: Struct<ClientFrame_DirectoryRequest> 
     prefix: { required: true }, directory: { optional: true },
   });
 
+export interface ClientFrame_EndPoll {
+  conversation: Id; seq: bigint;
+}
+export const ClientFrame_EndPoll: Struct<ClientFrame_EndPoll> =
+  struct(1, 1, 0, () => [
+    ["conversation", Id, 0], ["seq", "BigUint64", 0],
+  ], {
+    seq: { required: true },
+  });
+
 export interface ClientFrame_Enter {
   room: Id; code: Uint8Array; look: boolean;
 }
@@ -410,6 +455,18 @@ export const ClientFrame_ExportRequest: Struct<ClientFrame_ExportRequest> =
     after: { json: "page", optional: true, form: "page" },
   });
 
+export interface ClientFrame_FilesRequest {
+  conversation: Id; before: bigint; limit: number; with: string[]; sender: string; files: FileFilter;
+}
+export const ClientFrame_FilesRequest: Struct<ClientFrame_FilesRequest> =
+  struct(2, 3, 0, () => [
+    ["conversation", Id, 0], ["before", "BigUint64", 0], ["limit", "Uint32", 2], ["with", { list: "Text" }, 1],
+    ["sender", "Text", 2], ["files", FileFilter, 6],
+  ], {
+    $: { shape: "PageBefore" }, with: { optional: true }, sender: { optional: true, form: "name" },
+    files: { optional: true },
+  });
+
 export interface ClientFrame_GetAvatar {
   name: string; hash: Uint8Array; offset: bigint;
 }
@@ -421,14 +478,15 @@ export const ClientFrame_GetAvatar: Struct<ClientFrame_GetAvatar> =
   });
 
 export interface ClientFrame_GetFile {
-  conversation: Id; seq: bigint; offset: bigint; about: boolean; index: number; thumbnail: boolean;
+  conversation: Id; seq: bigint; offset: bigint; about: boolean; index: number; thumbnail: boolean; picture: boolean;
 }
 export const ClientFrame_GetFile: Struct<ClientFrame_GetFile> =
   struct(3, 1, 0, () => [
     ["conversation", Id, 0], ["seq", "BigUint64", 0], ["offset", "BigUint64", 1], ["about", "Bool", 128],
-    ["index", "Uint32", 5], ["thumbnail", "Bool", 129],
+    ["index", "Uint32", 5], ["thumbnail", "Bool", 129], ["picture", "Bool", 130],
   ], {
     seq: { required: true }, about: { json: "" }, index: { optional: true }, thumbnail: { optional: true },
+    picture: { optional: true },
   });
 
 export interface ClientFrame_Grow {
@@ -530,6 +588,16 @@ export const ClientFrame_ImportBatch: Struct<ClientFrame_ImportBatch> =
     dissolved: { optional: true }, outsiders: { optional: true },
   });
 
+export interface ClientFrame_ImportBatch_Ballot {
+  user: string; options: bigint[];
+}
+export const ClientFrame_ImportBatch_Ballot: Struct<ClientFrame_ImportBatch_Ballot> =
+  struct(0, 2, 0, () => [
+    ["user", "Text", 0], ["options", { list: "BigUint64" }, 1],
+  ], {
+    user: { required: true, form: "name" }, options: { required: true },
+  });
+
 export interface ClientFrame_ImportBatch_Ban {
   user: string; until: bigint; reason: string;
 }
@@ -542,16 +610,20 @@ export const ClientFrame_ImportBatch_Ban: Struct<ClientFrame_ImportBatch_Ban> =
 
 export interface ClientFrame_ImportBatch_Entry {
   sender: string; time: bigint; content: Content; reactions: ClientFrame_ImportBatch_Reacted[]; pinned: boolean;
-  edited: boolean; deleted: boolean;
+  edited: boolean; deleted: boolean; annotations: Annotation[]; ballots: ClientFrame_ImportBatch_Ballot[];
+  poll_ended: boolean; apart: boolean;
 }
 export const ClientFrame_ImportBatch_Entry: Struct<ClientFrame_ImportBatch_Entry> =
-  struct(2, 3, 0, () => [
+  struct(2, 5, 0, () => [
     ["sender", "Text", 0], ["time", "BigInt64", 0], ["content", Content, 1],
     ["reactions", { list: ClientFrame_ImportBatch_Reacted }, 2], ["pinned", "Bool", 64], ["edited", "Bool", 65],
-    ["deleted", "Bool", 66],
+    ["deleted", "Bool", 66], ["annotations", { list: Annotation }, 3],
+    ["ballots", { list: ClientFrame_ImportBatch_Ballot }, 4], ["poll_ended", "Bool", 67], ["apart", "Bool", 68],
   ], {
     sender: { required: true, form: "name" }, time: { required: true }, content: { flat: true },
     reactions: { optional: true }, pinned: { optional: true }, edited: { optional: true }, deleted: { optional: true },
+    annotations: { optional: true }, ballots: { optional: true }, poll_ended: { optional: true },
+    apart: { optional: true },
   });
 
 export interface ClientFrame_ImportBatch_Reacted {
@@ -808,14 +880,26 @@ export const ClientFrame_PutWords: Struct<ClientFrame_PutWords> =
     action: { required: true }, type: { optional: true },
   });
 
+export interface ClientFrame_QueryRooms {
+  tags: string[]; type: string; name: string; page: Uint8Array; limit: number;
+}
+export const ClientFrame_QueryRooms: Struct<ClientFrame_QueryRooms> =
+  struct(1, 4, 0, () => [
+    ["tags", { list: "Text" }, 0], ["type", "Text", 1], ["name", "Text", 2], ["page", "Data", 3],
+    ["limit", "Uint32", 0],
+  ], {
+    tags: { optional: true }, type: { optional: true }, name: { optional: true, json: "member", form: "name" },
+    page: { optional: true },
+  });
+
 export interface ClientFrame_ReactionsRequest {
-  conversation: Id; seq: bigint; after: Id; limit: number;
+  conversation: Id; seq: bigint; after: Id; limit: number; votes: boolean;
 }
 export const ClientFrame_ReactionsRequest: Struct<ClientFrame_ReactionsRequest> =
   struct(2, 2, 0, () => [
-    ["conversation", Id, 0], ["seq", "BigUint64", 0], ["after", Id, 1], ["limit", "Uint32", 2],
+    ["conversation", Id, 0], ["seq", "BigUint64", 0], ["after", Id, 1], ["limit", "Uint32", 2], ["votes", "Bool", 96],
   ], {
-    seq: { required: true }, after: { json: "page", optional: true, form: "page" },
+    seq: { required: true }, after: { json: "page", optional: true, form: "page" }, votes: { optional: true },
   });
 
 export interface ClientFrame_ReadersRequest {
@@ -836,6 +920,16 @@ export const ClientFrame_Register: Struct<ClientFrame_Register> =
     ["name", "Text", 0], ["password", "Text", 1],
   ], {
     name: { required: true }, password: { required: true },
+  });
+
+export interface ClientFrame_Remind {
+  conversation: Id; seq: bigint; seconds: number;
+}
+export const ClientFrame_Remind: Struct<ClientFrame_Remind> =
+  struct(2, 1, 0, () => [
+    ["conversation", Id, 0], ["seq", "BigUint64", 0], ["seconds", "Uint32", 2],
+  ], {
+    seq: { required: true }, seconds: { required: true },
   });
 
 export interface ClientFrame_Report {
@@ -899,15 +993,51 @@ export const ClientFrame_RoomTypeName: Struct<ClientFrame_RoomTypeName> =
     type: { required: true },
   });
 
+export interface ClientFrame_Schedule {
+  conversation: Id; user: string; counter: bigint; at: bigint; content: Content;
+}
+export const ClientFrame_Schedule: Struct<ClientFrame_Schedule> =
+  struct(2, 3, 0, () => [
+    ["conversation", Id, 0], ["user", "Text", 1], ["counter", "BigUint64", 0], ["at", "BigInt64", 1],
+    ["content", Content, 2],
+  ], {
+    $: { shape: "Addressee" }, conversation: { json: "" }, user: { json: "" }, counter: { form: "own_counter" },
+    at: { required: true }, content: { flat: true },
+  });
+
+export interface ClientFrame_ScheduledRequest {
+  conversation: Id; page: Uint8Array;
+}
+export const ClientFrame_ScheduledRequest: Struct<ClientFrame_ScheduledRequest> =
+  struct(0, 2, 0, () => [
+    ["conversation", Id, 0], ["page", "Data", 1],
+  ], {
+    conversation: { optional: true }, page: { optional: true },
+  });
+
+export interface ClientFrame_SearchAll {
+  text: string; prefix: boolean; sender: string; files: FileFilter; page: Uint8Array; limit: number; with: string[];
+}
+export const ClientFrame_SearchAll: Struct<ClientFrame_SearchAll> =
+  struct(1, 4, 0, () => [
+    ["text", "Text", 0], ["prefix", "Bool", 0], ["sender", "Text", 1], ["files", FileFilter, 1], ["page", "Data", 2],
+    ["limit", "Uint32", 1], ["with", { list: "Text" }, 3],
+  ], {
+    text: { optional: true }, prefix: { optional: true }, sender: { optional: true, form: "name" },
+    files: { optional: true }, page: { optional: true }, with: { optional: true },
+  });
+
 export interface ClientFrame_SearchRequest {
-  conversation: Id; text: string; before: bigint; limit: number; with: string[]; prefix: boolean;
+  conversation: Id; text: string; before: bigint; limit: number; with: string[]; prefix: boolean; sender: string;
+  files: FileFilter;
 }
 export const ClientFrame_SearchRequest: Struct<ClientFrame_SearchRequest> =
-  struct(2, 3, 0, () => [
+  struct(2, 4, 0, () => [
     ["conversation", Id, 0], ["text", "Text", 1], ["before", "BigUint64", 0], ["limit", "Uint32", 2],
-    ["with", { list: "Text" }, 2], ["prefix", "Bool", 96],
+    ["with", { list: "Text" }, 2], ["prefix", "Bool", 96], ["sender", "Text", 3], ["files", FileFilter, 7],
   ], {
     $: { shape: "PageBefore" }, text: { required: true }, with: { optional: true }, prefix: { optional: true },
+    sender: { optional: true, form: "name" }, files: { optional: true },
   });
 
 export interface ClientFrame_Send {
@@ -920,6 +1050,16 @@ export const ClientFrame_Send: Struct<ClientFrame_Send> =
   ], {
     $: { shape: "Addressee" }, to: { json: "" }, counter: { form: "own_counter" }, previous: { form: "decimal" },
     content: { flat: true },
+  });
+
+export interface ClientFrame_SendSignal {
+  conversation: Id; kind: string; data: string;
+}
+export const ClientFrame_SendSignal: Struct<ClientFrame_SendSignal> =
+  struct(0, 3, 0, () => [
+    ["conversation", Id, 0], ["kind", "Text", 1], ["data", "Text", 2],
+  ], {
+    kind: { required: true }, data: { optional: true, form: "json" },
   });
 
 export interface ClientFrame_Send_to {
@@ -1065,13 +1205,13 @@ export const ClientFrame_TenantRequest: Struct<ClientFrame_TenantRequest> =
   });
 
 export interface ClientFrame_ThreadsRequest {
-  conversation: Id; before: bigint; limit: number;
+  conversation: Id; before: bigint; limit: number; unread: boolean;
 }
 export const ClientFrame_ThreadsRequest: Struct<ClientFrame_ThreadsRequest> =
   struct(2, 1, 0, () => [
-    ["conversation", Id, 0], ["before", "BigUint64", 0], ["limit", "Uint32", 2],
+    ["conversation", Id, 0], ["before", "BigUint64", 0], ["limit", "Uint32", 2], ["unread", "Bool", 96],
   ], {
-    $: { shape: "PageBefore" },
+    $: { shape: "PageBefore" }, unread: { optional: true },
   });
 
 export interface ClientFrame_Ticket {
@@ -1082,6 +1222,26 @@ export const ClientFrame_Ticket: Struct<ClientFrame_Ticket> =
     ["name", "Text", 0], ["device", "BigUint64", 0], ["file", Cursor, 1], ["until", "BigInt64", 1],
     ["proof", "Data", 2],
   ]);
+
+export interface ClientFrame_UnreadThreads {
+  page: Uint8Array;
+}
+export const ClientFrame_UnreadThreads: Struct<ClientFrame_UnreadThreads> =
+  struct(0, 1, 0, () => [
+    ["page", "Data", 0],
+  ], {
+    page: { optional: true },
+  });
+
+export interface ClientFrame_Unschedule {
+  conversation: Id; id: bigint;
+}
+export const ClientFrame_Unschedule: Struct<ClientFrame_Unschedule> =
+  struct(1, 1, 0, () => [
+    ["conversation", Id, 0], ["id", "BigUint64", 0],
+  ], {
+    id: { required: true, json: "scheduled", form: "short_id" },
+  });
 
 export interface ClientFrame_VaultRequest {
   slot: ClientFrame_VaultRequest_Slot; version: bigint; encrypted: Uint8Array;
@@ -1098,6 +1258,16 @@ export type ClientFrame_VaultRequest_Slot =
 export const ClientFrame_VaultRequest_Slot = { names: [
   "marks", "passkeys",
 ] } as const;
+
+export interface ClientFrame_Vote {
+  conversation: Id; seq: bigint; options: bigint[];
+}
+export const ClientFrame_Vote: Struct<ClientFrame_Vote> =
+  struct(1, 2, 0, () => [
+    ["conversation", Id, 0], ["seq", "BigUint64", 0], ["options", { list: "BigUint64" }, 1],
+  ], {
+    seq: { required: true }, options: { required: true },
+  });
 
 export interface ClientFrame_WordsRequest {
   action: WordAction; type: string;
@@ -1125,14 +1295,16 @@ export const Content: Struct<Content> =
 export interface Content_Composed {
   content: Content; reply_to: bigint; mentions: string[]; forwarded: string; data: string; attachments: Content_File[];
   fallback: number; thread: bigint; mention_all: boolean; expires: bigint; alert: Alert;
-  mention_spans: Content_MentionSpan[];
+  mention_spans: Content_MentionSpan[]; summary: string; push: Content_PushText; poll: Content_Poll;
+  also_in_room: boolean;
 }
 export const Content_Composed: Struct<Content_Composed> =
-  struct(4, 6, 0, () => [
+  struct(4, 9, 0, () => [
     ["content", Content, 0], ["reply_to", "BigUint64", 0], ["mentions", { list: "Text" }, 1], ["forwarded", "Text", 2],
     ["data", "Text", 3], ["attachments", { list: Content_File }, 4], ["fallback", "Uint32", 2],
     ["thread", "BigUint64", 2], ["mention_all", "Bool", 96], ["expires", "BigInt64", 3], ["alert", Alert, 7],
-    ["mention_spans", { list: Content_MentionSpan }, 5],
+    ["mention_spans", { list: Content_MentionSpan }, 5], ["summary", "Text", 6], ["push", Content_PushText, 7],
+    ["poll", Content_Poll, 8], ["also_in_room", "Bool", 97],
   ]);
 
 export interface Content_Custom {
@@ -1178,6 +1350,26 @@ export const Content_MentionSpan: Struct<Content_MentionSpan> =
     user: { required: true, form: "name" }, offset: { required: true }, length: { required: true },
   });
 
+export interface Content_Poll {
+  options: string[]; votes: number; ends: bigint;
+}
+export const Content_Poll: Struct<Content_Poll> =
+  struct(2, 1, 0, () => [
+    ["options", { list: "Text" }, 0], ["votes", "Uint32", 0], ["ends", "BigInt64", 1],
+  ], {
+    options: { required: true }, votes: { optional: true }, ends: { optional: true },
+  });
+
+export interface Content_PushText {
+  title: string; text: string; sound: string;
+}
+export const Content_PushText: Struct<Content_PushText> =
+  struct(0, 3, 0, () => [
+    ["title", "Text", 0], ["text", "Text", 1], ["sound", "Text", 2],
+  ], {
+    title: { optional: true }, text: { optional: true }, sound: { optional: true },
+  });
+
 export interface Content_Sealed {
   epoch: bigint; body: Uint8Array; files: Content_Sealed_Attached[];
 }
@@ -1212,23 +1404,23 @@ export interface ConversationHead {
   time: bigint; title: string; announcement: string; access: Access; live: boolean; shared_from: bigint;
   keep: Retention; tags: string[]; data: string; directory: string; members_mention_all: boolean; disappearing: number;
   quiet: boolean; slow: number; newcomers: number; inviters: ConversationHead_Inviters; sealable: boolean;
-  orphaned: boolean; type: string;
+  orphaned: boolean; type: string; picture: Uint8Array;
 }
 export const ConversationHead: Struct<ConversationHead> =
-  struct(5, 7, 0, () => [
+  struct(5, 8, 0, () => [
     ["time", "BigInt64", 0], ["title", "Text", 0], ["announcement", "Text", 1], ["access", Access, 4],
     ["live", "Bool", 80], ["shared_from", "BigUint64", 2], ["keep", Retention, 2], ["tags", { list: "Text" }, 3],
     ["data", "Text", 4], ["directory", "Text", 5], ["members_mention_all", "Bool", 81], ["disappearing", "Uint32", 3],
     ["quiet", "Bool", 82], ["slow", "Uint32", 6], ["newcomers", "Uint32", 7],
     ["inviters", ConversationHead_Inviters, 16], ["sealable", "Bool", 83], ["orphaned", "Bool", 84],
-    ["type", "Text", 6],
+    ["type", "Text", 6], ["picture", "Data", 7],
   ], {
     time: { required: true }, title: { optional: true }, announcement: { optional: true }, access: { optional: true },
     live: { optional: true }, shared_from: { optional: true }, keep: { optional: true }, tags: { optional: true },
     data: { optional: true, form: "json" }, directory: { optional: true }, members_mention_all: { optional: true },
     disappearing: { optional: true }, quiet: { optional: true }, slow: { optional: true },
     newcomers: { optional: true }, inviters: { optional: true }, sealable: { optional: true },
-    orphaned: { optional: true }, type: { optional: true },
+    orphaned: { optional: true }, type: { optional: true }, picture: { optional: true, form: "base64" },
   });
 
 export type ConversationHead_Inviters =
@@ -1281,17 +1473,17 @@ export const ErrorCode = { names: [
 
 export interface Event {
   kind: Event_Kind; members: string[]; text: string; until: bigint; role: Role; access: Access; keep: Retention;
-  seconds: number; target: bigint; unlisted: boolean;
+  seconds: number; target: bigint; unlisted: boolean; annotation: string; tally: Tally;
 }
 export const Event: Struct<Event> =
-  struct(4, 3, 0, () => [
+  struct(4, 5, 0, () => [
     ["kind", Event_Kind, 0], ["members", { list: "Text" }, 0], ["text", "Text", 1], ["until", "BigInt64", 1],
     ["role", Role, 1], ["access", Access, 2], ["keep", Retention, 2], ["seconds", "Uint32", 4],
-    ["target", "BigUint64", 3], ["unlisted", "Bool", 48],
+    ["target", "BigUint64", 3], ["unlisted", "Bool", 48], ["annotation", "Text", 3], ["tally", Tally, 4],
   ], {
     $: { shape: "EventValues" }, kind: { json: "event_kind" }, text: { optional: true }, until: { optional: true },
     role: { json: "" }, access: { json: "" }, keep: { json: "" }, seconds: { optional: true },
-    target: { optional: true }, unlisted: { json: "" },
+    target: { optional: true }, unlisted: { json: "" }, annotation: { optional: true }, tally: { optional: true },
   });
 
 export type Event_Kind =
@@ -1302,7 +1494,13 @@ export const Event_Kind = { names: [
   "inviters_changed", "slow_changed", "newcomers_changed", "invited", "recalled", "link_made", "link_revoked",
   "history_shared", "past_shared", "history_closed", "managed", "data_changed", "tags_changed", "directory_changed",
   "sealed", "sealable_changed", "pinned", "unpinned", "mention_all_changed", "disappearing_changed", "members_changed",
-  "type_changed",
+  "type_changed", "picture_changed",
+] } as const;
+
+export type FileFilter =
+  typeof FileFilter.names[number] | "unknown";
+export const FileFilter = { names: [
+  "none", "any", "pictures", "others",
 ] } as const;
 
 export type HistoryAccess =
@@ -1351,16 +1549,17 @@ export const MemberState_Stay: Struct<MemberState_Stay> =
 export interface Message {
   conversation: Id; seq: bigint; ordinal: bigint; time: bigint; sender: Id; sender_name: string; device: bigint;
   counter: bigint; content?: Content; event?: Event; revision?: Revision; revised?: Revised; tombstone?: Tombstone;
+  aside: number; apart: boolean;
 }
 export const Message: Struct<Message> =
   struct(6, 4, 20, () => [
     ["conversation", Id, 0], ["seq", "BigUint64", 0], ["ordinal", "BigUint64", 1], ["time", "BigInt64", 2],
     ["sender", Id, 1], ["sender_name", "Text", 2], ["device", "BigUint64", 3], ["counter", "BigUint64", 4],
     ["content", Content, 3, 0], ["event", Event, 3, 1], ["revision", Revision, 3, 2], ["revised", Revised, 3, 3],
-    ["tombstone", Tombstone, 3, 4],
+    ["tombstone", Tombstone, 3, 4], ["aside", "Uint32", 11], ["apart", "Bool", 336],
   ], {
     $: { shape: "MessageBody" }, sender: { json: "sender_id" }, sender_name: { json: "sender" }, device: { json: "" },
-    counter: { json: "" },
+    counter: { json: "" }, aside: { optional: true }, apart: { optional: true },
   });
 
 export type Notify =
@@ -1417,11 +1616,12 @@ export const Retention: Struct<Retention> =
 
 export interface Revised {
   content: Content; edited: bigint; reactions: Reaction[]; replies: number; last_reply: bigint;
+  annotations: Annotation[]; tally: Tally;
 }
 export const Revised: Struct<Revised> =
-  struct(3, 2, 0, () => [
+  struct(3, 4, 0, () => [
     ["content", Content, 0], ["edited", "BigUint64", 0], ["reactions", { list: Reaction }, 1], ["replies", "Uint32", 2],
-    ["last_reply", "BigUint64", 2],
+    ["last_reply", "BigUint64", 2], ["annotations", { list: Annotation }, 2], ["tally", Tally, 3],
   ]);
 
 export interface Revision {
@@ -1452,13 +1652,14 @@ export const Role = { names: [
 ] } as const;
 
 export interface RoomType {
-  type: string; roles: RoomType_TypedRole[]; hide_member_events: boolean;
+  type: string; roles: RoomType_TypedRole[]; hide_member_events: boolean; threads_apart: boolean;
 }
 export const RoomType: Struct<RoomType> =
   struct(1, 2, 0, () => [
     ["type", "Text", 0], ["roles", { list: RoomType_TypedRole }, 1], ["hide_member_events", "Bool", 0],
+    ["threads_apart", "Bool", 1],
   ], {
-    type: { required: true },
+    type: { required: true }, threads_apart: { optional: true },
   });
 
 export interface RoomType_TypedRole {
@@ -1470,6 +1671,12 @@ export const RoomType_TypedRole: Struct<RoomType_TypedRole> =
   ], {
     name: { required: true }, can: { required: true },
   });
+
+export type ScheduledState =
+  typeof ScheduledState.names[number] | "unknown";
+export const ScheduledState = { names: [
+  "waiting", "sent", "refused", "cancelled",
+] } as const;
 
 export interface ServerFrame {
   request_id: bigint; none?: null; message?: Message; sent?: ServerFrame_Sent; done?: null; error?: Error;
@@ -1491,7 +1698,10 @@ export interface ServerFrame {
   reactions?: ServerFrame_ReactionsPage; threads?: ServerFrame_ThreadsPage; thread?: ServerFrame_Thread;
   push?: ServerFrame_PushState; vault?: ServerFrame_Vault; tenant?: ServerFrame_Tenant;
   tenants?: ServerFrame_TenantsPage; rights?: ServerFrame_Rights; words?: ServerFrame_Words;
-  cases?: ServerFrame_CasesPage; report_case?: ServerFrame_Case; can?: ServerFrame_Can;
+  cases?: ServerFrame_CasesPage; report_case?: ServerFrame_Case; can?: ServerFrame_Can; tally?: Tally;
+  signal?: ServerFrame_Signal; scheduled?: ServerFrame_Scheduled; scheduled_page?: ServerFrame_ScheduledPage;
+  found_all?: ServerFrame_FoundAll; unread_threads?: ServerFrame_UnreadThreadsPage;
+  active_rooms?: ServerFrame_ActiveRooms;
 }
 export const ServerFrame: Struct<ServerFrame> =
   struct(2, 1, 4, () => [
@@ -1525,7 +1735,10 @@ export const ServerFrame: Struct<ServerFrame> =
     ["thread", ServerFrame_Thread, 0, 59], ["push", ServerFrame_PushState, 0, 60], ["vault", ServerFrame_Vault, 0, 61],
     ["tenant", ServerFrame_Tenant, 0, 62], ["tenants", ServerFrame_TenantsPage, 0, 63],
     ["rights", ServerFrame_Rights, 0, 64], ["words", ServerFrame_Words, 0, 65], ["cases", ServerFrame_CasesPage, 0, 66],
-    ["report_case", ServerFrame_Case, 0, 67], ["can", ServerFrame_Can, 0, 68],
+    ["report_case", ServerFrame_Case, 0, 67], ["can", ServerFrame_Can, 0, 68], ["tally", Tally, 0, 69],
+    ["signal", ServerFrame_Signal, 0, 70], ["scheduled", ServerFrame_Scheduled, 0, 71],
+    ["scheduled_page", ServerFrame_ScheduledPage, 0, 72], ["found_all", ServerFrame_FoundAll, 0, 73],
+    ["unread_threads", ServerFrame_UnreadThreadsPage, 0, 74], ["active_rooms", ServerFrame_ActiveRooms, 0, 75],
   ], {
     request_id: { member: "request", json: "id", optional: true }, none: { json: "" },
     closing: { member: "why", shape: "Elsewhere" }, live: { member: "what" }, proof: { member: "bytes" },
@@ -1556,6 +1769,16 @@ export const ServerFrame_AccountsPage_Account: Struct<ServerFrame_AccountsPage_A
     $: { shape: "IdOfName" }, user: { json: "" }, id: { optional: true }, confined: { optional: true },
     directory: { optional: true }, locked_until: { optional: true, form: "end_of_mute" },
     locked_by_app: { optional: true }, tenant: { optional: true }, rights: { optional: true },
+  });
+
+export interface ServerFrame_ActiveRooms {
+  rooms: ServerFrame_RoomsPage_Room[]; next: Uint8Array;
+}
+export const ServerFrame_ActiveRooms: Struct<ServerFrame_ActiveRooms> =
+  struct(0, 2, 0, () => [
+    ["rooms", { list: ServerFrame_RoomsPage_Room }, 0], ["next", "Data", 1],
+  ], {
+    next: { optional: true },
   });
 
 export interface ServerFrame_Batches {
@@ -1676,21 +1899,22 @@ export interface ServerFrame_Conversation {
   id: Id; kind: ServerFrame_Conversation_Kind; title: string; head: bigint; read: bigint; unread: bigint;
   first_seq: bigint; last_seq: bigint; last: Uint8Array; mentions: number; active: bigint; pinned: boolean;
   muted_until: bigint; hidden: boolean; trimmed: boolean; next: bigint; tags: string[]; data: string;
-  member_data: string; sealed: boolean; unread_from: bigint; notify: Notify; revised: boolean;
+  member_data: string; sealed: boolean; unread_from: bigint; notify: Notify; revised: boolean; picture: bigint;
 }
 export const ServerFrame_Conversation: Struct<ServerFrame_Conversation> =
-  struct(11, 6, 0, () => [
+  struct(12, 6, 0, () => [
     ["id", Id, 0], ["kind", ServerFrame_Conversation_Kind, 0], ["title", "Text", 1], ["head", "BigUint64", 1],
     ["read", "BigUint64", 2], ["unread", "BigUint64", 3], ["first_seq", "BigUint64", 4], ["last_seq", "BigUint64", 5],
     ["last", "Data", 2], ["mentions", "Uint32", 1], ["active", "BigInt64", 6], ["pinned", "Bool", 16],
     ["muted_until", "BigInt64", 7], ["hidden", "Bool", 17], ["trimmed", "Bool", 18], ["next", "BigUint64", 8],
     ["tags", { list: "Text" }, 3], ["data", "Text", 4], ["member_data", "Text", 5], ["sealed", "Bool", 19],
-    ["unread_from", "BigUint64", 9], ["notify", Notify, 40], ["revised", "Bool", 20],
+    ["unread_from", "BigUint64", 9], ["notify", Notify, 40], ["revised", "Bool", 20], ["picture", "BigUint64", 11],
   ], {
-    id: { json: "conversation" }, last: { optional: true, form: "message" }, muted_until: { form: "end_of_mute" },
-    trimmed: { optional: true }, next: { optional: true }, tags: { optional: true },
-    data: { optional: true, form: "json" }, member_data: { optional: true, form: "json" }, sealed: { optional: true },
-    unread_from: { optional: true }, notify: { optional: true }, revised: { optional: true },
+    $: { shape: "PictureAddress" }, id: { json: "conversation" }, last: { optional: true, form: "message" },
+    muted_until: { form: "end_of_mute" }, trimmed: { optional: true }, next: { optional: true },
+    tags: { optional: true }, data: { optional: true, form: "json" }, member_data: { optional: true, form: "json" },
+    sealed: { optional: true }, unread_from: { optional: true }, notify: { optional: true },
+    revised: { optional: true }, picture: { optional: true },
   });
 
 export type ServerFrame_Conversation_Kind =
@@ -1782,6 +2006,16 @@ export const ServerFrame_Found: Struct<ServerFrame_Found> =
   struct(1, 3, 0, () => [
     ["conversation", Id, 0], ["records", { list: "Data" }, 1], ["next", "BigUint64", 0],
     ["people", { list: ServerFrame_UserProfile }, 2],
+  ], {
+    records: { json: "messages", form: "message" }, next: { optional: true }, people: { optional: true },
+  });
+
+export interface ServerFrame_FoundAll {
+  records: Uint8Array[]; next: Uint8Array; people: ServerFrame_UserProfile[];
+}
+export const ServerFrame_FoundAll: Struct<ServerFrame_FoundAll> =
+  struct(0, 3, 0, () => [
+    ["records", { list: "Data" }, 0], ["next", "Data", 1], ["people", { list: ServerFrame_UserProfile }, 2],
   ], {
     records: { json: "messages", form: "message" }, next: { optional: true }, people: { optional: true },
   });
@@ -2074,13 +2308,13 @@ export const ServerFrame_ReactionsPage: Struct<ServerFrame_ReactionsPage> =
   });
 
 export interface ServerFrame_ReactionsPage_Reactor {
-  user: Id; name: string; with: string[];
+  user: Id; name: string; with: string[]; chosen: bigint[];
 }
 export const ServerFrame_ReactionsPage_Reactor: Struct<ServerFrame_ReactionsPage_Reactor> =
-  struct(0, 3, 0, () => [
-    ["user", Id, 0], ["name", "Text", 1], ["with", { list: "Text" }, 2],
+  struct(0, 4, 0, () => [
+    ["user", Id, 0], ["name", "Text", 1], ["with", { list: "Text" }, 2], ["chosen", { list: "BigUint64" }, 3],
   ], {
-    user: { json: "user_id" }, name: { json: "user" },
+    user: { json: "user_id" }, name: { json: "user" }, chosen: { optional: true },
   });
 
 export interface ServerFrame_ReadersPage {
@@ -2173,20 +2407,45 @@ export const ServerFrame_RoomsPage: Struct<ServerFrame_RoomsPage> =
 export interface ServerFrame_RoomsPage_Room {
   room: Id; title: string; created: bigint; access: Access; live: boolean; dissolved: boolean; managed: boolean;
   history: HistoryAccess; key: string; tags: string[]; directory: string; data: string; sealed: boolean;
-  sealable: boolean; tenant: string; type: string; can: string[]; announcement: string;
+  sealable: boolean; tenant: string; type: string; can: string[]; announcement: string; picture: bigint; active: bigint;
+  threads_apart: boolean;
 }
 export const ServerFrame_RoomsPage_Room: Struct<ServerFrame_RoomsPage_Room> =
-  struct(2, 10, 0, () => [
+  struct(4, 10, 0, () => [
     ["room", Id, 0], ["title", "Text", 1], ["created", "BigInt64", 0], ["access", Access, 4], ["live", "Bool", 80],
     ["dissolved", "Bool", 81], ["managed", "Bool", 82], ["history", HistoryAccess, 6], ["key", "Text", 2],
     ["tags", { list: "Text" }, 3], ["directory", "Text", 4], ["data", "Text", 5], ["sealed", "Bool", 83],
     ["sealable", "Bool", 84], ["tenant", "Text", 6], ["type", "Text", 7], ["can", { list: "Text" }, 8],
-    ["announcement", "Text", 9],
+    ["announcement", "Text", 9], ["picture", "BigUint64", 2], ["active", "BigInt64", 3], ["threads_apart", "Bool", 85],
   ], {
-    managed: { optional: true }, history: { optional: true }, key: { optional: true }, tags: { optional: true },
-    directory: { optional: true }, data: { optional: true, form: "json" }, sealed: { optional: true },
-    sealable: { optional: true }, tenant: { optional: true }, type: { optional: true }, can: { optional: true },
-    announcement: { optional: true },
+    $: { shape: "PictureAddress" }, managed: { optional: true }, history: { optional: true }, key: { optional: true },
+    tags: { optional: true }, directory: { optional: true }, data: { optional: true, form: "json" },
+    sealed: { optional: true }, sealable: { optional: true }, tenant: { optional: true }, type: { optional: true },
+    can: { optional: true }, announcement: { optional: true }, picture: { optional: true }, active: { optional: true },
+    threads_apart: { optional: true },
+  });
+
+export interface ServerFrame_Scheduled {
+  conversation: Id; id: bigint; at: bigint; state: ScheduledState; message: Uint8Array; seq: bigint; refusal: string;
+  reason: string;
+}
+export const ServerFrame_Scheduled: Struct<ServerFrame_Scheduled> =
+  struct(4, 4, 0, () => [
+    ["conversation", Id, 0], ["id", "BigUint64", 0], ["at", "BigInt64", 1], ["state", ScheduledState, 8],
+    ["message", "Data", 1], ["seq", "BigUint64", 3], ["refusal", "Text", 2], ["reason", "Text", 3],
+  ], {
+    id: { json: "scheduled", form: "short_id" }, message: { optional: true, form: "message" }, seq: { optional: true },
+    refusal: { optional: true }, reason: { optional: true },
+  });
+
+export interface ServerFrame_ScheduledPage {
+  scheduled: ServerFrame_Scheduled[]; next: Uint8Array;
+}
+export const ServerFrame_ScheduledPage: Struct<ServerFrame_ScheduledPage> =
+  struct(0, 2, 0, () => [
+    ["scheduled", { list: ServerFrame_Scheduled }, 0], ["next", "Data", 1],
+  ], {
+    next: { optional: true },
   });
 
 export interface ServerFrame_Sent {
@@ -2210,6 +2469,16 @@ export const ServerFrame_Session: Struct<ServerFrame_Session> =
   ], {
     user: { json: "user_id" }, device: { form: "short_id" }, token: { optional: true }, ticket_key: { optional: true },
     name: { optional: true },
+  });
+
+export interface ServerFrame_Signal {
+  conversation: Id; sender: Id; sender_name: string; kind: string; data: string;
+}
+export const ServerFrame_Signal: Struct<ServerFrame_Signal> =
+  struct(0, 5, 0, () => [
+    ["conversation", Id, 0], ["sender", Id, 1], ["sender_name", "Text", 2], ["kind", "Text", 3], ["data", "Text", 4],
+  ], {
+    sender: { json: "sender_id" }, sender_name: { json: "sender" }, data: { optional: true, form: "json" },
   });
 
 export interface ServerFrame_Tenant {
@@ -2268,6 +2537,16 @@ export const ServerFrame_Typing: Struct<ServerFrame_Typing> =
     ["conversation", Id, 0], ["user", Id, 1],
   ], {
     user: { json: "user_id" },
+  });
+
+export interface ServerFrame_UnreadThreadsPage {
+  threads: ServerFrame_Thread[]; next: Uint8Array;
+}
+export const ServerFrame_UnreadThreadsPage: Struct<ServerFrame_UnreadThreadsPage> =
+  struct(0, 2, 0, () => [
+    ["threads", { list: ServerFrame_Thread }, 0], ["next", "Data", 1],
+  ], {
+    next: { optional: true },
   });
 
 export interface ServerFrame_User {
@@ -2339,6 +2618,17 @@ export const ServerFrame_Words: Struct<ServerFrame_Words> =
   struct(0, 1, 0, () => [
     ["lines", "Text", 0],
   ]);
+
+export interface Tally {
+  counts: bigint[]; voters: number; ended: boolean; chosen: bigint[]; seq: bigint;
+}
+export const Tally: Struct<Tally> =
+  struct(2, 2, 0, () => [
+    ["counts", { list: "BigUint64" }, 0], ["voters", "Uint32", 0], ["ended", "Bool", 32],
+    ["chosen", { list: "BigUint64" }, 1], ["seq", "BigUint64", 1],
+  ], {
+    ended: { optional: true }, chosen: { optional: true },
+  });
 
 export type TenantState =
   typeof TenantState.names[number] | "unknown";

@@ -88,6 +88,13 @@ export type ActForRequest = {
   name?: string;
 };
 
+/** Rooms with their data, the most recently active first. */
+export type ActiveRooms = {
+  rooms: Room[];
+  /** The `page` of the next request. A page that has it may be short or empty. */
+  next?: Bytes;
+};
+
 /** Adds users of no tenant to a room of a tenant. */
 export type AddOutsidersRequest = {
   room: Id;
@@ -102,6 +109,52 @@ export type AddOutsidersRequest = {
  * seconds.
  */
 export type Alert = "normal" | "none" | "ring";
+
+/** Sets or removes an annotation. Only backends may, but a sender may remove a link preview. */
+export type AnnotateRequest = {
+  conversation: ConversationInput;
+  seq: number;
+  /** The name has 1 to 64 of the characters a-z, A-Z, 0-9, dot, colon, underscore and hyphen. */
+  annotation: string;
+  /** A JSON object. Without it the annotation is removed. */
+  data?: AppData;
+  /** A PNG, JPEG, GIF or WebP. Only the annotation `preview` has one. */
+  picture?: Base64;
+};
+
+/** Named data that a backend or the node has added to a message. */
+export type Annotation = {
+  /** The name `preview` is that of the link preview. */
+  name: string;
+  /** A JSON object. */
+  data: AppData;
+  /**
+   * The seq of the event that told of it. An annotation from before the message's `edited` may describe an earlier
+   * text.
+   */
+  seq: number;
+  /** The link preview has a picture. */
+  picture?: boolean;
+  /** The address at which the node serves the picture. */
+  picture_url?: string;
+};
+
+/** Named data that a backend or the node has added to a message. */
+export type AnnotationInput = {
+  /** The name `preview` is that of the link preview. */
+  name: string;
+  /** A JSON object. */
+  data: AppData;
+  /**
+   * The seq of the event that told of it. An annotation from before the message's `edited` may describe an earlier
+   * text.
+   */
+  seq?: number;
+  /** The link preview has a picture. */
+  picture?: boolean;
+  /** The address at which the node serves the picture. */
+  picture_url?: string;
+};
 
 /** The app's own JSON object. */
 export type AppData = Record<string, unknown>;
@@ -201,6 +254,12 @@ export type BroadcastRequest = {
    * shows also has a span for each @ with a derived name.
    */
   mention_spans?: MentionSpanInput[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushTextInput;
+  poll?: PollInput;
+  /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+  also_in_room?: boolean;
 };
 
 /** A string of bytes, written as two hexadecimal digits each. */
@@ -409,6 +468,8 @@ export type ChangeRoomRequest = {
   members_mention_all?: boolean;
   /** The name of the room's type, or an empty text for none. Only backends set it. */
   type?: string;
+  /** A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture. */
+  picture?: Base64;
 };
 
 /**
@@ -683,6 +744,32 @@ export type ClientFrame = {
   get_case?: GetCaseRequest;
   /** Dismisses a case, or erases its messages. */
   decide_case?: DecideCaseRequest;
+  /** Sets or removes an annotation. Only backends may, but a sender may remove a link preview. */
+  annotate?: AnnotateRequest;
+  /** Votes in a poll. */
+  vote?: VoteRequest;
+  /** Ends a poll. */
+  end_poll?: EndPollRequest;
+  /** Sends a small event to the members who are online. It is never stored. */
+  signal?: SignalRequest;
+  /** Stores a message that the node sends later. */
+  schedule?: ScheduleRequest;
+  /** Cancels a scheduled message, or dismisses one that was refused. */
+  unschedule?: UnscheduleRequest;
+  /** Lists the scheduled messages of the user that wait or were refused. */
+  list_scheduled?: ListScheduledRequest;
+  /** Asks for the event `timer.unread` for each member who has not read a message in time. */
+  remind?: RemindRequest;
+  /** Lists the messages of a conversation that have pictures or files, newest first. */
+  files?: FilesRequest;
+  /** Searches the conversations of the user, the most recently active first. */
+  search_all?: SearchAllRequest;
+  /** Lists the threads with unread replies that the user follows, in all conversations. */
+  unread_threads?: UnreadThreadsRequest;
+  /** Marks all conversations and threads of the user as read. */
+  read_all?: ReadAllRequest;
+  /** Lists rooms by tags, type and member, the most recently active first. */
+  query_rooms?: QueryRoomsRequest;
 };
 
 /** The id that the sender gave a message. */
@@ -848,6 +935,15 @@ export type ContentMessage = {
   sender_id: Id;
   /** The name of the sender. */
   sender: string;
+  /**
+   * The record is not shown, and does not move its conversation. The last record that does lies so many seqs before it,
+   * and this one has that record's time.
+   */
+  aside?: number;
+  /**
+   * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
+   */
+  apart?: boolean;
   client_id?: ClientId;
   type: "message";
   /**
@@ -894,6 +990,12 @@ export type ContentMessage = {
    * shows also has a span for each @ with a derived name.
    */
   mention_spans?: MentionSpan[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushText;
+  poll?: Poll;
+  /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+  also_in_room?: boolean;
   /** The seq of the last edit. Only history has this field. */
   edited?: number;
   /** The number of members who have reacted, for each reaction. Only history has this field. */
@@ -904,6 +1006,10 @@ export type ContentMessage = {
   replies?: number;
   /** The seq of the last reply in the message's thread. Only history has this field. */
   last_reply?: number;
+  /** The data that backends have added to the message. Only history has this field. */
+  annotations?: Annotation[];
+  /** The state of its poll, once somebody has voted or ended it. Only history has this field. */
+  tally?: Tally;
 };
 
 /** A conversation in the user's list. */
@@ -957,6 +1063,10 @@ export type Conversation = {
   notify?: Notify;
   /** Messages were edited, reacted to, erased or hidden since the cursor in `changed_since`. */
   revised?: boolean;
+  /** The seq by which `get_file` gets the room's picture. It changes with the picture. */
+  picture?: number;
+  /** The address at which the node serves the picture. */
+  picture_url?: string;
 };
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
@@ -989,6 +1099,7 @@ export type ConversationHead = {
   orphaned?: boolean;
   /** The name of the room's type, if it has one. */
   type?: string;
+  picture?: Base64;
 };
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
@@ -1021,6 +1132,7 @@ export type ConversationHeadInput = {
   orphaned?: boolean;
   /** The name of the room's type, if it has one. */
   type?: string;
+  picture?: Base64;
 };
 
 /**
@@ -1100,6 +1212,10 @@ export type ConversationsRequest = {
    * hidden or not, and the next cursor.
    */
   changed_since?: string;
+  /** The page has only rooms that have all of these tags. */
+  tags?: string[];
+  /** The page has only conversations whose title contains each of these words, whatever their case and accents. */
+  title?: string;
   /** The list to read. The default is `shown`. */
   which?: ConversationList;
   /** The `next` of the previous answer. Leave it out to get the first page. */
@@ -1279,6 +1395,12 @@ export type Dropped = {
   count: number;
 };
 
+/** Ends a poll. */
+export type EndPollRequest = {
+  conversation: ConversationInput;
+  seq: number;
+};
+
 /** Joins a room by a link. */
 export type EnterRequest = {
   room: Id;
@@ -1332,8 +1454,9 @@ export type Error = {
  * - `bad_ack`: The device acknowledged a message that was never sent to it.
  * - `too_many_devices`: The user has `devices_per_user` devices and all are online, or a service has `keys_per_service`
  * API keys.
- * - `too_many_members`: The room has too many members for this request (`members_per_room`, `renamed_members`,
- * `readers_members`), or too many people who are asking, invited or banned (`outsiders_per_room`).
+ * - `too_many_members`: The room has too many members for this request (`members_per_room`, `readers_members`,
+ * `reminded_members`, `signalled_members`), or too many people who are asking, invited or banned
+ * (`outsiders_per_room`).
  * - `too_many_conversations`: A user's list of conversations is full (`conversations_per_user`).
  * - `replaced`: The same device logged in on another connection.
  * - `idle`: The client sent nothing for `dead_after`, or did not log in within `login_within`.
@@ -1411,7 +1534,8 @@ export type ErrorCode =
  * - `past_shared`: Current members may read the room's whole history.
  * - `history_closed`: Members may read only the messages that were written while they were members.
  * - `managed`: Backends manage the room from now on, and it has no owner.
- * - `data_changed`: A backend has changed the data of the room, or of the named members.
+ * - `data_changed`: A backend has changed the data of the room or of the named members. With a `target`, an annotation
+ * or the poll of that message has changed.
  * - `sealed`: Messages are encrypted end to end from now on.
  * - `sealable_changed`: A backend has changed whether members may seal the room.
  * - `unpinned`: The recall of a pinned message unpins it without this event.
@@ -1419,6 +1543,7 @@ export type ErrorCode =
  * - `disappearing_changed`: The time after which new messages disappear was set, changed or turned off.
  * - `members_changed`: Members or their roles have changed, and the event does not say how. Clients do not show it.
  * - `type_changed`: The room has another type, whose name is in `text`.
+ * - `picture_changed`: The room's picture was set or removed.
  */
 export type EventKind =
   | "created" | "added" | "joined" | "left" | "removed" | "banned" | "unbanned" | "asked" | "refused" | "appointed"
@@ -1426,7 +1551,7 @@ export type EventKind =
   | "offered" | "inviters_changed" | "slow_changed" | "newcomers_changed" | "invited" | "recalled" | "link_made"
   | "link_revoked" | "history_shared" | "past_shared" | "history_closed" | "managed" | "data_changed" | "tags_changed"
   | "directory_changed" | "sealed" | "sealable_changed" | "pinned" | "unpinned" | "mention_all_changed"
-  | "disappearing_changed" | "members_changed" | "type_changed";
+  | "disappearing_changed" | "members_changed" | "type_changed" | "picture_changed";
 
 /** A change of a room, in its timeline or in its log. */
 export type EventMessage = {
@@ -1444,6 +1569,15 @@ export type EventMessage = {
   sender_id: Id;
   /** The name of the sender. */
   sender: string;
+  /**
+   * The record is not shown, and does not move its conversation. The last record that does lies so many seqs before it,
+   * and this one has that record's time.
+   */
+  aside?: number;
+  /**
+   * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
+   */
+  apart?: boolean;
   client_id?: ClientId;
   type: "event";
   event_kind: EventKind;
@@ -1461,8 +1595,15 @@ export type EventMessage = {
    * event, the user's messages of the last so many seconds were recalled.
    */
   seconds?: number;
-  /** The seq of the message, in a `pinned` or `unpinned` event. */
+  /** The seq of the message, in a `pinned`, `unpinned` or `data_changed` event. */
   target?: number;
+  /**
+   * In a `data_changed` event, the name of the annotation of `target` that was set or removed. Clients read that
+   * message again.
+   */
+  annotation?: string;
+  /** In a `data_changed` event, the new state of the poll `target`. */
+  tally?: Tally;
   /** The kind of the event in English words, for people to read. */
   event: string;
   /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. */
@@ -1554,6 +1695,15 @@ export type File = {
   url?: string;
 };
 
+/**
+ * The files that a message must have to be found.
+ * - `none`: The message needs no file.
+ * - `pictures`: The message has a picture or a video.
+ * - `others`: The message has another file. All files of sealed messages count as such.
+ */
+export type FileFilter =
+  | "none" | "any" | "pictures" | "others";
+
 /** A file in a message. The sender must have uploaded the file, or kept it from another message. */
 export type FileInput = {
   name: string;
@@ -1600,6 +1750,21 @@ export type FileState = {
   stored: boolean;
 };
 
+/** Lists the messages of a conversation that have pictures or files, newest first. */
+export type FilesRequest = {
+  conversation: ConversationInput;
+  /** Only messages before this seq are listed. */
+  before?: number;
+  limit?: number;
+  /** With `people`, the page has the profiles of the users that it names. */
+  with?: string[];
+  /** Only messages of this user are found. */
+  sender?: string;
+  files?: FileFilter;
+  /** The `next` of the previous answer. It takes the place of `before`. */
+  page?: number;
+};
+
 /** Finds users in a directory by the beginnings of the words of their display names. */
 export type FindPeopleRequest = {
   /** The beginnings of the words to find. At least one of them must have 2 characters or more. */
@@ -1626,6 +1791,15 @@ export type Found = {
    */
   next?: number;
   /** The profiles of the users whom this page names, if the request asked for them. */
+  people?: Profile[];
+};
+
+/** Messages that were found in several conversations. */
+export type FoundAll = {
+  /** The messages, newest first. */
+  messages: Message[];
+  /** The `page` of the next request. A page that has it may be short or empty. */
+  next?: Bytes;
   people?: Profile[];
 };
 
@@ -1659,6 +1833,11 @@ export type GetFileRequest = {
   index?: number;
   /** The request asks for the thumbnail of the file, and not for the file itself. */
   thumbnail?: boolean;
+  /**
+   * The request is for the picture of the message's link preview. With a room's `picture` as the seq, it is for the
+   * room's.
+   */
+  picture?: boolean;
 };
 
 /** Shows a room and its settings to a member or a backend. */
@@ -1734,6 +1913,12 @@ export type GrowRequest = {
    * shows also has a span for each @ with a derived name.
    */
   mention_spans?: MentionSpanInput[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushTextInput;
+  poll?: PollInput;
+  /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+  also_in_room?: boolean;
 };
 
 /**
@@ -1906,6 +2091,12 @@ export type Imported = {
   ended: boolean;
 };
 
+/** One member's vote in an imported poll. */
+export type ImportedBallotInput = {
+  user: string;
+  options: number[];
+};
+
 /** A ban from another system. */
 export type ImportedBanInput = {
   user: string;
@@ -1963,12 +2154,24 @@ export type ImportedMessageInput = {
    * shows also has a span for each @ with a derived name.
    */
   mention_spans?: MentionSpanInput[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushTextInput;
+  poll?: PollInput;
+  /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+  also_in_room?: boolean;
   reactions?: ImportedReactionInput[];
   pinned?: boolean;
   /** The message is marked as edited. The mark takes the seq after it, before its reactions. */
   edited?: boolean;
   /** The message is gone, and stands here as the root of a thread. Its `text` is empty. */
   deleted?: boolean;
+  annotations?: AnnotationInput[];
+  /** The votes in its poll. Each takes a seq, behind those of the reactions. */
+  ballots?: ImportedBallotInput[];
+  poll_ended?: boolean;
+  /** The reply stands only in its thread. */
+  apart?: boolean;
 };
 
 /** A reaction from another system. It gets the time of its message. */
@@ -2158,6 +2361,14 @@ export type LinksRequest = {
   uses?: number;
   /** The id of the link to revoke. */
   link?: ShortId;
+};
+
+/** Lists the scheduled messages of the user that wait or were refused. */
+export type ListScheduledRequest = {
+  /** Without it, the list covers all conversations of the user. */
+  conversation?: ConversationInput;
+  /** The `next` of the page before. */
+  page?: Bytes;
 };
 
 /** A place on Earth. */
@@ -2562,6 +2773,15 @@ export type MessageData = {
   sender_id: Id;
   /** The name of the sender. */
   sender: string;
+  /**
+   * The record is not shown, and does not move its conversation. The last record that does lies so many seqs before it,
+   * and this one has that record's time.
+   */
+  aside?: number;
+  /**
+   * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
+   */
+  apart?: boolean;
   client_id?: ClientId;
   /** The type of the entry, as in history: message, revision, tombstone or event. */
   type: string;
@@ -2623,6 +2843,12 @@ export type MessageData = {
    * shows also has a span for each @ with a derived name.
    */
   mention_spans?: MentionSpan[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushText;
+  poll?: Poll;
+  /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+  also_in_room?: boolean;
 };
 
 /** A message was edited. */
@@ -2801,6 +3027,26 @@ export type Ping = object;
 /** Asks the node for a `pong`, to test the connection. */
 export type PingRequest = object;
 
+/** A poll, whose question is the text of its message. */
+export type Poll = {
+  /** The 2 to 20 answers, of up to 128 bytes each. */
+  options: string[];
+  /** The number of options that each member may choose, by default 1. */
+  votes?: number;
+  /** The time from which the poll takes no votes. Without it, a request ends the poll. */
+  ends?: Time;
+};
+
+/** A poll, whose question is the text of its message. */
+export type PollInput = {
+  /** The 2 to 20 answers, of up to 128 bytes each. */
+  options: string[];
+  /** The number of options that each member may choose, by default 1. */
+  votes?: number;
+  /** The time from which the poll takes no votes. Without it, a request ends the poll. */
+  ends?: TimeInput;
+};
+
 /** The node answers the client's `ping` with this. */
 export type Pong = object;
 
@@ -2951,6 +3197,26 @@ export type PushSubscriptionKeysInput = {
   auth: string;
 };
 
+/** The words of a message's push notification. A field that is left out has its usual value. */
+export type PushText = {
+  /** The title, of up to 256 bytes. */
+  title?: string;
+  /** The text, of up to 256 bytes. */
+  text?: string;
+  /** The name of a sound in the app, of up to 64 bytes. */
+  sound?: string;
+};
+
+/** The words of a message's push notification. A field that is left out has its usual value. */
+export type PushTextInput = {
+  /** The title, of up to 256 bytes. */
+  title?: string;
+  /** The text, of up to 256 bytes. */
+  text?: string;
+  /** The name of a sound in the app, of up to 64 bytes. */
+  sound?: string;
+};
+
 /** The words that notifications show in place of a message's text, in the user's language. Each has up to 64 bytes. */
 export type PushWordsInput = {
   /** The words for a new message. The default is "New message". */
@@ -2993,6 +3259,8 @@ export type PutRoomTypeRequest = {
   roles?: TypedRoleInput[];
   /** The timeline does not say who came, went or got a role. The room's log and webhooks do. */
   hide_member_events?: boolean;
+  /** Replies stand and count only in their thread, unless they have `also_in_room`. */
+  threads_apart?: boolean;
 };
 
 /** Creates a tenant, or suspends or resumes it. */
@@ -3040,6 +3308,19 @@ export type PutWordsRequest = {
   type?: string;
   /** A word or a phrase in each line. An empty text deletes the list. */
   lines?: string;
+};
+
+/** Lists rooms by tags, type and member, the most recently active first. */
+export type QueryRoomsRequest = {
+  /** The rooms have all of these tags. The query is quickest if the first is the rarest. */
+  tags?: string[];
+  /** The rooms have this type. */
+  type?: string;
+  /** The rooms have this member. */
+  member?: string;
+  /** The `next` of the page before. */
+  page?: Bytes;
+  limit?: number;
 };
 
 /**
@@ -3136,6 +3417,8 @@ export type ReactionsRequest = {
   page?: string;
   /** The greatest number of users on the page, up to 256. */
   limit?: number;
+  /** The page lists the votes in the message's poll, and not the reactions. */
+  votes?: boolean;
 };
 
 /** One user's reactions to a message. */
@@ -3143,7 +3426,12 @@ export type Reactor = {
   user_id: Id;
   user: string;
   with: string[];
+  /** The positions of the options for which the user has voted. */
+  chosen?: number[];
 };
+
+/** Marks all conversations and threads of the user as read. */
+export type ReadAllRequest = object;
 
 /** Marks all messages of a conversation up to the given seq as read. */
 export type ReadRequest = {
@@ -3198,6 +3486,15 @@ export type RecallData = {
   sender_id: Id;
   /** The name of the sender. */
   sender: string;
+  /**
+   * The record is not shown, and does not move its conversation. The last record that does lies so many seqs before it,
+   * and this one has that record's time.
+   */
+  aside?: number;
+  /**
+   * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
+   */
+  apart?: boolean;
   client_id?: ClientId;
   /** The type of the entry, as in history: message, revision, tombstone or event. */
   type: string;
@@ -3234,6 +3531,21 @@ export type Receipt = {
   read: number;
 };
 
+/** A scheduled message that was refused. The user is its sender. */
+export type RefusalData = {
+  /** The name of the user. */
+  user: string;
+  /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
+  people?: Profile[];
+  /** The tenant to which the user belongs, if any. */
+  tenant?: string;
+  conversation: Id;
+  scheduled: ShortId;
+  /** The error code. */
+  refusal: string;
+  room?: RoomContext;
+};
+
 /** Creates an account. */
 export type RegisterRequest = {
   /** The name of the new user, which has 1 to 64 of the characters a-z, 0-9, full stop, underscore and hyphen. */
@@ -3255,6 +3567,27 @@ export type RegistrationData = {
 
 /** The way in which an account was created. */
 export type RegistrationMeans = "password" | "jwt" | "service";
+
+/** Asks for the event `timer.unread` for each member who has not read a message in time. */
+export type RemindRequest = {
+  conversation: ConversationInput;
+  seq: number;
+  /** The number of seconds after the time of the message. 0 cancels the reminder. */
+  seconds: number;
+};
+
+/** A message that the user has not read in time. */
+export type ReminderData = {
+  /** The name of the user. */
+  user: string;
+  /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
+  people?: Profile[];
+  /** The tenant to which the user belongs, if any. */
+  tenant?: string;
+  conversation: Id;
+  seq: number;
+  room?: RoomContext;
+};
 
 /** A report that the user made. */
 export type Report = {
@@ -3421,6 +3754,12 @@ export type ReviseRequest = {
    * shows also has a span for each @ with a derived name.
    */
   mention_spans?: MentionSpanInput[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushTextInput;
+  poll?: PollInput;
+  /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+  also_in_room?: boolean;
   /** The reaction, which is an emoji or a word. */
   reaction?: string;
 };
@@ -3441,6 +3780,15 @@ export type RevisionData = {
   sender_id: Id;
   /** The name of the sender. */
   sender: string;
+  /**
+   * The record is not shown, and does not move its conversation. The last record that does lies so many seqs before it,
+   * and this one has that record's time.
+   */
+  aside?: number;
+  /**
+   * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
+   */
+  apart?: boolean;
   client_id?: ClientId;
   /** The type of the entry, as in history: message, revision, tombstone or event. */
   type: string;
@@ -3505,6 +3853,12 @@ export type RevisionData = {
    * shows also has a span for each @ with a derived name.
    */
   mention_spans?: MentionSpan[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushText;
+  poll?: Poll;
+  /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+  also_in_room?: boolean;
   reaction?: string;
   /** The number of members who now react in this way. */
   count?: number;
@@ -3538,6 +3892,15 @@ export type RevisionMessage = {
   sender_id: Id;
   /** The name of the sender. */
   sender: string;
+  /**
+   * The record is not shown, and does not move its conversation. The last record that does lies so many seqs before it,
+   * and this one has that record's time.
+   */
+  aside?: number;
+  /**
+   * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
+   */
+  apart?: boolean;
   client_id?: ClientId;
   type: "revision";
   /** The seq of the message that is changed. */
@@ -3587,6 +3950,12 @@ export type RevisionMessage = {
    * shows also has a span for each @ with a derived name.
    */
   mention_spans?: MentionSpan[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushText;
+  poll?: Poll;
+  /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+  also_in_room?: boolean;
   reaction?: string;
   /** The number of members who now react in this way. */
   count?: number;
@@ -3657,6 +4026,14 @@ export type Room = {
   can?: string[];
   /** The announcement, for a member who may not list the members. */
   announcement?: string;
+  /** The seq by which `get_file` gets the room's picture. It changes with the picture. */
+  picture?: number;
+  /** The time of its last message or event. Only a query for rooms has this field. */
+  active?: Time;
+  /** The type of the room keeps replies in their threads. Only `get_room` has this field. */
+  threads_apart?: boolean;
+  /** The address at which the node serves the picture. */
+  picture_url?: string;
 };
 
 /** A setting of a room has changed. `event_kind` says which. */
@@ -3703,6 +4080,15 @@ export type RoomData = {
   sender_id: Id;
   /** The name of the sender. */
   sender: string;
+  /**
+   * The record is not shown, and does not move its conversation. The last record that does lies so many seqs before it,
+   * and this one has that record's time.
+   */
+  aside?: number;
+  /**
+   * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
+   */
+  apart?: boolean;
   client_id?: ClientId;
   /** The type of the entry, as in history: message, revision, tombstone or event. */
   type: string;
@@ -3734,8 +4120,15 @@ export type RoomData = {
    * event, the user's messages of the last so many seconds were recalled.
    */
   seconds?: number;
-  /** The seq of the message, in a `pinned` or `unpinned` event. */
+  /** The seq of the message, in a `pinned`, `unpinned` or `data_changed` event. */
   target?: number;
+  /**
+   * In a `data_changed` event, the name of the annotation of `target` that was set or removed. Clients read that
+   * message again.
+   */
+  annotation?: string;
+  /** In a `data_changed` event, the new state of the poll `target`. */
+  tally?: Tally;
   /** The kind of the event in English words, for people to read. */
   event: string;
   /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. */
@@ -3799,8 +4192,15 @@ export type RoomLogData = {
    * event, the user's messages of the last so many seconds were recalled.
    */
   seconds?: number;
-  /** The seq of the message, in a `pinned` or `unpinned` event. */
+  /** The seq of the message, in a `pinned`, `unpinned` or `data_changed` event. */
   target?: number;
+  /**
+   * In a `data_changed` event, the name of the annotation of `target` that was set or removed. Clients read that
+   * message again.
+   */
+  annotation?: string;
+  /** In a `data_changed` event, the new state of the poll `target`. */
+  tally?: Tally;
   /** The kind of the event in English words, for people to read. */
   event: string;
   /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. */
@@ -3844,6 +4244,8 @@ export type RoomType = {
   roles: TypedRole[];
   /** The timeline does not say who came, went or got a role. The room's log and webhooks do. */
   hide_member_events: boolean;
+  /** Replies stand and count only in their thread, unless they have `also_in_room`. */
+  threads_apart?: boolean;
 };
 
 /** One page of rooms. */
@@ -3871,6 +4273,98 @@ export type RosterEntryInput = {
   /** A role that the room's type adds. It takes the place of `role`. */
   app_role?: string;
 };
+
+/** Stores a message that the node sends later. */
+export type ScheduleRequest = {
+  /** A number other than 0, by which the node knows a repeat of this request. */
+  counter?: CounterInput;
+  /** The time at which the message is sent, at most a year ahead. */
+  at: TimeInput;
+  /**
+   * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
+   * `attachments` it may have none of them.
+   */
+  text?: string;
+  file?: FileInput;
+  location?: LocationInput;
+  /** The kind of a custom message, which the app chooses. */
+  kind?: string;
+  /** The body of a custom message. The node does not look into it. */
+  body?: Bytes;
+  /** The seq of the message that this one answers. */
+  reply_to?: number;
+  /** The names of the members who are mentioned. */
+  mentions?: string[];
+  /** A sender marks a message as forwarded by putting the sender's own name here. The node drops any other name. */
+  forwarded?: string;
+  /** The message was a growing message that its writer did not finish. Only the node sets this field. */
+  interrupted?: boolean;
+  /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
+  data?: AppData;
+  sealed?: SealedInput;
+  /**
+   * The files that go with the text, up to 10. A single attachment without a text is stored as `file`. An edit keeps
+   * the files, and is refused if it has another list.
+   */
+  attachments?: FileInput[];
+  /** The seq of the thread's root, if this message is a reply in a thread. */
+  thread?: number;
+  /** All members of the room are mentioned. */
+  mention_all?: boolean;
+  /** The time at which the message disappears. Only the node sets this field. */
+  expires?: TimeInput;
+  /**
+   * The number of characters at the end of `text` that stand for the attachments. Only a WebSocket whose `hello` lacks
+   * `rich` gets this field.
+   */
+  fallback?: number;
+  alert?: Alert;
+  /**
+   * The places of mentions in `text`, in their order. The node adds their users to `mentions`. A message that the node
+   * shows also has a span for each @ with a derived name.
+   */
+  mention_spans?: MentionSpanInput[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushTextInput;
+  poll?: PollInput;
+  /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+  also_in_room?: boolean;
+  /**
+   * The conversation, as its id or as @ and a user's name. The first message to @bob creates the direct chat with bob.
+   */
+  to: ConversationInput;
+};
+
+/** A message that is scheduled for later. */
+export type Scheduled = {
+  conversation: Id;
+  scheduled: ShortId;
+  at: Time;
+  state: ScheduledState;
+  /** The message as it will look, with the seq 0, while it waits or after it was refused. */
+  message?: Message;
+  /** The seq under which it was sent. */
+  seq?: number;
+  /** The error code with which it was refused. */
+  refusal?: string;
+  /** The cause of the refusal in English words. */
+  reason?: string;
+};
+
+/** Scheduled messages. */
+export type ScheduledPage = {
+  scheduled: Scheduled[];
+  /** The `page` of the next request. A page that has it may be short or empty. */
+  next?: Bytes;
+};
+
+/**
+ * The state of a scheduled message.
+ * - `refused`: The sender was not allowed to send it when it was due.
+ */
+export type ScheduledState =
+  | "waiting" | "sent" | "refused" | "cancelled";
 
 /**
  * Content that is encrypted end to end, so that only the members' devices can read it. docs/build/sealed.md has its
@@ -3918,6 +4412,22 @@ export type SealedInput = {
   files?: SealedFileInput[];
 };
 
+/** Searches the conversations of the user, the most recently active first. */
+export type SearchAllRequest = {
+  /** The words to find. With `files` it may be left out. */
+  text?: string;
+  /** The last word may be the beginning of one. */
+  prefix?: boolean;
+  /** Only messages of this user are found. */
+  sender?: string;
+  files?: FileFilter;
+  /** The `next` of the page before. */
+  page?: Bytes;
+  limit?: number;
+  /** With `people`, the page has the profiles of the users that it names. */
+  with?: string[];
+};
+
 /** Finds the messages of a conversation that have all of the words, newest first. */
 export type SearchRequest = {
   conversation: ConversationInput;
@@ -3936,6 +4446,9 @@ export type SearchRequest = {
    * The last word of `text` also matches longer words that begin with it. The node must run with `--search-prefixes`.
    */
   prefix?: boolean;
+  /** Only messages of this user are found. */
+  sender?: string;
+  files?: FileFilter;
   /** The `next` of the previous answer. It takes the place of `before`. */
   page?: number;
 };
@@ -3996,6 +4509,12 @@ export type SendRequest = {
    * shows also has a span for each @ with a derived name.
    */
   mention_spans?: MentionSpanInput[];
+  /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+  summary?: string;
+  push?: PushTextInput;
+  poll?: PollInput;
+  /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+  also_in_room?: boolean;
   /**
    * The conversation, as its id or as @ and a user's name. The first message to @bob creates the direct chat with bob.
    */
@@ -4129,6 +4648,15 @@ export type ServerFrame = {
   report_case?: Case;
   /** The node pushes this when what the user may do has changed. */
   can?: CanChange;
+  tally?: Tally;
+  /** The node pushes this when a member or a backend sends a signal. */
+  signal?: Signal;
+  /** The node also pushes this to the sender's devices when the state changes. */
+  scheduled?: Scheduled;
+  scheduled_page?: ScheduledPage;
+  found_all?: FoundAll;
+  unread_threads?: UnreadThreadsPage;
+  active_rooms?: ActiveRooms;
 };
 
 /** The device is now logged in. */
@@ -4276,6 +4804,25 @@ export type ShortToken = {
   expires: Time;
 };
 
+/** A small event from a member or a backend. It is not stored, and may be lost. */
+export type Signal = {
+  conversation: Id;
+  sender_id: Id;
+  sender: string;
+  /** The app's word for the signal. */
+  kind: string;
+  data?: AppData;
+};
+
+/** Sends a small event to the members who are online. It is never stored. */
+export type SignalRequest = {
+  conversation: ConversationInput;
+  /** The app's word for the signal, with the characters of an annotation's name. */
+  kind: string;
+  /** A JSON object of up to 1 KiB. */
+  data?: AppData;
+};
+
 /** A stay is one period of membership, given as the range of seqs that the member sees. */
 export type Stay = {
   first: number;
@@ -4296,6 +4843,23 @@ export type StopGrowingRequest = {
   sender_id: Id;
   /** The counter of the growing message, as its pieces have it. */
   counter: CounterInput;
+};
+
+/** The state of a poll. */
+export type Tally = {
+  /** The number of votes for each option. */
+  counts: number[];
+  /** The number of members who have voted. */
+  voters: number;
+  /** A request has ended the poll. A poll also ends at its time `ends`, without this field. */
+  ended?: boolean;
+  /**
+   * The positions of the options that the reader has chosen, from 0 on. In an event they are those of the event's
+   * sender.
+   */
+  chosen?: number[];
+  /** The seq of the event that has led to this state. */
+  seq: number;
 };
 
 /** A customer of the app, whose users and rooms are apart from all others. */
@@ -4381,6 +4945,8 @@ export type ThreadsRequest = {
   before?: number;
   /** The greatest number of threads on the page, up to 50. */
   limit?: number;
+  /** The page has only threads with unread replies. */
+  unread?: boolean;
   /** The `next` of the previous answer. It takes the place of `before`. */
   page?: number;
 };
@@ -4422,6 +4988,26 @@ export type TimeInput = number | string;
 /** A time in microseconds since 1970, or "forever". */
 export type TimeOrForever = number | "forever";
 
+/** A scheduled message was refused when it was due. */
+export type TimerRefusedEvent = {
+  /** The id of the event. A repeat of the event has the same id. */
+  id: string;
+  /** The time at which the event happened. */
+  time: Time;
+  type: "timer.refused";
+  data: RefusalData;
+};
+
+/** A member has not read a message by the time of its reminder. */
+export type TimerUnreadEvent = {
+  /** The id of the event. A repeat of the event has the same id. */
+  id: string;
+  /** The time at which the event happened. */
+  time: Time;
+  type: "timer.unread";
+  data: ReminderData;
+};
+
 /** A tombstone stands in the place of a message that is gone. */
 export type TombstoneMessage = {
   conversation: Id;
@@ -4438,6 +5024,15 @@ export type TombstoneMessage = {
   sender_id: Id;
   /** The name of the sender. */
   sender: string;
+  /**
+   * The record is not shown, and does not move its conversation. The last record that does lies so many seqs before it,
+   * and this one has that record's time.
+   */
+  aside?: number;
+  /**
+   * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
+   */
+  apart?: boolean;
   client_id?: ClientId;
   type: "tombstone";
   why: TombstoneWhy;
@@ -4506,8 +5101,36 @@ export type UnknownMessage = {
   sender_id: Id;
   /** The name of the sender. */
   sender: string;
+  /**
+   * The record is not shown, and does not move its conversation. The last record that does lies so many seqs before it,
+   * and this one has that record's time.
+   */
+  aside?: number;
+  /**
+   * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
+   */
+  apart?: boolean;
   client_id?: ClientId;
   type: "unknown";
+};
+
+/** Threads with unread replies. Those of the most recently active conversation come first. */
+export type UnreadThreadsPage = {
+  threads: Thread[];
+  /** The `page` of the next request. A page that has it may be short or empty. */
+  next?: Bytes;
+};
+
+/** Lists the threads with unread replies that the user follows, in all conversations. */
+export type UnreadThreadsRequest = {
+  /** The `next` of the page before. */
+  page?: Bytes;
+};
+
+/** Cancels a scheduled message, or dismisses one that was refused. */
+export type UnscheduleRequest = {
+  conversation: ConversationInput;
+  scheduled: ShortId;
 };
 
 /** The text of a sealed message. */
@@ -4696,6 +5319,17 @@ export type VersionsRequest = {
 /** The people who may see a user's presence. */
 export type Visibility = "contacts" | "everyone" | "nobody";
 
+/** Votes in a poll. */
+export type VoteRequest = {
+  conversation: ConversationInput;
+  seq: number;
+  /**
+   * The positions of all options that the user chooses, from 0 on. They replace the user's earlier vote, so an empty
+   * list takes that back.
+   */
+  options: number[];
+};
+
 /**
  * An event tells a webhook or a feed about one thing that happened. A webhook that was added without content gets no
  * text, body, file, attachments, location, reaction, data, title or label.
@@ -4707,7 +5341,7 @@ export type WebhookEvent =
   | MemberBannedEvent | MemberUnbannedEvent | MemberMutedEvent | UserRegisteredEvent | UserDeletedEvent
   | UserLockedEvent | UserUnlockedEvent | UserAwayEvent | DeviceAddedEvent | DeviceRevokedEvent | ContactAcceptedEvent
   | EventsLostEvent | WebhookTestEvent | UserBlockedEvent | UserUnblockedEvent | ReportCreatedEvent | ReportDecidedEvent
-  | TenantDeletedEvent;
+  | TenantDeletedEvent | TimerUnreadEvent | TimerRefusedEvent;
 
 /** An operator tests the webhook. */
 export type WebhookTestEvent = {
@@ -4879,6 +5513,19 @@ export type Answers = {
   cases: CasesPage;
   get_case: Case;
   decide_case: Case;
+  annotate: Done;
+  vote: Tally;
+  end_poll: Tally;
+  signal: Done;
+  schedule: Scheduled;
+  unschedule: Scheduled;
+  list_scheduled: ScheduledPage;
+  remind: Done;
+  files: Found;
+  search_all: FoundAll;
+  unread_threads: UnreadThreadsPage;
+  read_all: Done;
+  query_rooms: ActiveRooms;
 };
 
 export const eventKinds: readonly EventKind[] = [
@@ -4887,5 +5534,5 @@ export const eventKinds: readonly EventKind[] = [
   "inviters_changed", "slow_changed", "newcomers_changed", "invited", "recalled", "link_made", "link_revoked",
   "history_shared", "past_shared", "history_closed", "managed", "data_changed", "tags_changed", "directory_changed",
   "sealed", "sealable_changed", "pinned", "unpinned", "mention_all_changed", "disappearing_changed", "members_changed",
-  "type_changed",
+  "type_changed", "picture_changed",
 ];

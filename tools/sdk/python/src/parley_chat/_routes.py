@@ -719,6 +719,10 @@ class Routes(Transport):
         mention_all: bool | None = None,
         alert: models.Alert | None = None,
         mention_spans: Sequence[models.MentionSpanInput] | None = None,
+        summary: str | None = None,
+        push: models.PushTextInput | None = None,
+        poll: models.PollInput | None = None,
+        also_in_room: bool | None = None,
         idempotency_key: str | None = None,
     ) -> models.Sent:
         """Sends a message, and answers once it is durable.
@@ -741,6 +745,10 @@ class Routes(Transport):
         :param mention_spans: The places of mentions in `text`, in their order. The node adds
         their users to `mentions`. A message that the node shows also has a span for each @ with
         a derived name.
+        :param summary: The text that stands for the message in lists, quotes and notifications,
+        of up to 256 bytes.
+        :param also_in_room: The reply also stands in the timeline of a room whose type keeps
+        threads apart.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
@@ -770,6 +778,10 @@ class Routes(Transport):
                 "mention_all": mention_all,
                 "alert": alert,
                 "mention_spans": mention_spans,
+                "summary": summary,
+                "push": push,
+                "poll": poll,
+                "also_in_room": also_in_room,
             },
         ))
         answer: models.Sent = parse(models.Sent, raw)
@@ -841,6 +853,9 @@ class Routes(Transport):
         attachments: Sequence[models.FileInput] | None = None,
         alert: models.Alert | None = None,
         mention_spans: Sequence[models.MentionSpanInput] | None = None,
+        summary: str | None = None,
+        push: models.PushTextInput | None = None,
+        poll: models.PollInput | None = None,
         idempotency_key: str | None = None,
     ) -> models.Mailing:
         """Sends a message to each of several users.
@@ -861,6 +876,8 @@ class Routes(Transport):
         :param mention_spans: The places of mentions in `text`, in their order. The node adds
         their users to `mentions`. A message that the node shows also has a span for each @ with
         a derived name.
+        :param summary: The text that stands for the message in lists, quotes and notifications,
+        of up to 256 bytes.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -882,6 +899,9 @@ class Routes(Transport):
                 "attachments": attachments,
                 "alert": alert,
                 "mention_spans": mention_spans,
+                "summary": summary,
+                "push": push,
+                "poll": poll,
             },
         ))
         answer: models.Mailing = parse(models.Mailing, raw)
@@ -907,6 +927,10 @@ class Routes(Transport):
         mention_all: bool | None = None,
         alert: models.Alert | None = None,
         mention_spans: Sequence[models.MentionSpanInput] | None = None,
+        summary: str | None = None,
+        push: models.PushTextInput | None = None,
+        poll: models.PollInput | None = None,
+        also_in_room: bool | None = None,
         idempotency_key: str | None = None,
     ) -> models.Sent:
         """Edits a message of yours.
@@ -929,6 +953,10 @@ class Routes(Transport):
         :param mention_spans: The places of mentions in `text`, in their order. The node adds
         their users to `mentions`. A message that the node shows also has a span for each @ with
         a derived name.
+        :param summary: The text that stands for the message in lists, quotes and notifications,
+        of up to 256 bytes.
+        :param also_in_room: The reply also stands in the timeline of a room whose type keeps
+        threads apart.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
@@ -960,6 +988,10 @@ class Routes(Transport):
                 "mention_all": mention_all,
                 "alert": alert,
                 "mention_spans": mention_spans,
+                "summary": summary,
+                "push": push,
+                "poll": poll,
+                "also_in_room": also_in_room,
             },
         ))
         answer: models.Sent = parse(models.Sent, raw)
@@ -1175,6 +1207,7 @@ class Routes(Transport):
         *,
         page: int | None = None,
         limit: int | None = None,
+        unread: bool | None = None,
     ) -> models.ThreadsPage:
         """Lists the threads that you follow, with their unread replies.
 
@@ -1182,6 +1215,7 @@ class Routes(Transport):
         keys may also write key:KEY or id:ID.
         :param page: The `next` of the previous answer. It takes the place of `before`.
         :param limit: The greatest number of threads on the page, up to 50.
+        :param unread: The page has only threads with unread replies.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations/{conversation}/threads",
@@ -1191,6 +1225,7 @@ class Routes(Transport):
             query={
                 "page": page,
                 "limit": limit,
+                "unread": unread,
             },
         ))
         answer: models.ThreadsPage = parse(models.ThreadsPage, raw)
@@ -1269,6 +1304,8 @@ class Routes(Transport):
         with_: list[str] | None = None,
         with_cursor: bool | None = None,
         changed_since: str | None = None,
+        tags: list[str] | None = None,
+        title: str | None = None,
     ) -> models.ConversationsPage:
         """Lists your conversations.
 
@@ -1287,6 +1324,9 @@ class Routes(Transport):
         :param changed_since: The `cursor` of an earlier page. The page then has the
         conversations that have changed since, whether they are hidden or not, and the next
         cursor.
+        :param tags: The page has only rooms that have all of these tags.
+        :param title: The page has only conversations whose title contains each of these words,
+        whatever their case and accents.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations",
@@ -1299,6 +1339,8 @@ class Routes(Transport):
                 "with": with_,
                 "with_cursor": with_cursor,
                 "changed_since": changed_since,
+                "tags": tags,
+                "title": title,
             },
         ))
         answer: models.ConversationsPage = parse(models.ConversationsPage, raw)
@@ -1415,6 +1457,8 @@ class Routes(Transport):
         before: int | None = None,
         limit: int | None = None,
         prefix: bool | None = None,
+        sender: str | None = None,
+        files: models.FileFilter | None = None,
         page: int | None = None,
         with_: list[str] | None = None,
     ) -> models.Found:
@@ -1426,6 +1470,7 @@ class Routes(Transport):
         :param limit: The greatest number of messages on the page, up to 50.
         :param prefix: The last word of `text` also matches longer words that begin with it. The
         node must run with `--search-prefixes`.
+        :param sender: Only messages of this user are found.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param page: The `next` of the previous answer. It takes the place of `before`.
@@ -1446,6 +1491,8 @@ class Routes(Transport):
                 "before": before,
                 "limit": limit,
                 "prefix": prefix,
+                "sender": sender,
+                "files": files,
             },
         ))
         answer: models.Found = parse(models.Found, raw)
@@ -1513,6 +1560,7 @@ class Routes(Transport):
         ticket: str | None = None,
         index: int | None = None,
         thumbnail: bool | None = None,
+        picture: bool | None = None,
         range: str | None = None,
     ) -> bytes:
         """Downloads a file of a message, or a range of it.
@@ -1525,6 +1573,7 @@ class Routes(Transport):
         :param index: The position of the file among the message's attachments. The first is 0.
         :param thumbnail: The request downloads the thumbnail of the file, and not the file
         itself.
+        :param picture: The request downloads the picture of a link preview or of a room.
         :param range: The range of bytes to download, as in bytes=0-1023. A request has at most
         one range.
         """
@@ -1538,6 +1587,7 @@ class Routes(Transport):
                 "ticket": ticket,
                 "index": index,
                 "thumbnail": thumbnail,
+                "picture": picture,
             },
             header={
                 "Range": range,
@@ -1702,6 +1752,7 @@ class Routes(Transport):
         sealable: bool | None = None,
         members_mention_all: bool | None = None,
         type: str | None = None,
+        picture: str | None = None,
     ) -> models.Change:
         """Changes the settings of a room.
 
@@ -1730,6 +1781,8 @@ class Routes(Transport):
         admins.
         :param type: The name of the room's type, or an empty text for none. Only backends set
         it.
+        :param picture: A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the
+        picture.
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
         raw = self._call(Call(
@@ -1756,6 +1809,7 @@ class Routes(Transport):
                 "sealable": sealable,
                 "members_mention_all": members_mention_all,
                 "type": type,
+                "picture": picture,
             },
         ))
         answer: models.Change = parse(models.Change, raw)
@@ -2526,6 +2580,8 @@ class Routes(Transport):
         body: str | None = None,
         forwarded: str | None = None,
         data: Mapping[str, Any] | None = None,
+        summary: str | None = None,
+        push: models.PushTextInput | None = None,
         idempotency_key: str | None = None,
     ) -> models.Sent:
         """Sends a message to every account.
@@ -2538,6 +2594,8 @@ class Routes(Transport):
         here. The node drops any other name.
         :param data: The app's own JSON object, of up to 2 KiB. It is a part of the content, so a
         recall erases it.
+        :param summary: The text that stands for the message in lists, quotes and notifications,
+        of up to 256 bytes.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -2553,6 +2611,8 @@ class Routes(Transport):
                 "body": body,
                 "forwarded": forwarded,
                 "data": data,
+                "summary": summary,
+                "push": push,
             },
         ))
         answer: models.Sent = parse(models.Sent, raw)
@@ -2599,6 +2659,458 @@ class Routes(Transport):
                 "notices": notices,
             },
         ))
+
+    def annotate_message(
+        self,
+        conversation: str,
+        seq: int,
+        annotation: str,
+        *,
+        data: Mapping[str, Any],
+        picture: str | None = None,
+    ) -> None:
+        """Adds named data to anybody's message.
+
+        :param data: A JSON object. Without it the annotation is removed.
+        :param picture: A PNG, JPEG, GIF or WebP. Only the annotation `preview` has one.
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param annotation: The name of the annotation.
+        """
+        self._call(Call(
+            "PUT", "/v1/conversations/{conversation}/messages/{seq}/annotations/{annotation}",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+                "annotation": annotation,
+            },
+            body={
+                "data": data,
+                "picture": picture,
+            },
+        ))
+
+    def remove_annotation(
+        self,
+        conversation: str,
+        seq: int,
+        annotation: str,
+    ) -> None:
+        """Removes an annotation, or the link preview of your message.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param annotation: The name of the annotation.
+        """
+        self._call(Call(
+            "DELETE", "/v1/conversations/{conversation}/messages/{seq}/annotations/{annotation}",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+                "annotation": annotation,
+            },
+        ))
+
+    def vote(
+        self,
+        conversation: str,
+        seq: int,
+        *,
+        options: Sequence[int],
+    ) -> models.Tally:
+        """Replaces your vote in a poll.
+
+        :param options: The positions of all options that the user chooses, from 0 on. They
+        replace the user's earlier vote, so an empty list takes that back.
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        """
+        raw = self._call(Call(
+            "PUT", "/v1/conversations/{conversation}/messages/{seq}/vote",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+            },
+            body={
+                "options": options,
+            },
+        ))
+        answer: models.Tally = parse(models.Tally, raw)
+        return answer
+
+    def list_votes(
+        self,
+        conversation: str,
+        seq: int,
+        *,
+        page: str | None = None,
+        limit: int | None = None,
+    ) -> models.ReactionsPage:
+        """Lists who has voted for what in a poll.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of users on the page, up to 256.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/conversations/{conversation}/messages/{seq}/votes",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+            },
+            query={
+                "page": page,
+                "limit": limit,
+            },
+        ))
+        answer: models.ReactionsPage = parse(models.ReactionsPage, raw)
+        return answer
+
+    def end_poll(
+        self,
+        conversation: str,
+        seq: int,
+    ) -> models.Tally:
+        """Ends a poll.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        """
+        raw = self._call(Call(
+            "POST", "/v1/conversations/{conversation}/messages/{seq}/end-poll",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+            },
+        ))
+        answer: models.Tally = parse(models.Tally, raw)
+        return answer
+
+    def send_signal(
+        self,
+        conversation: str,
+        *,
+        kind: str,
+        data: Mapping[str, Any] | None = None,
+    ) -> None:
+        """Sends a small event to the members who are online, without storing it.
+
+        :param kind: The app's word for the signal, with the characters of an annotation's name.
+        :param data: A JSON object of up to 1 KiB.
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        """
+        self._call(Call(
+            "POST", "/v1/conversations/{conversation}/signals",
+            path={
+                "conversation": conversation,
+            },
+            body={
+                "kind": kind,
+                "data": data,
+            },
+        ))
+
+    def schedule_message(
+        self,
+        conversation: str,
+        *,
+        at: int | str,
+        text: str | None = None,
+        location: models.LocationInput | None = None,
+        kind: str | None = None,
+        body: str | None = None,
+        reply_to: int | None = None,
+        mentions: list[str] | None = None,
+        forwarded: str | None = None,
+        data: Mapping[str, Any] | None = None,
+        thread: int | None = None,
+        mention_all: bool | None = None,
+        alert: models.Alert | None = None,
+        mention_spans: Sequence[models.MentionSpanInput] | None = None,
+        summary: str | None = None,
+        push: models.PushTextInput | None = None,
+        poll: models.PollInput | None = None,
+        also_in_room: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Scheduled:
+        """Stores a message that the node sends later.
+
+        :param at: The time at which the message is sent, at most a year ahead.
+        :param text: The text of the message. A message has exactly one of `text`, `file`,
+        `location`, `kind` and `sealed`. With `attachments` it may have none of them.
+        :param kind: The kind of a custom message, which the app chooses.
+        :param body: The body of a custom message. The node does not look into it.
+        :param reply_to: The seq of the message that this one answers.
+        :param mentions: The names of the members who are mentioned.
+        :param forwarded: A sender marks a message as forwarded by putting the sender's own name
+        here. The node drops any other name.
+        :param data: The app's own JSON object, of up to 2 KiB. It is a part of the content, so a
+        recall erases it.
+        :param thread: The seq of the thread's root, if this message is a reply in a thread.
+        :param mention_all: All members of the room are mentioned.
+        :param mention_spans: The places of mentions in `text`, in their order. The node adds
+        their users to `mentions`. A message that the node shows also has a span for each @ with
+        a derived name.
+        :param summary: The text that stands for the message in lists, quotes and notifications,
+        of up to 256 bytes.
+        :param also_in_room: The reply also stands in the timeline of a room whose type keeps
+        threads apart.
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
+        """
+        raw = self._call(Call(
+            "POST", "/v1/conversations/{conversation}/scheduled",
+            path={
+                "conversation": conversation,
+            },
+            header={
+                "Idempotency-Key": idempotency_key,
+            },
+            body={
+                "at": at,
+                "text": text,
+                "location": location,
+                "kind": kind,
+                "body": body,
+                "reply_to": reply_to,
+                "mentions": mentions,
+                "forwarded": forwarded,
+                "data": data,
+                "thread": thread,
+                "mention_all": mention_all,
+                "alert": alert,
+                "mention_spans": mention_spans,
+                "summary": summary,
+                "push": push,
+                "poll": poll,
+                "also_in_room": also_in_room,
+            },
+        ))
+        answer: models.Scheduled = parse(models.Scheduled, raw)
+        return answer
+
+    def list_scheduled(
+        self,
+        *,
+        conversation: str | None = None,
+        page: str | None = None,
+    ) -> models.ScheduledPage:
+        """Lists your scheduled messages that wait or were refused.
+
+        :param conversation: Without it, the list covers all conversations of the user.
+        :param page: The `next` of the page before.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/scheduled",
+            query={
+                "conversation": conversation,
+                "page": page,
+            },
+        ))
+        answer: models.ScheduledPage = parse(models.ScheduledPage, raw)
+        return answer
+
+    def cancel_scheduled(
+        self,
+        conversation: str,
+        scheduled: str,
+    ) -> models.Scheduled:
+        """Cancels a scheduled message, or dismisses one that was refused.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param scheduled: The id of the scheduled message.
+        """
+        raw = self._call(Call(
+            "DELETE", "/v1/conversations/{conversation}/scheduled/{scheduled}",
+            path={
+                "conversation": conversation,
+                "scheduled": scheduled,
+            },
+        ))
+        answer: models.Scheduled = parse(models.Scheduled, raw)
+        return answer
+
+    def set_reminder(
+        self,
+        conversation: str,
+        seq: int,
+        *,
+        seconds: int,
+    ) -> None:
+        """Asks for the event timer.unread for each member who has not read the message in time.
+
+        :param seconds: The number of seconds after the time of the message. 0 cancels the
+        reminder.
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        """
+        self._call(Call(
+            "PUT", "/v1/conversations/{conversation}/messages/{seq}/reminder",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+            },
+            body={
+                "seconds": seconds,
+            },
+        ))
+
+    def cancel_reminder(
+        self,
+        conversation: str,
+        seq: int,
+    ) -> None:
+        """Cancels the reminder of a message.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        """
+        self._call(Call(
+            "DELETE", "/v1/conversations/{conversation}/messages/{seq}/reminder",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+            },
+        ))
+
+    def list_files(
+        self,
+        conversation: str,
+        *,
+        files: models.FileFilter | None = None,
+        sender: str | None = None,
+        page: int | None = None,
+        limit: int | None = None,
+        with_: list[str] | None = None,
+    ) -> models.Found:
+        """Lists the messages with pictures or files, newest first.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param sender: Only messages of this user are found.
+        :param page: The `next` of the previous answer. It takes the place of `before`.
+        :param with_: With `people`, the page has the profiles of the users that it names.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/conversations/{conversation}/files",
+            path={
+                "conversation": conversation,
+            },
+            query={
+                "files": files,
+                "sender": sender,
+                "page": page,
+                "limit": limit,
+                "with": with_,
+            },
+        ))
+        answer: models.Found = parse(models.Found, raw)
+        return answer
+
+    def search_all(
+        self,
+        *,
+        text: str | None = None,
+        prefix: bool | None = None,
+        sender: str | None = None,
+        files: models.FileFilter | None = None,
+        page: str | None = None,
+        limit: int | None = None,
+        with_: list[str] | None = None,
+    ) -> models.FoundAll:
+        """Searches your conversations, the most recently active first.
+
+        :param text: The words to find. With `files` it may be left out.
+        :param prefix: The last word may be the beginning of one.
+        :param sender: Only messages of this user are found.
+        :param page: The `next` of the page before.
+        :param with_: With `people`, the page has the profiles of the users that it names.
+        """
+        raw = self._call(Call(
+            "POST", "/v1/search",
+            query={
+                "page": page,
+                "limit": limit,
+                "with": with_,
+            },
+            body={
+                "text": text,
+                "prefix": prefix,
+                "sender": sender,
+                "files": files,
+            },
+        ))
+        answer: models.FoundAll = parse(models.FoundAll, raw)
+        return answer
+
+    def list_unread_threads(
+        self,
+        *,
+        page: str | None = None,
+    ) -> models.UnreadThreadsPage:
+        """Lists the threads with unread replies that you follow, in all conversations.
+
+        :param page: The `next` of the page before.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/threads",
+            query={
+                "page": page,
+            },
+        ))
+        answer: models.UnreadThreadsPage = parse(models.UnreadThreadsPage, raw)
+        return answer
+
+    def mark_all_read(
+        self,
+    ) -> None:
+        """Marks all your conversations and threads as read.
+        """
+        self._call(Call(
+            "POST", "/v1/read",
+        ))
+
+    def query_rooms(
+        self,
+        *,
+        tags: list[str] | None = None,
+        type: str | None = None,
+        member: str | None = None,
+        page: str | None = None,
+        limit: int | None = None,
+    ) -> models.ActiveRooms:
+        """Lists rooms by tags, type and member, the most recently active first.
+
+        :param tags: The rooms have all of these tags. The query is quickest if the first is the
+        rarest.
+        :param type: The rooms have this type.
+        :param member: The rooms have this member.
+        :param page: The `next` of the page before.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/active-rooms",
+            query={
+                "tags": tags,
+                "type": type,
+                "member": member,
+                "page": page,
+                "limit": limit,
+            },
+        ))
+        answer: models.ActiveRooms = parse(models.ActiveRooms, raw)
+        return answer
 
     def put_tenant(
         self,
@@ -2684,6 +3196,7 @@ class Routes(Transport):
         *,
         roles: Sequence[models.TypedRoleInput] | None = None,
         hide_member_events: bool | None = None,
+        threads_apart: bool | None = None,
     ) -> None:
         """Creates or replaces a room type.
 
@@ -2691,6 +3204,8 @@ class Routes(Transport):
         the usual.
         :param hide_member_events: The timeline does not say who came, went or got a role. The
         room's log and webhooks do.
+        :param threads_apart: Replies stand and count only in their thread, unless they have
+        `also_in_room`.
         :param type: The name of the room type.
         """
         self._call(Call(
@@ -2701,6 +3216,7 @@ class Routes(Transport):
             body={
                 "roles": roles,
                 "hide_member_events": hide_member_events,
+                "threads_apart": threads_apart,
             },
         ))
 
@@ -3718,6 +4234,10 @@ class AsyncRoutes(AsyncTransport):
         mention_all: bool | None = None,
         alert: models.Alert | None = None,
         mention_spans: Sequence[models.MentionSpanInput] | None = None,
+        summary: str | None = None,
+        push: models.PushTextInput | None = None,
+        poll: models.PollInput | None = None,
+        also_in_room: bool | None = None,
         idempotency_key: str | None = None,
     ) -> models.Sent:
         """Sends a message, and answers once it is durable.
@@ -3740,6 +4260,10 @@ class AsyncRoutes(AsyncTransport):
         :param mention_spans: The places of mentions in `text`, in their order. The node adds
         their users to `mentions`. A message that the node shows also has a span for each @ with
         a derived name.
+        :param summary: The text that stands for the message in lists, quotes and notifications,
+        of up to 256 bytes.
+        :param also_in_room: The reply also stands in the timeline of a room whose type keeps
+        threads apart.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
@@ -3769,6 +4293,10 @@ class AsyncRoutes(AsyncTransport):
                 "mention_all": mention_all,
                 "alert": alert,
                 "mention_spans": mention_spans,
+                "summary": summary,
+                "push": push,
+                "poll": poll,
+                "also_in_room": also_in_room,
             },
         ))
         answer: models.Sent = parse(models.Sent, raw)
@@ -3840,6 +4368,9 @@ class AsyncRoutes(AsyncTransport):
         attachments: Sequence[models.FileInput] | None = None,
         alert: models.Alert | None = None,
         mention_spans: Sequence[models.MentionSpanInput] | None = None,
+        summary: str | None = None,
+        push: models.PushTextInput | None = None,
+        poll: models.PollInput | None = None,
         idempotency_key: str | None = None,
     ) -> models.Mailing:
         """Sends a message to each of several users.
@@ -3860,6 +4391,8 @@ class AsyncRoutes(AsyncTransport):
         :param mention_spans: The places of mentions in `text`, in their order. The node adds
         their users to `mentions`. A message that the node shows also has a span for each @ with
         a derived name.
+        :param summary: The text that stands for the message in lists, quotes and notifications,
+        of up to 256 bytes.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -3881,6 +4414,9 @@ class AsyncRoutes(AsyncTransport):
                 "attachments": attachments,
                 "alert": alert,
                 "mention_spans": mention_spans,
+                "summary": summary,
+                "push": push,
+                "poll": poll,
             },
         ))
         answer: models.Mailing = parse(models.Mailing, raw)
@@ -3906,6 +4442,10 @@ class AsyncRoutes(AsyncTransport):
         mention_all: bool | None = None,
         alert: models.Alert | None = None,
         mention_spans: Sequence[models.MentionSpanInput] | None = None,
+        summary: str | None = None,
+        push: models.PushTextInput | None = None,
+        poll: models.PollInput | None = None,
+        also_in_room: bool | None = None,
         idempotency_key: str | None = None,
     ) -> models.Sent:
         """Edits a message of yours.
@@ -3928,6 +4468,10 @@ class AsyncRoutes(AsyncTransport):
         :param mention_spans: The places of mentions in `text`, in their order. The node adds
         their users to `mentions`. A message that the node shows also has a span for each @ with
         a derived name.
+        :param summary: The text that stands for the message in lists, quotes and notifications,
+        of up to 256 bytes.
+        :param also_in_room: The reply also stands in the timeline of a room whose type keeps
+        threads apart.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
@@ -3959,6 +4503,10 @@ class AsyncRoutes(AsyncTransport):
                 "mention_all": mention_all,
                 "alert": alert,
                 "mention_spans": mention_spans,
+                "summary": summary,
+                "push": push,
+                "poll": poll,
+                "also_in_room": also_in_room,
             },
         ))
         answer: models.Sent = parse(models.Sent, raw)
@@ -4174,6 +4722,7 @@ class AsyncRoutes(AsyncTransport):
         *,
         page: int | None = None,
         limit: int | None = None,
+        unread: bool | None = None,
     ) -> models.ThreadsPage:
         """Lists the threads that you follow, with their unread replies.
 
@@ -4181,6 +4730,7 @@ class AsyncRoutes(AsyncTransport):
         keys may also write key:KEY or id:ID.
         :param page: The `next` of the previous answer. It takes the place of `before`.
         :param limit: The greatest number of threads on the page, up to 50.
+        :param unread: The page has only threads with unread replies.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations/{conversation}/threads",
@@ -4190,6 +4740,7 @@ class AsyncRoutes(AsyncTransport):
             query={
                 "page": page,
                 "limit": limit,
+                "unread": unread,
             },
         ))
         answer: models.ThreadsPage = parse(models.ThreadsPage, raw)
@@ -4268,6 +4819,8 @@ class AsyncRoutes(AsyncTransport):
         with_: list[str] | None = None,
         with_cursor: bool | None = None,
         changed_since: str | None = None,
+        tags: list[str] | None = None,
+        title: str | None = None,
     ) -> models.ConversationsPage:
         """Lists your conversations.
 
@@ -4286,6 +4839,9 @@ class AsyncRoutes(AsyncTransport):
         :param changed_since: The `cursor` of an earlier page. The page then has the
         conversations that have changed since, whether they are hidden or not, and the next
         cursor.
+        :param tags: The page has only rooms that have all of these tags.
+        :param title: The page has only conversations whose title contains each of these words,
+        whatever their case and accents.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations",
@@ -4298,6 +4854,8 @@ class AsyncRoutes(AsyncTransport):
                 "with": with_,
                 "with_cursor": with_cursor,
                 "changed_since": changed_since,
+                "tags": tags,
+                "title": title,
             },
         ))
         answer: models.ConversationsPage = parse(models.ConversationsPage, raw)
@@ -4414,6 +4972,8 @@ class AsyncRoutes(AsyncTransport):
         before: int | None = None,
         limit: int | None = None,
         prefix: bool | None = None,
+        sender: str | None = None,
+        files: models.FileFilter | None = None,
         page: int | None = None,
         with_: list[str] | None = None,
     ) -> models.Found:
@@ -4425,6 +4985,7 @@ class AsyncRoutes(AsyncTransport):
         :param limit: The greatest number of messages on the page, up to 50.
         :param prefix: The last word of `text` also matches longer words that begin with it. The
         node must run with `--search-prefixes`.
+        :param sender: Only messages of this user are found.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param page: The `next` of the previous answer. It takes the place of `before`.
@@ -4445,6 +5006,8 @@ class AsyncRoutes(AsyncTransport):
                 "before": before,
                 "limit": limit,
                 "prefix": prefix,
+                "sender": sender,
+                "files": files,
             },
         ))
         answer: models.Found = parse(models.Found, raw)
@@ -4512,6 +5075,7 @@ class AsyncRoutes(AsyncTransport):
         ticket: str | None = None,
         index: int | None = None,
         thumbnail: bool | None = None,
+        picture: bool | None = None,
         range: str | None = None,
     ) -> bytes:
         """Downloads a file of a message, or a range of it.
@@ -4524,6 +5088,7 @@ class AsyncRoutes(AsyncTransport):
         :param index: The position of the file among the message's attachments. The first is 0.
         :param thumbnail: The request downloads the thumbnail of the file, and not the file
         itself.
+        :param picture: The request downloads the picture of a link preview or of a room.
         :param range: The range of bytes to download, as in bytes=0-1023. A request has at most
         one range.
         """
@@ -4537,6 +5102,7 @@ class AsyncRoutes(AsyncTransport):
                 "ticket": ticket,
                 "index": index,
                 "thumbnail": thumbnail,
+                "picture": picture,
             },
             header={
                 "Range": range,
@@ -4701,6 +5267,7 @@ class AsyncRoutes(AsyncTransport):
         sealable: bool | None = None,
         members_mention_all: bool | None = None,
         type: str | None = None,
+        picture: str | None = None,
     ) -> models.Change:
         """Changes the settings of a room.
 
@@ -4729,6 +5296,8 @@ class AsyncRoutes(AsyncTransport):
         admins.
         :param type: The name of the room's type, or an empty text for none. Only backends set
         it.
+        :param picture: A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the
+        picture.
         :param room: The id of a room. API keys may also write key: and the app's key.
         """
         raw = await self._call(Call(
@@ -4755,6 +5324,7 @@ class AsyncRoutes(AsyncTransport):
                 "sealable": sealable,
                 "members_mention_all": members_mention_all,
                 "type": type,
+                "picture": picture,
             },
         ))
         answer: models.Change = parse(models.Change, raw)
@@ -5525,6 +6095,8 @@ class AsyncRoutes(AsyncTransport):
         body: str | None = None,
         forwarded: str | None = None,
         data: Mapping[str, Any] | None = None,
+        summary: str | None = None,
+        push: models.PushTextInput | None = None,
         idempotency_key: str | None = None,
     ) -> models.Sent:
         """Sends a message to every account.
@@ -5537,6 +6109,8 @@ class AsyncRoutes(AsyncTransport):
         here. The node drops any other name.
         :param data: The app's own JSON object, of up to 2 KiB. It is a part of the content, so a
         recall erases it.
+        :param summary: The text that stands for the message in lists, quotes and notifications,
+        of up to 256 bytes.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -5552,6 +6126,8 @@ class AsyncRoutes(AsyncTransport):
                 "body": body,
                 "forwarded": forwarded,
                 "data": data,
+                "summary": summary,
+                "push": push,
             },
         ))
         answer: models.Sent = parse(models.Sent, raw)
@@ -5598,6 +6174,458 @@ class AsyncRoutes(AsyncTransport):
                 "notices": notices,
             },
         ))
+
+    async def annotate_message(
+        self,
+        conversation: str,
+        seq: int,
+        annotation: str,
+        *,
+        data: Mapping[str, Any],
+        picture: str | None = None,
+    ) -> None:
+        """Adds named data to anybody's message.
+
+        :param data: A JSON object. Without it the annotation is removed.
+        :param picture: A PNG, JPEG, GIF or WebP. Only the annotation `preview` has one.
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param annotation: The name of the annotation.
+        """
+        await self._call(Call(
+            "PUT", "/v1/conversations/{conversation}/messages/{seq}/annotations/{annotation}",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+                "annotation": annotation,
+            },
+            body={
+                "data": data,
+                "picture": picture,
+            },
+        ))
+
+    async def remove_annotation(
+        self,
+        conversation: str,
+        seq: int,
+        annotation: str,
+    ) -> None:
+        """Removes an annotation, or the link preview of your message.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param annotation: The name of the annotation.
+        """
+        await self._call(Call(
+            "DELETE", "/v1/conversations/{conversation}/messages/{seq}/annotations/{annotation}",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+                "annotation": annotation,
+            },
+        ))
+
+    async def vote(
+        self,
+        conversation: str,
+        seq: int,
+        *,
+        options: Sequence[int],
+    ) -> models.Tally:
+        """Replaces your vote in a poll.
+
+        :param options: The positions of all options that the user chooses, from 0 on. They
+        replace the user's earlier vote, so an empty list takes that back.
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        """
+        raw = await self._call(Call(
+            "PUT", "/v1/conversations/{conversation}/messages/{seq}/vote",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+            },
+            body={
+                "options": options,
+            },
+        ))
+        answer: models.Tally = parse(models.Tally, raw)
+        return answer
+
+    async def list_votes(
+        self,
+        conversation: str,
+        seq: int,
+        *,
+        page: str | None = None,
+        limit: int | None = None,
+    ) -> models.ReactionsPage:
+        """Lists who has voted for what in a poll.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of users on the page, up to 256.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/conversations/{conversation}/messages/{seq}/votes",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+            },
+            query={
+                "page": page,
+                "limit": limit,
+            },
+        ))
+        answer: models.ReactionsPage = parse(models.ReactionsPage, raw)
+        return answer
+
+    async def end_poll(
+        self,
+        conversation: str,
+        seq: int,
+    ) -> models.Tally:
+        """Ends a poll.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        """
+        raw = await self._call(Call(
+            "POST", "/v1/conversations/{conversation}/messages/{seq}/end-poll",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+            },
+        ))
+        answer: models.Tally = parse(models.Tally, raw)
+        return answer
+
+    async def send_signal(
+        self,
+        conversation: str,
+        *,
+        kind: str,
+        data: Mapping[str, Any] | None = None,
+    ) -> None:
+        """Sends a small event to the members who are online, without storing it.
+
+        :param kind: The app's word for the signal, with the characters of an annotation's name.
+        :param data: A JSON object of up to 1 KiB.
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        """
+        await self._call(Call(
+            "POST", "/v1/conversations/{conversation}/signals",
+            path={
+                "conversation": conversation,
+            },
+            body={
+                "kind": kind,
+                "data": data,
+            },
+        ))
+
+    async def schedule_message(
+        self,
+        conversation: str,
+        *,
+        at: int | str,
+        text: str | None = None,
+        location: models.LocationInput | None = None,
+        kind: str | None = None,
+        body: str | None = None,
+        reply_to: int | None = None,
+        mentions: list[str] | None = None,
+        forwarded: str | None = None,
+        data: Mapping[str, Any] | None = None,
+        thread: int | None = None,
+        mention_all: bool | None = None,
+        alert: models.Alert | None = None,
+        mention_spans: Sequence[models.MentionSpanInput] | None = None,
+        summary: str | None = None,
+        push: models.PushTextInput | None = None,
+        poll: models.PollInput | None = None,
+        also_in_room: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.Scheduled:
+        """Stores a message that the node sends later.
+
+        :param at: The time at which the message is sent, at most a year ahead.
+        :param text: The text of the message. A message has exactly one of `text`, `file`,
+        `location`, `kind` and `sealed`. With `attachments` it may have none of them.
+        :param kind: The kind of a custom message, which the app chooses.
+        :param body: The body of a custom message. The node does not look into it.
+        :param reply_to: The seq of the message that this one answers.
+        :param mentions: The names of the members who are mentioned.
+        :param forwarded: A sender marks a message as forwarded by putting the sender's own name
+        here. The node drops any other name.
+        :param data: The app's own JSON object, of up to 2 KiB. It is a part of the content, so a
+        recall erases it.
+        :param thread: The seq of the thread's root, if this message is a reply in a thread.
+        :param mention_all: All members of the room are mentioned.
+        :param mention_spans: The places of mentions in `text`, in their order. The node adds
+        their users to `mentions`. A message that the node shows also has a span for each @ with
+        a derived name.
+        :param summary: The text that stands for the message in lists, quotes and notifications,
+        of up to 256 bytes.
+        :param also_in_room: The reply also stands in the timeline of a room whose type keeps
+        threads apart.
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
+        """
+        raw = await self._call(Call(
+            "POST", "/v1/conversations/{conversation}/scheduled",
+            path={
+                "conversation": conversation,
+            },
+            header={
+                "Idempotency-Key": idempotency_key,
+            },
+            body={
+                "at": at,
+                "text": text,
+                "location": location,
+                "kind": kind,
+                "body": body,
+                "reply_to": reply_to,
+                "mentions": mentions,
+                "forwarded": forwarded,
+                "data": data,
+                "thread": thread,
+                "mention_all": mention_all,
+                "alert": alert,
+                "mention_spans": mention_spans,
+                "summary": summary,
+                "push": push,
+                "poll": poll,
+                "also_in_room": also_in_room,
+            },
+        ))
+        answer: models.Scheduled = parse(models.Scheduled, raw)
+        return answer
+
+    async def list_scheduled(
+        self,
+        *,
+        conversation: str | None = None,
+        page: str | None = None,
+    ) -> models.ScheduledPage:
+        """Lists your scheduled messages that wait or were refused.
+
+        :param conversation: Without it, the list covers all conversations of the user.
+        :param page: The `next` of the page before.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/scheduled",
+            query={
+                "conversation": conversation,
+                "page": page,
+            },
+        ))
+        answer: models.ScheduledPage = parse(models.ScheduledPage, raw)
+        return answer
+
+    async def cancel_scheduled(
+        self,
+        conversation: str,
+        scheduled: str,
+    ) -> models.Scheduled:
+        """Cancels a scheduled message, or dismisses one that was refused.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param scheduled: The id of the scheduled message.
+        """
+        raw = await self._call(Call(
+            "DELETE", "/v1/conversations/{conversation}/scheduled/{scheduled}",
+            path={
+                "conversation": conversation,
+                "scheduled": scheduled,
+            },
+        ))
+        answer: models.Scheduled = parse(models.Scheduled, raw)
+        return answer
+
+    async def set_reminder(
+        self,
+        conversation: str,
+        seq: int,
+        *,
+        seconds: int,
+    ) -> None:
+        """Asks for the event timer.unread for each member who has not read the message in time.
+
+        :param seconds: The number of seconds after the time of the message. 0 cancels the
+        reminder.
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        """
+        await self._call(Call(
+            "PUT", "/v1/conversations/{conversation}/messages/{seq}/reminder",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+            },
+            body={
+                "seconds": seconds,
+            },
+        ))
+
+    async def cancel_reminder(
+        self,
+        conversation: str,
+        seq: int,
+    ) -> None:
+        """Cancels the reminder of a message.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        """
+        await self._call(Call(
+            "DELETE", "/v1/conversations/{conversation}/messages/{seq}/reminder",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+            },
+        ))
+
+    async def list_files(
+        self,
+        conversation: str,
+        *,
+        files: models.FileFilter | None = None,
+        sender: str | None = None,
+        page: int | None = None,
+        limit: int | None = None,
+        with_: list[str] | None = None,
+    ) -> models.Found:
+        """Lists the messages with pictures or files, newest first.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param sender: Only messages of this user are found.
+        :param page: The `next` of the previous answer. It takes the place of `before`.
+        :param with_: With `people`, the page has the profiles of the users that it names.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/conversations/{conversation}/files",
+            path={
+                "conversation": conversation,
+            },
+            query={
+                "files": files,
+                "sender": sender,
+                "page": page,
+                "limit": limit,
+                "with": with_,
+            },
+        ))
+        answer: models.Found = parse(models.Found, raw)
+        return answer
+
+    async def search_all(
+        self,
+        *,
+        text: str | None = None,
+        prefix: bool | None = None,
+        sender: str | None = None,
+        files: models.FileFilter | None = None,
+        page: str | None = None,
+        limit: int | None = None,
+        with_: list[str] | None = None,
+    ) -> models.FoundAll:
+        """Searches your conversations, the most recently active first.
+
+        :param text: The words to find. With `files` it may be left out.
+        :param prefix: The last word may be the beginning of one.
+        :param sender: Only messages of this user are found.
+        :param page: The `next` of the page before.
+        :param with_: With `people`, the page has the profiles of the users that it names.
+        """
+        raw = await self._call(Call(
+            "POST", "/v1/search",
+            query={
+                "page": page,
+                "limit": limit,
+                "with": with_,
+            },
+            body={
+                "text": text,
+                "prefix": prefix,
+                "sender": sender,
+                "files": files,
+            },
+        ))
+        answer: models.FoundAll = parse(models.FoundAll, raw)
+        return answer
+
+    async def list_unread_threads(
+        self,
+        *,
+        page: str | None = None,
+    ) -> models.UnreadThreadsPage:
+        """Lists the threads with unread replies that you follow, in all conversations.
+
+        :param page: The `next` of the page before.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/threads",
+            query={
+                "page": page,
+            },
+        ))
+        answer: models.UnreadThreadsPage = parse(models.UnreadThreadsPage, raw)
+        return answer
+
+    async def mark_all_read(
+        self,
+    ) -> None:
+        """Marks all your conversations and threads as read.
+        """
+        await self._call(Call(
+            "POST", "/v1/read",
+        ))
+
+    async def query_rooms(
+        self,
+        *,
+        tags: list[str] | None = None,
+        type: str | None = None,
+        member: str | None = None,
+        page: str | None = None,
+        limit: int | None = None,
+    ) -> models.ActiveRooms:
+        """Lists rooms by tags, type and member, the most recently active first.
+
+        :param tags: The rooms have all of these tags. The query is quickest if the first is the
+        rarest.
+        :param type: The rooms have this type.
+        :param member: The rooms have this member.
+        :param page: The `next` of the page before.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/active-rooms",
+            query={
+                "tags": tags,
+                "type": type,
+                "member": member,
+                "page": page,
+                "limit": limit,
+            },
+        ))
+        answer: models.ActiveRooms = parse(models.ActiveRooms, raw)
+        return answer
 
     async def put_tenant(
         self,
@@ -5683,6 +6711,7 @@ class AsyncRoutes(AsyncTransport):
         *,
         roles: Sequence[models.TypedRoleInput] | None = None,
         hide_member_events: bool | None = None,
+        threads_apart: bool | None = None,
     ) -> None:
         """Creates or replaces a room type.
 
@@ -5690,6 +6719,8 @@ class AsyncRoutes(AsyncTransport):
         the usual.
         :param hide_member_events: The timeline does not say who came, went or got a role. The
         room's log and webhooks do.
+        :param threads_apart: Replies stand and count only in their thread, unless they have
+        `also_in_room`.
         :param type: The name of the room type.
         """
         await self._call(Call(
@@ -5700,6 +6731,7 @@ class AsyncRoutes(AsyncTransport):
             body={
                 "roles": roles,
                 "hide_member_events": hide_member_events,
+                "threads_apart": threads_apart,
             },
         ))
 

@@ -98,9 +98,16 @@ EventKind: TypeAlias = str | Literal[
     "newcomers_changed", "invited", "recalled", "link_made", "link_revoked", "history_shared",
     "past_shared", "history_closed", "managed", "data_changed", "tags_changed",
     "directory_changed", "sealed", "sealable_changed", "pinned", "unpinned",
-    "mention_all_changed", "disappearing_changed", "members_changed", "type_changed"
+    "mention_all_changed", "disappearing_changed", "members_changed", "type_changed",
+    "picture_changed"
 ]
 """The kind of change that happened in a room."""
+
+
+FileFilter: TypeAlias = str | Literal[
+    "none", "any", "pictures", "others"
+]
+"""The files that a message must have to be found."""
 
 
 HistoryAccess: TypeAlias = str | Literal[
@@ -167,6 +174,12 @@ Role: TypeAlias = str | Literal[
     "member", "admin", "owner"
 ]
 """The rank of a member in a room. docs/build/protocol.md has a table of what each role may do."""
+
+
+ScheduledState: TypeAlias = str | Literal[
+    "waiting", "sent", "refused", "cancelled"
+]
+"""The state of a scheduled message."""
 
 
 TenantState: TypeAlias = str | Literal[
@@ -256,6 +269,14 @@ class AccountsPage(Model):
     be followed by others."""
 
 
+class ActiveRooms(Model):
+    """Rooms with their data, the most recently active first."""
+
+    rooms: list[Room]
+    next: str | None = None
+    """The `page` of the next request. A page that has it may be short or empty."""
+
+
 class AddMembersBody(Model):
     """Adds members."""
 
@@ -268,6 +289,47 @@ class AddOutsidersBody(Model):
 
     outsiders: list[str]
     """The names of users of no tenant. Over HTTP, id:ID is here an id outside of all tenants."""
+
+
+class AnnotateMessageBody(Model):
+    """Adds named data to anybody's message."""
+
+    data: dict[str, Any]
+    """A JSON object. Without it the annotation is removed."""
+    picture: str | None = None
+    """A PNG, JPEG, GIF or WebP. Only the annotation `preview` has one."""
+
+
+class Annotation(Model):
+    """Named data that a backend or the node has added to a message."""
+
+    name: str
+    """The name `preview` is that of the link preview."""
+    data: dict[str, Any]
+    """A JSON object."""
+    seq: int
+    """The seq of the event that told of it. An annotation from before the message's `edited` may
+    describe an earlier text."""
+    picture: bool | None = None
+    """The link preview has a picture."""
+    picture_url: str | None = None
+    """The address at which the node serves the picture."""
+
+
+class AnnotationInput(Model):
+    """Named data that a backend or the node has added to a message."""
+
+    name: str
+    """The name `preview` is that of the link preview."""
+    data: dict[str, Any]
+    """A JSON object."""
+    seq: int | None = None
+    """The seq of the event that told of it. An annotation from before the message's `edited` may
+    describe an earlier text."""
+    picture: bool | None = None
+    """The link preview has a picture."""
+    picture_url: str | None = None
+    """The address at which the node serves the picture."""
 
 
 class BanBody(Model):
@@ -321,6 +383,10 @@ class BroadcastBody(Model):
     data: dict[str, Any] | None = None
     """The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases
     it."""
+    summary: str | None = None
+    """The text that stands for the message in lists, quotes and notifications, of up to 256
+    bytes."""
+    push: PushTextInput | None = None
 
 
 class CanChange(Model):
@@ -514,6 +580,8 @@ class ChangeRoomBody(Model):
     """Every member may send with `mention_all`, and not only admins."""
     type: str | None = None
     """The name of the room's type, or an empty text for none. Only backends set it."""
+    picture: str | None = None
+    """A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture."""
 
 
 class ChangeThreadBody(Model):
@@ -630,6 +698,12 @@ class ContentMessage(Model):
     sender: str
     """The name of the sender."""
     type: Literal["message"]
+    aside: int | None = None
+    """The record is not shown, and does not move its conversation. The last record that does
+    lies so many seqs before it, and this one has that record's time."""
+    apart: bool | None = None
+    """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
+    conversation as read."""
     client_id: ClientId | None = None
     text: str | None = None
     """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
@@ -670,6 +744,13 @@ class ContentMessage(Model):
     mention_spans: list[MentionSpan] | None = None
     """The places of mentions in `text`, in their order. The node adds their users to `mentions`.
     A message that the node shows also has a span for each @ with a derived name."""
+    summary: str | None = None
+    """The text that stands for the message in lists, quotes and notifications, of up to 256
+    bytes."""
+    push: PushText | None = None
+    poll: Poll | None = None
+    also_in_room: bool | None = None
+    """The reply also stands in the timeline of a room whose type keeps threads apart."""
     edited: int | None = None
     """The seq of the last edit. Only history has this field."""
     reactions: dict[str, int] | None = None
@@ -681,6 +762,10 @@ class ContentMessage(Model):
     """The number of replies in the message's thread. Only history has this field."""
     last_reply: int | None = None
     """The seq of the last reply in the message's thread. Only history has this field."""
+    annotations: list[Annotation] | None = None
+    """The data that backends have added to the message. Only history has this field."""
+    tally: Tally | None = None
+    """The state of its poll, once somebody has voted or ended it. Only history has this field."""
 
 
 class Conversation(Model):
@@ -730,6 +815,10 @@ class Conversation(Model):
     notify: Notify | None = None
     revised: bool | None = None
     """Messages were edited, reacted to, erased or hidden since the cursor in `changed_since`."""
+    picture: int | None = None
+    """The seq by which `get_file` gets the room's picture. It changes with the picture."""
+    picture_url: str | None = None
+    """The address at which the node serves the picture."""
 
 
 class ConversationHead(Model):
@@ -765,6 +854,7 @@ class ConversationHead(Model):
     managed."""
     type: str | None = None
     """The name of the room's type, if it has one."""
+    picture: str | None = None
 
 
 class ConversationHeadInput(Model):
@@ -800,6 +890,7 @@ class ConversationHeadInput(Model):
     managed."""
     type: str | None = None
     """The name of the room's type, if it has one."""
+    picture: str | None = None
 
 
 class ConversationsPage(Model):
@@ -1000,6 +1091,13 @@ class EditMessageBody(Model):
     mention_spans: list[MentionSpanInput] | None = None
     """The places of mentions in `text`, in their order. The node adds their users to `mentions`.
     A message that the node shows also has a span for each @ with a derived name."""
+    summary: str | None = None
+    """The text that stands for the message in lists, quotes and notifications, of up to 256
+    bytes."""
+    push: PushTextInput | None = None
+    poll: PollInput | None = None
+    also_in_room: bool | None = None
+    """The reply also stands in the timeline of a room whose type keeps threads apart."""
 
 
 class EnterByLinkBody(Model):
@@ -1048,6 +1146,12 @@ class EventMessage(Model):
     """The names of the users whom the event concerns."""
     event: str
     """The kind of the event in English words, for people to read."""
+    aside: int | None = None
+    """The record is not shown, and does not move its conversation. The last record that does
+    lies so many seqs before it, and this one has that record's time."""
+    apart: bool | None = None
+    """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
+    conversation as read."""
     client_id: ClientId | None = None
     text: str | None = None
     """The new title or announcement, or the reason for a ban."""
@@ -1059,7 +1163,12 @@ class EventMessage(Model):
     `disappearing_changed` event. In a `banned` event, the user's messages of the last so many
     seconds were recalled."""
     target: int | None = None
-    """The seq of the message, in a `pinned` or `unpinned` event."""
+    """The seq of the message, in a `pinned`, `unpinned` or `data_changed` event."""
+    annotation: str | None = None
+    """In a `data_changed` event, the name of the annotation of `target` that was set or removed.
+    Clients read that message again."""
+    tally: Tally | None = None
+    """In a `data_changed` event, the new state of the poll `target`."""
     role: Role | None = None
     """The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event."""
     access_kind: Access | None = None
@@ -1197,6 +1306,16 @@ class Found(Model):
     """The profiles of the users whom this page names, if the request asked for them."""
 
 
+class FoundAll(Model):
+    """Messages that were found in several conversations."""
+
+    messages: list[Message]
+    """The messages, newest first."""
+    next: str | None = None
+    """The `page` of the next request. A page that has it may be short or empty."""
+    people: list[Profile] | None = None
+
+
 class Grown(Model):
     """The number of bytes of the growing text that the node holds. The next piece begins at this
     offset."""
@@ -1290,6 +1409,13 @@ class HookQuestionData(Model):
     mention_spans: list[MentionSpan] | None = None
     """The places of mentions in `text`, in their order. The node adds their users to `mentions`.
     A message that the node shows also has a span for each @ with a derived name."""
+    summary: str | None = None
+    """The text that stands for the message in lists, quotes and notifications, of up to 256
+    bytes."""
+    push: PushText | None = None
+    poll: Poll | None = None
+    also_in_room: bool | None = None
+    """The reply also stands in the timeline of a room whose type keeps threads apart."""
     people: list[Profile] | None = None
     """The profiles of the sender, of `to`, and of mentioned users. Only a hook with `people`
     gets them."""
@@ -1357,6 +1483,13 @@ class Imported(Model):
     ended: bool
 
 
+class ImportedBallotInput(Model):
+    """One member's vote in an imported poll."""
+
+    user: str
+    options: list[int]
+
+
 class ImportedBanInput(Model):
     """A ban from another system."""
 
@@ -1411,12 +1544,25 @@ class ImportedMessageInput(Model):
     mention_spans: list[MentionSpanInput] | None = None
     """The places of mentions in `text`, in their order. The node adds their users to `mentions`.
     A message that the node shows also has a span for each @ with a derived name."""
+    summary: str | None = None
+    """The text that stands for the message in lists, quotes and notifications, of up to 256
+    bytes."""
+    push: PushTextInput | None = None
+    poll: PollInput | None = None
+    also_in_room: bool | None = None
+    """The reply also stands in the timeline of a room whose type keeps threads apart."""
     reactions: list[ImportedReactionInput] | None = None
     pinned: bool | None = None
     edited: bool | None = None
     """The message is marked as edited. The mark takes the seq after it, before its reactions."""
     deleted: bool | None = None
     """The message is gone, and stands here as the root of a thread. Its `text` is empty."""
+    annotations: list[AnnotationInput] | None = None
+    ballots: list[ImportedBallotInput] | None = None
+    """The votes in its poll. Each takes a seq, behind those of the reactions."""
+    poll_ended: bool | None = None
+    apart: bool | None = None
+    """The reply stands only in its thread."""
 
 
 class ImportedReactionInput(Model):
@@ -1962,6 +2108,12 @@ class MessageData(Model):
     type: str
     """The type of the entry, as in history: message, revision, tombstone or event."""
     conversation_kind: ConversationKind
+    aside: int | None = None
+    """The record is not shown, and does not move its conversation. The last record that does
+    lies so many seqs before it, and this one has that record's time."""
+    apart: bool | None = None
+    """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
+    conversation as read."""
     client_id: ClientId | None = None
     to: str | None = None
     """The name of the other user of a direct chat, unless that user is a service."""
@@ -2013,6 +2165,13 @@ class MessageData(Model):
     mention_spans: list[MentionSpan] | None = None
     """The places of mentions in `text`, in their order. The node adds their users to `mentions`.
     A message that the node shows also has a span for each @ with a derived name."""
+    summary: str | None = None
+    """The text that stands for the message in lists, quotes and notifications, of up to 256
+    bytes."""
+    push: PushText | None = None
+    poll: Poll | None = None
+    also_in_room: bool | None = None
+    """The reply also stands in the timeline of a room whose type keeps threads apart."""
 
 
 class MessageEditedEvent(Model):
@@ -2161,6 +2320,28 @@ class Piece(Model):
     """The seq of the thread's root, if the message grows in a thread."""
 
 
+class Poll(Model):
+    """A poll, whose question is the text of its message."""
+
+    options: list[str]
+    """The 2 to 20 answers, of up to 128 bytes each."""
+    votes: int | None = None
+    """The number of options that each member may choose, by default 1."""
+    ends: int | None = None
+    """The time from which the poll takes no votes. Without it, a request ends the poll."""
+
+
+class PollInput(Model):
+    """A poll, whose question is the text of its message."""
+
+    options: list[str]
+    """The 2 to 20 answers, of up to 128 bytes each."""
+    votes: int | None = None
+    """The number of options that each member may choose, by default 1."""
+    ends: int | str | None = None
+    """The time from which the poll takes no votes. Without it, a request ends the poll."""
+
+
 class Presence(Model):
     """The presence of a user, as far as the user who asks may see it."""
 
@@ -2304,6 +2485,28 @@ class PushSubscriptionKeysInput(Model):
     auth: str
 
 
+class PushText(Model):
+    """The words of a message's push notification. A field that is left out has its usual value."""
+
+    title: str | None = None
+    """The title, of up to 256 bytes."""
+    text: str | None = None
+    """The text, of up to 256 bytes."""
+    sound: str | None = None
+    """The name of a sound in the app, of up to 64 bytes."""
+
+
+class PushTextInput(Model):
+    """The words of a message's push notification. A field that is left out has its usual value."""
+
+    title: str | None = None
+    """The title, of up to 256 bytes."""
+    text: str | None = None
+    """The text, of up to 256 bytes."""
+    sound: str | None = None
+    """The name of a sound in the app, of up to 64 bytes."""
+
+
 class PushWordsInput(Model):
     """The words that notifications show in place of a message's text, in the user's language.
     Each has up to 64 bytes."""
@@ -2363,6 +2566,8 @@ class PutRoomTypeBody(Model):
     """The app's own roles, and those of member, admin and owner that differ from the usual."""
     hide_member_events: bool | None = None
     """The timeline does not say who came, went or got a role. The room's log and webhooks do."""
+    threads_apart: bool | None = None
+    """Replies stand and count only in their thread, unless they have `also_in_room`."""
 
 
 class PutRosterBody(Model):
@@ -2463,6 +2668,8 @@ class Reactor(Model):
     user_id: str
     user: str
     with_: list[str]
+    chosen: list[int] | None = None
+    """The positions of the options for which the user has voted."""
 
 
 class ReadersPage(Model):
@@ -2502,6 +2709,12 @@ class RecallData(Model):
     conversation_kind: ConversationKind
     target: int
     """The seq of the message that was recalled."""
+    aside: int | None = None
+    """The record is not shown, and does not move its conversation. The last record that does
+    lies so many seqs before it, and this one has that record's time."""
+    apart: bool | None = None
+    """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
+    conversation as read."""
     client_id: ClientId | None = None
     to: str | None = None
     """The name of the other user of a direct chat, unless that user is a service."""
@@ -2533,6 +2746,22 @@ class Receipt(Model):
     """The member has read all messages up to this seq."""
 
 
+class RefusalData(Model):
+    """A scheduled message that was refused. The user is its sender."""
+
+    user: str
+    """The name of the user."""
+    conversation: str
+    scheduled: str
+    refusal: str
+    """The error code."""
+    people: list[Profile] | None = None
+    """The profiles of the users whom the event is about. Only a webhook with `people` gets them."""
+    tenant: str | None = None
+    """The tenant to which the user belongs, if any."""
+    room: RoomContext | None = None
+
+
 class RegisterBody(Model):
     """Creates an account."""
 
@@ -2553,6 +2782,20 @@ class RegistrationData(Model):
     """The profiles of the users whom the event is about. Only a webhook with `people` gets them."""
     tenant: str | None = None
     """The tenant to which the user belongs, if any."""
+
+
+class ReminderData(Model):
+    """A message that the user has not read in time."""
+
+    user: str
+    """The name of the user."""
+    conversation: str
+    seq: int
+    people: list[Profile] | None = None
+    """The profiles of the users whom the event is about. Only a webhook with `people` gets them."""
+    tenant: str | None = None
+    """The tenant to which the user belongs, if any."""
+    room: RoomContext | None = None
 
 
 class Report(Model):
@@ -2679,6 +2922,12 @@ class RevisionData(Model):
     target: int
     """The seq of the message that is changed."""
     change: RevisionKind
+    aside: int | None = None
+    """The record is not shown, and does not move its conversation. The last record that does
+    lies so many seqs before it, and this one has that record's time."""
+    apart: bool | None = None
+    """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
+    conversation as read."""
     client_id: ClientId | None = None
     to: str | None = None
     """The name of the other user of a direct chat, unless that user is a service."""
@@ -2730,6 +2979,13 @@ class RevisionData(Model):
     mention_spans: list[MentionSpan] | None = None
     """The places of mentions in `text`, in their order. The node adds their users to `mentions`.
     A message that the node shows also has a span for each @ with a derived name."""
+    summary: str | None = None
+    """The text that stands for the message in lists, quotes and notifications, of up to 256
+    bytes."""
+    push: PushText | None = None
+    poll: Poll | None = None
+    also_in_room: bool | None = None
+    """The reply also stands in the timeline of a room whose type keeps threads apart."""
     reaction: str | None = None
     count: int | None = None
     """The number of members who now react in this way."""
@@ -2758,6 +3014,12 @@ class RevisionMessage(Model):
     target: int
     """The seq of the message that is changed."""
     change: RevisionKind
+    aside: int | None = None
+    """The record is not shown, and does not move its conversation. The last record that does
+    lies so many seqs before it, and this one has that record's time."""
+    apart: bool | None = None
+    """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
+    conversation as read."""
     client_id: ClientId | None = None
     text: str | None = None
     """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
@@ -2798,6 +3060,13 @@ class RevisionMessage(Model):
     mention_spans: list[MentionSpan] | None = None
     """The places of mentions in `text`, in their order. The node adds their users to `mentions`.
     A message that the node shows also has a span for each @ with a derived name."""
+    summary: str | None = None
+    """The text that stands for the message in lists, quotes and notifications, of up to 256
+    bytes."""
+    push: PushText | None = None
+    poll: Poll | None = None
+    also_in_room: bool | None = None
+    """The reply also stands in the timeline of a room whose type keeps threads apart."""
     reaction: str | None = None
     count: int | None = None
     """The number of members who now react in this way."""
@@ -2857,6 +3126,14 @@ class Room(Model):
     """The permissions that the asker has here now. Lists of rooms leave them out."""
     announcement: str | None = None
     """The announcement, for a member who may not list the members."""
+    picture: int | None = None
+    """The seq by which `get_file` gets the room's picture. It changes with the picture."""
+    active: int | None = None
+    """The time of its last message or event. Only a query for rooms has this field."""
+    threads_apart: bool | None = None
+    """The type of the room keeps replies in their threads. Only `get_room` has this field."""
+    picture_url: str | None = None
+    """The address at which the node serves the picture."""
 
 
 class RoomChangedEvent(Model):
@@ -2914,6 +3191,12 @@ class RoomData(Model):
     """The names of the users whom the event concerns."""
     event: str
     """The kind of the event in English words, for people to read."""
+    aside: int | None = None
+    """The record is not shown, and does not move its conversation. The last record that does
+    lies so many seqs before it, and this one has that record's time."""
+    apart: bool | None = None
+    """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
+    conversation as read."""
     client_id: ClientId | None = None
     to: str | None = None
     """The name of the other user of a direct chat, unless that user is a service."""
@@ -2935,7 +3218,12 @@ class RoomData(Model):
     `disappearing_changed` event. In a `banned` event, the user's messages of the last so many
     seconds were recalled."""
     target: int | None = None
-    """The seq of the message, in a `pinned` or `unpinned` event."""
+    """The seq of the message, in a `pinned`, `unpinned` or `data_changed` event."""
+    annotation: str | None = None
+    """In a `data_changed` event, the name of the annotation of `target` that was set or removed.
+    Clients read that message again."""
+    tally: Tally | None = None
+    """In a `data_changed` event, the new state of the poll `target`."""
     role: Role | None = None
     """The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event."""
     access_kind: Access | None = None
@@ -2999,7 +3287,12 @@ class RoomLogData(Model):
     `disappearing_changed` event. In a `banned` event, the user's messages of the last so many
     seconds were recalled."""
     target: int | None = None
-    """The seq of the message, in a `pinned` or `unpinned` event."""
+    """The seq of the message, in a `pinned`, `unpinned` or `data_changed` event."""
+    annotation: str | None = None
+    """In a `data_changed` event, the name of the annotation of `target` that was set or removed.
+    Clients read that message again."""
+    tally: Tally | None = None
+    """In a `data_changed` event, the new state of the poll `target`."""
     role: Role | None = None
     """The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event."""
     access_kind: Access | None = None
@@ -3030,6 +3323,8 @@ class RoomType(Model):
     """The app's own roles, and those of member, admin and owner that differ from the usual."""
     hide_member_events: bool
     """The timeline does not say who came, went or got a role. The room's log and webhooks do."""
+    threads_apart: bool | None = None
+    """Replies stand and count only in their thread, unless they have `also_in_room`."""
 
 
 class RoomsPage(Model):
@@ -3049,6 +3344,71 @@ class RosterEntryInput(Model):
     role: Role | None = None
     app_role: str | None = None
     """A role that the room's type adds. It takes the place of `role`."""
+
+
+class ScheduleMessageBody(Model):
+    """Stores a message that the node sends later."""
+
+    at: int | str
+    """The time at which the message is sent, at most a year ahead."""
+    text: str | None = None
+    """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
+    and `sealed`. With `attachments` it may have none of them."""
+    location: LocationInput | None = None
+    kind: str | None = None
+    """The kind of a custom message, which the app chooses."""
+    body: str | None = None
+    """The body of a custom message. The node does not look into it."""
+    reply_to: int | None = None
+    """The seq of the message that this one answers."""
+    mentions: list[str] | None = None
+    """The names of the members who are mentioned."""
+    forwarded: str | None = None
+    """A sender marks a message as forwarded by putting the sender's own name here. The node
+    drops any other name."""
+    data: dict[str, Any] | None = None
+    """The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases
+    it."""
+    thread: int | None = None
+    """The seq of the thread's root, if this message is a reply in a thread."""
+    mention_all: bool | None = None
+    """All members of the room are mentioned."""
+    alert: Alert | None = None
+    mention_spans: list[MentionSpanInput] | None = None
+    """The places of mentions in `text`, in their order. The node adds their users to `mentions`.
+    A message that the node shows also has a span for each @ with a derived name."""
+    summary: str | None = None
+    """The text that stands for the message in lists, quotes and notifications, of up to 256
+    bytes."""
+    push: PushTextInput | None = None
+    poll: PollInput | None = None
+    also_in_room: bool | None = None
+    """The reply also stands in the timeline of a room whose type keeps threads apart."""
+
+
+class Scheduled(Model):
+    """A message that is scheduled for later."""
+
+    conversation: str
+    scheduled: str
+    at: int
+    state: ScheduledState
+    message: Message | None = None
+    """The message as it will look, with the seq 0, while it waits or after it was refused."""
+    seq: int | None = None
+    """The seq under which it was sent."""
+    refusal: str | None = None
+    """The error code with which it was refused."""
+    reason: str | None = None
+    """The cause of the refusal in English words."""
+
+
+class ScheduledPage(Model):
+    """Scheduled messages."""
+
+    scheduled: list[Scheduled]
+    next: str | None = None
+    """The `page` of the next request. A page that has it may be short or empty."""
 
 
 class Sealed(Model):
@@ -3097,6 +3457,18 @@ class SealedInput(Model):
     """The files that the body names, followed by their thumbnails."""
 
 
+class SearchAllBody(Model):
+    """Searches your conversations, the most recently active first."""
+
+    text: str | None = None
+    """The words to find. With `files` it may be left out."""
+    prefix: bool | None = None
+    """The last word may be the beginning of one."""
+    sender: str | None = None
+    """Only messages of this user are found."""
+    files: FileFilter | None = None
+
+
 class SearchMessagesBody(Model):
     """Finds messages that have all of the words."""
 
@@ -3110,6 +3482,9 @@ class SearchMessagesBody(Model):
     prefix: bool | None = None
     """The last word of `text` also matches longer words that begin with it. The node must run
     with `--search-prefixes`."""
+    sender: str | None = None
+    """Only messages of this user are found."""
+    files: FileFilter | None = None
 
 
 class SendMessageBody(Model):
@@ -3146,6 +3521,22 @@ class SendMessageBody(Model):
     mention_spans: list[MentionSpanInput] | None = None
     """The places of mentions in `text`, in their order. The node adds their users to `mentions`.
     A message that the node shows also has a span for each @ with a derived name."""
+    summary: str | None = None
+    """The text that stands for the message in lists, quotes and notifications, of up to 256
+    bytes."""
+    push: PushTextInput | None = None
+    poll: PollInput | None = None
+    also_in_room: bool | None = None
+    """The reply also stands in the timeline of a room whose type keeps threads apart."""
+
+
+class SendSignalBody(Model):
+    """Sends a small event to the members who are online, without storing it."""
+
+    kind: str
+    """The app's word for the signal, with the characters of an annotation's name."""
+    data: dict[str, Any] | None = None
+    """A JSON object of up to 1 KiB."""
 
 
 class SendToManyBody(Model):
@@ -3177,6 +3568,11 @@ class SendToManyBody(Model):
     mention_spans: list[MentionSpanInput] | None = None
     """The places of mentions in `text`, in their order. The node adds their users to `mentions`.
     A message that the node shows also has a span for each @ with a derived name."""
+    summary: str | None = None
+    """The text that stands for the message in lists, quotes and notifications, of up to 256
+    bytes."""
+    push: PushTextInput | None = None
+    poll: PollInput | None = None
 
 
 class Sent(Model):
@@ -3303,6 +3699,15 @@ class ServerFrame(Model):
     report_case: Case | None = None
     can: CanChange | None = None
     """The node pushes this when what the user may do has changed."""
+    tally: Tally | None = None
+    signal: Signal | None = None
+    """The node pushes this when a member or a backend sends a signal."""
+    scheduled: Scheduled | None = None
+    """The node also pushes this to the sender's devices when the state changes."""
+    scheduled_page: ScheduledPage | None = None
+    found_all: FoundAll | None = None
+    unread_threads: UnreadThreadsPage | None = None
+    active_rooms: ActiveRooms | None = None
 
 
 class Session(Model):
@@ -3361,6 +3766,13 @@ class SetQuietHoursBody(Model):
     """The IANA time zone of both times, such as Europe/Berlin."""
 
 
+class SetReminderBody(Model):
+    """Asks for the event timer.unread for each member who has not read the message in time."""
+
+    seconds: int
+    """The number of seconds after the time of the message. 0 cancels the reminder."""
+
+
 class SettleFeedBody(Model):
     """Confirms batches of a feed, or extends their leases."""
 
@@ -3390,6 +3802,17 @@ class ShortToken(Model):
     expires: int
 
 
+class Signal(Model):
+    """A small event from a member or a backend. It is not stored, and may be lost."""
+
+    conversation: str
+    sender_id: str
+    sender: str
+    kind: str
+    """The app's word for the signal."""
+    data: dict[str, Any] | None = None
+
+
 class Stay(Model):
     """A stay is one period of membership, given as the range of seqs that the member sees."""
 
@@ -3412,6 +3835,22 @@ class StopGrowingBody(Model):
     sender_id: str
     counter: int | str
     """The counter of the growing message, as its pieces have it."""
+
+
+class Tally(Model):
+    """The state of a poll."""
+
+    counts: list[int]
+    """The number of votes for each option."""
+    voters: int
+    """The number of members who have voted."""
+    seq: int
+    """The seq of the event that has led to this state."""
+    ended: bool | None = None
+    """A request has ended the poll. A poll also ends at its time `ends`, without this field."""
+    chosen: list[int] | None = None
+    """The positions of the options that the reader has chosen, from 0 on. In an event they are
+    those of the event's sender."""
 
 
 class Tenant(Model):
@@ -3516,6 +3955,28 @@ class ThumbnailInput(Model):
     """The address from which the file's bytes can be downloaded, as for a plain file."""
 
 
+class TimerRefusedEvent(Model):
+    """A scheduled message was refused when it was due."""
+
+    id: str
+    """The id of the event. A repeat of the event has the same id."""
+    time: int
+    """The time at which the event happened."""
+    type: Literal["timer.refused"]
+    data: RefusalData
+
+
+class TimerUnreadEvent(Model):
+    """A member has not read a message by the time of its reminder."""
+
+    id: str
+    """The id of the event. A repeat of the event has the same id."""
+    time: int
+    """The time at which the event happened."""
+    type: Literal["timer.unread"]
+    data: ReminderData
+
+
 class TombstoneMessage(Model):
     """A tombstone stands in the place of a message that is gone."""
 
@@ -3533,6 +3994,12 @@ class TombstoneMessage(Model):
     """The name of the sender."""
     type: Literal["tombstone"]
     why: TombstoneWhy
+    aside: int | None = None
+    """The record is not shown, and does not move its conversation. The last record that does
+    lies so many seqs before it, and this one has that record's time."""
+    apart: bool | None = None
+    """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
+    conversation as read."""
     client_id: ClientId | None = None
     expired: bool | None = None
     """The message disappeared at its expiry time. Nobody recalled it."""
@@ -3587,7 +4054,21 @@ class UnknownMessage(Model):
     sender_id: str
     sender: str
     """The name of the sender."""
+    aside: int | None = None
+    """The record is not shown, and does not move its conversation. The last record that does
+    lies so many seqs before it, and this one has that record's time."""
+    apart: bool | None = None
+    """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
+    conversation as read."""
     client_id: ClientId | None = None
+
+
+class UnreadThreadsPage(Model):
+    """Threads with unread replies. Those of the most recently active conversation come first."""
+
+    threads: list[Thread]
+    next: str | None = None
+    """The `page` of the next request. A page that has it may be short or empty."""
 
 
 class UnsealedText(Model):
@@ -3758,6 +4239,14 @@ class VersionsPage(Model):
     framed ServerFrame."""
 
 
+class VoteBody(Model):
+    """Replaces your vote in a poll."""
+
+    options: list[int]
+    """The positions of all options that the user chooses, from 0 on. They replace the user's
+    earlier vote, so an empty list takes that back."""
+
+
 class Way(Model):
     """The nodes that serve a user on the shortest path."""
 
@@ -3885,6 +4374,8 @@ WebhookEvent: TypeAlias = Annotated[
     | Annotated[ReportCreatedEvent, Tag("report.created")]
     | Annotated[ReportDecidedEvent, Tag("report.decided")]
     | Annotated[TenantDeletedEvent, Tag("tenant.deleted")]
+    | Annotated[TimerUnreadEvent, Tag("timer.unread")]
+    | Annotated[TimerRefusedEvent, Tag("timer.refused")]
     | Annotated[UnknownWebhookEvent, Tag("unknown")],
     by_tag("type", {
         "message.created", "message.edited", "message.recalled", "reaction.added",
@@ -3893,7 +4384,8 @@ WebhookEvent: TypeAlias = Annotated[
         "member.refused", "member.invited", "member.banned", "member.unbanned", "member.muted",
         "user.registered", "user.deleted", "user.locked", "user.unlocked", "user.away",
         "device.added", "device.revoked", "contact.accepted", "events.lost", "webhook.test",
-        "user.blocked", "user.unblocked", "report.created", "report.decided", "tenant.deleted"
+        "user.blocked", "user.unblocked", "report.created", "report.decided", "tenant.deleted",
+        "timer.unread", "timer.refused"
     }),
 ]
 """An event tells a webhook or a feed about one thing that happened. A webhook that was added

@@ -220,8 +220,9 @@ object ErrorCode {
     /** The user has `devices_per_user` devices and all are online, or a service has `keys_per_service` API keys. */
     const val TOO_MANY_DEVICES = "too_many_devices"
     /**
-     * The room has too many members for this request (`members_per_room`, `renamed_members`,
-     * `readers_members`), or too many people who are asking, invited or banned (`outsiders_per_room`).
+     * The room has too many members for this request (`members_per_room`, `readers_members`,
+     * `reminded_members`, `signalled_members`), or too many people who are asking, invited or banned
+     * (`outsiders_per_room`).
      */
     const val TOO_MANY_MEMBERS = "too_many_members"
     /** A user's list of conversations is full (`conversations_per_user`). */
@@ -373,7 +374,10 @@ object EventKind {
     const val HISTORY_CLOSED = "history_closed"
     /** Backends manage the room from now on, and it has no owner. */
     const val MANAGED = "managed"
-    /** A backend has changed the data of the room, or of the named members. */
+    /**
+     * A backend has changed the data of the room or of the named members. With a `target`, an annotation or the
+     * poll of that message has changed.
+     */
     const val DATA_CHANGED = "data_changed"
     const val TAGS_CHANGED = "tags_changed"
     const val DIRECTORY_CHANGED = "directory_changed"
@@ -392,6 +396,22 @@ object EventKind {
     const val MEMBERS_CHANGED = "members_changed"
     /** The room has another type, whose name is in `text`. */
     const val TYPE_CHANGED = "type_changed"
+    /** The room's picture was set or removed. */
+    const val PICTURE_CHANGED = "picture_changed"
+}
+
+/**
+ * The files that a message must have to be found.
+ * Later releases may add values.
+ */
+object FileFilter {
+    /** The message needs no file. */
+    const val NONE = "none"
+    const val ANY = "any"
+    /** The message has a picture or a video. */
+    const val PICTURES = "pictures"
+    /** The message has another file. All files of sealed messages count as such. */
+    const val OTHERS = "others"
 }
 
 /**
@@ -527,6 +547,18 @@ object Role {
 }
 
 /**
+ * The state of a scheduled message.
+ * Later releases may add values.
+ */
+object ScheduledState {
+    const val WAITING = "waiting"
+    const val SENT = "sent"
+    /** The sender was not allowed to send it when it was due. */
+    const val REFUSED = "refused"
+    const val CANCELLED = "cancelled"
+}
+
+/**
  * The users of a tenant can log in only while it is active.
  * Later releases may add values.
  */
@@ -630,6 +662,14 @@ data class AccountsPage(
     val next: String? = null,
 )
 
+/** Rooms with their data, the most recently active first. */
+@Serializable
+data class ActiveRooms(
+    val rooms: List<Room>,
+    /** The `page` of the next request. A page that has it may be short or empty. */
+    val next: String? = null,
+)
+
 /** Adds members. */
 @Serializable
 data class AddMembersBody(
@@ -642,6 +682,51 @@ data class AddMembersBody(
 data class AddOutsidersBody(
     /** The names of users of no tenant. Over HTTP, id:ID is here an id outside of all tenants. */
     var outsiders: List<String>,
+)
+
+/** Adds named data to anybody's message. */
+@Serializable
+data class AnnotateMessageBody @JvmOverloads constructor(
+    /** A JSON object. Without it the annotation is removed. */
+    var data: JsonObject,
+    /** A PNG, JPEG, GIF or WebP. Only the annotation `preview` has one. */
+    var picture: String? = null,
+)
+
+/** Named data that a backend or the node has added to a message. */
+@Serializable
+data class Annotation(
+    /** The name `preview` is that of the link preview. */
+    val name: String,
+    /** A JSON object. */
+    val data: JsonObject,
+    /**
+     * The seq of the event that told of it. An annotation from before the message's `edited` may describe an
+     * earlier text.
+     */
+    val seq: Long,
+    /** The link preview has a picture. */
+    val picture: Boolean? = null,
+    /** The address at which the node serves the picture. */
+    @SerialName("picture_url") val pictureUrl: String? = null,
+)
+
+/** Named data that a backend or the node has added to a message. */
+@Serializable
+data class AnnotationInput @JvmOverloads constructor(
+    /** The name `preview` is that of the link preview. */
+    var name: String,
+    /** A JSON object. */
+    var data: JsonObject,
+    /**
+     * The seq of the event that told of it. An annotation from before the message's `edited` may describe an
+     * earlier text.
+     */
+    var seq: Long? = null,
+    /** The link preview has a picture. */
+    var picture: Boolean? = null,
+    /** The address at which the node serves the picture. */
+    @SerialName("picture_url") var pictureUrl: String? = null,
 )
 
 /** Bans a user, and can recall the user's recent messages. */
@@ -700,6 +785,9 @@ data class BroadcastBody @JvmOverloads constructor(
     var forwarded: String? = null,
     /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
     var data: JsonObject? = null,
+    /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+    var summary: String? = null,
+    var push: PushTextInput? = null,
 )
 
 /** The permissions or the rights that the user has from now on. */
@@ -917,6 +1005,8 @@ data class ChangeRoomBody @JvmOverloads constructor(
     @SerialName("members_mention_all") var membersMentionAll: Boolean? = null,
     /** The name of the room's type, or an empty text for none. Only backends set it. */
     var type: String? = null,
+    /** A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture. */
+    var picture: String? = null,
 )
 
 /** Marks the replies to a message as read, or follows or unfollows them. */
@@ -1038,6 +1128,16 @@ data class ContentMessage(
     /** The name of the sender. */
     override val sender: String,
     override val type: String,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    override val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    override val apart: Boolean? = null,
     @SerialName("client_id") override val clientId: ClientId? = null,
     /**
      * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
@@ -1087,6 +1187,12 @@ data class ContentMessage(
      * the node shows also has a span for each @ with a derived name.
      */
     @SerialName("mention_spans") val mentionSpans: List<MentionSpan>? = null,
+    /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+    val summary: String? = null,
+    val push: PushText? = null,
+    val poll: Poll? = null,
+    /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+    @SerialName("also_in_room") val alsoInRoom: Boolean? = null,
     /** The seq of the last edit. Only history has this field. */
     val edited: Long? = null,
     /** The number of members who have reacted, for each reaction. Only history has this field. */
@@ -1097,6 +1203,10 @@ data class ContentMessage(
     val replies: Long? = null,
     /** The seq of the last reply in the message's thread. Only history has this field. */
     @SerialName("last_reply") val lastReply: Long? = null,
+    /** The data that backends have added to the message. Only history has this field. */
+    val annotations: List<Annotation>? = null,
+    /** The state of its poll, once somebody has voted or ended it. Only history has this field. */
+    val tally: Tally? = null,
 ) : Message
 
 /** A conversation in the user's list. */
@@ -1153,6 +1263,10 @@ data class Conversation(
     val notify: String? = null,
     /** Messages were edited, reacted to, erased or hidden since the cursor in `changed_since`. */
     val revised: Boolean? = null,
+    /** The seq by which `get_file` gets the room's picture. It changes with the picture. */
+    val picture: Long? = null,
+    /** The address at which the node serves the picture. */
+    @SerialName("picture_url") val pictureUrl: String? = null,
 )
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
@@ -1188,6 +1302,7 @@ data class ConversationHead(
     val orphaned: Boolean? = null,
     /** The name of the room's type, if it has one. */
     val type: String? = null,
+    val picture: String? = null,
 )
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
@@ -1223,6 +1338,7 @@ data class ConversationHeadInput @JvmOverloads constructor(
     var orphaned: Boolean? = null,
     /** The name of the room's type, if it has one. */
     var type: String? = null,
+    var picture: String? = null,
 )
 
 /** One page of the user's conversations. */
@@ -1439,6 +1555,12 @@ data class EditMessageBody @JvmOverloads constructor(
      * the node shows also has a span for each @ with a derived name.
      */
     @SerialName("mention_spans") var mentionSpans: List<MentionSpanInput>? = null,
+    /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+    var summary: String? = null,
+    var push: PushTextInput? = null,
+    var poll: PollInput? = null,
+    /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+    @SerialName("also_in_room") var alsoInRoom: Boolean? = null,
 )
 
 /** Joins a room by a link, or shows the room to which the link leads. */
@@ -1492,6 +1614,16 @@ data class EventMessage(
     val members: List<String>,
     /** The kind of the event in English words, for people to read. */
     val event: String,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    override val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    override val apart: Boolean? = null,
     @SerialName("client_id") override val clientId: ClientId? = null,
     /** The new title or announcement, or the reason for a ban. */
     val text: String? = null,
@@ -1505,8 +1637,15 @@ data class EventMessage(
      * `banned` event, the user's messages of the last so many seconds were recalled.
      */
     val seconds: Long? = null,
-    /** The seq of the message, in a `pinned` or `unpinned` event. */
+    /** The seq of the message, in a `pinned`, `unpinned` or `data_changed` event. */
     val target: Long? = null,
+    /**
+     * In a `data_changed` event, the name of the annotation of `target` that was set or removed. Clients read
+     * that message again.
+     */
+    val annotation: String? = null,
+    /** In a `data_changed` event, the new state of the poll `target`. */
+    val tally: Tally? = null,
     /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. See [Role]. */
     val role: String? = null,
     /** The new access, in an `access_changed` event. See [Access]. */
@@ -1650,6 +1789,16 @@ data class Found(
     val people: List<Profile>? = null,
 )
 
+/** Messages that were found in several conversations. */
+@Serializable
+data class FoundAll(
+    /** The messages, newest first. */
+    val messages: List<Message>,
+    /** The `page` of the next request. A page that has it may be short or empty. */
+    val next: String? = null,
+    val people: List<Profile>? = null,
+)
+
 /** The number of bytes of the growing text that the node holds. The next piece begins at this offset. */
 @Serializable
 data class Grown(
@@ -1754,6 +1903,12 @@ data class HookQuestionData(
      * the node shows also has a span for each @ with a derived name.
      */
     @SerialName("mention_spans") val mentionSpans: List<MentionSpan>? = null,
+    /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+    val summary: String? = null,
+    val push: PushText? = null,
+    val poll: Poll? = null,
+    /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+    @SerialName("also_in_room") val alsoInRoom: Boolean? = null,
     /** The profiles of the sender, of `to`, and of mentioned users. Only a hook with `people` gets them. */
     val people: List<Profile>? = null,
     val room: RoomContext? = null,
@@ -1821,6 +1976,13 @@ data class Imported(
     val ended: Boolean,
 )
 
+/** One member's vote in an imported poll. */
+@Serializable
+data class ImportedBallotInput(
+    var user: String,
+    var options: List<Long>,
+)
+
 /** A ban from another system. */
 @Serializable
 data class ImportedBanInput @JvmOverloads constructor(
@@ -1884,12 +2046,24 @@ data class ImportedMessageInput @JvmOverloads constructor(
      * the node shows also has a span for each @ with a derived name.
      */
     @SerialName("mention_spans") var mentionSpans: List<MentionSpanInput>? = null,
+    /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+    var summary: String? = null,
+    var push: PushTextInput? = null,
+    var poll: PollInput? = null,
+    /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+    @SerialName("also_in_room") var alsoInRoom: Boolean? = null,
     var reactions: List<ImportedReactionInput>? = null,
     var pinned: Boolean? = null,
     /** The message is marked as edited. The mark takes the seq after it, before its reactions. */
     var edited: Boolean? = null,
     /** The message is gone, and stands here as the root of a thread. Its `text` is empty. */
     var deleted: Boolean? = null,
+    var annotations: List<AnnotationInput>? = null,
+    /** The votes in its poll. Each takes a seq, behind those of the reactions. */
+    var ballots: List<ImportedBallotInput>? = null,
+    @SerialName("poll_ended") var pollEnded: Boolean? = null,
+    /** The reply stands only in its thread. */
+    var apart: Boolean? = null,
 )
 
 /** A reaction from another system. It gets the time of its message. */
@@ -2458,6 +2632,16 @@ data class MessageData(
     val type: String,
     /** See [ConversationKind]. */
     @SerialName("conversation_kind") val conversationKind: String,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    val apart: Boolean? = null,
     @SerialName("client_id") val clientId: ClientId? = null,
     /** The name of the other user of a direct chat, unless that user is a service. */
     val to: String? = null,
@@ -2520,6 +2704,12 @@ data class MessageData(
      * the node shows also has a span for each @ with a derived name.
      */
     @SerialName("mention_spans") val mentionSpans: List<MentionSpan>? = null,
+    /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+    val summary: String? = null,
+    val push: PushText? = null,
+    val poll: Poll? = null,
+    /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+    @SerialName("also_in_room") val alsoInRoom: Boolean? = null,
 )
 
 /** A message was edited. */
@@ -2672,6 +2862,28 @@ data class Piece(
     val thread: Long? = null,
 )
 
+/** A poll, whose question is the text of its message. */
+@Serializable
+data class Poll(
+    /** The 2 to 20 answers, of up to 128 bytes each. */
+    val options: List<String>,
+    /** The number of options that each member may choose, by default 1. */
+    val votes: Long? = null,
+    /** The time from which the poll takes no votes. Without it, a request ends the poll. */
+    val ends: Long? = null,
+)
+
+/** A poll, whose question is the text of its message. */
+@Serializable
+data class PollInput @JvmOverloads constructor(
+    /** The 2 to 20 answers, of up to 128 bytes each. */
+    var options: List<String>,
+    /** The number of options that each member may choose, by default 1. */
+    var votes: Long? = null,
+    /** The time from which the poll takes no votes. Without it, a request ends the poll. */
+    var ends: Long? = null,
+)
+
 /** The presence of a user, as far as the user who asks may see it. */
 @Serializable
 data class Presence(
@@ -2821,6 +3033,28 @@ data class PushSubscriptionKeysInput(
     var auth: String,
 )
 
+/** The words of a message's push notification. A field that is left out has its usual value. */
+@Serializable
+data class PushText(
+    /** The title, of up to 256 bytes. */
+    val title: String? = null,
+    /** The text, of up to 256 bytes. */
+    val text: String? = null,
+    /** The name of a sound in the app, of up to 64 bytes. */
+    val sound: String? = null,
+)
+
+/** The words of a message's push notification. A field that is left out has its usual value. */
+@Serializable
+data class PushTextInput @JvmOverloads constructor(
+    /** The title, of up to 256 bytes. */
+    var title: String? = null,
+    /** The text, of up to 256 bytes. */
+    var text: String? = null,
+    /** The name of a sound in the app, of up to 64 bytes. */
+    var sound: String? = null,
+)
+
 /**
  * The words that notifications show in place of a message's text, in the user's language. Each has up to 64
  * bytes.
@@ -2885,6 +3119,8 @@ data class PutRoomTypeBody @JvmOverloads constructor(
     var roles: List<TypedRoleInput>? = null,
     /** The timeline does not say who came, went or got a role. The room's log and webhooks do. */
     @SerialName("hide_member_events") var hideMemberEvents: Boolean? = null,
+    /** Replies stand and count only in their thread, unless they have `also_in_room`. */
+    @SerialName("threads_apart") var threadsApart: Boolean? = null,
 )
 
 /** Makes a managed room equal to a roster, and creates it if the path has its key. */
@@ -2992,6 +3228,8 @@ data class Reactor(
     @SerialName("user_id") val userId: String,
     val user: String,
     val with: List<String>,
+    /** The positions of the options for which the user has voted. */
+    val chosen: List<Long>? = null,
 )
 
 /** The members who have received and read a message, apart from its sender. */
@@ -3034,6 +3272,16 @@ data class RecallData(
     @SerialName("conversation_kind") val conversationKind: String,
     /** The seq of the message that was recalled. */
     val target: Long,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    val apart: Boolean? = null,
     @SerialName("client_id") val clientId: ClientId? = null,
     /** The name of the other user of a direct chat, unless that user is a service. */
     val to: String? = null,
@@ -3068,6 +3316,22 @@ data class Receipt(
     val read: Long,
 )
 
+/** A scheduled message that was refused. The user is its sender. */
+@Serializable
+data class RefusalData(
+    /** The name of the user. */
+    val user: String,
+    val conversation: String,
+    val scheduled: String,
+    /** The error code. */
+    val refusal: String,
+    /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
+    val people: List<Profile>? = null,
+    /** The tenant to which the user belongs, if any. */
+    val tenant: String? = null,
+    val room: RoomContext? = null,
+)
+
 /** Creates an account. */
 @Serializable
 data class RegisterBody(
@@ -3088,6 +3352,20 @@ data class RegistrationData(
     val people: List<Profile>? = null,
     /** The tenant to which the user belongs, if any. */
     val tenant: String? = null,
+)
+
+/** A message that the user has not read in time. */
+@Serializable
+data class ReminderData(
+    /** The name of the user. */
+    val user: String,
+    val conversation: String,
+    val seq: Long,
+    /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
+    val people: List<Profile>? = null,
+    /** The tenant to which the user belongs, if any. */
+    val tenant: String? = null,
+    val room: RoomContext? = null,
 )
 
 /** A report that the user made. */
@@ -3220,6 +3498,16 @@ data class RevisionData(
     val target: Long,
     /** See [RevisionKind]. */
     val change: String,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    val apart: Boolean? = null,
     @SerialName("client_id") val clientId: ClientId? = null,
     /** The name of the other user of a direct chat, unless that user is a service. */
     val to: String? = null,
@@ -3282,6 +3570,12 @@ data class RevisionData(
      * the node shows also has a span for each @ with a derived name.
      */
     @SerialName("mention_spans") val mentionSpans: List<MentionSpan>? = null,
+    /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+    val summary: String? = null,
+    val push: PushText? = null,
+    val poll: Poll? = null,
+    /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+    @SerialName("also_in_room") val alsoInRoom: Boolean? = null,
     val reaction: String? = null,
     /** The number of members who now react in this way. */
     val count: Long? = null,
@@ -3313,6 +3607,16 @@ data class RevisionMessage(
     val target: Long,
     /** See [RevisionKind]. */
     val change: String,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    override val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    override val apart: Boolean? = null,
     @SerialName("client_id") override val clientId: ClientId? = null,
     /**
      * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
@@ -3362,6 +3666,12 @@ data class RevisionMessage(
      * the node shows also has a span for each @ with a derived name.
      */
     @SerialName("mention_spans") val mentionSpans: List<MentionSpan>? = null,
+    /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+    val summary: String? = null,
+    val push: PushText? = null,
+    val poll: Poll? = null,
+    /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+    @SerialName("also_in_room") val alsoInRoom: Boolean? = null,
     val reaction: String? = null,
     /** The number of members who now react in this way. */
     val count: Long? = null,
@@ -3422,6 +3732,14 @@ data class Room(
     val can: List<String>? = null,
     /** The announcement, for a member who may not list the members. */
     val announcement: String? = null,
+    /** The seq by which `get_file` gets the room's picture. It changes with the picture. */
+    val picture: Long? = null,
+    /** The time of its last message or event. Only a query for rooms has this field. */
+    val active: Long? = null,
+    /** The type of the room keeps replies in their threads. Only `get_room` has this field. */
+    @SerialName("threads_apart") val threadsApart: Boolean? = null,
+    /** The address at which the node serves the picture. */
+    @SerialName("picture_url") val pictureUrl: String? = null,
 )
 
 /** A setting of a room has changed. `event_kind` says which. */
@@ -3485,6 +3803,16 @@ data class RoomData(
     val members: List<String>,
     /** The kind of the event in English words, for people to read. */
     val event: String,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    val apart: Boolean? = null,
     @SerialName("client_id") val clientId: ClientId? = null,
     /** The name of the other user of a direct chat, unless that user is a service. */
     val to: String? = null,
@@ -3510,8 +3838,15 @@ data class RoomData(
      * `banned` event, the user's messages of the last so many seconds were recalled.
      */
     val seconds: Long? = null,
-    /** The seq of the message, in a `pinned` or `unpinned` event. */
+    /** The seq of the message, in a `pinned`, `unpinned` or `data_changed` event. */
     val target: Long? = null,
+    /**
+     * In a `data_changed` event, the name of the annotation of `target` that was set or removed. Clients read
+     * that message again.
+     */
+    val annotation: String? = null,
+    /** In a `data_changed` event, the new state of the poll `target`. */
+    val tally: Tally? = null,
     /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. See [Role]. */
     val role: String? = null,
     /** The new access, in an `access_changed` event. See [Access]. */
@@ -3579,8 +3914,15 @@ data class RoomLogData(
      * `banned` event, the user's messages of the last so many seconds were recalled.
      */
     val seconds: Long? = null,
-    /** The seq of the message, in a `pinned` or `unpinned` event. */
+    /** The seq of the message, in a `pinned`, `unpinned` or `data_changed` event. */
     val target: Long? = null,
+    /**
+     * In a `data_changed` event, the name of the annotation of `target` that was set or removed. Clients read
+     * that message again.
+     */
+    val annotation: String? = null,
+    /** In a `data_changed` event, the new state of the poll `target`. */
+    val tally: Tally? = null,
     /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. See [Role]. */
     val role: String? = null,
     /** The new access, in an `access_changed` event. See [Access]. */
@@ -3613,6 +3955,8 @@ data class RoomType(
     val roles: List<TypedRole>,
     /** The timeline does not say who came, went or got a role. The room's log and webhooks do. */
     @SerialName("hide_member_events") val hideMemberEvents: Boolean,
+    /** Replies stand and count only in their thread, unless they have `also_in_room`. */
+    @SerialName("threads_apart") val threadsApart: Boolean? = null,
 )
 
 /** One page of rooms. */
@@ -3635,6 +3979,77 @@ data class RosterEntryInput @JvmOverloads constructor(
     var role: String? = null,
     /** A role that the room's type adds. It takes the place of `role`. */
     @SerialName("app_role") var appRole: String? = null,
+)
+
+/** Stores a message that the node sends later. */
+@Serializable
+data class ScheduleMessageBody @JvmOverloads constructor(
+    /** The time at which the message is sent, at most a year ahead. */
+    var at: Long,
+    /**
+     * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
+     * With `attachments` it may have none of them.
+     */
+    var text: String? = null,
+    var location: LocationInput? = null,
+    /** The kind of a custom message, which the app chooses. */
+    var kind: String? = null,
+    /** The body of a custom message. The node does not look into it. */
+    var body: String? = null,
+    /** The seq of the message that this one answers. */
+    @SerialName("reply_to") var replyTo: Long? = null,
+    /** The names of the members who are mentioned. */
+    var mentions: List<String>? = null,
+    /**
+     * A sender marks a message as forwarded by putting the sender's own name here. The node drops any other
+     * name.
+     */
+    var forwarded: String? = null,
+    /** The app's own JSON object, of up to 2 KiB. It is a part of the content, so a recall erases it. */
+    var data: JsonObject? = null,
+    /** The seq of the thread's root, if this message is a reply in a thread. */
+    var thread: Long? = null,
+    /** All members of the room are mentioned. */
+    @SerialName("mention_all") var mentionAll: Boolean? = null,
+    /** See [Alert]. */
+    var alert: String? = null,
+    /**
+     * The places of mentions in `text`, in their order. The node adds their users to `mentions`. A message that
+     * the node shows also has a span for each @ with a derived name.
+     */
+    @SerialName("mention_spans") var mentionSpans: List<MentionSpanInput>? = null,
+    /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+    var summary: String? = null,
+    var push: PushTextInput? = null,
+    var poll: PollInput? = null,
+    /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+    @SerialName("also_in_room") var alsoInRoom: Boolean? = null,
+)
+
+/** A message that is scheduled for later. */
+@Serializable
+data class Scheduled(
+    val conversation: String,
+    val scheduled: String,
+    val at: Long,
+    /** See [ScheduledState]. */
+    val state: String,
+    /** The message as it will look, with the seq 0, while it waits or after it was refused. */
+    val message: Message? = null,
+    /** The seq under which it was sent. */
+    val seq: Long? = null,
+    /** The error code with which it was refused. */
+    val refusal: String? = null,
+    /** The cause of the refusal in English words. */
+    val reason: String? = null,
+)
+
+/** Scheduled messages. */
+@Serializable
+data class ScheduledPage(
+    val scheduled: List<Scheduled>,
+    /** The `page` of the next request. A page that has it may be short or empty. */
+    val next: String? = null,
 )
 
 /**
@@ -3687,6 +4102,19 @@ data class SealedInput @JvmOverloads constructor(
     var files: List<SealedFileInput>? = null,
 )
 
+/** Searches your conversations, the most recently active first. */
+@Serializable
+data class SearchAllBody @JvmOverloads constructor(
+    /** The words to find. With `files` it may be left out. */
+    var text: String? = null,
+    /** The last word may be the beginning of one. */
+    var prefix: Boolean? = null,
+    /** Only messages of this user are found. */
+    var sender: String? = null,
+    /** See [FileFilter]. */
+    var files: String? = null,
+)
+
 /** Finds messages that have all of the words. */
 @Serializable
 data class SearchMessagesBody @JvmOverloads constructor(
@@ -3701,6 +4129,10 @@ data class SearchMessagesBody @JvmOverloads constructor(
      * prefixes`.
      */
     var prefix: Boolean? = null,
+    /** Only messages of this user are found. */
+    var sender: String? = null,
+    /** See [FileFilter]. */
+    var files: String? = null,
 )
 
 /** Sends a message, and answers once it is durable. */
@@ -3745,6 +4177,21 @@ data class SendMessageBody @JvmOverloads constructor(
      * the node shows also has a span for each @ with a derived name.
      */
     @SerialName("mention_spans") var mentionSpans: List<MentionSpanInput>? = null,
+    /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+    var summary: String? = null,
+    var push: PushTextInput? = null,
+    var poll: PollInput? = null,
+    /** The reply also stands in the timeline of a room whose type keeps threads apart. */
+    @SerialName("also_in_room") var alsoInRoom: Boolean? = null,
+)
+
+/** Sends a small event to the members who are online, without storing it. */
+@Serializable
+data class SendSignalBody @JvmOverloads constructor(
+    /** The app's word for the signal, with the characters of an annotation's name. */
+    var kind: String,
+    /** A JSON object of up to 1 KiB. */
+    var data: JsonObject? = null,
 )
 
 /** Sends a message to each of several users. */
@@ -3784,6 +4231,10 @@ data class SendToManyBody @JvmOverloads constructor(
      * the node shows also has a span for each @ with a derived name.
      */
     @SerialName("mention_spans") var mentionSpans: List<MentionSpanInput>? = null,
+    /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
+    var summary: String? = null,
+    var push: PushTextInput? = null,
+    var poll: PollInput? = null,
 )
 
 /** The message or change is now durable. */
@@ -3915,6 +4366,15 @@ data class ServerFrame(
     @SerialName("report_case") val reportCase: Case? = null,
     /** The node pushes this when what the user may do has changed. */
     val can: CanChange? = null,
+    val tally: Tally? = null,
+    /** The node pushes this when a member or a backend sends a signal. */
+    val signal: Signal? = null,
+    /** The node also pushes this to the sender's devices when the state changes. */
+    val scheduled: Scheduled? = null,
+    @SerialName("scheduled_page") val scheduledPage: ScheduledPage? = null,
+    @SerialName("found_all") val foundAll: FoundAll? = null,
+    @SerialName("unread_threads") val unreadThreads: UnreadThreadsPage? = null,
+    @SerialName("active_rooms") val activeRooms: ActiveRooms? = null,
 )
 
 /** The device is now logged in. */
@@ -3975,6 +4435,13 @@ data class SetQuietHoursBody @JvmOverloads constructor(
     var zone: String? = null,
 )
 
+/** Asks for the event timer.unread for each member who has not read the message in time. */
+@Serializable
+data class SetReminderBody(
+    /** The number of seconds after the time of the message. 0 cancels the reminder. */
+    var seconds: Long,
+)
+
 /** Confirms batches of a feed, or extends their leases. */
 @Serializable
 data class SettleFeedBody @JvmOverloads constructor(
@@ -4007,6 +4474,17 @@ data class ShortToken(
     val expires: Long,
 )
 
+/** A small event from a member or a backend. It is not stored, and may be lost. */
+@Serializable
+data class Signal(
+    val conversation: String,
+    @SerialName("sender_id") val senderId: String,
+    val sender: String,
+    /** The app's word for the signal. */
+    val kind: String,
+    val data: JsonObject? = null,
+)
+
 /** A stay is one period of membership, given as the range of seqs that the member sees. */
 @Serializable
 data class Stay(
@@ -4029,6 +4507,24 @@ data class StopGrowingBody(
     @SerialName("sender_id") var senderId: String,
     /** The counter of the growing message, as its pieces have it. */
     var counter: JsonPrimitive,
+)
+
+/** The state of a poll. */
+@Serializable
+data class Tally(
+    /** The number of votes for each option. */
+    val counts: List<Long>,
+    /** The number of members who have voted. */
+    val voters: Long,
+    /** The seq of the event that has led to this state. */
+    val seq: Long,
+    /** A request has ended the poll. A poll also ends at its time `ends`, without this field. */
+    val ended: Boolean? = null,
+    /**
+     * The positions of the options that the reader has chosen, from 0 on. In an event they are those of the
+     * event's sender.
+     */
+    val chosen: List<Long>? = null,
 )
 
 /** A customer of the app, whose users and rooms are apart from all others. */
@@ -4138,6 +4634,28 @@ data class ThumbnailInput @JvmOverloads constructor(
     var url: String? = null,
 )
 
+/** A scheduled message was refused when it was due. */
+@Serializable
+data class TimerRefusedEvent(
+    /** The id of the event. A repeat of the event has the same id. */
+    override val id: String,
+    /** The time at which the event happened. */
+    override val time: Long,
+    override val type: String,
+    val data: RefusalData,
+) : WebhookEvent
+
+/** A member has not read a message by the time of its reminder. */
+@Serializable
+data class TimerUnreadEvent(
+    /** The id of the event. A repeat of the event has the same id. */
+    override val id: String,
+    /** The time at which the event happened. */
+    override val time: Long,
+    override val type: String,
+    val data: ReminderData,
+) : WebhookEvent
+
 /** A tombstone stands in the place of a message that is gone. */
 @Serializable
 data class TombstoneMessage(
@@ -4158,6 +4676,16 @@ data class TombstoneMessage(
     override val type: String,
     /** See [TombstoneWhy]. */
     val why: String,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    override val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    override val apart: Boolean? = null,
     @SerialName("client_id") override val clientId: ClientId? = null,
     /** The message disappeared at its expiry time. Nobody recalled it. */
     val expired: Boolean? = null,
@@ -4218,8 +4746,26 @@ data class UnknownMessage(
     @SerialName("sender_id") override val senderId: String,
     /** The name of the sender. */
     override val sender: String,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    override val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    override val apart: Boolean? = null,
     @SerialName("client_id") override val clientId: ClientId? = null,
 ) : Message
+
+/** Threads with unread replies. Those of the most recently active conversation come first. */
+@Serializable
+data class UnreadThreadsPage(
+    val threads: List<Thread>,
+    /** The `page` of the next request. A page that has it may be short or empty. */
+    val next: String? = null,
+)
 
 /** The text of a sealed message. */
 @Serializable
@@ -4393,6 +4939,16 @@ data class VersionsPage(
     val messages: List<Message>,
 )
 
+/** Replaces your vote in a poll. */
+@Serializable
+data class VoteBody(
+    /**
+     * The positions of all options that the user chooses, from 0 on. They replace the user's earlier vote, so
+     * an empty list takes that back.
+     */
+    var options: List<Long>,
+)
+
 /** The nodes that serve a user on the shortest path. */
 @Serializable
 data class Way(
@@ -4497,6 +5053,16 @@ sealed interface Message {
     val senderId: String
     /** The name of the sender. */
     val sender: String
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    val aside: Long?
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    val apart: Boolean?
     val clientId: ClientId?
 }
 
@@ -4561,6 +5127,8 @@ internal object WebhookEventSerializer : JsonContentPolymorphicSerializer<Webhoo
             "report.created" -> ReportCreatedEvent.serializer()
             "report.decided" -> ReportDecidedEvent.serializer()
             "tenant.deleted" -> TenantDeletedEvent.serializer()
+            "timer.unread" -> TimerUnreadEvent.serializer()
+            "timer.refused" -> TimerRefusedEvent.serializer()
             else -> UnknownWebhookEvent.serializer()
         }
 }

@@ -5,8 +5,10 @@ package parley.chat
 import kotlinx.serialization.json.JsonObject
 import okhttp3.RequestBody
 import parley.chat.model.AccountsPage
+import parley.chat.model.ActiveRooms
 import parley.chat.model.AddMembersBody
 import parley.chat.model.AddOutsidersBody
+import parley.chat.model.AnnotateMessageBody
 import parley.chat.model.BanBody
 import parley.chat.model.BroadcastBody
 import parley.chat.model.Case
@@ -33,6 +35,7 @@ import parley.chat.model.EnterByLinkBody
 import parley.chat.model.Exported
 import parley.chat.model.FileState
 import parley.chat.model.Found
+import parley.chat.model.FoundAll
 import parley.chat.model.ImportAccountBody
 import parley.chat.model.ImportBatchBody
 import parley.chat.model.Imported
@@ -70,25 +73,34 @@ import parley.chat.model.RightsSettings
 import parley.chat.model.Room
 import parley.chat.model.RoomLogPage
 import parley.chat.model.RoomsPage
+import parley.chat.model.ScheduleMessageBody
+import parley.chat.model.Scheduled
+import parley.chat.model.ScheduledPage
+import parley.chat.model.SearchAllBody
 import parley.chat.model.SearchMessagesBody
 import parley.chat.model.SendMessageBody
+import parley.chat.model.SendSignalBody
 import parley.chat.model.SendToManyBody
 import parley.chat.model.Sent
 import parley.chat.model.Session
 import parley.chat.model.SetDisappearingBody
 import parley.chat.model.SetPushBody
 import parley.chat.model.SetQuietHoursBody
+import parley.chat.model.SetReminderBody
 import parley.chat.model.SettleFeedBody
 import parley.chat.model.SettledFeed
 import parley.chat.model.ShortToken
 import parley.chat.model.StopGrowingBody
+import parley.chat.model.Tally
 import parley.chat.model.Tenant
 import parley.chat.model.TenantsPage
 import parley.chat.model.Thread
 import parley.chat.model.ThreadsPage
+import parley.chat.model.UnreadThreadsPage
 import parley.chat.model.Upload
 import parley.chat.model.User
 import parley.chat.model.VersionsPage
+import parley.chat.model.VoteBody
 import parley.chat.model.Way
 import java.util.concurrent.CompletableFuture
 
@@ -981,17 +993,19 @@ abstract class Routes internal constructor(
      * write key:KEY or id:ID.
      * @param page The `next` of the previous answer. It takes the place of `before`.
      * @param limit The greatest number of threads on the page, up to 50.
+     * @param unread The page has only threads with unread replies.
      */
     @JvmSynthetic
     suspend fun listThreads(
         conversation: String,
         page: Long? = null,
         limit: Long? = null,
+        unread: Boolean? = null,
     ): ThreadsPage = http.call(
         "GET",
         "/v1/conversations/{conversation}/threads",
         path = mapOf("conversation" to conversation),
-        query = mapOf("page" to page, "limit" to limit),
+        query = mapOf("page" to page, "limit" to limit, "unread" to unread),
     ).let { parse(ThreadsPage.serializer(), it) }
 
     /** Lists the threads that you follow, with their unread replies. */
@@ -1000,7 +1014,8 @@ abstract class Routes internal constructor(
         conversation: String,
         page: Long? = null,
         limit: Long? = null,
-    ): CompletableFuture<ThreadsPage> = eagerly { listThreads(conversation, page, limit) }
+        unread: Boolean? = null,
+    ): CompletableFuture<ThreadsPage> = eagerly { listThreads(conversation, page, limit, unread) }
 
     /**
      * Sends a text in UTF-8 that members read while its chunks arrive.
@@ -1076,6 +1091,9 @@ abstract class Routes internal constructor(
      * `changes`, and allow no filter and no further page.
      * @param changedSince The `cursor` of an earlier page. The page then has the conversations that have
      * changed since, whether they are hidden or not, and the next cursor.
+     * @param tags The page has only rooms that have all of these tags.
+     * @param title The page has only conversations whose title contains each of these words, whatever their
+     * case and accents.
      */
     @JvmSynthetic
     suspend fun listConversations(
@@ -1087,10 +1105,12 @@ abstract class Routes internal constructor(
         with: List<String>? = null,
         withCursor: Boolean? = null,
         changedSince: String? = null,
+        tags: List<String>? = null,
+        title: String? = null,
     ): ConversationsPage = http.call(
         "GET",
         "/v1/conversations",
-        query = mapOf("which" to which, "page" to page, "limit" to limit, "tag" to tag, "unread" to unread, "with" to with, "with_cursor" to withCursor, "changed_since" to changedSince),
+        query = mapOf("which" to which, "page" to page, "limit" to limit, "tag" to tag, "unread" to unread, "with" to with, "with_cursor" to withCursor, "changed_since" to changedSince, "tags" to tags, "title" to title),
     ).let { parse(ConversationsPage.serializer(), it) }
 
     /** Lists your conversations. */
@@ -1104,7 +1124,9 @@ abstract class Routes internal constructor(
         with: List<String>? = null,
         withCursor: Boolean? = null,
         changedSince: String? = null,
-    ): CompletableFuture<ConversationsPage> = eagerly { listConversations(which, page, limit, tag, unread, with, withCursor, changedSince) }
+        tags: List<String>? = null,
+        title: String? = null,
+    ): CompletableFuture<ConversationsPage> = eagerly { listConversations(which, page, limit, tag, unread, with, withCursor, changedSince, tags, title) }
 
     /**
      * Pins, mutes or hides a conversation, marks it as unread, or sets its notifications.
@@ -1292,6 +1314,7 @@ abstract class Routes internal constructor(
      * @param ticket The ticket from the `url` of a file or from an `avatar_url`. It takes the place of a token.
      * @param index The position of the file among the message's attachments. The first is 0.
      * @param thumbnail The request downloads the thumbnail of the file, and not the file itself.
+     * @param picture The request downloads the picture of a link preview or of a room.
      * @param range The range of bytes to download, as in bytes=0-1023. A request has at most one range.
      */
     @JvmSynthetic
@@ -1301,12 +1324,13 @@ abstract class Routes internal constructor(
         ticket: String? = null,
         index: Long? = null,
         thumbnail: Boolean? = null,
+        picture: Boolean? = null,
         range: String? = null,
     ): ByteArray = http.call(
         "GET",
         "/v1/conversations/{conversation}/messages/{seq}/file",
         path = mapOf("conversation" to conversation, "seq" to seq),
-        query = mapOf("ticket" to ticket, "index" to index, "thumbnail" to thumbnail),
+        query = mapOf("ticket" to ticket, "index" to index, "thumbnail" to thumbnail, "picture" to picture),
         header = mapOf("Range" to range),
     )
 
@@ -1318,8 +1342,9 @@ abstract class Routes internal constructor(
         ticket: String? = null,
         index: Long? = null,
         thumbnail: Boolean? = null,
+        picture: Boolean? = null,
         range: String? = null,
-    ): CompletableFuture<ByteArray> = eagerly { downloadFile(conversation, seq, ticket, index, thumbnail, range) }
+    ): CompletableFuture<ByteArray> = eagerly { downloadFile(conversation, seq, ticket, index, thumbnail, picture, range) }
 
     /**
      * Makes a file of a message yours, so that you may send it in other messages.
@@ -2111,6 +2136,397 @@ abstract class Routes internal constructor(
     fun confirmNoticesAsync(
         body: ConfirmNoticesBody,
     ): CompletableFuture<Unit> = eagerly { confirmNotices(body) }
+
+    /**
+     * Adds named data to anybody's message.
+     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
+     * write key:KEY or id:ID.
+     * @param seq The seq of a message, which is its number in the conversation.
+     * @param annotation The name of the annotation.
+     */
+    @JvmSynthetic
+    suspend fun annotateMessage(
+        conversation: String,
+        seq: Long,
+        annotation: String,
+        body: AnnotateMessageBody,
+    ): Unit = http.call(
+        "PUT",
+        "/v1/conversations/{conversation}/messages/{seq}/annotations/{annotation}",
+        path = mapOf("conversation" to conversation, "seq" to seq, "annotation" to annotation),
+        body = jsonBody(AnnotateMessageBody.serializer(), body),
+    ).let { }
+
+    /** Adds named data to anybody's message. */
+    fun annotateMessageAsync(
+        conversation: String,
+        seq: Long,
+        annotation: String,
+        body: AnnotateMessageBody,
+    ): CompletableFuture<Unit> = eagerly { annotateMessage(conversation, seq, annotation, body) }
+
+    /**
+     * Removes an annotation, or the link preview of your message.
+     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
+     * write key:KEY or id:ID.
+     * @param seq The seq of a message, which is its number in the conversation.
+     * @param annotation The name of the annotation.
+     */
+    @JvmSynthetic
+    suspend fun removeAnnotation(
+        conversation: String,
+        seq: Long,
+        annotation: String,
+    ): Unit = http.call(
+        "DELETE",
+        "/v1/conversations/{conversation}/messages/{seq}/annotations/{annotation}",
+        path = mapOf("conversation" to conversation, "seq" to seq, "annotation" to annotation),
+    ).let { }
+
+    /** Removes an annotation, or the link preview of your message. */
+    fun removeAnnotationAsync(
+        conversation: String,
+        seq: Long,
+        annotation: String,
+    ): CompletableFuture<Unit> = eagerly { removeAnnotation(conversation, seq, annotation) }
+
+    /**
+     * Replaces your vote in a poll.
+     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
+     * write key:KEY or id:ID.
+     * @param seq The seq of a message, which is its number in the conversation.
+     */
+    @JvmSynthetic
+    suspend fun vote(
+        conversation: String,
+        seq: Long,
+        body: VoteBody,
+    ): Tally = http.call(
+        "PUT",
+        "/v1/conversations/{conversation}/messages/{seq}/vote",
+        path = mapOf("conversation" to conversation, "seq" to seq),
+        body = jsonBody(VoteBody.serializer(), body),
+    ).let { parse(Tally.serializer(), it) }
+
+    /** Replaces your vote in a poll. */
+    fun voteAsync(
+        conversation: String,
+        seq: Long,
+        body: VoteBody,
+    ): CompletableFuture<Tally> = eagerly { vote(conversation, seq, body) }
+
+    /**
+     * Lists who has voted for what in a poll.
+     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
+     * write key:KEY or id:ID.
+     * @param seq The seq of a message, which is its number in the conversation.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param limit The greatest number of users on the page, up to 256.
+     */
+    @JvmSynthetic
+    suspend fun listVotes(
+        conversation: String,
+        seq: Long,
+        page: String? = null,
+        limit: Long? = null,
+    ): ReactionsPage = http.call(
+        "GET",
+        "/v1/conversations/{conversation}/messages/{seq}/votes",
+        path = mapOf("conversation" to conversation, "seq" to seq),
+        query = mapOf("page" to page, "limit" to limit),
+    ).let { parse(ReactionsPage.serializer(), it) }
+
+    /** Lists who has voted for what in a poll. */
+    @JvmOverloads
+    fun listVotesAsync(
+        conversation: String,
+        seq: Long,
+        page: String? = null,
+        limit: Long? = null,
+    ): CompletableFuture<ReactionsPage> = eagerly { listVotes(conversation, seq, page, limit) }
+
+    /**
+     * Ends a poll.
+     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
+     * write key:KEY or id:ID.
+     * @param seq The seq of a message, which is its number in the conversation.
+     */
+    @JvmSynthetic
+    suspend fun endPoll(
+        conversation: String,
+        seq: Long,
+    ): Tally = http.call(
+        "POST",
+        "/v1/conversations/{conversation}/messages/{seq}/end-poll",
+        path = mapOf("conversation" to conversation, "seq" to seq),
+    ).let { parse(Tally.serializer(), it) }
+
+    /** Ends a poll. */
+    fun endPollAsync(
+        conversation: String,
+        seq: Long,
+    ): CompletableFuture<Tally> = eagerly { endPoll(conversation, seq) }
+
+    /**
+     * Sends a small event to the members who are online, without storing it.
+     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
+     * write key:KEY or id:ID.
+     */
+    @JvmSynthetic
+    suspend fun sendSignal(
+        conversation: String,
+        body: SendSignalBody,
+    ): Unit = http.call(
+        "POST",
+        "/v1/conversations/{conversation}/signals",
+        path = mapOf("conversation" to conversation),
+        body = jsonBody(SendSignalBody.serializer(), body),
+    ).let { }
+
+    /** Sends a small event to the members who are online, without storing it. */
+    fun sendSignalAsync(
+        conversation: String,
+        body: SendSignalBody,
+    ): CompletableFuture<Unit> = eagerly { sendSignal(conversation, body) }
+
+    /**
+     * Stores a message that the node sends later.
+     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
+     * write key:KEY or id:ID.
+     * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
+     * gets the first answer.
+     */
+    @JvmSynthetic
+    suspend fun scheduleMessage(
+        conversation: String,
+        body: ScheduleMessageBody,
+        idempotencyKey: String? = null,
+    ): Scheduled = http.call(
+        "POST",
+        "/v1/conversations/{conversation}/scheduled",
+        path = mapOf("conversation" to conversation),
+        header = mapOf("Idempotency-Key" to idempotencyKey),
+        body = jsonBody(ScheduleMessageBody.serializer(), body),
+    ).let { parse(Scheduled.serializer(), it) }
+
+    /** Stores a message that the node sends later. */
+    @JvmOverloads
+    fun scheduleMessageAsync(
+        conversation: String,
+        body: ScheduleMessageBody,
+        idempotencyKey: String? = null,
+    ): CompletableFuture<Scheduled> = eagerly { scheduleMessage(conversation, body, idempotencyKey) }
+
+    /**
+     * Lists your scheduled messages that wait or were refused.
+     * @param conversation Without it, the list covers all conversations of the user.
+     * @param page The `next` of the page before.
+     */
+    @JvmSynthetic
+    suspend fun listScheduled(
+        conversation: String? = null,
+        page: String? = null,
+    ): ScheduledPage = http.call(
+        "GET",
+        "/v1/scheduled",
+        query = mapOf("conversation" to conversation, "page" to page),
+    ).let { parse(ScheduledPage.serializer(), it) }
+
+    /** Lists your scheduled messages that wait or were refused. */
+    @JvmOverloads
+    fun listScheduledAsync(
+        conversation: String? = null,
+        page: String? = null,
+    ): CompletableFuture<ScheduledPage> = eagerly { listScheduled(conversation, page) }
+
+    /**
+     * Cancels a scheduled message, or dismisses one that was refused.
+     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
+     * write key:KEY or id:ID.
+     * @param scheduled The id of the scheduled message.
+     */
+    @JvmSynthetic
+    suspend fun cancelScheduled(
+        conversation: String,
+        scheduled: String,
+    ): Scheduled = http.call(
+        "DELETE",
+        "/v1/conversations/{conversation}/scheduled/{scheduled}",
+        path = mapOf("conversation" to conversation, "scheduled" to scheduled),
+    ).let { parse(Scheduled.serializer(), it) }
+
+    /** Cancels a scheduled message, or dismisses one that was refused. */
+    fun cancelScheduledAsync(
+        conversation: String,
+        scheduled: String,
+    ): CompletableFuture<Scheduled> = eagerly { cancelScheduled(conversation, scheduled) }
+
+    /**
+     * Asks for the event timer.unread for each member who has not read the message in time.
+     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
+     * write key:KEY or id:ID.
+     * @param seq The seq of a message, which is its number in the conversation.
+     */
+    @JvmSynthetic
+    suspend fun setReminder(
+        conversation: String,
+        seq: Long,
+        body: SetReminderBody,
+    ): Unit = http.call(
+        "PUT",
+        "/v1/conversations/{conversation}/messages/{seq}/reminder",
+        path = mapOf("conversation" to conversation, "seq" to seq),
+        body = jsonBody(SetReminderBody.serializer(), body),
+    ).let { }
+
+    /** Asks for the event timer.unread for each member who has not read the message in time. */
+    fun setReminderAsync(
+        conversation: String,
+        seq: Long,
+        body: SetReminderBody,
+    ): CompletableFuture<Unit> = eagerly { setReminder(conversation, seq, body) }
+
+    /**
+     * Cancels the reminder of a message.
+     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
+     * write key:KEY or id:ID.
+     * @param seq The seq of a message, which is its number in the conversation.
+     */
+    @JvmSynthetic
+    suspend fun cancelReminder(
+        conversation: String,
+        seq: Long,
+    ): Unit = http.call(
+        "DELETE",
+        "/v1/conversations/{conversation}/messages/{seq}/reminder",
+        path = mapOf("conversation" to conversation, "seq" to seq),
+    ).let { }
+
+    /** Cancels the reminder of a message. */
+    fun cancelReminderAsync(
+        conversation: String,
+        seq: Long,
+    ): CompletableFuture<Unit> = eagerly { cancelReminder(conversation, seq) }
+
+    /**
+     * Lists the messages with pictures or files, newest first.
+     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
+     * write key:KEY or id:ID.
+     * @param sender Only messages of this user are found.
+     * @param page The `next` of the previous answer. It takes the place of `before`.
+     * @param with With `people`, the page has the profiles of the users that it names.
+     */
+    @JvmSynthetic
+    suspend fun listFiles(
+        conversation: String,
+        files: String? = null,
+        sender: String? = null,
+        page: Long? = null,
+        limit: Long? = null,
+        with: List<String>? = null,
+    ): Found = http.call(
+        "GET",
+        "/v1/conversations/{conversation}/files",
+        path = mapOf("conversation" to conversation),
+        query = mapOf("files" to files, "sender" to sender, "page" to page, "limit" to limit, "with" to with),
+    ).let { parse(Found.serializer(), it) }
+
+    /** Lists the messages with pictures or files, newest first. */
+    @JvmOverloads
+    fun listFilesAsync(
+        conversation: String,
+        files: String? = null,
+        sender: String? = null,
+        page: Long? = null,
+        limit: Long? = null,
+        with: List<String>? = null,
+    ): CompletableFuture<Found> = eagerly { listFiles(conversation, files, sender, page, limit, with) }
+
+    /**
+     * Searches your conversations, the most recently active first.
+     * @param page The `next` of the page before.
+     * @param with With `people`, the page has the profiles of the users that it names.
+     */
+    @JvmSynthetic
+    suspend fun searchAll(
+        body: SearchAllBody,
+        page: String? = null,
+        limit: Long? = null,
+        with: List<String>? = null,
+    ): FoundAll = http.call(
+        "POST",
+        "/v1/search",
+        query = mapOf("page" to page, "limit" to limit, "with" to with),
+        body = jsonBody(SearchAllBody.serializer(), body),
+    ).let { parse(FoundAll.serializer(), it) }
+
+    /** Searches your conversations, the most recently active first. */
+    @JvmOverloads
+    fun searchAllAsync(
+        body: SearchAllBody,
+        page: String? = null,
+        limit: Long? = null,
+        with: List<String>? = null,
+    ): CompletableFuture<FoundAll> = eagerly { searchAll(body, page, limit, with) }
+
+    /**
+     * Lists the threads with unread replies that you follow, in all conversations.
+     * @param page The `next` of the page before.
+     */
+    @JvmSynthetic
+    suspend fun listUnreadThreads(
+        page: String? = null,
+    ): UnreadThreadsPage = http.call(
+        "GET",
+        "/v1/threads",
+        query = mapOf("page" to page),
+    ).let { parse(UnreadThreadsPage.serializer(), it) }
+
+    /** Lists the threads with unread replies that you follow, in all conversations. */
+    @JvmOverloads
+    fun listUnreadThreadsAsync(
+        page: String? = null,
+    ): CompletableFuture<UnreadThreadsPage> = eagerly { listUnreadThreads(page) }
+
+    /** Marks all your conversations and threads as read. */
+    @JvmSynthetic
+    suspend fun markAllRead(): Unit = http.call(
+        "POST",
+        "/v1/read",
+    ).let { }
+
+    /** Marks all your conversations and threads as read. */
+    fun markAllReadAsync(): CompletableFuture<Unit> = eagerly { markAllRead() }
+
+    /**
+     * Lists rooms by tags, type and member, the most recently active first.
+     * @param tags The rooms have all of these tags. The query is quickest if the first is the rarest.
+     * @param type The rooms have this type.
+     * @param member The rooms have this member.
+     * @param page The `next` of the page before.
+     */
+    @JvmSynthetic
+    suspend fun queryRooms(
+        tags: List<String>? = null,
+        type: String? = null,
+        member: String? = null,
+        page: String? = null,
+        limit: Long? = null,
+    ): ActiveRooms = http.call(
+        "GET",
+        "/v1/active-rooms",
+        query = mapOf("tags" to tags, "type" to type, "member" to member, "page" to page, "limit" to limit),
+    ).let { parse(ActiveRooms.serializer(), it) }
+
+    /** Lists rooms by tags, type and member, the most recently active first. */
+    @JvmOverloads
+    fun queryRoomsAsync(
+        tags: List<String>? = null,
+        type: String? = null,
+        member: String? = null,
+        page: String? = null,
+        limit: Long? = null,
+    ): CompletableFuture<ActiveRooms> = eagerly { queryRooms(tags, type, member, page, limit) }
 
     /**
      * Creates, suspends or resumes a tenant.
