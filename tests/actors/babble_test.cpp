@@ -201,7 +201,7 @@ struct babbler : client_fixture {
   }
 
   wire::client_body body() {
-    switch (below(94)) {
+    switch (below(107)) {
       case 0:
         return wire::hello{chance(95) ? wire::protocol_version : 7, "babbler", name()};
       case 1:
@@ -454,6 +454,35 @@ struct babbler : client_fixture {
         return wire::ask_rights{};
       case 93:
         return wire::ask_words{any(wire::word_action::flag), chance(50) ? "class" : one_of(texts)};
+      case 94:
+        return wire::annotate{conversation(), number(), chance(50) ? "preview" : one_of(texts),
+                              data()};
+      case 95:
+        return wire::vote{conversation(), number(), {number()}};
+      case 96:
+        return wire::end_poll{conversation(), number()};
+      case 97:
+        return wire::send_signal{conversation(), one_of(texts), data()};
+      case 98:
+        return wire::schedule{conversation(), chance(50) ? name() : "", number(),
+                              static_cast<time_us>(number()), content()};
+      case 99:
+        return wire::unschedule{conversation(), number()};
+      case 100:
+        return wire::list_scheduled{chance(50) ? conversation() : conversation_id{}};
+      case 101:
+        return wire::remind{conversation(), number(), static_cast<uint32_t>(number())};
+      case 102:
+        return wire::list_files{
+          conversation(), number(), 0, {}, name(), any(wire::file_filter::others)};
+      case 103:
+        return wire::search_all{one_of(texts), chance(20), {}, any(wire::file_filter::others)};
+      case 104:
+        return wire::unread_threads{chance(50) ? "" : one_of(texts)};
+      case 105:
+        return wire::read_all{};
+      case 106:
+        return wire::query_rooms{{one_of(texts)}, {}, name()};
       case 89:
         return wire::change_members{.room = conversation(),
                                     .members = some_names(),

@@ -288,6 +288,19 @@ const std::vector<probe> probes{
   plain(wire::find_cases{}),
   about_message<wire::get_case>(),
   about_message<wire::judge_case>(),
+  {[](auto at) { return wire::annotate{at.room, at.message, "label", "{}"}; }},
+  about_message<wire::vote>(),
+  {about_message<wire::end_poll>().make, permission::write},
+  {[](auto at) { return wire::send_signal{at.room, "waving"}; }, permission::write},
+  {[](auto at) { return wire::schedule{at.room, {}, 1, 1, {{}, "later"}}; }, permission::write},
+  {[](auto at) { return wire::unschedule{at.room, 1}; }, permission::write},
+  {[](auto at) { return wire::list_scheduled{at.room}; }, permission::write},
+  about_message<wire::remind>(),
+  about_message<wire::list_files>(),
+  plain(wire::search_all{"words"}),
+  plain(wire::unread_threads{}),
+  plain(wire::read_all{}),
+  plain(wire::query_rooms{{"open"}}),
   {[](auto at) { return wire::add_outsiders{at.room, {"eve"}}; }},
   {[](auto at) { return wire::set_roster{at.room, "room"}; }},
 };
@@ -302,6 +315,8 @@ bool may(asking_as who, const wire::client_body& what, const std::optional<permi
     static_cast<wire::room_role>(static_cast<int>(who) - static_cast<int>(asking_as::member));
   if (row_of(what).own_device && who == asking_as::service)
     return false;
+  if (wire::is_any<wire::annotate>(what)) // A member only removes the preview of an own message.
+    return who == asking_as::service;
   switch (row_of(what).whose) {
     case right::anyone:
       return true;

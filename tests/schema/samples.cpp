@@ -279,6 +279,29 @@ std::vector<wire::client_frame> client_samples() {
     wire::find_cases{"a page", 7, true, {"people"}},
     wire::get_case{room, 7, {"people"}},
     wire::judge_case{room, 7, wire::case_decision::erased, 2, "erased"},
+    wire::annotate{room, 7, "preview", R"({"title":"A"})", "GIF8"},
+    wire::vote{room, 7, {0, 2}},
+    wire::end_poll{room, 7},
+    wire::send_signal{room, "thinking", R"({"step":1})"},
+    wire::schedule{
+      room,
+      {},
+      7,
+      1'800'000'000'000'000,
+      wire::content{{}, "lunch?"}.with([](wire::content_extra& x) {
+        x.summary = "A poll";
+        x.push = {"Lunch", "Vote now", "bell"};
+        x.poll = std::make_shared<const wire::poll>(wire::poll{{"a", "b"}, 2});
+        x.also_in_room = true;
+      })},
+    wire::unschedule{room, 7},
+    wire::list_scheduled{room, "a page"},
+    wire::remind{room, 7, 900},
+    wire::list_files{room, 7, 9, {"people"}, "bob", wire::file_filter::pictures},
+    wire::search_all{"tea", true, "bob", wire::file_filter::any, "a page", 9, {"people"}},
+    wire::unread_threads{"a page"},
+    wire::read_all{},
+    wire::query_rooms{{"open"}, "ticket", "bob", "a page", 9},
     wire::quiet_hours{"22:00", "07:00", "Europe/Berlin"},
     wire::change_conversation{.id = room,
                               .what = wire::conversation_change::notify,
@@ -444,6 +467,13 @@ std::vector<wire::server_frame> server_samples() {
                       {},
                       {{7, "words"}}},
     wire::can_change{room, {"write", "pin"}, true},
+    wire::tally{{1, 2}, 3, true, {1}, 9},
+    wire::signal{room, alice, "alice", "thinking", R"({"step":1})"},
+    wire::scheduled{room, 7, then, wire::scheduled_state::refused, {}, 0, "muted", "a reason"},
+    wire::scheduled_page{{{room, 7, then}}, "a page"},
+    wire::found_all{{}, "a page"},
+    wire::unread_threads_page{{{room, 5, 2, 9, 7, 1, true}}, "a page"},
+    wire::active_rooms{{{.id = room, .title = "tea", .picture = 7, .active = then}}, "a page"},
     wire::key_log_page{
       then, 9, true, {"alice"}, {{then, 1, 8, alice, "a commit", "a Welcome", "a copy"}}, true},
     wire::message{room, 5, 4, 77, alice, "alice", {7}, 77, sample_sealed()},

@@ -301,13 +301,11 @@ class Crowd(App):
         self.does(self.key, f"POST {room}/members", {"members": self.ids[200:size]})
         return room
 
-    def test_tags_change_only_up_to_400_members(self) -> None:
+    def test_the_longest_tags_fit_with_400_members_and_further_lists_follow(self) -> None:
         room = self.room(400)
         self.does(self.key, f"PATCH {room}", {"tags": [str(i) * 32 for i in range(8)]})
         self.does(self.key, f"POST {room}/members", {"members": self.ids[400:]})
-        self.assertIn("400",
-                      self.refused("too_many_members", self.key, f"PATCH {room}", {"tags": []}))
-        self.does(self.key, f"PATCH {room}", {"data": {"a": 1}})
+        self.assertTrue(self.does(self.key, f"PATCH {room}", {"tags": []})["pending"])
 
     def test_a_page_has_up_to_256_people_and_64_kib_of_them(self) -> None:
         route = f"GET {self.room(401)}/members?limit=256&with=people"

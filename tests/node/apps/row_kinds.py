@@ -60,6 +60,9 @@ OF_SHARDS = {
     "Z conversation seq": Kind(KEPT, BLANK),
     "P conversation root seq": Kind(KEPT, GONE),
     "N conversation user -root": Kind(LEFT, GONE),
+    "1 conversation seq": Kind(KEPT, GONE),  # Only the pictures of rooms move.
+    "2 label -time conversation": Kind(KEPT, GONE),
+    "3 conversation user number": Kind(LEFT, GONE),
     "Y owner time number": Kind(OWN, BLANK),
     "T user time owner is-user": Kind(OWN, BLANK),
     "l conversation -index": Kind(LEFT, GONE),
@@ -110,16 +113,16 @@ FIELDS = {
     "Conversation": (
         "kind title open created access quiet dissolved announcement keep orphaned inviters slow "
         "newcomers managed sharedFrom key data tags directory sealable pins membersMentionAll "
-        "disappearing disappearingBy tenant type",
+        "disappearing disappearingBy tenant type picture active",
         "pair first firstTime gone request creator offeredTo offeredUntil logged due dissolvedAt "
         "titledBy titledAt titledBefore noted importUntil importFingerprint imported sealing timer "
-        "toNote importsInviters revisions"),
+        "toNote importsInviters revisions picturedBy reorders listedUpto filesFrom"),
     "Member": (
         "name owner joined left read earlier admin mutedUntil trulyRead vouched removed before "
         "waitsFrom blocks data senior appRole outsider",
         "delivered trulyDelivered since returnedOn returns discreet headstart commitsIn commits "
-        "hides rests hasNote"),
+        "hides rests hasNote threadsRead"),
     "Mailbox": (
-        "kind title joined left readSeq readOrdinal earlier tags",
+        "kind title joined left readSeq readOrdinal earlier tags picture",
         "version since settings guest imported sealed rest stamp"),
 }

@@ -10,6 +10,7 @@ import subprocess
 import time
 import unittest
 
+from additions_backend import in_seconds
 from app_backend import ClusterApp, User, add_key
 from http_node import BIN, Node
 from row_kinds import FIELDS, OF_NODES, OF_RAFT, OF_SHARDS, UNCHECKED, Erasure, Move
@@ -84,10 +85,23 @@ class RealRows(Transfers, Tenants):
         self.does(ada.token, f"PATCH conversations/{room}/disappearing", {"seconds": 86400})
         self.send(ada.token, room, WORD)
 
+    def write_additions(self, ada: User, bob: User, room: str) -> None:
+        picture = base64.b64encode(b"\x89PNG" + WORD.encode()).decode()
+        self.does(self.key, f"PATCH rooms/{room}", {"tags": [WORD], "picture": picture})
+        seq = self.send(ada.token, room, WORD, poll={"options": [WORD, "no"]}, summary=WORD)
+        poll = f"conversations/{room}/messages/{seq}"
+        self.does(bob.token, f"PUT {poll}/vote", {"options": [0]})
+        self.does(self.key, f"PUT {poll}/annotations/preview",
+                  {"data": {"title": WORD}, "picture": picture})
+        for token, to in (self.key, room), (ada.token, f"@{bob.name}"):
+            self.does(token, f"POST conversations/{to}/scheduled",
+                      {"at": in_seconds(86400), "text": WORD})
+
     def write_tenant(self) -> None:
         self.put_words(WORD, "mask", f"{WORD}x")
         pupil = self.user_in(WORD, WORD, display_name=WORD)
-        self.within(WORD, f"PUT rooms/key:{WORD}", {"title": WORD, "members": [pupil.id]})
+        self.within(WORD, f"PUT rooms/key:{WORD}",
+                    {"title": WORD, "members": [pupil.id], "tags": [WORD]})
 
     def write_every_kind(self) -> tuple[list[User], list[str]]:
         self.hook_id = self.operate("POST webhooks", {"pull": True})["id"]
@@ -99,6 +113,7 @@ class RealRows(Transfers, Tenants):
         self.does(ada.token, f"POST rooms/{room}/links", {})
         self.does(ada.token, f"POST contacts/@{eve.name}/block", {})
         self.does(ada.token, "PUT me/quiet-hours", {"from": "22:00", "to": "07:00", "zone": "UTC"})
+        self.write_additions(ada, bob, room)
         self.write_messages(ada, bob, room)
         self.write_tenant()
         for _ in range(6):

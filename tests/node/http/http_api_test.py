@@ -23,7 +23,9 @@ LEFT_OUT = {"GET /v1/users/{name}/online-times", "POST /v1/users/{name}/sessions
             "GET /v1/tenants", "GET /v1/rights", "PUT /v1/rooms/{room}/roster",
             "POST /v1/rooms/{room}/outsiders", "GET /v1/cases",
             "GET /v1/conversations/{conversation}/cases/{seq}",
-            "POST /v1/conversations/{conversation}/cases/{seq}/decision"}
+            "POST /v1/conversations/{conversation}/cases/{seq}/decision", "GET /v1/active-rooms",
+            *(x.format("/v1/conversations/{conversation}/messages/{seq}") for x in (
+                "PUT {}/vote", "POST {}/end-poll", "PUT {}/reminder", "DELETE {}/reminder"))}
 
 
 def in_query(value: Any) -> str:

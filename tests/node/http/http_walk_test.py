@@ -37,7 +37,7 @@ class Walk(unittest.TestCase):
         paths = self.go("", "GET /v1/openapi.json")["paths"]
         for part in (self.node_itself, self.accounts, self.messages, self.files, self.rooms,
                      self.links, self.threads, self.pushes, self.backends, self.apps, self.imports,
-                     self.feeds, self.tenants, self.cases, self.stops, self.ends):
+                     self.feeds, self.tenants, self.cases, self.additions, self.stops, self.ends):
             part()
         self.assertEqual(self.walked, {f"{y.upper()} {x}" for x in paths for y in paths[x]})
 
@@ -142,6 +142,31 @@ class Walk(unittest.TestCase):
         self.go(self.ada, f"PUT {ROOM}/pins/{{seq}}", room=room, seq=root)
         pinned, = self.go(self.bob, f"GET {ROOM}/pins", room=room)["messages"]
         self.go(self.ada, f"DELETE {ROOM}/pins/{{seq}}", room=room, seq=pinned["seq"])
+
+    def additions(self) -> None:
+        chat, one = "/v1/conversations/{conversation}", f"{MESSAGES}/{{seq}}"
+        sent = self.go(self.ada, f"POST {MESSAGES}", {"text": "?", "poll": {"options": ["a", "b"]}},
+                       conversation="@bob")
+        here = {"conversation": sent["conversation"]}
+        poll = {**here, "seq": sent["seq"]}
+        self.go(self.bob, f"PUT {one}/vote", {"options": [1]}, **poll)
+        self.go(self.ada, f"GET {one}/votes", **poll)
+        self.go(self.ada, f"POST {one}/end-poll", **poll)
+        for method, label, wait in ("PUT", {"data": {}}, {"seconds": 60}), ("DELETE", None, None):
+            self.go(self.service, f"{method} {one}/annotations/{{annotation}}", label,
+                    annotation="label", **poll)
+            self.go(self.service, f"{method} {one}/reminder", wait, **poll)
+        self.go(self.ada, f"POST {chat}/signals", {"kind": "waving"}, **here)
+        self.go(self.ada, f"POST {chat}/scheduled", {"at": sent["time"] + 10**10, "text": "a"},
+                **here)
+        later, = self.go(self.ada, "GET /v1/scheduled")["scheduled"]
+        self.go(self.ada, f"DELETE {chat}/scheduled/{{scheduled}}", scheduled=later["scheduled"],
+                **here)
+        self.go(self.ada, f"GET {chat}/files", **here)
+        self.go(self.ada, "POST /v1/search", {"files": "pictures"})
+        self.go(self.ada, "GET /v1/threads")
+        self.go(self.ada, "POST /v1/read")
+        self.go(self.service, "GET /v1/active-rooms", member="ada")
 
     def pushes(self) -> None:
         """The app is off, so nothing is sent."""

@@ -7,8 +7,35 @@ import time
 import unittest
 from typing import Any
 
-from app_backend import User
+from app_backend import User, add_key
 from push_doubles import APPS, TOPIC, Phone, PushApp, wait_until
+
+
+class Additions(PushApp):
+    def test_a_message_brings_its_own_words_unless_the_device_hides_texts(self) -> None:
+        phone, discreet = self.phone(self.bob), self.phone(self.bob, hide_text=True)
+        _, seq = self.chat(self.ada, self.bob, "text", summary="An order")
+        self.assertEqual(phone.gets(seq=seq).words[1], "An order")
+        self.read(self.bob, f"@{self.ada.name}", seq)
+        _, seq = self.chat(self.ada, self.bob, "text",
+                           push={"title": "Parcel", "text": "Monday", "sound": "parcel.caf"})
+        self.assertEqual(phone.gets(seq=seq).words, ("Parcel", "Monday"))
+        self.assertIn("parcel.caf", str(phone.requests))
+        self.assertFalse({"Parcel", "Monday"} & {*discreet.gets(seq=seq).words})
+
+    def test_a_reply_apart_notifies_only_the_followers_of_its_thread(self) -> None:
+        self.does(add_key(self.node, "configure"), "PUT room-types/team", {"threads_apart": True})
+        other = self.user()
+        room = self.managed_room(self.ada, self.bob, other, type="team")
+        root = self.send(self.bob.token, room, "root")
+        self.read(other, room, root)
+        phone, quiet = self.phone(self.bob), self.phone(other)
+        reply = self.send(self.ada.token, room, "reply", thread=root)
+        phone.gets(conversation=room, seq=reply)
+        self.catch_up(other, quiet)
+        self.assertNotIn(room, [x.conversation for x in quiet.requests])
+        self.does(self.bob.token, f"PUT conversations/{room}/threads/{root}", {"read": reply})
+        phone.gets(conversation=room, kind="withdrawal")
 
 
 class Tokens(PushApp):

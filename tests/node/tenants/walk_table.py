@@ -14,6 +14,7 @@ A placeholder stands once for a thing of another tenant, and once for one that d
 Over HTTP, $room, $chat, $user and $at are also the app's keys and ids. $own and $managed are rooms
 of the asker's own tenant, $friend is a user of it, and $counter is a new number each time.
 """
+import time
 from typing import Any
 
 from tenant_backend import SEQ
@@ -27,6 +28,8 @@ MENTION = {"text": "@you", "mentions": ["$user"]}
 SPAN = {"text": "@you", "mention_spans": [{"user": "$user", "offset": 0, "length": 4}]}
 ROSTER = {"title": "t", "members": [{"user": "$friend"}]}
 TIME = "2024-03-01T09:00:00Z"
+LATER = {"at": int(time.time() + 86400) * 10**6, **TEXT}
+NO_ID = "0000000000000001"
 BATCH = {"fingerprint": "1", "start": 2, "head": {"time": TIME, "title": "t"}, "last": True}
 MESSAGE = f"conversations/$chat/messages/{SEQ}"
 
@@ -96,6 +99,16 @@ NAMING_ROUTES: list[Sample] = [
     ("PUT files/$file?size=144", b""),
     ("PATCH me", {"avatar": "file:$picture"}),
     ("POST messages", {"to": ["$at"], **TEXT}),
+    (f"PUT {MESSAGE}/annotations/a", {"data": {}}),
+    (f"PUT {MESSAGE}/vote", {"options": [0]}),
+    (f"PUT {MESSAGE}/reminder", {"seconds": 86400}),
+    ("POST conversations/$chat/signals", {"kind": "a"}),
+    ("POST conversations/$chat/scheduled", LATER),
+    ("POST search", {"text": "$word"}),
+    *bare(f"DELETE {MESSAGE}/annotations/a", f"GET {MESSAGE}/votes", f"POST {MESSAGE}/end-poll",
+          f"DELETE {MESSAGE}/reminder", "GET scheduled?conversation=$chat",
+          f"DELETE conversations/$chat/scheduled/{NO_ID}", "GET conversations/$chat/files",
+          "GET active-rooms?member=$user"),
     (f"PATCH {MESSAGE}", TEXT),
     (f"PUT conversations/$chat/threads/{SEQ}", {"following": True}),
     ("POST conversations/$chat/growing", b"hello"),
@@ -167,6 +180,11 @@ NAMING_REQUESTS: list[Sample] = [
     ("put_file", {"sha256": "$file", "size": 144}),
     ("set_profile", {"avatar": "file:$picture"}),
     in_chat("search", text="$word"),
+    in_chat("annotate", seq=SEQ, annotation="a", data={}), in_chat("vote", seq=SEQ, options=[0]),
+    in_chat("end_poll", seq=SEQ), in_chat("remind", seq=SEQ, seconds=86400),
+    in_chat("signal", kind="a"), in_chat("files"), ("schedule", {"to": "$chat", **LATER}),
+    in_chat("list_scheduled"), in_chat("unschedule", scheduled=NO_ID),
+    ("search_all", {"text": "$word"}), ("query_rooms", {"member": "$user"}),
     in_chat("change_conversation", pinned=True),
     in_chat("change_thread", root=SEQ, following=True),
     in_chat("revise", target=SEQ, change="react", reaction="y"),
@@ -210,11 +228,12 @@ NAMELESS_ROUTES: list[Sample] = [
         "/parley-sealed.js", "/healthz", "/readyz", "/docs/api", "limits", "openapi.json", "me",
         "devices", "me/online-times", "me/push", "me/privacy", "invitations", "me/reports",
         "contacts", "conversations?with=people", "conversations/$own/messages?with=people,data",
-        "users", "rooms", "chats", "notices", "tenants", "rights", "words/refuse",
+        "users", "rooms", "chats", "notices", "tenants", "rights", "words/refuse", "threads",
         "cases?decided=true&with=people"))),
     ("POST users", {"name": "new$counter", "password": "correct horse"}),
     ("PUT me/push", {"app": "ios", "token": "0a1b"}),
     ("DELETE me/push", None),
+    ("POST read", None),
     ("PUT me/quiet-hours", {}),
     ("PATCH me/privacy", {"mention": "everybody"}),
     ("POST files", b"some bytes"),
@@ -232,7 +251,8 @@ NAMELESS_ROUTES: list[Sample] = [
 NAMELESS_REQUESTS: list[Sample] = [
     *[(x, {}) for x in ("ping", "pong", "conversations", "contacts", "devices", "notices",
                         "accounts", "rooms", "chats", "privacy", "invitations", "reports", "push",
-                        "set_quiet_hours", "tenants", "rights", "cases")],
+                        "set_quiet_hours", "tenants", "rights", "cases", "unread_threads",
+                        "read_all")],
     ("register", {"name": "new$counter", "password": "correct horse"}),
     ("set_presence", {"state": "active"}),
     ("set_privacy", {"mention": "everybody"}),

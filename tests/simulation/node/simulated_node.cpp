@@ -104,6 +104,13 @@ void simulated_node::push_with(push_settings settings, provider send) {
   crash_node();
 }
 
+void simulated_node::keep_events(std::string pattern) {
+  webhook feed{.id = {1}, .events{std::move(pattern)}, .pull = true};
+  feed.settle();
+  hooks_ = std::make_shared<const webhooks>(webhooks{.version = 1, .all{feed}});
+  crash_node();
+}
+
 void simulated_node::hand(name from, name to, std::function<void()> what) {
   queue_[{from, to}].push_back(std::move(what));
 }

@@ -70,6 +70,13 @@ public:
   /// Restarts with these push apps.
   void push_with(push_settings settings, provider send);
 
+  /// Restarts with a feed of these events. Nobody pulls it, so their rows stay.
+  void keep_events(std::string pattern);
+
+  time_us now_of_wall() const noexcept {
+    return now_.wall;
+  }
+
   std::chrono::microseconds now() const noexcept override {
     return now_.steady;
   }

@@ -155,7 +155,7 @@ void scheduled_messages::decide(const waiting_request& x, const wire::unschedule
     return;
   auto row = find(body.id);
   if (row == nullptr)
-    return log_.refuse(x, {ec::unknown_message, "the user has no such scheduled message here"});
+    return log_.refuse(x, {ec::no_request, "the user has no such scheduled message here"});
   if (row->state == scheduled_state::sent)
     return log_.refuse(x, {ec::too_late, "the scheduled message has been sent"});
   if (row->state != scheduled_state::cancelled) {
