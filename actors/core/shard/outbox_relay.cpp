@@ -202,7 +202,14 @@ void outbox_relay::deliver(delivery& x) {
   repeat_later(x);
 }
 
+/// A waking room may have added a row again that is no longer on disk. Its change of a list must
+/// not come behind the order to forget the conversation.
 void outbox_relay::deliver_tenant_order(const delivery& x) {
+  auto changes_lists = [](const auto& y) { return !y.second.row.members.empty(); };
+  if (x.row.order.what == record::tenant_order::verb::forget_conversation
+      && std::any_of(rows_.lower_bound({x.row.conversation, 0}),
+                     rows_.upper_bound({x.row.conversation, UINT64_MAX}), changes_lists))
+    return;
   for (auto to : x.missing) {
     tenant_news news{{x.row.conversation, x.row.version, to}, x.row.order};
     if (news.what.what == record::tenant_order::verb::end_conversation)

@@ -61,6 +61,27 @@ BOOST_AUTO_TEST_CASE(holders_erase_their_copies_when_the_last_one_is_made) {
   BOOST_TEST(wipes_after(outbox_confirmed{room, note.version, away}) == 1);
 }
 
+BOOST_AUTO_TEST_CASE(an_outsider_forgets_a_conversation_only_after_its_last_change_of_lists) {
+  const conversation_id room{1, 2};
+  const auto guest = user_of("ada");
+  core::outbox_relay relay{shard_of(room), writer_id{1}, 1};
+  moment now;
+  auto orders_after = [&](relay_event what) {
+    actions out;
+    relay.step(std::move(what), now, out);
+    return std::ranges::count_if(
+      out.inboxes, [](const auto& x) { return std::holds_alternative<tenant_news>(x.what); });
+  };
+  record::outbox order{room, 2, wire::conversation_kind::room, {}};
+  order.order = {record::tenant_order::verb::forget_conversation, "north"};
+  order.ordered = {guest};
+  orders_after(outbox_added{{room, 1, order.kind, {{guest, "tea", 1, 2, 0, {}}}}, {}, 0});
+  BOOST_TEST(orders_after(outbox_added{order, {}, 0}) == 0);
+  orders_after(outbox_confirmed{room, 1, guest});
+  now.steady += limits::outbox_repeat_max;
+  BOOST_TEST(orders_after(tick{}) == 1);
+}
+
 /// A relay over rows in memory, whose orders to rooms wait for the test.
 struct wiping_relay {
   static constexpr conversation_id owner{1, 2};
