@@ -7,7 +7,7 @@ import json
 import sys
 from pathlib import Path
 
-from generator import kotlin, limit_files, python
+from generator import kotlin, limit_files, python, released_order
 from generator.api import Api, UnsupportedError
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -30,11 +30,15 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--check", action="store_true",
                         help="write nothing, and fail if a file is out of date")
+    parser.add_argument("--record-order", action="store_true",
+                        help="keep the present order of Kotlin's parameters in later releases")
     args = parser.parse_args()
     try:
         texts = outputs(Api(json.loads((ROOT / DOCUMENT).read_bytes())))
     except UnsupportedError as error:
         sys.exit(f"{DOCUMENT}: {error}")
+    if args.record_order:
+        released_order.record("".join(x for path, x in texts.items() if path.endswith(".kt")))
     stale = [path for path, text in texts.items()
              if not (ROOT / path).exists() or (ROOT / path).read_bytes() != text.encode()]
     for path in stale:

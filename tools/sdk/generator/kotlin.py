@@ -4,6 +4,7 @@ import re
 import textwrap
 
 from .api import BYTES, NOTICE, Api, Field, Record, Route, Schema, Union, UnsupportedError, name_of
+from .released_order import position
 
 PLAIN = {"string": "String", "integer": "Long", "number": "Double", "boolean": "Boolean"}
 # The results that are no JSON, and what makes them of the answer's bytes.
@@ -121,7 +122,7 @@ def _record(api: Api, record: Record) -> str:
     has_overloads = is_input and not all(x.required for x in record.fields)
     lines = [*_doc(record.text), "@Serializable",
              f"data class {record.name}{' @JvmOverloads constructor' * has_overloads}("]
-    for x in record.fields:
+    for x in sorted(record.fields, key=lambda x: position(record.name, _camel(x.name))):
         renamed = f'@SerialName("{x.name}") ' * (_camel(x.name).strip("`") != x.name)
         modifiers = "override " * (x.name in inherited) + ("var" if is_input else "val")
         lines += [*_field_doc(api, x), f"    {renamed}{modifiers} {_declaration(api, x)},"]
@@ -156,6 +157,7 @@ def _method(api: Api, route: Route) -> str:
         arguments.insert(sum(x.required for x in route.parameters), f"body: {kind}")
         call.append("body = body" if route.body == BYTES
                     else f"body = jsonBody({kind}.serializer(), body)")
+    arguments.sort(key=lambda x: position(route.name, x.partition(":")[0]))
 
     # Kotlin has no union for answers without a tag.
     answers = [_type(api, x) for x in route.answers] or ["Unit"]

@@ -619,10 +619,10 @@ data class AbsenceData(
     @SerialName("device_kinds") val deviceKinds: List<String>,
     /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
     val people: List<Profile>? = null,
-    /** The tenant to which the user belongs, if any. */
-    val tenant: String? = null,
     /** The title of the room, or the name of the other user of a direct chat. */
     val title: String? = null,
+    /** The tenant to which the user belongs, if any. */
+    val tenant: String? = null,
     val room: RoomContext? = null,
 )
 
@@ -906,8 +906,6 @@ data class ChangeMemberBody @JvmOverloads constructor(
      * [Role].
      */
     var role: String? = null,
-    /** Gives the members a role that the room's type adds, in the place of member or admin. */
-    @SerialName("app_role") var appRole: String? = null,
     /** The time at which the mute ends. With 0 the mute is lifted. */
     @SerialName("muted_until") var mutedUntil: Long? = null,
     /**
@@ -915,6 +913,8 @@ data class ChangeMemberBody @JvmOverloads constructor(
      * needs an API key.
      */
     var data: JsonObject? = null,
+    /** Gives the members a role that the room's type adds, in the place of member or admin. */
+    @SerialName("app_role") var appRole: String? = null,
 )
 
 /** Changes your profile, and the audience of your presence. */
@@ -1128,16 +1128,6 @@ data class ContentMessage(
     /** The name of the sender. */
     override val sender: String,
     override val type: String,
-    /**
-     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
-     * before it, and this one has that record's time.
-     */
-    override val aside: Long? = null,
-    /**
-     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
-     * read.
-     */
-    override val apart: Boolean? = null,
     @SerialName("client_id") override val clientId: ClientId? = null,
     /**
      * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
@@ -1182,6 +1172,26 @@ data class ContentMessage(
     val fallback: Long? = null,
     /** See [Alert]. */
     val alert: String? = null,
+    /** The seq of the last edit. Only history has this field. */
+    val edited: Long? = null,
+    /** The number of members who have reacted, for each reaction. Only history has this field. */
+    val reactions: Map<String, Long>? = null,
+    /** The seq of the latest reaction of each kind, by which an admin recalls it. Only history has this field. */
+    @SerialName("reaction_records") val reactionRecords: Map<String, Long>? = null,
+    /** The number of replies in the message's thread. Only history has this field. */
+    val replies: Long? = null,
+    /** The seq of the last reply in the message's thread. Only history has this field. */
+    @SerialName("last_reply") val lastReply: Long? = null,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    override val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    override val apart: Boolean? = null,
     /**
      * The places of mentions in `text`, in their order. The node adds their users to `mentions`. A message that
      * the node shows also has a span for each @ with a derived name.
@@ -1193,16 +1203,6 @@ data class ContentMessage(
     val poll: Poll? = null,
     /** The reply also stands in the timeline of a room whose type keeps threads apart. */
     @SerialName("also_in_room") val alsoInRoom: Boolean? = null,
-    /** The seq of the last edit. Only history has this field. */
-    val edited: Long? = null,
-    /** The number of members who have reacted, for each reaction. Only history has this field. */
-    val reactions: Map<String, Long>? = null,
-    /** The seq of the latest reaction of each kind, by which an admin recalls it. Only history has this field. */
-    @SerialName("reaction_records") val reactionRecords: Map<String, Long>? = null,
-    /** The number of replies in the message's thread. Only history has this field. */
-    val replies: Long? = null,
-    /** The seq of the last reply in the message's thread. Only history has this field. */
-    @SerialName("last_reply") val lastReply: Long? = null,
     /** The data that backends have added to the message. Only history has this field. */
     val annotations: List<Annotation>? = null,
     /** The state of its poll, once somebody has voted or ended it. Only history has this field. */
@@ -1363,6 +1363,8 @@ data class ConversationsPage(
      * token.
      */
     val badge: Long? = null,
+    /** The `page` of the next request. It is left out on the last page. */
+    val next: String? = null,
     /** The value for `changed_since`, if the request asked for it. A node whose disk is full gives none. */
     val cursor: String? = null,
     /** The conversations that are no longer in the list at all. */
@@ -1371,8 +1373,6 @@ data class ConversationsPage(
     @SerialName("more_changes") val moreChanges: Boolean? = null,
     /** The node cannot tell what has changed since that cursor. This is the first page of the list. */
     @SerialName("too_old") val tooOld: Boolean? = null,
-    /** The `page` of the next request. It is left out on the last page. */
-    val next: String? = null,
 )
 
 /** Creates a room. */
@@ -1432,10 +1432,10 @@ data class DeletionData(
     val user: String,
     /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
     val people: List<Profile>? = null,
-    /** The tenant to which the user belongs, if any. */
-    val tenant: String? = null,
     /** The app's id of the user. */
     val id: String? = null,
+    /** The tenant to which the user belongs, if any. */
+    val tenant: String? = null,
 )
 
 /** A device of the user. */
@@ -1482,9 +1482,9 @@ data class DeviceData(
     val kind: String,
     /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
     val people: List<Profile>? = null,
+    val label: String? = null,
     /** The tenant to which the user belongs, if any. */
     val tenant: String? = null,
-    val label: String? = null,
 )
 
 /** The user's devices. */
@@ -1614,16 +1614,6 @@ data class EventMessage(
     val members: List<String>,
     /** The kind of the event in English words, for people to read. */
     val event: String,
-    /**
-     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
-     * before it, and this one has that record's time.
-     */
-    override val aside: Long? = null,
-    /**
-     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
-     * read.
-     */
-    override val apart: Boolean? = null,
     @SerialName("client_id") override val clientId: ClientId? = null,
     /** The new title or announcement, or the reason for a ban. */
     val text: String? = null,
@@ -1639,13 +1629,6 @@ data class EventMessage(
     val seconds: Long? = null,
     /** The seq of the message, in a `pinned`, `unpinned` or `data_changed` event. */
     val target: Long? = null,
-    /**
-     * In a `data_changed` event, the name of the annotation of `target` that was set or removed. Clients read
-     * that message again.
-     */
-    val annotation: String? = null,
-    /** In a `data_changed` event, the new state of the poll `target`. */
-    val tally: Tally? = null,
     /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. See [Role]. */
     val role: String? = null,
     /** The new access, in an `access_changed` event. See [Access]. */
@@ -1654,6 +1637,23 @@ data class EventMessage(
     val access: String? = null,
     /** The new retention, in a `keep_changed` event. */
     val keep: Retention? = null,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    override val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    override val apart: Boolean? = null,
+    /**
+     * In a `data_changed` event, the name of the annotation of `target` that was set or removed. Clients read
+     * that message again.
+     */
+    val annotation: String? = null,
+    /** In a `data_changed` event, the new state of the poll `target`. */
+    val tally: Tally? = null,
 ) : Message
 
 /** Retention deleted messages before their events were sent. This event passes every filter of event types. */
@@ -2041,6 +2041,8 @@ data class ImportedMessageInput @JvmOverloads constructor(
     var fallback: Long? = null,
     /** See [Alert]. */
     var alert: String? = null,
+    var reactions: List<ImportedReactionInput>? = null,
+    var pinned: Boolean? = null,
     /**
      * The places of mentions in `text`, in their order. The node adds their users to `mentions`. A message that
      * the node shows also has a span for each @ with a derived name.
@@ -2052,8 +2054,6 @@ data class ImportedMessageInput @JvmOverloads constructor(
     var poll: PollInput? = null,
     /** The reply also stands in the timeline of a room whose type keeps threads apart. */
     @SerialName("also_in_room") var alsoInRoom: Boolean? = null,
-    var reactions: List<ImportedReactionInput>? = null,
-    var pinned: Boolean? = null,
     /** The message is marked as edited. The mark takes the seq after it, before its reactions. */
     var edited: Boolean? = null,
     /** The message is gone, and stands here as the root of a thread. Its `text` is empty. */
@@ -2564,12 +2564,12 @@ data class MembersPage(
     @SerialName("members_mention_all") val membersMentionAll: Boolean? = null,
     /** The number of seconds after which new messages of the user who asks disappear. */
     val disappearing: Long? = null,
+    /** The `page` of the next request. It is left out on the last page. */
+    val next: String? = null,
     /** The name of the room's type, if it has one. */
     val type: String? = null,
     /** The permissions that the asker has here now, as in the room's `can`. */
     val permissions: List<String>? = null,
-    /** The `page` of the next request. It is left out on the last page. */
-    val next: String? = null,
 )
 
 /**
@@ -2632,16 +2632,6 @@ data class MessageData(
     val type: String,
     /** See [ConversationKind]. */
     @SerialName("conversation_kind") val conversationKind: String,
-    /**
-     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
-     * before it, and this one has that record's time.
-     */
-    val aside: Long? = null,
-    /**
-     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
-     * read.
-     */
-    val apart: Boolean? = null,
     @SerialName("client_id") val clientId: ClientId? = null,
     /** The name of the other user of a direct chat, unless that user is a service. */
     val to: String? = null,
@@ -2653,8 +2643,6 @@ data class MessageData(
      */
     val people: List<Profile>? = null,
     val room: RoomContext? = null,
-    /** The tenant to which it belongs, if any. */
-    val tenant: String? = null,
     /**
      * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
      * With `attachments` it may have none of them.
@@ -2699,6 +2687,18 @@ data class MessageData(
     val fallback: Long? = null,
     /** See [Alert]. */
     val alert: String? = null,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    val apart: Boolean? = null,
+    /** The tenant to which it belongs, if any. */
+    val tenant: String? = null,
     /**
      * The places of mentions in `text`, in their order. The node adds their users to `mentions`. A message that
      * the node shows also has a span for each @ with a derived name.
@@ -2954,10 +2954,10 @@ data class Profile(
     val id: String? = null,
     /** The app's own JSON object about the user, which backends write. */
     val data: JsonObject? = null,
-    /** The rights that the user has. Only one's own profile shows them. */
-    val can: List<String>? = null,
     /** The address at which the node serves the picture that the user has uploaded. */
     @SerialName("avatar_url") val avatarUrl: String? = null,
+    /** The rights that the user has. Only one's own profile shows them. */
+    val can: List<String>? = null,
 )
 
 /** The answer to `prove`. Only a node that has the hash of the token can compute these bytes. */
@@ -3272,16 +3272,6 @@ data class RecallData(
     @SerialName("conversation_kind") val conversationKind: String,
     /** The seq of the message that was recalled. */
     val target: Long,
-    /**
-     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
-     * before it, and this one has that record's time.
-     */
-    val aside: Long? = null,
-    /**
-     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
-     * read.
-     */
-    val apart: Boolean? = null,
     @SerialName("client_id") val clientId: ClientId? = null,
     /** The name of the other user of a direct chat, unless that user is a service. */
     val to: String? = null,
@@ -3293,8 +3283,6 @@ data class RecallData(
      */
     val people: List<Profile>? = null,
     val room: RoomContext? = null,
-    /** The tenant to which it belongs, if any. */
-    val tenant: String? = null,
     /** See [RevisionKind]. */
     val change: String? = null,
     /** See [TombstoneWhy]. */
@@ -3303,6 +3291,18 @@ data class RecallData(
     val thread: Long? = null,
     /** The message disappeared before its own event was sent. A message that disappears later causes no event. */
     val expired: Boolean? = null,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    val apart: Boolean? = null,
+    /** The tenant to which it belongs, if any. */
+    val tenant: String? = null,
 )
 
 /** A receipt says how far a member has received and read a conversation. */
@@ -3498,16 +3498,6 @@ data class RevisionData(
     val target: Long,
     /** See [RevisionKind]. */
     val change: String,
-    /**
-     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
-     * before it, and this one has that record's time.
-     */
-    val aside: Long? = null,
-    /**
-     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
-     * read.
-     */
-    val apart: Boolean? = null,
     @SerialName("client_id") val clientId: ClientId? = null,
     /** The name of the other user of a direct chat, unless that user is a service. */
     val to: String? = null,
@@ -3519,8 +3509,6 @@ data class RevisionData(
      */
     val people: List<Profile>? = null,
     val room: RoomContext? = null,
-    /** The tenant to which it belongs, if any. */
-    val tenant: String? = null,
     /**
      * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
      * With `attachments` it may have none of them.
@@ -3565,6 +3553,23 @@ data class RevisionData(
     val fallback: Long? = null,
     /** See [Alert]. */
     val alert: String? = null,
+    val reaction: String? = null,
+    /** The number of members who now react in this way. */
+    val count: Long? = null,
+    /** The seq of the message that has lost a reaction, if this change recalls a reaction. */
+    val message: Long? = null,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    val apart: Boolean? = null,
+    /** The tenant to which it belongs, if any. */
+    val tenant: String? = null,
     /**
      * The places of mentions in `text`, in their order. The node adds their users to `mentions`. A message that
      * the node shows also has a span for each @ with a derived name.
@@ -3576,11 +3581,6 @@ data class RevisionData(
     val poll: Poll? = null,
     /** The reply also stands in the timeline of a room whose type keeps threads apart. */
     @SerialName("also_in_room") val alsoInRoom: Boolean? = null,
-    val reaction: String? = null,
-    /** The number of members who now react in this way. */
-    val count: Long? = null,
-    /** The seq of the message that has lost a reaction, if this change recalls a reaction. */
-    val message: Long? = null,
     /** The text of this edit is a caption: the `file` of the message becomes its attachment. */
     @SerialName("keeps_file") val keepsFile: Boolean? = null,
 )
@@ -3607,16 +3607,6 @@ data class RevisionMessage(
     val target: Long,
     /** See [RevisionKind]. */
     val change: String,
-    /**
-     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
-     * before it, and this one has that record's time.
-     */
-    override val aside: Long? = null,
-    /**
-     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
-     * read.
-     */
-    override val apart: Boolean? = null,
     @SerialName("client_id") override val clientId: ClientId? = null,
     /**
      * The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`.
@@ -3661,6 +3651,21 @@ data class RevisionMessage(
     val fallback: Long? = null,
     /** See [Alert]. */
     val alert: String? = null,
+    val reaction: String? = null,
+    /** The number of members who now react in this way. */
+    val count: Long? = null,
+    /** The seq of the message that has lost a reaction, if this change recalls a reaction. */
+    val message: Long? = null,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    override val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    override val apart: Boolean? = null,
     /**
      * The places of mentions in `text`, in their order. The node adds their users to `mentions`. A message that
      * the node shows also has a span for each @ with a derived name.
@@ -3672,11 +3677,6 @@ data class RevisionMessage(
     val poll: Poll? = null,
     /** The reply also stands in the timeline of a room whose type keeps threads apart. */
     @SerialName("also_in_room") val alsoInRoom: Boolean? = null,
-    val reaction: String? = null,
-    /** The number of members who now react in this way. */
-    val count: Long? = null,
-    /** The seq of the message that has lost a reaction, if this change recalls a reaction. */
-    val message: Long? = null,
     /** The text of this edit is a caption: the `file` of the message becomes its attachment. */
     @SerialName("keeps_file") val keepsFile: Boolean? = null,
 ) : Message
@@ -3803,16 +3803,6 @@ data class RoomData(
     val members: List<String>,
     /** The kind of the event in English words, for people to read. */
     val event: String,
-    /**
-     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
-     * before it, and this one has that record's time.
-     */
-    val aside: Long? = null,
-    /**
-     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
-     * read.
-     */
-    val apart: Boolean? = null,
     @SerialName("client_id") val clientId: ClientId? = null,
     /** The name of the other user of a direct chat, unless that user is a service. */
     val to: String? = null,
@@ -3824,8 +3814,6 @@ data class RoomData(
      */
     val people: List<Profile>? = null,
     val room: RoomContext? = null,
-    /** The tenant to which it belongs, if any. */
-    val tenant: String? = null,
     /** The new title or announcement, or the reason for a ban. */
     val text: String? = null,
     /**
@@ -3840,13 +3828,6 @@ data class RoomData(
     val seconds: Long? = null,
     /** The seq of the message, in a `pinned`, `unpinned` or `data_changed` event. */
     val target: Long? = null,
-    /**
-     * In a `data_changed` event, the name of the annotation of `target` that was set or removed. Clients read
-     * that message again.
-     */
-    val annotation: String? = null,
-    /** In a `data_changed` event, the new state of the poll `target`. */
-    val tally: Tally? = null,
     /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. See [Role]. */
     val role: String? = null,
     /** The new access, in an `access_changed` event. See [Access]. */
@@ -3855,6 +3836,25 @@ data class RoomData(
     val access: String? = null,
     /** The new retention, in a `keep_changed` event. */
     val keep: Retention? = null,
+    /**
+     * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
+     * before it, and this one has that record's time.
+     */
+    val aside: Long? = null,
+    /**
+     * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
+     * read.
+     */
+    val apart: Boolean? = null,
+    /** The tenant to which it belongs, if any. */
+    val tenant: String? = null,
+    /**
+     * In a `data_changed` event, the name of the annotation of `target` that was set or removed. Clients read
+     * that message again.
+     */
+    val annotation: String? = null,
+    /** In a `data_changed` event, the new state of the poll `target`. */
+    val tally: Tally? = null,
 )
 
 /** A room was dissolved. */
@@ -3900,8 +3900,6 @@ data class RoomLogData(
      */
     val people: List<Profile>? = null,
     val room: RoomContext? = null,
-    /** The tenant to which it belongs, if any. */
-    val tenant: String? = null,
     /** The new title or announcement, or the reason for a ban. */
     val text: String? = null,
     /**
@@ -3916,13 +3914,6 @@ data class RoomLogData(
     val seconds: Long? = null,
     /** The seq of the message, in a `pinned`, `unpinned` or `data_changed` event. */
     val target: Long? = null,
-    /**
-     * In a `data_changed` event, the name of the annotation of `target` that was set or removed. Clients read
-     * that message again.
-     */
-    val annotation: String? = null,
-    /** In a `data_changed` event, the new state of the poll `target`. */
-    val tally: Tally? = null,
     /** The new role, in an `appointed`, `inviters_changed` or `mention_all_changed` event. See [Role]. */
     val role: String? = null,
     /** The new access, in an `access_changed` event. See [Access]. */
@@ -3931,6 +3922,15 @@ data class RoomLogData(
     val access: String? = null,
     /** The new retention, in a `keep_changed` event. */
     val keep: Retention? = null,
+    /** The tenant to which it belongs, if any. */
+    val tenant: String? = null,
+    /**
+     * In a `data_changed` event, the name of the annotation of `target` that was set or removed. Clients read
+     * that message again.
+     */
+    val annotation: String? = null,
+    /** In a `data_changed` event, the new state of the poll `target`. */
+    val tally: Tally? = null,
 )
 
 /** One page of the log of a room, newest first. */
@@ -4676,6 +4676,13 @@ data class TombstoneMessage(
     override val type: String,
     /** See [TombstoneWhy]. */
     val why: String,
+    @SerialName("client_id") override val clientId: ClientId? = null,
+    /** The message disappeared at its expiry time. Nobody recalled it. */
+    val expired: Boolean? = null,
+    /** The number of replies in the message's thread. Only history has this field. */
+    val replies: Long? = null,
+    /** The seq of the last reply in the message's thread. Only history has this field. */
+    @SerialName("last_reply") val lastReply: Long? = null,
     /**
      * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
      * before it, and this one has that record's time.
@@ -4686,13 +4693,6 @@ data class TombstoneMessage(
      * read.
      */
     override val apart: Boolean? = null,
-    @SerialName("client_id") override val clientId: ClientId? = null,
-    /** The message disappeared at its expiry time. Nobody recalled it. */
-    val expired: Boolean? = null,
-    /** The number of replies in the message's thread. Only history has this field. */
-    val replies: Long? = null,
-    /** The seq of the last reply in the message's thread. Only history has this field. */
-    @SerialName("last_reply") val lastReply: Long? = null,
 ) : Message
 
 /** A role and all of its permissions. */
@@ -4746,6 +4746,7 @@ data class UnknownMessage(
     @SerialName("sender_id") override val senderId: String,
     /** The name of the sender. */
     override val sender: String,
+    @SerialName("client_id") override val clientId: ClientId? = null,
     /**
      * The record is not shown, and does not move its conversation. The last record that does lies so many seqs
      * before it, and this one has that record's time.
@@ -4756,7 +4757,6 @@ data class UnknownMessage(
      * read.
      */
     override val apart: Boolean? = null,
-    @SerialName("client_id") override val clientId: ClientId? = null,
 ) : Message
 
 /** Threads with unread replies. Those of the most recently active conversation come first. */

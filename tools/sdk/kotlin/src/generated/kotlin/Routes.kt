@@ -1324,8 +1324,8 @@ abstract class Routes internal constructor(
         ticket: String? = null,
         index: Long? = null,
         thumbnail: Boolean? = null,
-        picture: Boolean? = null,
         range: String? = null,
+        picture: Boolean? = null,
     ): ByteArray = http.call(
         "GET",
         "/v1/conversations/{conversation}/messages/{seq}/file",
@@ -1342,9 +1342,9 @@ abstract class Routes internal constructor(
         ticket: String? = null,
         index: Long? = null,
         thumbnail: Boolean? = null,
-        picture: Boolean? = null,
         range: String? = null,
-    ): CompletableFuture<ByteArray> = eagerly { downloadFile(conversation, seq, ticket, index, thumbnail, picture, range) }
+        picture: Boolean? = null,
+    ): CompletableFuture<ByteArray> = eagerly { downloadFile(conversation, seq, ticket, index, thumbnail, range, picture) }
 
     /**
      * Makes a file of a message yours, so that you may send it in other messages.
