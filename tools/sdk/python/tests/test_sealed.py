@@ -36,6 +36,14 @@ def test_no_route_takes_plain_content_for_a_sealed_room(
             await is_refused_here(chat.api.search_messages(room, text="needle"))
             await is_refused_here(chat.upload(room, b"needle"))
             await is_refused_here(chat.edit(room, 1, "needle"))
+            await is_refused_here(chat.send(room, models.SendMessageBody(summary="needle")))
+            await is_refused_here(chat.vote(room, 1, [0]))
+            await is_refused_here(chat.signal(room, "needle"))
+            await is_refused_here(chat.schedule(room, "needle", 1))
+            await is_refused_here(chat.api.vote(room, 1, options=[0]))
+            await is_refused_here(chat.api.send_signal(room, kind="needle"))
+            await is_refused_here(chat.api.schedule_message(room, at=1, text="needle"))
+            await is_refused_here(chat.api.annotate_message(room, 1, "needle", data={}))
 
     run(scene())
 

@@ -17,6 +17,7 @@ import httpx
 
 from . import _limits as limits
 from . import _logout
+from ._additions import Additions
 from ._backend import AsyncBackend
 from ._device_api import DeviceApi
 from ._errors import ClosedError, ParleyError
@@ -26,7 +27,7 @@ from ._ids import conversation_id
 from ._inbox import Inbox
 from ._list import ConversationList
 from ._live import Live
-from ._messages import expiry_of, tombstone
+from ._messages import content_fields, expiry_of, tombstone
 from ._model import to_json
 from ._outbox import Entry, Outbox
 from ._permissions import Permissions
@@ -72,7 +73,7 @@ async def connect(url: str, user: str, login: Login, *, store: Path | None,
         yield chat
 
 
-class Chat:
+class Chat(Additions):
     """A device of a user; `connect` makes it. `to` is "@name" or the id of a conversation."""
 
     def __init__(self, options: Options, store: Store,
@@ -137,7 +138,7 @@ class Chat:
 
     def conversations(self) -> Live[Conversation]:
         """Follows the user's list: pinned conversations first, and then the most recent."""
-        return ConversationList(self._session, self._tasks)
+        return ConversationList(self._session, self._tasks, self._outbox.writes_to_timeline)
 
     def can(self, to: str | None = None) -> Live[str]:
         """Follows the user's permissions in a conversation, or without one the user's rights."""
@@ -155,7 +156,7 @@ class Chat:
 
     async def enqueue(self, to: str, content: str | SendMessageBody) -> asyncio.Future[Sent]:
         """Returns when the store has the message, also while offline. The future is `send`'s."""
-        return await self._enqueue("send", to, {"to": to, **_fields(content)})
+        return await self._enqueue("send", to, {"to": to, **content_fields(content)})
 
     async def reply(self, message: ContentMessage, content: str | AsyncIterable[str]) -> Sent:
         """Answers a message, in its thread if it has one. Pieces of text make the answer grow."""
@@ -191,7 +192,7 @@ class Chat:
         return self._sealed.has(self.id_of(to)) or await self._tasks.run(ask(self.id_of(to)))
 
     async def edit(self, to: str, seq: int, content: str | SendMessageBody) -> Sent:
-        return await self._revise(to, seq, "edit", _fields(content))
+        return await self._revise(to, seq, "edit", content_fields(content))
 
     async def recall(self, to: str, seq: int) -> Sent:
         return await self._revise(to, seq, "recall", {})
@@ -293,7 +294,3 @@ class Chat:
         self._outbox.abandon(error)
         is_wanted = error.code in ("closed", "logged_out")
         self._set_state(State("closed" if is_wanted else "refused", error))
-
-
-def _fields(content: str | SendMessageBody) -> Mapping[str, object]:
-    return {"text": content} if isinstance(content, str) else content.model_dump(exclude_none=True)

@@ -19,6 +19,10 @@ _REQUESTS = {
     ("PATCH", "/v1/conversations/{conversation}/messages/{seq}"): "revise",
     ("POST", "/v1/conversations/{conversation}/growing"): "grow",
     ("POST", "/v1/conversations/{conversation}/search"): "search",
+    ("PUT", "/v1/conversations/{conversation}/messages/{seq}/annotations/{annotation}"): "annotate",
+    ("PUT", "/v1/conversations/{conversation}/messages/{seq}/vote"): "vote",
+    ("POST", "/v1/conversations/{conversation}/signals"): "signal",
+    ("POST", "/v1/conversations/{conversation}/scheduled"): "schedule",
     ("POST", "/v1/contacts/{name}/{change}"): "change_contact",
     ("POST", "/v1/rooms"): "create_room",
 }

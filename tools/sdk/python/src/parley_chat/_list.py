@@ -1,10 +1,12 @@
 """The user's conversations. The node pushes no row for a new message, so they are counted here."""
 
+from collections.abc import Callable
+
 from . import _limits as limits
 from ._connection import Fields
 from ._errors import ParleyError, RefusedError
 from ._live import Live
-from ._messages import expiry_of, is_never_shown, revised, tombstone
+from ._messages import expiry_of, is_never_shown, revised, seq_before, tombstone
 from ._session import Session
 from ._tasks import Tasks
 from .models import (
@@ -28,7 +30,9 @@ def _with_last(row: Conversation, message: Message) -> Conversation:
 
 
 class ConversationList(Live[Conversation]):
-    def __init__(self, session: Session, tasks: Tasks) -> None:
+    def __init__(self, session: Session, tasks: Tasks,
+                 writes_to_timeline: Callable[[str], bool]) -> None:
+        self._writes_to_timeline = writes_to_timeline
         self._rows: dict[str, Conversation] = {}
         self._doubted: dict[str, int] = {}  # The rows to ask for, with their lowest heads.
         self._missed: dict[str, int] = {}  # The first seq that a row's `last` has not seen.
@@ -54,9 +58,10 @@ class ConversationList(Live[Conversation]):
             self._count(frame.message)
         elif frame.sent and frame.sent.seq:
             key, seq = frame.sent.conversation, frame.sent.seq
-            if (row := self._rows.get(key)) and seq == row.head + 1:  # Writing counts as reading.
-                self._rows[key] = row.model_copy(
-                    update={"head": seq, "read": seq, "unread": 0, "mentions": 0})
+            if (row := self._rows.get(key)) and seq == row.head + 1:
+                row = self._rows[key] = row.model_copy(update={"head": seq})
+                if self._writes_to_timeline(key):  # Otherwise only the node's row can tell.
+                    row.read, row.unread, row.mentions = seq, 0, 0
             self._miss(key, seq)  # The node pushes nothing that this device has written.
 
     def _doubt(self, key: str, head: int) -> None:
@@ -83,14 +88,22 @@ class ConversationList(Live[Conversation]):
 
     def _count(self, message: Message) -> None:
         key, seq = message.conversation, message.seq
+        if message.aside and key not in self._rows:
+            return
         if not (row := self._rows.get(key)) or seq > row.head + 1:
             self._miss(key, seq)
             return
         row = self._rows[key] = _with_last(row, message)
         if seq <= row.head:
             return
-        row.head, row.active = seq, message.time
-        if not isinstance(message, ContentMessage | RevisionMessage):
+        row.head = seq
+        if message.aside:
+            return
+        row.active = message.time
+        if message.apart:
+            if row.hidden:
+                self._doubt(key, seq)
+        elif not isinstance(message, ContentMessage | RevisionMessage):
             self._doubt(key, seq)
         elif message.sender == self._session.identity.user:
             row.read, row.unread, row.mentions = seq, 0, 0
@@ -140,8 +153,11 @@ class ConversationList(Live[Conversation]):
         if not (first := self._missed.pop(key, None)):
             return
         try:
-            page = await self._session.history(
-                key, {"from": first, "back": True, "limit": limits.PAGE})
+            fields = {"from": first, "back": True, "limit": limits.PAGE}
+            page = await self._session.history(key, fields)
+            if page and page.more and all(x.aside for x in page.messages):
+                last = max(first, seq_before(page.messages[0]))
+                page = await self._session.history(key, {**fields, "to": last})
         except ParleyError:
             self._miss(key, first)
             raise

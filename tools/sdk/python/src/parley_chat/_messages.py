@@ -8,13 +8,18 @@ from .models import (
     EventMessage,
     Message,
     RevisionMessage,
+    SendMessageBody,
     TombstoneMessage,
     UnknownMessage,
 )
 
 # The fields that an edit replaces.
 _EDITED = ("text", "file", "location", "kind", "body", "sealed", "mentions", "mention_spans",
-           "data", "interrupted")
+           "data", "interrupted", "summary", "push")
+
+
+def content_fields(content: str | SendMessageBody) -> Mapping[str, object]:
+    return {"text": content} if isinstance(content, str) else content.model_dump(exclude_none=True)
 
 
 def with_current_names(message: ContentMessage | RevisionMessage, names: Mapping[str, str]) -> str:
@@ -31,7 +36,13 @@ def expiry_of(message: Message | None) -> int | None:
 
 
 def is_never_shown(message: Message | None) -> bool:
-    return isinstance(message, EventMessage) and message.event_kind == "members_changed"
+    return bool(message and message.aside) or (
+        isinstance(message, EventMessage) and message.event_kind == "members_changed")
+
+
+def seq_before(message: Message) -> int:
+    """Returns the seq at which reading backwards goes on. It skips a run of records aside."""
+    return message.seq - (message.aside or 1)
 
 
 def tombstone(message: Message, why: str = "recalled", *,
@@ -59,3 +70,21 @@ def revised(target: Message, revision: RevisionMessage) -> Message:
         counts = {**(target.reactions or {}), revision.reaction: revision.count}
         return target.model_copy(update={"reactions": {k: v for k, v in counts.items() if v}})
     return target
+
+
+def tallied(target: Message, event: EventMessage, user: str) -> Message:
+    """Returns the poll after a vote or its end. The event's `chosen` is that of its sender."""
+    if not (isinstance(target, ContentMessage) and (tally := event.tally)):
+        return target
+    if target.tally and target.tally.seq >= tally.seq:
+        return target
+    if event.sender != user:
+        tally = tally.model_copy(update={"chosen": target.tally and target.tally.chosen})
+    return target.model_copy(update={"tally": tally})
+
+
+def with_reply(root: Message, seq: int) -> Message:
+    """Returns the root of a thread after a reply, which history may have counted already."""
+    if not isinstance(root, ContentMessage | TombstoneMessage) or seq <= (root.last_reply or 0):
+        return root
+    return root.model_copy(update={"replies": (root.replies or 0) + 1, "last_reply": seq})

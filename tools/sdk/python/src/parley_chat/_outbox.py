@@ -74,6 +74,12 @@ class Outbox:
         self._pump()
         return outcome
 
+    def writes_to_timeline(self, conversation: str) -> bool:
+        """Tells whether entries wait for the conversation, and none of them can be `apart`."""
+        queue = self._queues.get(conversation)
+        return queue is not None and all(x.request == "send" and not x.fields.get("thread")
+                                         for x in queue.entries.values())
+
     def abandon(self, error: ParleyError) -> None:
         for outcome in self._outcomes.values():
             if not outcome.done():

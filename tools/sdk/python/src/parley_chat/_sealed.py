@@ -12,7 +12,8 @@ from ._store import Store
 from ._tasks import Tasks
 from .models import ContentMessage, EventMessage, Message, RevisionMessage, ServerFrame
 
-_CONTENT = ("text", "file", "location", "kind", "body", "attachments", "data")
+_CONTENT = ("text", "file", "location", "kind", "body", "attachments", "data", "summary", "push",
+            "poll")
 _BEYOND_ALL_EPOCHS = 2**53 - 1
 
 
@@ -20,7 +21,9 @@ def is_plain(request: str, fields: Fields) -> bool:
     """Tells whether a request shows the node what the user writes for a conversation."""
     if request == "change_contact":
         return fields.get("change") == "request" and bool(fields.get("text"))
-    return request in ("send", "revise", "grow", "search") and any(
+    if request in ("vote", "signal", "schedule"):
+        return True
+    return request in ("send", "revise", "grow", "search", "annotate") and any(
         fields.get(x) is not None for x in _CONTENT)
 
 

@@ -54,7 +54,8 @@ class Chat private constructor(
     loaded: Map<String, String>,
     options: ChatOptions,
     login: suspend (String) -> Credentials,
-) : Closeable {
+) : Additions(),
+    Closeable {
     private val tasks = Tasks()
     private val rows = Rows(store, loaded, tasks)
     private val session = Session(url.trimEnd('/'), user, options, rows, login)
@@ -119,12 +120,12 @@ class Chat private constructor(
     val messages: Flow<ContentMessage> = records.filterIsInstance<ContentMessage>().filter { it.sender != user }
 
     /** Every frame, such as typing and receipts. A slow collector loses the oldest. */
-    val frames: SharedFlow<ServerFrame> = received.asSharedFlow()
+    override val frames: SharedFlow<ServerFrame> = received.asSharedFlow()
 
     /** The user's list: pinned conversations first, and then the most recent. */
-    val conversations: Flow<List<Conversation>> = follow { ConversationList(session) }
+    val conversations: Flow<List<Conversation>> = follow { ConversationList(session, outbox::writesToTimeline) }
 
-    /** Returns the last messages, oldest first, with edits, recalls and reactions applied. */
+    /** Returns the last messages, oldest first, with revisions, votes and annotations applied. */
     @JvmOverloads
     fun view(to: String, last: Int = 50): Flow<List<Message>> {
         require(last > 0) { "last must be at least 1, not $last" }
@@ -280,8 +281,7 @@ class Chat private constructor(
         orNull { tasks.call { make().follow { trySend(it) } } }
     }.conflate().distinctUntilChanged()
 
-    private fun fieldsOf(content: SendMessageBody): Fields =
-        parleyJson.encodeToJsonElement(SendMessageBody.serializer(), content).jsonObject
+    override suspend fun ask(name: String, vararg fields: Pair<String, Any?>) = request(name, fields.toMap())
 
     private suspend fun revise(to: String, seq: Long, change: String, fields: Fields): Sent =
         outcomeOf(add("revise", to, fields + mapOf("conversation" to to, "target" to seq, "change" to change)))

@@ -8,7 +8,8 @@ import parley.chat.model.RevisionMessage
 import parley.chat.model.ServerFrame
 
 /** The user's conversations. The node pushes no row for a new message, so they are counted here. */
-internal class ConversationList(session: Session) : Live<Conversation>(session) {
+internal class ConversationList(session: Session, private val writesToTimeline: (String) -> Boolean) :
+    Live<Conversation>(session) {
     private val rows = HashMap<String, Conversation>()
     private val doubted = HashMap<String, Long>() // The rows to ask for, with their lowest heads.
     private val missed = HashMap<String, Long>() // The first seq that a row's `last` has not seen.
@@ -40,7 +41,10 @@ internal class ConversationList(session: Session) : Live<Conversation>(session) 
         }
         frame.message?.let(::count)
         frame.sent?.takeIf { it.seq > 0 }?.run {
-            rows[conversation]?.takeIf { seq == it.head + 1 }?.let { rows[conversation] = it.written(seq) }
+            rows[conversation]?.takeIf { seq == it.head + 1 }?.let {
+                // Only the node's row can tell whether a record that may be apart counts as reading.
+                rows[conversation] = if (writesToTimeline(conversation)) it.written(seq) else it.copy(head = seq)
+            }
             miss(conversation, seq) // The node pushes nothing that this device has written.
         }
     }
@@ -82,7 +86,13 @@ internal class ConversationList(session: Session) : Live<Conversation>(session) 
     private suspend fun catchUp(id: String) {
         val first = missed.remove(id) ?: return
         val page = try {
-            session.history(id, mapOf("from" to first, "back" to true, "limit" to PAGE))
+            val fields: Fields = mapOf("from" to first, "back" to true, "limit" to PAGE)
+            val newest = session.history(id, fields)
+            if (newest != null && newest.more && newest.messages.all { it.aside != null }) {
+                session.history(id, fields + ("to" to maxOf(first, newest.messages.first().seqBefore)))
+            } else {
+                newest
+            }
         } catch (e: ParleyException) {
             miss(id, first)
             throw e
@@ -121,10 +131,15 @@ internal class ConversationList(session: Session) : Live<Conversation>(session) 
     private fun count(message: Message) {
         val id = message.conversation
         val seq = message.seq
+        if (message.aside != null && id !in rows) return
         var row = rows[id]?.takeIf { seq <= it.head + 1 }?.withLast(message) ?: return miss(id, seq)
-        if (seq > row.head) {
+        if (message.aside != null) {
+            row = row.copy(head = maxOf(row.head, seq))
+        } else if (seq > row.head) {
             row = row.copy(head = seq, active = message.time)
-            if (message !is ContentMessage && message !is RevisionMessage) {
+            if (message.apart == true) {
+                if (row.hidden) doubt(id, seq)
+            } else if (message !is ContentMessage && message !is RevisionMessage) {
                 doubt(id, seq)
             } else if (message.sender == session.me.user) {
                 row = row.written(seq)

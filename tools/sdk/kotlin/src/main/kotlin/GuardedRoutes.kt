@@ -12,6 +12,10 @@ private val requestsOfRoutes = mapOf(
     "PATCH /v1/conversations/{conversation}/messages/{seq}" to "revise",
     "POST /v1/conversations/{conversation}/growing" to "grow",
     "POST /v1/conversations/{conversation}/search" to "search",
+    "PUT /v1/conversations/{conversation}/messages/{seq}/annotations/{annotation}" to "annotate",
+    "PUT /v1/conversations/{conversation}/messages/{seq}/vote" to "vote",
+    "POST /v1/conversations/{conversation}/signals" to "signal",
+    "POST /v1/conversations/{conversation}/scheduled" to "schedule",
     "POST /v1/contacts/{name}/{change}" to "change_contact",
     "POST /v1/rooms" to "create_room",
 )

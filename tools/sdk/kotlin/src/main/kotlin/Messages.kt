@@ -1,11 +1,13 @@
 package parley.chat
 
+import kotlinx.serialization.json.jsonObject
 import parley.chat.model.ContentMessage
 import parley.chat.model.EventKind
 import parley.chat.model.EventMessage
 import parley.chat.model.Message
 import parley.chat.model.RevisionKind
 import parley.chat.model.RevisionMessage
+import parley.chat.model.SendMessageBody
 import parley.chat.model.TombstoneMessage
 import parley.chat.model.TombstoneWhy
 
@@ -17,14 +19,28 @@ fun ContentMessage.withCurrentNames(names: Map<String, String>): String =
         if (name.isEmpty()) bytes else bytes.copyOf(span.offset.toInt()) + "@$name".encodeToByteArray() + rest
     }.decodeToString()
 
+internal fun fieldsOf(content: SendMessageBody): Fields =
+    parleyJson.encodeToJsonElement(SendMessageBody.serializer(), content).jsonObject
+
 internal val Message.expiry: Long? get() = (this as? ContentMessage)?.expires ?: (this as? RevisionMessage)?.expires
 
-internal val Message.isNeverShown: Boolean get() = this is EventMessage && eventKind == EventKind.MEMBERS_CHANGED
+internal val Message.isNeverShown: Boolean
+    get() = aside != null || (this is EventMessage && eventKind == EventKind.MEMBERS_CHANGED)
+
+/** The seq at which reading backwards goes on. It skips a run of records aside. */
+internal val Message.seqBefore: Long get() = seq - (aside ?: 1)
+
+internal val Message.replyCount: Long?
+    get() = (this as? ContentMessage)?.replies ?: (this as? TombstoneMessage)?.replies
+
+internal val Message.lastReplySeq: Long?
+    get() = (this as? ContentMessage)?.lastReply ?: (this as? TombstoneMessage)?.lastReply
 
 internal fun Message.erased(why: String = TombstoneWhy.RECALLED, expired: Boolean? = null): Message {
     val root = this as? ContentMessage
     return TombstoneMessage(conversation, seq, ordinal, time, senderId, sender, "tombstone", why)
         .copy(clientId = clientId, expired = expired, replies = root?.replies, lastReply = root?.lastReply)
+        .copy(aside = aside, apart = apart)
 }
 
 /** Returns the message after a revision. Applying a revision again changes nothing. */
@@ -35,9 +51,27 @@ internal fun Message.revised(x: RevisionMessage): Message = when {
         text = x.text, file = x.file, location = x.location, kind = x.kind, body = x.body, sealed = x.sealed,
         replyTo = x.replyTo ?: replyTo, forwarded = x.forwarded ?: forwarded, mentions = x.mentions,
         mentionSpans = x.mentionSpans, data = x.data, interrupted = x.interrupted, edited = x.seq,
+        summary = x.summary, push = x.push,
         attachments = file?.takeIf { x.text != null }?.let(::listOf) ?: attachments, // A caption keeps the file.
     )
     x.change in setOf(RevisionKind.REACT, RevisionKind.UNREACT) && x.reaction != null ->
         copy(reactions = (reactions.orEmpty() + (x.reaction to (x.count ?: 0))).filterValues { it > 0 })
     else -> this
 }
+
+/** Returns the poll after a vote or its end. The event's `chosen` is that of its sender. */
+internal fun Message.tallied(event: EventMessage, user: String): Message {
+    val next = event.tally
+    if (this !is ContentMessage || next == null || next.seq <= (tally?.seq ?: 0)) return this
+    return copy(tally = if (event.sender == user) next else next.copy(chosen = tally?.chosen))
+}
+
+internal fun Message.withReplies(count: Long?, last: Long?): Message = when (this) {
+    is ContentMessage -> copy(replies = count, lastReply = last)
+    is TombstoneMessage -> copy(replies = count, lastReply = last)
+    else -> this
+}
+
+/** Returns the root of a thread after a reply, which history may have counted already. */
+internal fun Message.withReply(reply: Long): Message =
+    if (reply > (lastReplySeq ?: 0)) withReplies((replyCount ?: 0) + 1, reply) else this

@@ -70,6 +70,12 @@ internal class Outbox(
         entries[key]?.takeIf { it.unsent.refusal != null }?.let(::remove)
     }
 
+    /** Tells whether entries wait for the conversation, and none of them can be `apart`. */
+    fun writesToTimeline(conversation: String): Boolean {
+        val waiting = unsent.value.filter { it.conversation == conversation && it.refusal == null }
+        return waiting.isNotEmpty() && waiting.all { it.request == "send" && "thread" !in it.fields }
+    }
+
     fun abandon(error: ParleyException) = outcomes.values.forEach { it.completeExceptionally(error) }
 
     private fun pump() {

@@ -13,14 +13,16 @@ import parley.chat.model.RevisionMessage
 import parley.chat.model.ServerFrame
 
 private const val BEYOND_ALL_EPOCHS = (1L shl 53) - 1
-private val contentFields = listOf("text", "file", "location", "kind", "body", "attachments", "data")
+private val contentFields =
+    listOf("text", "file", "location", "kind", "body", "attachments", "data", "summary", "push", "poll")
 
 private fun JsonObject.textOf(name: String): String? = (this[name] as? JsonPrimitive)?.contentOrNull
 
 /** Tells whether a request shows the node what the user writes for a conversation. */
 internal fun isPlain(request: String, fields: JsonObject): Boolean = when (request) {
     "change_contact" -> fields.textOf("change") == "request" && !fields.textOf("text").isNullOrEmpty()
-    "send", "revise", "grow", "search" -> contentFields.any { it in fields }
+    "vote", "signal", "schedule" -> true
+    "send", "revise", "grow", "search", "annotate" -> contentFields.any { it in fields }
     else -> false
 }
 

@@ -18,7 +18,7 @@ object Node {
     private val ports = HashMap<String, String>()
 
     init {
-        val options = "--listen 127.0.0.1:0 --admin-listen 127.0.0.1:0 --http-listen none --sealed".split(" ")
+        val options = "--listen 127.0.0.1:0 --admin-listen 127.0.0.1:0 --http-listen none --sealed --search".split(" ")
         val process = ProcessBuilder(listOf("$programs/parleyd", "--data-dir", "$folder/data") + options)
             .redirectError(folder.resolve("log")).start()
         Runtime.getRuntime().addShutdownHook(
@@ -58,7 +58,7 @@ object Node {
     private fun addKey(): String {
         val command = listOf("$programs/parleyctl", "--key-file", "$folder/data/admin.key") +
             "--node 127.0.0.1:${ports["parleyctl"]} --timeout 120 --json key add shop test".split(" ") +
-            listOf("send", "rooms", "read", "users", "act", "moderate").map { "--scope=$it" }
+            listOf("send", "rooms", "read", "users", "act", "configure", "moderate").map { "--scope=$it" }
         val output = ProcessBuilder(command).start().inputStream.bufferedReader().readText()
         return Json.parseToJsonElement(output).jsonObject.getValue("key").jsonPrimitive.content
     }

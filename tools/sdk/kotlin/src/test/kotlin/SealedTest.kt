@@ -10,8 +10,11 @@ import org.junit.jupiter.api.assertThrows
 import org.junit.jupiter.api.io.TempDir
 import parley.chat.model.CreateRoomBody
 import parley.chat.model.EditMessageBody
+import parley.chat.model.ScheduleMessageBody
 import parley.chat.model.SearchMessagesBody
 import parley.chat.model.SendMessageBody
+import parley.chat.model.SendSignalBody
+import parley.chat.model.VoteBody
 import java.io.File
 
 /** Tests HTTP routes, uploads and edits in sealed rooms, which the conformance suite lacks. */
@@ -32,6 +35,12 @@ class SealedTest {
             assertRefusedHere { chat.api.editMessage(room, 1, EditMessageBody(text = "needle")) }
             assertRefusedHere { chat.api.searchMessages(room, SearchMessagesBody("needle")) }
             assertRefusedHere { chat.api.growMessage(room, "needle".toRequestBody()) }
+            assertRefusedHere { chat.api.vote(room, 1, VoteBody(listOf(0))) }
+            assertRefusedHere { chat.api.sendSignal(room, SendSignalBody("needle")) }
+            assertRefusedHere { chat.api.scheduleMessage(room, ScheduleMessageBody(1, "needle")) }
+            assertRefusedHere { chat.vote(room, 1, listOf(0)) }
+            assertRefusedHere { chat.signal(room, "needle") }
+            assertRefusedHere { chat.schedule(room, SendMessageBody(text = "needle"), 1) }
             assertRefusedHere { chat.upload(room, "needle".toRequestBody()) }
             assertRefusedHere { chat.edit(room, 1, SendMessageBody(text = "needle")) }
         }
