@@ -96,6 +96,12 @@ void client::make_link(conversation_id room, uint32_t seconds, uint32_t uses,
                        std::move(done));
 }
 
+void client::schedule(wire::schedule what, handler<wire::scheduled> done) {
+  if (what.counter == 0)
+    what.counter = random_number() | 1;
+  request<wire::scheduled>(what, std::move(done));
+}
+
 void client::keys(handler<own_keys> done) {
   engine_->with_keys([done = std::move(done)](sealing::keyring& keys) { keys.own_keys(done); });
 }

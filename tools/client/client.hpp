@@ -463,6 +463,77 @@ public:
     request<wire::change>(what, std::move(done));
   }
 
+  // -- polls, signals, scheduled messages and queries ---------------------------------
+  // These need a node that names wire::feature_additions. A send has `summary`, `push`, `poll` and
+  // `also_in_room` in its wire::content_extra, and wire::list_conversations has `tags` and `title`.
+
+  /// Replaces the user's vote. Options count from 0, and an empty list takes the vote back.
+  void vote(conversation_id in, seq_t seq, std::vector<uint64_t> options,
+            handler<wire::tally> done) {
+    request<wire::tally>(wire::vote{in, seq, std::move(options)}, std::move(done));
+  }
+
+  void end_poll(conversation_id in, seq_t seq, handler<wire::tally> done) {
+    request<wire::tally>(wire::end_poll{in, seq}, std::move(done));
+  }
+
+  /// Lists the voters, with the options that each has `chosen`.
+  void votes(wire::list_reactions what, handler<wire::reactions_page> done) {
+    what.votes = true;
+    request<wire::reactions_page>(what, std::move(done));
+  }
+
+  /// Removes the link preview of an own message.
+  void remove_preview(conversation_id in, seq_t seq, handler<wire::done> done) {
+    request<wire::done>(wire::annotate{in, seq, wire::link_preview}, std::move(done));
+  }
+
+  /// Sends a small event to the members who are online. `data` is a JSON object, or empty.
+  void signal(conversation_id to, std::string_view kind, std::string_view data,
+              handler<wire::done> done) {
+    request<wire::done>(wire::send_signal{to, kind, data}, std::move(done));
+  }
+
+  /// Lets the node send a message later. A repeat with the same `counter` is harmless. If that is
+  /// 0, the client draws one.
+  void schedule(wire::schedule what, handler<wire::scheduled> done);
+
+  /// Cancels a scheduled message, or dismisses one that was refused.
+  void unschedule(conversation_id in, uint64_t id, handler<wire::scheduled> done) {
+    request<wire::scheduled>(wire::unschedule{in, id}, std::move(done));
+  }
+
+  /// Lists the user's messages that wait or were refused, in one conversation or in all.
+  void scheduled(const wire::list_scheduled& what, handler<wire::scheduled_page> done) {
+    request<wire::scheduled_page>(what, std::move(done));
+  }
+
+  /// Lists the messages that have pictures or files, newest first.
+  void files(const wire::list_files& what, handler<wire::found> done) {
+    request<wire::found>(what, std::move(done));
+  }
+
+  /// Sets the bytes of a PNG, JPEG, GIF or WebP as the room's picture. No bytes remove it.
+  void set_picture(conversation_id room, std::string_view bytes, handler<wire::change> done) {
+    request<wire::change>(wire::change_room{room, wire::room_change::picture, bytes},
+                          std::move(done));
+  }
+
+  /// Searches all conversations. The node sees the words, and finds none in sealed ones.
+  void search_all(const wire::search_all& what, handler<wire::found_all> done) {
+    request<wire::found_all>(what, std::move(done));
+  }
+
+  /// Lists the followed threads that have unread replies, in all conversations.
+  void unread_threads(const wire::unread_threads& what, handler<wire::unread_threads_page> done) {
+    request<wire::unread_threads_page>(what, std::move(done));
+  }
+
+  /// Marks all conversations and threads as read.
+  void read_all(handler<wire::done> done) {
+    request<wire::done>(wire::read_all{}, std::move(done));
+  }
+
   // -- sealed conversations ---------------------------------------------------------
   // Once a device has keys, sending, editing and reading work there as anywhere. What cannot be
   // sealed is refused, and never sent plain. These need a node that names wire::feature_sealed.

@@ -267,6 +267,7 @@ private:
   void resume(conversation& c);
   void resume_held();
   std::optional<conversation_id> plain_addressee(const wire::client_body& what);
+  void request_if_supported(const wire::client_body& what, answer_handler done);
   void create_sealed_room(const wire::create_room& what, answer_handler done);
   void ask_unless_sealed(conversation_id id, const wire::client_body& what, answer_handler done);
   void report(const wire::report& what, answer_handler done);

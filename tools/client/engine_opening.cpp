@@ -35,6 +35,7 @@ auto records_in(Body& body) {
   add(std::get_if<wire::history_page>(&body));
   add(std::get_if<wire::versions_page>(&body));
   add(std::get_if<wire::found>(&body));
+  add(std::get_if<wire::found_all>(&body));
   for (auto& row : rows_in(body))
     if (!row.last.empty())
       all.push_back(&row.last);

@@ -61,6 +61,10 @@ void engine::pushed(const wire::server_frame& x, std::string_view bytes) {
     app_.on_can(*can);
   } else if (auto typing = std::get_if<wire::typing>(&x.body)) {
     app_.on_typing(*typing);
+  } else if (auto signal = std::get_if<wire::signal>(&x.body)) {
+    app_.on_signal(*signal);
+  } else if (auto scheduled = std::get_if<wire::scheduled>(&x.body)) {
+    app_.on_scheduled(*scheduled);
   } else if (auto live = std::get_if<wire::live_message>(&x.body)) {
     end_growing(live->what);
     app_.on_live(live->what);

@@ -1,6 +1,7 @@
 #include "tools/client/engine.hpp"
 
 #include "schema/codec.hpp"
+#include "tools/client/additions.hpp"
 #include "tools/client/sealed/content.hpp"
 #include "tools/client/sends.hpp"
 
@@ -59,9 +60,11 @@ bool complete(unsent_content& x, uint64_t counter, const edited_message& edited)
 }
 
 /// Why the content can never go into such a conversation.
-wire::error obstacle(const wire::content& x, bool sealed) {
+wire::error obstacle(const wire::content& x, bool sealed, const engine& node) {
   if (sealed)
     return sealing::check_inner(x);
+  if (has_added_fields(x) && !node.has_feature(wire::feature_additions))
+    return lack_of_additions();
   if (std::ranges::any_of(wire::files_of(x), [](auto& file) { return !file.key.empty(); }))
     return wire::make_error(ec::forbidden, "an encrypted file goes into sealed conversations only");
   return {};
@@ -136,7 +139,7 @@ bool engine::may_leave(conversation& c, const send_queue::message& x) {
     return true;
   auto is_sealed = keys_.is_sealed(c.id);
   auto is_whole = !is_sealed || complete(*what, x.counter, c.edited);
-  if (knows_sealing(c) && obstacle(what->content, is_sealed).code == ec::none) {
+  if (knows_sealing(c) && obstacle(what->content, is_sealed, *this).code == ec::none) {
     if (!is_sealed)
       return true;
     if (auto made =
@@ -170,7 +173,7 @@ void engine::clear_way(conversation& c) {
     return prepared(c, next->counter, lack_of_keys());
   if (is_sealed && !complete(*what, next->counter, c.edited))
     return read_edited(c, next->counter, what->target, !wire::shown_files(what->content).empty());
-  if (auto why = obstacle(what->content, is_sealed); why.code != ec::none)
+  if (auto why = obstacle(what->content, is_sealed, *this); why.code != ec::none)
     return prepared(c, next->counter, why);
   if (!is_sealed)
     return resume(c);
@@ -246,6 +249,8 @@ size_t engine::awaiting_trust() const noexcept {
 // -- requests -------------------------------------------------------------------------
 
 void engine::request(const wire::client_body& what, answer_handler done) {
+  if (options_.log_in && has_added_fields(what) && !has_feature(wire::feature_additions))
+    return request_if_supported(what, std::move(done));
   if (auto words = std::get_if<wire::search>(&what))
     return search(*words, std::move(done));
   auto logs_out = std::holds_alternative<wire::logout>(what);
@@ -266,6 +271,16 @@ void engine::request(const wire::client_body& what, answer_handler done) {
     ask(what, std::move(open));
 }
 
+/// Waits for the first login, before which the node's features are not known.
+void engine::request_if_supported(const wire::client_body& what, answer_handler done) {
+  with_keys([this, kept = wire::encode(wire::client_frame{0, what}),
+             done = std::move(done)](sealing::keyring&) {
+    if (!has_feature(wire::feature_additions))
+      return later({}, [done] { done(lack_of_additions()); });
+    request(wire::decode_client(kept)->body, done);
+  });
+}
+
 /// Returns the conversation for which a request shows the node what the user writes, if it does.
 std::optional<conversation_id> engine::plain_addressee(const wire::client_body& what) {
   auto of = [this](const auto& x) { return x.user.empty() ? x.conversation : chat_with(x.user); };
@@ -273,6 +288,14 @@ std::optional<conversation_id> engine::plain_addressee(const wire::client_body& 
     return of(*x);
   if (auto x = std::get_if<wire::grow>(&what))
     return of(*x);
+  if (auto x = std::get_if<wire::schedule>(&what))
+    return of(*x);
+  if (auto x = std::get_if<wire::vote>(&what))
+    return x->conversation;
+  if (auto x = std::get_if<wire::send_signal>(&what))
+    return x->conversation;
+  if (auto x = std::get_if<wire::annotate>(&what); x && !x->data.empty())
+    return x->conversation;
   if (auto x = std::get_if<wire::revise>(&what);
       x && x->what.kind == wire::revision_kind::edit && x->what.content.as_sealed() == nullptr)
     return wire::conversation_of(what);

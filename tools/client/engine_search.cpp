@@ -45,6 +45,13 @@ struct engine::history_search {
   size_t left = sealing::searched_records; ///< Records that it may still look at.
   std::vector<frame> kept{};               ///< The result points into these.
   marks shown{};
+  user_id sender{};
+  wire::file_filter files = wire::file_filter::none;
+
+  bool matches(user_id author, const wire::content& x) const {
+    return (!sender || sender == author) && wire::has_files(x, files)
+           && wanted.matches(searched_text(x));
+  }
 
   void add_people(const wire::history_page& page) {
     for (auto& person : page.people)
@@ -72,6 +79,9 @@ void engine::search_here(const wire::search& what, const answer_handler& done) {
       search_here(std::get<wire::search>(wire::decode_client(kept)->body), done);
     });
   auto why = check_words(what.text);
+  auto sender = normalize_name(what.sender);
+  if (!what.sender.empty() && !sender)
+    why = wire::make_error(ec::bad_name);
   if (!keys_.is_set_up())
     why = wire::make_error(ec::sealed_only,
                            "a device searches a sealed conversation only after it has got keys");
@@ -79,9 +89,12 @@ void engine::search_here(const wire::search& what, const answer_handler& done) {
     return later({}, [done, why] { done(why); });
   auto limit =
     what.limit == 0 ? limits::found_rows : std::min<size_t>(what.limit, limits::found_rows);
-  search_on(std::make_shared<history_search>(
+  auto begun = std::make_shared<history_search>(
     history_search{search_query{what.text, what.prefix}, limit, what.with, done,
-                   wire::found{what.conversation, {}, what.before}}));
+                   wire::found{what.conversation, {}, what.before}});
+  begun->sender = sender ? user_of(*sender) : user_id{};
+  begun->files = what.files;
+  search_on(begun);
 }
 
 void engine::search_on(const std::shared_ptr<history_search>& x) {
@@ -116,7 +129,7 @@ void engine::search_page(history_search& x, const wire::history_page& page) cons
     --x.left;
     auto content = wire::content_of(*message);
     if (content == nullptr || std::holds_alternative<wire::revision>(message->body)
-        || has_expired(*message) || !x.wanted.matches(searched_text(*content)))
+        || has_expired(*message) || !x.matches(message->sender, *content))
       continue;
     found.records.push_back(x.kept.emplace_back(*at).bytes());
     x.shown[{message->conversation, message->seq}] = protection_of(*message);

@@ -69,7 +69,8 @@ public:
   /// of an earlier one, or a tombstone (wire::message::body). Being
   /// called is the delivery: it is acknowledged afterwards. A sealed message comes decrypted;
   /// `client::protection_of` says how far to believe it. A message that arrives after its
-  /// `expires` comes as a tombstone.
+  /// `expires` comes as a tombstone. Do not show a record with `aside`, and show one with `apart`
+  /// in its thread.
   virtual void on_message(const wire::message&) {}
 
   /// An own message is stored, and stands at this place; or is told in a live room.
@@ -98,6 +99,12 @@ public:
 
   /// Somebody is writing: worth showing for some seconds.
   virtual void on_typing(const wire::typing&) {}
+
+  /// A member or a backend has sent a signal. Nothing stores it.
+  virtual void on_signal(const wire::signal&) {}
+
+  /// A scheduled message of the user has a new state.
+  virtual void on_scheduled(const wire::scheduled&) {}
 
   /// A message has grown by `added`, perhaps one of this client. The first call brings all that
   /// came before.

@@ -154,6 +154,49 @@ BOOST_FIXTURE_TEST_CASE(greetings_and_growing_texts_stay_on_the_device, sealed_c
   node.expect_silence();
 }
 
+wire::content lunch_poll() {
+  return wire::content{{}, "Lunch?"}.with([](wire::content_extra& x) {
+    x.poll = std::make_shared<const wire::poll>(wire::poll{{"pizza", "ramen"}});
+  });
+}
+
+BOOST_FIXTURE_TEST_CASE(additions_that_would_be_plain_stay_on_the_device, sealed_chat) {
+  std::vector<ec> codes;
+  auto note = [&codes](const wire::error& why, auto&) { codes.push_back(why.code); };
+  ada->vote(chat, 1, {0}, note);
+  ada->signal(chat, "secret", {}, note);
+  ada->schedule({{}, "bob", 0, 1, {{}, "secret"}}, note);
+  ada->send(chat, lunch_poll());
+  ada->send(chat, wire::content{{}, "hi"}.with([](auto& x) { x.push.text = "secret"; }));
+  node.run_until("all are refused", [&] {
+    return std::ranges::count(codes, ec::sealed_only) == 3 && ada->unacknowledged() == 0;
+  });
+  BOOST_TEST((refused == ec::sealed_only));
+  node.expect_silence();
+}
+
+BOOST_AUTO_TEST_CASE(the_node_gets_also_in_room_but_no_summary) {
+  auto inner = wire::content{"order", "{}"}.with([](wire::content_extra& x) {
+    x.summary = "secret";
+    x.also_in_room = true;
+  });
+  BOOST_TEST((sealing::check_inner(inner).code == ec::none));
+  auto outer = sealing::around(inner, 1, "body");
+  BOOST_TEST(outer.extra->summary.empty());
+  BOOST_TEST(outer.extra->also_in_room);
+}
+
+BOOST_FIXTURE_TEST_CASE(only_a_node_with_additions_gets_their_fields, keyless_client) {
+  auto code = ec::none;
+  ada->votes({chat, 1}, [&code](const wire::error& why, auto&) { code = why.code; });
+  ada->send(chat, lunch_poll());
+  node.run_until("both are refused", [&] { return code == ec::unsupported && refused == code; });
+  node.welcome.features.push_back(wire::feature_additions);
+  node.let_in({7}, user_of("ada"));
+  ada->send(chat, lunch_poll());
+  BOOST_TEST((node.next<wire::send>().content.as_poll() != nullptr));
+}
+
 BOOST_FIXTURE_TEST_CASE(a_client_that_keeps_no_keys_asks_only_a_node_that_seals, keyless_client) {
   ada->send_to("bob", {{}, "plain"});
   node.answer(node.next<wire::send>().number, wire::sent{chat, 1});

@@ -3,6 +3,7 @@
 #include "schema/client/mentions.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/app_data.hpp"
+#include "schema/limits/additions.hpp"
 #include "schema/limits/apps.hpp"
 #include "schema/limits/files.hpp"
 #include "schema/limits/messages.hpp"
@@ -71,6 +72,7 @@ ec check_composed(const wire::content_extra& x) {
                    unless(std::all_of(x.mentions.begin(), x.mentions.end(), is_name), ec::bad_name),
                    unless(x.forwarded.empty() || is_name(x.forwarded), ec::bad_name),
                    unless(x.attachments.size() <= limits::attachments_per_message, ec::too_large),
+                   check_text(x.summary, limits::summary_bytes),
                    unless(x.data.size() <= limits::data_bytes, ec::too_large),
                    unless(x.data.empty() || wire::is_app_data(x.data), ec::malformed)});
 }
@@ -94,6 +96,8 @@ bool is_sealing_event(const wire::message& x) {
 wire::error check_inner(const wire::content& x) {
   const wire::content_extra nothing;
   auto& extra = x.extra ? *x.extra : nothing;
+  if (extra.poll || !extra.push.empty())
+    return wire::make_error(ec::sealed_only, "a sealed message has no 'poll' and no 'push'");
   auto code = first_of({check_composed(extra), std::visit(thing_check{x}, extra.thing),
                         unless(!x.has_attachments() || x.is_text(), ec::malformed)});
   if (code != ec::none)
@@ -124,6 +128,7 @@ wire::content around(const wire::content& inner, uint64_t epoch, std::string_vie
     extra.thread = inner.extra->thread;
     extra.mention_all = inner.extra->mention_all;
     extra.alert = inner.extra->alert;
+    extra.also_in_room = inner.extra->also_in_room;
   }
   return {{}, {}, std::make_shared<const wire::content_extra>(std::move(extra))};
 }
