@@ -11,7 +11,8 @@ parley_test(checker_test checker*_test.cpp)
 parley_test(histogram_test histogram_test.cpp)
 parley_test(swarm_view_test course_test.cpp page_test.cpp plot_test.cpp progress_test.cpp)
 parley_test(parley_chat_test command_test.cpp completion_test.cpp directory_test.cpp
-  history_reader_test.cpp room_words_test.cpp text_test.cpp time_text_test.cpp trouble_test.cpp)
+  history_reader_test.cpp render_test.cpp room_words_test.cpp text_test.cpp time_text_test.cpp
+  trouble_test.cpp)
 parley_test(actors_lines_test actors_lines_test.cpp)
 parley_test(import_readers_test line_reader_test.cpp loose_time_test.cpp message_ids_test.cpp)
 parley_test(peer_protocols_test peer_protocols_test.cpp)

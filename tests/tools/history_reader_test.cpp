@@ -31,6 +31,7 @@ struct node {
       for (auto seq = begin; seq < begin + count; ++seq) {
         wire::message x;
         x.seq = seq;
+        x.aside = seq > poll && seq < head ? static_cast<uint32_t>(seq - poll) : 0;
         x.body = wire::content{{}, "text"};
         records.push_back(wire::encode_answer(0, x));
       }
@@ -47,6 +48,7 @@ struct node {
     return result;
   }
 
+  seq_t poll = head; ///< The records between this one and the head are aside.
   size_t pages = 0;
   bool has_more = false;
 };
@@ -72,6 +74,16 @@ BOOST_AUTO_TEST_CASE(the_last_messages_are_all_there_in_their_order) {
 
 BOOST_AUTO_TEST_CASE(the_first_messages_are_all_there_in_their_order) {
   BOOST_TEST(read({{}, 11, 0, 40}) == from_to(11, 50));
+}
+
+BOOST_AUTO_TEST_CASE(records_aside_do_not_count) {
+  poll = 10;
+  wire::read_history what{{}, 0, 0, 3};
+  what.back = true;
+  BOOST_TEST(read(what) == (std::vector<seq_t>{9, 10, 100}));
+  BOOST_TEST(pages == 2u);
+  BOOST_TEST(has_more);
+  BOOST_TEST(read({{}, 9, 0, 3}) == (std::vector<seq_t>{9, 10, 100}));
 }
 
 BOOST_AUTO_TEST_CASE(it_ends_where_the_messages_end) {

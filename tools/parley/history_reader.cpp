@@ -15,35 +15,45 @@ std::optional<wire::message> message_in(const frame& record) {
   return x == nullptr ? std::nullopt : std::optional{*x};
 }
 
+/// Returns false if nothing can follow. Backwards it skips a whole run of records aside.
+bool step_past(const wire::message& x, wire::read_history& next) {
+  if (!next.back) {
+    next.from = x.seq + 1;
+    return x.seq != 0;
+  }
+  next.to = x.seq - std::min(x.seq, std::max<seq_t>(x.aside, 1));
+  return next.to != 0 && next.to >= next.from;
+}
+
 } // namespace
 
 wire::read_history history_reader::next() const {
   auto result = next_;
   auto left = wanted_ == 0 ? limits::page_rows : wanted_ - records_.size();
-  result.limit = static_cast<uint32_t>(std::min(left, limits::page_rows));
+  result.limit = static_cast<uint32_t>(std::min(left + skipped_, limits::page_rows));
   return result;
 }
 
 bool history_reader::take(const wire::history_page& page, const judge& protection_of) {
   more_ = page.more && !page.records.empty();
-  std::deque<frame> fresh;
-  std::deque<client::protection> judged;
-  for (auto record : page.records) {
-    auto x = message_in(fresh.emplace_back(record));
-    judged.push_back(x && protection_of ? protection_of(*x) : client::protection::none);
+  auto count = page.records.size();
+  for (size_t i = 0; i < count; ++i) {
+    if (wanted_ != 0 && records_.size() == wanted_) {
+      more_ = true;
+      break;
+    }
+    frame record{page.records[next_.back ? count - 1 - i : i]};
+    auto x = message_in(record);
+    if (i + 1 == count)
+      more_ = more_ && x && step_past(*x, next_);
+    if (x && x->aside != 0) {
+      ++skipped_;
+      continue;
+    }
+    protections_.insert(next_.back ? protections_.begin() : protections_.end(),
+                        x && protection_of ? protection_of(*x) : client::protection::none);
+    records_.insert(next_.back ? records_.begin() : records_.end(), std::move(record));
   }
-  if (!fresh.empty()) {
-    auto edge = message_in(next_.back ? fresh.front() : fresh.back());
-    auto seq = edge ? edge->seq : 0;
-    if (next_.back)
-      next_.to = seq - 1;
-    else
-      next_.from = seq + 1;
-    more_ = more_ && seq != 0 && (!next_.back || seq > 1);
-  }
-  records_.insert(next_.back ? records_.begin() : records_.end(), fresh.begin(), fresh.end());
-  protections_.insert(next_.back ? protections_.begin() : protections_.end(), judged.begin(),
-                      judged.end());
   return more_ && (wanted_ == 0 || records_.size() < wanted_);
 }
 

@@ -11,6 +11,7 @@
 namespace parley::chat {
 
 /// Reads as many messages as are wanted, page by page: a node gives so many bytes at a time.
+/// Records aside are left out, and do not count.
 ///
 ///   next() -> a request -> its answer -> take() -+-> done: records()
 ///     ^                                          |
@@ -48,6 +49,7 @@ private:
   uint32_t wanted_;
   std::deque<frame> records_;
   std::deque<client::protection> protections_; ///< Of these.
+  size_t skipped_ = 0;                         ///< The records aside so far. Pages grow by as many.
   bool more_ = false;
 };
 

@@ -34,7 +34,7 @@ std::string to_text(const wire::message& x);
 /// The same behind a warning, if one is due; or why the message cannot be read.
 std::string to_text(const wire::message& x, client::protection how);
 
-/// Returns false for the event `members_changed`, which people never see.
+/// Returns false for records aside and the event `members_changed`, which people never see.
 bool is_shown(const wire::message& x);
 
 /// Returns the member's role in the app, or else the built-in one.

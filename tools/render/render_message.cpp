@@ -68,8 +68,8 @@ std::string number(seq_t seq) {
 // -- lines --------------------------------------------------------------------------
 
 /// What the lines of this program begin with where others have their texts.
-constexpr std::array own_beginnings{"* ",   "(to #", "(from ",  "[file ",
-                                    "[at ", "(in #", "(@all) ", "(until "};
+constexpr std::array own_beginnings{"* ",    "(to #",   "(from ",  "[file ", "[at ",
+                                    "(in #", "(@all) ", "(until ", "[poll]", "[poll,"};
 
 std::string written(std::string_view body) {
   auto end = body.find_last_not_of("\r\n"); // A line end at the end says nothing.
@@ -101,7 +101,20 @@ struct thing_line {
   }
 };
 
-std::string to_line(const wire::content& x, std::string_view sender) {
+std::string poll_line(const wire::content& x, const wire::tally& tally) {
+  auto& poll = *x.as_poll();
+  auto has_ended = tally.ended || (poll.ends != 0 && poll.ends <= now());
+  auto result = (has_ended ? "[poll, ended] " : "[poll] ") + written(x.body);
+  for (size_t i = 0; i < poll.options.size(); ++i) {
+    result += std::ranges::count(tally.chosen, i) != 0 ? "  [x] " : "  [ ] ";
+    result += printable(poll.options[i]);
+    result += " (" + std::to_string(i < tally.counts.size() ? tally.counts[i] : 0) + ")";
+  }
+  return result;
+}
+
+std::string to_line(const wire::content& x, std::string_view sender,
+                    const wire::tally* tally = nullptr) {
   std::string result;
   if (x.extra) {
     if (x.extra->thread != 0)
@@ -120,9 +133,12 @@ std::string to_line(const wire::content& x, std::string_view sender) {
     if (x.extra->thing.index() != 0)
       return result + std::visit(thing_line{}, x.extra->thing);
   }
+  if (x.as_poll() != nullptr)
+    return result + poll_line(x, tally != nullptr ? *tally : wire::tally{});
   if (x.is_text())
     return result + written(x.body) + (x.is_interrupted() ? " (interrupted)" : "");
-  return result + "[" + printable(x.kind) + ", " + std::to_string(x.body.size()) + " bytes]";
+  result += "[" + printable(x.kind) + ", " + std::to_string(x.body.size()) + " bytes]";
+  return x.extra && !x.extra->summary.empty() ? result + " " + printable(x.extra->summary) : result;
 }
 
 std::string count_of_replies(uint32_t x) {
@@ -169,7 +185,7 @@ struct line_of {
   }
 
   std::string operator()(const wire::revised& x) const {
-    auto result = to_line(x.content, sender);
+    auto result = to_line(x.content, sender, x.tally.get());
     if (x.edited != 0)
       result += " (edited)";
     for (auto& y : x.reactions)
@@ -191,7 +207,7 @@ struct line_of {
 
 bool is_shown(const wire::message& x) {
   auto event = std::get_if<wire::event>(&x.body);
-  return event == nullptr || event->kind != wire::event_kind::members_changed;
+  return x.aside == 0 && (event == nullptr || event->kind != wire::event_kind::members_changed);
 }
 
 std::string to_text(const wire::message& x) {

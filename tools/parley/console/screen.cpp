@@ -131,7 +131,8 @@ void screen::show(const wire::message& x, client::protection how) {
   }
   saw(x.conversation, x.seq);
   auto& read = receipts_[x.conversation][x.sender].read;
-  read = std::max(read, x.seq); // Who answers has read.
+  if (x.aside == 0 && !x.apart)
+    read = std::max(read, x.seq); // Who answers has read.
   if (is_shown(x))
     say(head(x, " #" + std::to_string(x.seq)) + text_of(x, how));
 }
