@@ -321,7 +321,7 @@ void fields::read(std::string_view name, const json_token& x, std::vector<std::s
   else
     read_items(name, x, out);
   for (auto& item : out)
-    if (item.starts_with('@') && name != "tags") // Other lists are of names.
+    if (item.starts_with('@') && name != "tags" && name != "options") // Others have names.
       item.remove_prefix(1);
 }
 
