@@ -1,5 +1,5 @@
 export type { Attachment } from "./api/attachments.js";
-export { Chat, type ListFilter, type ListOptions, type ListTotals } from "./api/chat.js";
+export { Chat, type ListOptions, type ListTotals } from "./api/chat.js";
 export { connect, signIn } from "./api/connect.js";
 export { Conversation, type FilesOptions } from "./api/conversation.js";
 export type { Shown } from "./api/timeline.js";
@@ -13,6 +13,7 @@ export type { Change, Entry, Rows, Store, Table } from "./store/store.js";
 export type { OpenSocket, Socket } from "./wire/connection.js";
 export { ParleyError, type ErrorCode } from "./wire/errors.js";
 export { directId, userId } from "./wire/ids.js";
+export type { ListFilter } from "./wire/list_filter.js";
 export { fromParts, textParts, withCurrentNames, type TextPart } from "./wire/mentions.js";
 export { isSilent } from "./wire/messages.js";
 export type {
@@ -21,4 +22,5 @@ export type {
   Notify, Picture, Place, Presence, Privacy, Profile, Protected, PushApp, PushState, PushTarget, QuietHours, Reactor,
   Readers, Reason, Receipt, Recording, Report, Retention, Revision, Role, RoomInfo, RoomLink, Said, Stored, Thread,
   Thumbnail, Unknown, Unreadable, Visibility,
+  Annotation, FileFilter, FoundPage, MessageFilter, Poll, PushText, Scheduled, Signal, Tally,
 } from "./wire/types.js";

@@ -41,10 +41,10 @@ async function startTlsProxy(): Promise<string> {
 }
 
 suite("the package", () => node.remove().then(() => rmSync(cwd, { recursive: true })), () => {
-  it("is at most 26,100 bytes, minified and compressed", t => {
+  it("is at most 27,600 bytes, minified and compressed", t => {
     const { length } = execFileSync("gzip", ["-9"], { input: bundle("client/src/index.ts", "--minify") });
     t.diagnostic(`${length} bytes`);
-    assert.ok(length <= 26_100);
+    assert.ok(length <= 27_600);
   });
 
   it("has the licence", () => {

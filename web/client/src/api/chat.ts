@@ -22,12 +22,13 @@ import { inPage } from "../util/page.js";
 import { noModule, rethrowRetryable, toError, toProblem, type ParleyError, type Problem } from "../wire/errors.js";
 import { directId, normalize, userId } from "../wire/ids.js";
 import type { ContactChange, ContactList } from "../wire/json.js";
+import { passes, type ListFilter } from "../wire/list_filter.js";
 import { atTime, clientId } from "../wire/messages.js";
 import { marked, notEncrypted, plainAddressee } from "../wire/protection.js";
 import type {
-  Access, Contact, ConversationInfo, Device, Extras, Fields, FileRef, Frame, Happened, HistoryAccess, Invitation,
-  ListPage, Message, OneOf, Presence, Privacy, Profile, PushState, PushTarget, QuietHours, Reason, Receipt, Report,
-  Requests, RoomInfo, Said, Thread, Thumbnail, Unknown,
+  Access, Contact, ConversationInfo, Device, Extras, Fields, FileRef, FoundPage, Frame, Happened, HistoryAccess,
+  Invitation, ListPage, Message, MessageFilter, OneOf, Presence, Privacy, Profile, PushState, PushTarget, QuietHours,
+  Reason, Receipt, Report, Requests, RoomInfo, Said, Scheduled, Signal, Thread, Thumbnail, Unknown,
 } from "../wire/types.js";
 import { Clock } from "./clock.js";
 import { Conversation } from "./conversation.js";
@@ -48,6 +49,9 @@ interface Events {
   presence: Presence;
   receipt: Receipt;
   typing: { conversation: string; user_id: string };
+  signal: Signal;
+  /** A scheduled message of the user has a new state. It is not repeated after a reconnect. */
+  scheduled: Scheduled;
   /** The user has read, followed or unfollowed a thread, on any device. */
   thread: Thread;
   /** The user was invited to a room, or with `until` 0 that is over. */
@@ -71,13 +75,6 @@ interface Events {
   push: Frame;
 }
 
-export interface ListFilter {
-  /** Only rooms with this tag. */
-  tag?: string;
-  /** Only conversations that have unread messages, or are marked as unread. */
-  unread?: boolean;
-}
-
 export type ListTotals = Required<Pick<ListPage, "total" | "unread" | "muted_unread" | "mentions">>;
 
 export interface ListOptions extends ListFilter, Extras {
@@ -88,8 +85,10 @@ export interface ListOptions extends ListFilter, Extras {
 }
 
 /** Pushes that are events of the same name. */
-const pushEvents =
-  ["conversation", "contact", "presence", "receipt", "typing", "thread", "invitation", "logged", "device_added"];
+const pushEvents = [
+  "conversation", "contact", "presence", "receipt", "typing", "thread", "invitation", "logged", "device_added",
+  "signal", "scheduled",
+];
 
 export const storeName = (url: string, user: string): string => `parley ${httpUrl(url)} ${normalize(user)}`;
 
@@ -155,6 +154,7 @@ export class Chat extends Emitter<Events> {
       && this.#onMessage(message, false));
     tabs.on("entry", entry => entry.refused && this.emit("refused", entry));
     tabs.on("info", info => this.conversation(info.conversation).update(info));
+    tabs.on("revised", id => this.conversation(id).views().forEach(view => view.renew()));
     tabs.on("push", push => this.#onPush(push));
     tabs.on("sealed", id => this.conversation(id).markSealed());
     tabs.on("keys", reopen => this.#onKeys(reopen));
@@ -194,7 +194,7 @@ export class Chat extends Emitter<Events> {
 
   /** A page of the user's conversations. Without a connection, the first page comes from the store. */
   async list(options: ListOptions = {}): Promise<Conversation[] & { next?: string }> {
-    const { which = "shown", tag, unread } = options;
+    const { which = "shown" } = options;
     const online = await (this.#wasOffline ? within(listPatience, this.settled()) : this.settled());
     const answer = (online || options.page || this.state.name === "refused")
       && await this.request<ListPage>("conversations", options).catch((error: ParleyError) => {
@@ -203,7 +203,7 @@ export class Chat extends Emitter<Events> {
       });
     const { conversations, next }: ListPage = answer || {
       conversations: (await this.#loadList()).filter(x => which !== (x.hidden ? "shown" : "hidden"))
-        .filter(x => (!tag || x.tags?.includes(tag)) && (!unread || x.unread || x.unread_from))
+        .filter(x => passes(x, options))
         .sort((a, b) => +b.pinned - +a.pinned || b.active - a.active).slice(0, options.limit),
     };
     if (answer && options.with?.includes("data"))
@@ -221,6 +221,29 @@ export class Chat extends Emitter<Events> {
   /** The number that notifications put on the app's icon. It is 0 while the user has no push token. */
   async badge(): Promise<number> {
     return (await this.request<ListPage>("conversations", { limit: 1 })).badge ?? 0;
+  }
+
+  /** Marks all conversations and threads as read. */
+  async readAll(): Promise<void> {
+    await this.request("read_all");
+  }
+
+  /**
+   * Searches all conversations, the most recently active first. `next` is the `page` of the next call. The node sees
+   * `text`, and finds no words in sealed conversations. With `files`, `text` may be empty.
+   */
+  search(text: string, options?: MessageFilter & { prefix?: boolean; page?: string }): Promise<FoundPage<string>> {
+    return this.request("search_all", { text, ...options });
+  }
+
+  /** The threads with unread replies that the user follows, in all conversations. */
+  unreadThreads(): Promise<Thread[]> {
+    return this.pages("unread_threads", "threads", {});
+  }
+
+  /** The user's scheduled messages that wait or were refused, in all conversations. */
+  scheduled(): Promise<Scheduled[]> {
+    return this.pages("list_scheduled", "scheduled", {});
   }
 
   /** The rooms in the user's directory in whose titles each word of `prefix` begins a word. */
@@ -541,6 +564,8 @@ export class Chat extends Emitter<Events> {
       this.conversation(value.conversation).receipt(value);
     } else if (member === "typing") {
       void this.conversation(value.conversation).typed(value.user_id);
+    } else if (member === "signal" || member === "scheduled") {
+      this.conversation(value.conversation).emit(member, value);
     } else if (member === "hidden") {
       this.conversation(value.conversation).views().forEach(view => view.erase(value.seqs, "hidden"));
     } else if (member === "can" && value.conversation) { // Its list ignores the user's rights.

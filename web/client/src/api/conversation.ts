@@ -1,21 +1,24 @@
 // One direct chat or room: its row of the list, its views, and what a user can do in it.
 
+import { toBase64 } from "../capnp/base64.js";
 import { hasContent } from "../device/sender.js";
 import type { NamedBlob, UploadOptions } from "../files/upload.js";
 import { maxLiveMessages, maxMembersWithReceipts } from "../limits.js";
 import type { Entry } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
-import { noModule, rethrowRetryable, type ParleyError } from "../wire/errors.js";
+import { noModule, rethrowRetryable, toProblem, type ParleyError } from "../wire/errors.js";
 import { normalize, userId } from "../wire/ids.js";
 import type { Answers, MemberList } from "../wire/json.js";
 import {
-  asStored, atTime, bodyOf, changesPast, changesPermissions, clientId, expiryOf, hidesMembers, lastingOf, referencesOf,
+  asStored, atTime, bodyOf, changesPast, changesPermissions, clientId, expiryOf, hidesMembers, isOnlyForThread,
+  lastingOf, referencesOf,
 } from "../wire/messages.js";
-import { marked } from "../wire/protection.js";
+import { marked, notEncrypted, plainField } from "../wire/protection.js";
 import type {
-  Ban, Content, ConversationInfo, Data, Extras, Happened, Invitation, ListRow, Member, Message, Notify, OneOf, Profile,
-  Reactor, Readers, Reason, Receipt, Requests, Role, RoomLink, Said, Stored, Thread, Unknown,
+  Ban, Content, ConversationInfo, Data, Extras, FoundPage, Happened, Invitation, ListRow, Member, Message,
+  MessageFilter, Notify, OneOf, Reactor, Readers, Reason, Receipt, Requests, Role, RoomLink, Said, Scheduled, Signal,
+  Stored, Tally, Thread, Unknown,
 } from "../wire/types.js";
 import { takeOver, uploadAll, type Attachment, type Progress } from "./attachments.js";
 import type { ChatServices } from "./contract.js";
@@ -27,6 +30,9 @@ interface ConversationEvents {
   /** The name of a member who is writing. */
   typing: string;
   receipt: Receipt;
+  signal: Signal;
+  /** A scheduled message of the user has a new state. */
+  scheduled: Scheduled;
   can: Conversation["can"];
   change: Conversation;
   /** Members, roles or permissions may have changed, and perhaps no message of a view shows that. */
@@ -50,6 +56,8 @@ export class Conversation extends Emitter<ConversationEvents> {
   declare peer: string | undefined;
   /** Whether its messages are encrypted end to end. It never becomes false again. */
   sealed = false;
+  /** Whether new replies stand only in their threads. It loads with the view of a thread. */
+  threadsApart = false;
   /** How far the other members are, by user id. */
   readonly receipts = new Map<string, Receipt>();
   /** @internal By user id. */
@@ -143,20 +151,21 @@ export class Conversation extends Emitter<ConversationEvents> {
   async sendFiles(files: (NamedBlob | Attachment)[], options: FilesOptions = {}): Promise<Stored> {
     const all = files.map(file => "file" in file ? file : { file });
     const attachments = await uploadAll(this.#chat, all, await this.#idUnlessSealed(), options);
-    return this.send({ ...referencesOf(options), ...lastingOf(options), text: options.text, attachments });
+    const { text, poll } = options;
+    return this.send({ ...referencesOf(options), ...lastingOf(options), text, poll, attachments });
   }
 
-  /** Sends a message to another conversation, without its `data`. `forwarded` marks it with this user's name. */
+  /** Sends a message to another conversation, without its `data` and `poll`. `forwarded` has this user's name. */
   async forward(message: Said, to: Conversation): Promise<Stored> {
     const { file, ...body } = bodyOf(message);
     const files = file ? [file] : message.attachments;
     const attachments = files && await takeOver(this.#chat, message, files, await to.#idUnlessSealed());
-    return to.send({ ...body, attachments, forwarded: this.#chat.user });
+    return to.send({ ...body, attachments, summary: message.summary, forwarded: this.#chat.user });
   }
 
   /**
    * Keeps `mentions` and `data` of a message that is in a view, unless `what` has them or `mention_spans`. Any message
-   * keeps its files, its quote, `forwarded`, its thread, `mention_all` and `alert`.
+   * keeps its files, its quote, `forwarded`, its thread, `mention_all`, `alert` and annotations, but not its `summary`.
    */
   edit(seq: number, what: string | Content): Promise<Stored> {
     const original = [...this.views().flatMap(view => view.get()), this.last].find(x => x?.seq === seq);
@@ -164,8 +173,10 @@ export class Conversation extends Emitter<ConversationEvents> {
     // A node takes an empty text only beside attachments.
     const attachments = content.text === "" ? (original as Said | undefined)?.attachments : undefined;
     const kept = { ...referencesOf(original ?? {}), ...content.mention_spans && { mentions: undefined } };
-    return this.#enqueue("revise",
-      { target: seq, change: "edit", attachments, ...kept, mention_spans: undefined, ...content });
+    return this.#enqueue("revise", {
+      target: seq, change: "edit", attachments, ...kept, mention_spans: undefined, summary: undefined, push: undefined,
+      ...content,
+    });
   }
 
   /** Deletes a message for everybody, also after leaving or blocking. The `seq` of the result is 0 then. */
@@ -215,9 +226,23 @@ export class Conversation extends Emitter<ConversationEvents> {
    * Newest first. `next` is the `before` of the next page, and an empty page may have one. With `prefix` the last word
    * may be the beginning of one. A sealed conversation is searched on this device.
    */
-  search(text: string, before = 0,
-    options?: Extras & { prefix?: boolean }): Promise<{ messages: Message[]; next?: number; people?: Profile[] }> {
+  search(text: string, before = 0, options?: MessageFilter & { prefix?: boolean }): Promise<FoundPage<number>> {
     return this.#request("search", { text, before, ...options });
+  }
+
+  /** The messages with pictures or files, newest first. `next` is the `before` of the next page. */
+  files(options?: MessageFilter & { before?: number }): Promise<FoundPage<number>> {
+    return this.#request("files", { ...options });
+  }
+
+  /** Removes the link preview of a message of the user. */
+  async removePreview(seq: number): Promise<void> {
+    await this.#request("annotate", { seq, annotation: "preview" });
+  }
+
+  /** Sends a small event to the members who are online. It is never stored, and may be lost. */
+  async signal(kind: string, data?: Data): Promise<void> {
+    await this.#request("signal", { kind, data });
   }
 
   /** The message as it was sent, then its edits. */
@@ -248,13 +273,47 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   /** New messages disappear after so many seconds, or with 0 stay: all in a room, the user's own in a direct chat. */
   async setDisappearing(seconds: number): Promise<void> {
-    await this.#chat.request("set_disappearing", { to: this.peer ? `@${this.peer}` : this.id, seconds });
+    await this.#chat.request("set_disappearing", { to: this.#address, seconds });
   }
 
   /** The seconds after which the user's new messages disappear; 0 if they stay. */
   async disappearing(): Promise<number> {
     const page = await this.#chat.request("members", { room: this.id, limit: 1 }).catch(rethrowRetryable);
     return page?.disappearing ?? 0;
+  }
+
+  // -- polls -------------------------------------------------------------------------------------
+
+  /** Replaces the user's vote by these positions of options. An empty list takes it back. */
+  async vote(seq: number, options: number[]): Promise<Tally> {
+    return this.#showTally(seq, await this.#request("vote", { seq, options }));
+  }
+
+  async endPoll(seq: number): Promise<Tally> {
+    return this.#showTally(seq, await this.#request("end_poll", { seq }));
+  }
+
+  /** Lists the users who have voted, with the options that they have `chosen`. */
+  votes(seq: number): Promise<Reactor[]> {
+    return this.#chat.pages("reactions", "reactions", { conversation: this.id, seq, votes: true });
+  }
+
+  // -- scheduled messages ------------------------------------------------------------------------
+
+  /** Lets the node send a message later. A number is in microseconds since 1970. It does not use the outbox. */
+  schedule(what: string | Content, at: Date | number): Promise<Scheduled> {
+    return this.#chat.request("schedule",
+      { ...toContent(what), to: this.#address, at: typeof at === "number" ? at : at.getTime() * 1000 });
+  }
+
+  /** Cancels a scheduled message, or dismisses one that was refused. */
+  unschedule(scheduled: string): Promise<Scheduled> {
+    return this.#request("unschedule", { scheduled });
+  }
+
+  /** The user's scheduled messages here that wait or were refused. */
+  scheduled(): Promise<Scheduled[]> {
+    return this.#chat.pages("list_scheduled", "scheduled", { conversation: this.id });
   }
 
   // -- threads -----------------------------------------------------------------------------------
@@ -301,6 +360,12 @@ export class Conversation extends Emitter<ConversationEvents> {
    */
   changeRoom(what: OneOf<Omit<Requests["change_room"], "room">>): Promise<void> {
     return this.#manage("change_room", undefined, what);
+  }
+
+  /** Takes a PNG, JPEG, GIF or WebP of up to 40 KiB, which is never sealed. Without one it removes the picture. */
+  async setPicture(picture: Blob | Uint8Array = new Uint8Array()): Promise<void> {
+    const bytes = "arrayBuffer" in picture ? new Uint8Array(await picture.arrayBuffer()) : picture;
+    await this.changeRoom({ picture: toBase64(bytes) });
   }
 
   changeMembers(members: string[], what: { role: Role } | { app_role: string } | { muted_until: number | "forever" }
@@ -435,7 +500,9 @@ export class Conversation extends Emitter<ConversationEvents> {
         void this.renewMembers();
       else if (this.views()[0] && changesPermissions(message, this.#chat.user))
         void this.loadMembers();
-      if (message.type !== "event") // Writing counts as reading.
+      if (message.type === "message" && !message.unreadable && isOnlyForThread(message))
+        this.threadsApart = !!message.apart;
+      if (message.type !== "event" && !message.aside && !message.apart) // Writing counts as reading.
         this.receipt({ user_id, delivered: seq, read: seq });
     } else if (message.type === "revision") { // A recall that lies outside the user's stay.
       this.views().forEach(view => view.erase([message.target], "recalled"));
@@ -489,6 +556,15 @@ export class Conversation extends Emitter<ConversationEvents> {
     }
   }
 
+  /** @internal */
+  async loadThreadsApart(): Promise<void> {
+    const room = !this.peer && await this.#chat.request("get_room", { room: this.id }).catch(ignore);
+    if (room && !!room.threads_apart !== this.threadsApart) {
+      this.threadsApart = !this.threadsApart;
+      this.changed();
+    }
+  }
+
   /** @internal The user may have come or gone too, and may then read more or less of the past. */
   async renewMembers(): Promise<void> {
     this.emit("members", undefined);
@@ -504,6 +580,16 @@ export class Conversation extends Emitter<ConversationEvents> {
     return (await this.#request("history", { from: seq, to: seq, shared: true })).messages[0];
   }
 
+  /** A direct chat that does not exist yet has to be named by its user. */
+  get #address(): string {
+    return this.peer ? `@${this.peer}` : this.id;
+  }
+
+  #showTally(seq: number, tally: Tally): Tally {
+    this.views().forEach(view => view.setTally(seq, tally));
+    return tally;
+  }
+
   #announce(): void {
     this.emit("change", this);
     this.#chat.emit("change", this);
@@ -517,10 +603,12 @@ export class Conversation extends Emitter<ConversationEvents> {
     if (normalize(fields.forwarded ?? "") !== this.#chat.user) // The node drops it, so the views must not show it.
       fields = { ...fields, forwarded: undefined };
     const { sealing } = this.#chat;
+    const plain = this.sealed && plainField(fields); // A leading tab of an earlier release would drop the field.
     return this.#chat.outbox.add({
       conversation: this.id, peer: this.peer, member, fields,
       ...sealing && (this.sealed || !this.info) && { guarded: true },
       ...!sealing && this.sealed && hasContent({ member, fields }) && { refused: noModule },
+      ...plain && { refused: toProblem(notEncrypted(plain)) },
     });
   }
 

@@ -47,7 +47,8 @@ export class RoomData {
   add(x: Message): void {
     const { user } = this.#chat;
     if (changesPast(x, user) || hidesMembers(x)
-      || (x.type === "event" && x.event_kind === "data_changed" && (!x.members[0] || x.members.includes(user)))) {
+      || (x.type === "event" && x.event_kind === "data_changed" && !x.aside
+        && (!x.members[0] || x.members.includes(user)))) {
       this.#changedAt = x.seq;
       this.refresh();
     }

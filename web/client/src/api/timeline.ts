@@ -2,7 +2,7 @@
 
 import type { ErrorCode, Problem } from "../wire/errors.js";
 import { atTime, expiryOf, hidesMembers, revised } from "../wire/messages.js";
-import type { Gone, Message, Revision, Said } from "../wire/types.js";
+import type { Gone, Happened, Message, Revision, Said } from "../wire/types.js";
 
 export type Shown = Exclude<Message, Revision> & {
   /** Unique in its view. */
@@ -25,7 +25,13 @@ export function currentMessages(records: Map<number, Message>, from: number, use
   const all = [...records.values()].filter(x => x.seq >= from && !hidesMembers(x)).sort((a, b) => a.seq - b.seq);
   const recalledReactions = new Set(all.map(x => x.type === "revision" && x.message && x.target));
   for (const x of all.filter(x => !recalledReactions.has(x.seq)))
-    if (x.type === "revision" && x.message) { // The counts so far are wrong. The view loads the message again.
+    if (x.aside) {
+      const { target: seq, tally } = x as Happened;
+      const target = messages.get(seq!);
+      if (tally && target?.type === "message" && tally.seq > (target.tally?.seq ?? 0))
+        messages.set(seq!,
+          { ...target, tally: { ...tally, chosen: (x.sender === user ? tally : target.tally)?.chosen } });
+    } else if (x.type === "revision" && x.message) { // The counts so far are wrong. The view loads the message again.
       const target = messages.get(x.message);
       if (target?.type === "message")
         messages.set(x.message, { ...target, reactions: (records.get(x.message) as Said).reactions });
@@ -37,7 +43,7 @@ export function currentMessages(records: Map<number, Message>, from: number, use
       if (target)
         messages.set(x.target,
           { ...x.seq <= (asOf?.get(records.get(x.target)!) ?? 0) ? target : revised(target, x), reacted });
-    } else if (x.type !== "tombstone" || !x.ordinal || x.ordinal !== records.get(x.seq - 1)?.ordinal) {
+    } else if (x.type !== "tombstone" || x.apart || !x.ordinal || x.ordinal !== records.get(x.seq - 1)?.ordinal) {
       messages.set(x.seq, x); // A tombstone that does not raise the ordinal was an edit of a recalled message.
     }
   for (const x of messages.values()) { // A root of history has counted the replies up to its `last_reply`.

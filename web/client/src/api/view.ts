@@ -6,9 +6,11 @@ import { messageOf } from "../device/sender.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { rethrowRetryable, toError, type Problem } from "../wire/errors.js";
-import { clientId, expiryOf, tombstone } from "../wire/messages.js";
+import { clientId, expiryOf, isOnlyForThread, tombstone } from "../wire/messages.js";
 import { marked } from "../wire/protection.js";
-import type { ConversationInfo, Extras, Gone, HistoryPage, Message, Receipt, Revision, Said } from "../wire/types.js";
+import type {
+  ConversationInfo, Extras, Gone, HistoryPage, Message, Receipt, Revision, Said, Tally,
+} from "../wire/types.js";
 import type { ChatServices } from "./contract.js";
 import { currentMessages, eraseExpired, type Shown } from "./timeline.js";
 
@@ -28,6 +30,7 @@ interface ViewedConversation {
   readonly id: string;
   readonly info: ConversationInfo | undefined;
   readonly sealed: boolean;
+  readonly threadsApart: boolean;
   readonly can: readonly string[] | undefined;
   readonly receipts: ReadonlyMap<string, Receipt>;
   readonly names: Map<string, string>;
@@ -35,6 +38,7 @@ interface ViewedConversation {
   readonly subscriptions: Map<unknown, View>;
   load(seq: number): Promise<Message | undefined>;
   loadMembers(): Promise<void>;
+  loadThreadsApart(): Promise<void>;
 }
 
 /** All records from seq `first` to `last`. */
@@ -136,8 +140,8 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   /** Loads later messages. False: the view is at the end now, or there is no connection. */
   newer(): Promise<boolean> {
     return this.#inTurn(async online => {
-      if (online && !this.atEnd)
-        await this.#readForward(this.#to + 1, Infinity, this.#pageSize);
+      if (online)
+        await this.#extendTo(this.#to + 1);
       return online && !this.atEnd;
     });
   }
@@ -191,8 +195,28 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     this.#asked.clear();
     return this.#inTurn(async online => {
       if (online)
-        await Promise.all([this.atEnd ? this.#readEnd() : this.#readAgain(), this.#conversation.loadMembers()]);
+        await Promise.all([this.atEnd ? this.#readEnd() : this.#readAgain(), this.#conversation.loadMembers(),
+          this.#thread && this.#conversation.loadThreadsApart()]);
     }).catch(ignore);
+  }
+
+  /** @internal Messages have changed while the device was away. At the end, `load` reads only the last page again. */
+  renew(): void {
+    this.#inTurn(async online => {
+      if (online && this.atEnd && this.#confirmed && this.#records.size > this.#pageSize)
+        await this.#readAgain();
+    }).catch(ignore);
+  }
+
+  /** @internal Takes the answer to a vote, which may come before its event. */
+  setTally(seq: number, tally: Tally): void {
+    const poll = this.#records.get(seq);
+    if (poll?.type === "message" && tally.seq > (poll.tally?.seq ?? 0)) {
+      const counted = { ...poll, tally };
+      this.#put(counted);
+      this.#asOf.set(counted, this.#asOf.get(poll) ?? 0);
+      this.changed();
+    }
   }
 
   /** @internal The user may read more or less of the past now, so the window is read anew at about its size. */
@@ -221,7 +245,10 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     if (this.#isElsewhere(message) || (!this.#loads && !this.#concerns(message))) // A load may move the window.
       return;
     this.#keep(message);
-    this.#loadPeople(message);
+    if (message.type === "event" && message.annotation)
+      this.#loadAnnotations(message.target!, message.seq).catch(ignore);
+    if (!message.aside)
+      this.#loadPeople(message);
   }
 
   /** @internal */
@@ -279,9 +306,14 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     this.changed();
   }
 
-  /** Whether this is a view of a thread, and the record is no reply in it and no revision. */
+  /** Whether this is a view of a thread, and the record is no reply in it and changes no message. */
   #isElsewhere(x: Message): boolean {
-    return !!this.#thread && x.type !== "revision" && (x as Said).thread !== this.#thread;
+    return !!this.#thread && x.type !== "revision" && !x.aside && (x as Said).thread !== this.#thread;
+  }
+
+  /** A reply that is apart counts on its root, but only its thread shows it. */
+  #messagesFrom(seq: number): Message[] {
+    return currentMessages(this.#records, seq, this.#chat.user, this.#asOf).filter(x => this.#thread || !x.apart);
   }
 
   /** A record behind the window matters only if it revises or answers a message in the window. */
@@ -319,6 +351,22 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     });
   }
 
+  /** Waits for running loads, which may bring the message as it was before the event. One read serves a burst. */
+  #loadAnnotations(seq: number, event: number): Promise<void> {
+    return this.#inTurn(async online => {
+      const held = this.#records.get(seq);
+      if (!online || held?.type !== "message" || seq < this.#from || (this.#asOf.get(held) ?? 0) >= event)
+        return;
+      const asOf = Math.max(event, this.#conversation.info?.head ?? 0);
+      const message = await this.#conversation.load(seq);
+      if (message && this.#records.get(seq)?.type === "message") {
+        this.#put(message);
+        this.#asOf.set(message, asOf);
+        this.changed();
+      }
+    });
+  }
+
   async #showCachedEnd(): Promise<void> {
     const cached = await this.#chat.store.read("messages", this.#conversation.id);
     await this.#chat.clock.loaded;
@@ -331,7 +379,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
 
   /** Shows one more page of the records before a seq. Returns whether there are more. */
   #showCached(before: number): boolean {
-    const earlier = currentMessages(this.#records, 0).filter(x => x.seq < before);
+    const earlier = this.#messagesFrom(0).filter(x => x.seq < before);
     this.#from = earlier.slice(-this.#pageSize)[0]?.seq ?? this.#from;
     this.#complete = 0;
     this.#confirmed = false;
@@ -339,10 +387,20 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     return earlier.length > this.#pageSize;
   }
 
-  /** A page may hold few messages and many revisions. */
+  /** A page may hold few messages and many revisions. Pages grow within a run of records that are not shown. */
   async #extend(count: number): Promise<void> {
-    while (this.#more && this.get().length < count)
-      await this.#read(this.#complete && this.#from - 1, this.#pageSize);
+    for (let limit = this.#pageSize; this.#more && this.get().length < count;) {
+      const { length } = this.get();
+      await this.#read(this.#complete && this.#from - 1, limit);
+      const { aside, apart } = this.#records.get(this.#from) ?? {};
+      limit = (aside || apart) && this.get().length === length ? 2 * limit : this.#pageSize;
+    }
+  }
+
+  /** Reads forward until the view shows a message at or behind a seq. */
+  async #extendTo(seq: number): Promise<void> {
+    for (let limit = this.#pageSize; !this.atEnd && (this.get().at(-1)?.seq ?? 0) < seq; limit *= 2)
+      await this.#readForward(this.#to + 1, Infinity, limit);
   }
 
   async #readEnd(count = this.#pageSize): Promise<void> {
@@ -373,9 +431,9 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     return page.last;
   }
 
-  /** Brings a window that is not at the end up to date. */
+  /** Brings the whole window up to date. */
   async #readAgain(): Promise<void> {
-    for (let seq = Math.max(this.#from, 1); seq <= this.#to;)
+    for (let seq = Math.max(this.#from, 1); seq <= this.#to && seq < Infinity;)
       seq = await this.#readForward(seq, this.#to, maxPage) + 1;
   }
 
@@ -393,6 +451,8 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     this.#complete = 0;
     this.#take(earlier);
     this.#take(later);
+    await this.#extendTo(seq);
+    await this.#extend(1);
   }
 
   /** Undefined if the chat has ended. A direct chat that does not exist yet is empty. */
@@ -428,7 +488,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     const author = { sender: this.#chat.user, sender_id: this.#chat.userId };
     const others = [...this.#conversation.receipts.values()];
     const stored = [
-      ...currentMessages(this.#records, this.#from, this.#chat.user, this.#asOf).filter(x => x.seq <= this.#to),
+      ...this.#messagesFrom(this.#from).filter(x => x.seq <= this.#to),
       ...this.atEnd && !this.#thread ? this.#conversation.live.values() : [],
     ].sort((a, b) => a.time - b.time);
     const rows = stored.map(message => {
@@ -445,7 +505,8 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     for (const entry of inSendingOrder(this.atEnd ? [...this.#chat.outbox.entries.values()] : [])) {
       const { key, refused, delayed } = entry;
       if (entry.conversation === this.#conversation.id && entry.member === "send" && !arrived.has(clientId(entry))
-        && (!this.#thread || entry.fields.thread === this.#thread))
+        && (this.#thread ? entry.fields.thread === this.#thread
+          : !(this.#conversation.threadsApart && isOnlyForThread(entry.fields))))
         rows.push({ ...messageOf(entry, author), key, waiting: { key, refused, delayed } } as Shown);
     }
     return rows;

@@ -53,6 +53,10 @@ export const shapes: Record<string, (x: never, out: Output) => object | undefine
   AvatarAddress: (x: schema.ServerFrame_UserProfile | schema.ServerFrame_User, out) =>
     ({ avatar_url: "user" in x ? out.links?.avatar(x) : undefined }),
 
+  // The message around an annotation adds its address.
+  PictureAddress: (x: schema.Annotation | schema.ServerFrame_Conversation | schema.ServerFrame_RoomsPage_Room, out) =>
+    "seq" in x || !x.picture ? {} : { picture_url: out.links?.picture("id" in x ? x.id : x.room, x.picture) },
+
   // The message around the file adds its address.
   FileAddress: () => ({}),
 

@@ -39,14 +39,22 @@ export class Links {
   file({ conversation, seq, revised }: Message, index = 0): string {
     if (revised?.edited && !revised.content.composed?.attachments.length)
       seq = revised.edited;
-    return `/v1/conversations/${idToHex(conversation)}/messages/${seq}/file?ticket=${this.#ticket(conversation, seq)}`
-      + (index ? `&index=${index}` : "");
+    return this.#ofRecord(conversation, seq) + (index ? `&index=${index}` : "");
+  }
+
+  /** The picture of a message's link preview, or with a room's `picture` as the seq that of the room. */
+  picture(conversation: Id, seq: bigint): string {
+    return `${this.#ofRecord(conversation, seq)}&picture=true`;
   }
 
   /** Undefined unless the avatar is an uploaded file. */
   avatar({ user, name, profile }: ServerFrame_UserProfile): string | undefined {
     const version = /^file:([\da-fA-F]{64})$/.exec(profile.avatar)?.[1]!.slice(0, 16);
     return version && `/v1/users/@${name}/avatar?v=${version}&ticket=${this.#ticket(user, 1n)}`;
+  }
+
+  #ofRecord(conversation: Id, seq: bigint): string {
+    return `/v1/conversations/${idToHex(conversation)}/messages/${seq}/file?ticket=${this.#ticket(conversation, seq)}`;
   }
 
   #ticket(id: Id, seq: bigint): string {

@@ -6,7 +6,8 @@ import { fromParts, textParts } from "../wire/mentions.js";
 import { hex64 } from "./hex.js";
 import type { Links } from "./links.js";
 import {
-  Content_File, Content_Location, Content_Sealed, Event, Tombstone, type Content, type Message, type Revision,
+  Annotation, Content_File, Content_Location, Content_Poll, Content_PushText, Content_Sealed, Event, Tally, Tombstone,
+  type Content, type Message, type Revision,
 } from "./schema.js";
 
 /** What forms and shapes take from the code that calls them. */
@@ -51,6 +52,7 @@ function fields(x: Content, message: Message, out: Output): object {
   if (composed) {
     const { reply_to, mentions, forwarded, data, attachments, fallback, thread, mention_all, expires, alert } =
       composed;
+    const { summary, push, poll, also_in_room } = composed;
     return {
       ...fields(composed.content, message, out),
       reply_to: optional(reply_to), mentions: optional(mentions), forwarded: optional(forwarded),
@@ -58,6 +60,9 @@ function fields(x: Content, message: Message, out: Output): object {
       attachments: optional(attachments)?.map((y, i) => linkedFile(y, out.links?.file(message, i), out)),
       fallback: optional(fallback), thread: optional(thread), mention_all: optional(mention_all),
       expires: optional(expires), alert: alert === "normal" ? undefined : alert,
+      summary: optional(summary), also_in_room: optional(also_in_room),
+      push: push.title || push.text || push.sound ? out.struct(Content_PushText, push) : undefined,
+      poll: optional(poll.options) && out.struct(Content_Poll, poll),
     };
   }
   if (file)
@@ -91,12 +96,15 @@ function body(x: Message, out: Output): object {
     return { type: "tombstone", ...out.struct(Tombstone, x.tombstone) };
   if (!x.revised)
     return unknown;
-  const { edited, reactions, replies, last_reply } = x.revised;
+  const { edited, reactions, replies, last_reply, annotations, tally } = x.revised;
   const records = reactions.filter(y => y.record).map(y => [y.what, Number(y.record)] as const);
   return {
     ...content(x.revised.content, x, out), edited: optional(edited), ...replies && { replies, last_reply },
     reactions: optional(reactions) && Object.fromEntries(reactions.map(({ what, count }) => [what, count])),
     reaction_records: optional(records) && Object.fromEntries(records),
+    annotations: optional(annotations)?.map(y =>
+      ({ ...out.struct(Annotation, y), ...y.picture && { picture_url: out.links?.picture(x.conversation, x.seq) } })),
+    tally: optional(tally.counts) && out.struct(Tally, tally),
   };
 }
 

@@ -53,6 +53,9 @@ function content(x: FieldReader, read: Read): Init<schema.Content> {
     data: x.json("data"), attachments, fallback: x.uint32("fallback"), thread: x.uint64("thread"),
     mention_all: x.flag("mention_all"), expires: x.time("expires"),
     mention_spans: x.objects("mention_spans", y => read(y, schema.Content_MentionSpan)),
+    summary: optional(x.text("summary")), also_in_room: x.flag("also_in_room"),
+    push: x.has("push") ? x.object("push", y => read(y, schema.Content_PushText)) : undefined,
+    poll: x.has("poll") ? x.object("poll", y => read(y, schema.Content_Poll)) : undefined,
   };
   const alert = x.word("alert", schema.Alert, "normal");
   return alert !== "normal" || Object.values<unknown>(composed).some(value => value !== content && optional(value))
@@ -60,7 +63,7 @@ function content(x: FieldReader, read: Read): Init<schema.Content> {
 }
 
 /** Each returns further fields of its struct. */
-export const shapes: Record<string, (x: FieldReader, read: Read) => object> = {
+export const shapes: Record<string, (x: FieldReader, read: Read, type: Struct) => object> = {
   Credentials: x => x.oneOf<Init<schema.ClientFrame_Login>>({
     password: name => ({ password: x.need("name").text(name) }),
     token: name => ({ token: x.need("name").bytes(name) }),
@@ -81,7 +84,12 @@ export const shapes: Record<string, (x: FieldReader, read: Read) => object> = {
     x.text("url");
     return {};
   },
-  Addressee: (x): Init<schema.ClientFrame_Send> => ({ to: addressee(x) }),
+  PictureAddress(x) {
+    x.text("picture_url");
+    return {};
+  },
+  Addressee: (x, _, type): Init<schema.ClientFrame_Send> | Init<schema.ClientFrame_Schedule> =>
+    type === schema.ClientFrame_Schedule ? addressee(x) : { to: addressee(x) },
   GrowingText: (x, read): Init<schema.ClientFrame_Grow> =>
     ({ to: addressee(x), content: x.text("step") === "interrupt" ? undefined : content(x, read) }),
   Change(x, read): Init<schema.ClientFrame_Revise> {

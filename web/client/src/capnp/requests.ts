@@ -6,7 +6,7 @@ import { FieldReader, type Context } from "./fields.js";
 import { defaults, forms, shapes } from "./request_shapes.js";
 import { ClientFrame, Id } from "./schema.js";
 
-const wordLists = ["tags", "with", "features"];
+const wordLists = ["tags", "with", "features", "options"];
 
 /** Throws a CodecError if the request is malformed. */
 export function toRequest(member: string, fields: unknown, context: Context): Init<ClientFrame> {
@@ -16,12 +16,13 @@ export function toRequest(member: string, fields: unknown, context: Context): In
     fail(`'${member}' is no request`);
   return {
     [member]: FieldReader.read(fields, context, x => type === "Void" ? null
-      : isStruct(type) && type !== Id ? { ...struct(x, type), ...shape(x, notes), ...defaults[member]?.(x) }
+      : isStruct(type) && type !== Id ? { ...struct(x, type), ...shape(x, type, notes), ...defaults[member]?.(x) }
         : field(x, notes.member!, type, notes)),
   };
 }
 
-const shape = (x: FieldReader, notes?: Notes) => notes?.shape ? shapes[notes.shape]!(x, struct) : {};
+const shape = (x: FieldReader, type: Struct, notes = type.notes.$) =>
+  notes?.shape ? shapes[notes.shape]!(x, struct, type) : {};
 
 const jsonName = ({ notes }: Struct, name: string) => notes[name]?.json ?? name;
 
@@ -36,7 +37,7 @@ function struct(x: FieldReader, type: Struct): object {
     else if (jsonName(type, name))
       result[name] = field(x, jsonName(type, name), fieldType, type.notes[name]);
   }
-  return { ...result, ...members.length && !type.notes.$?.shape ? union(x, type, members) : shape(x, type.notes.$) };
+  return { ...result, ...members.length && !type.notes.$?.shape ? union(x, type, members) : shape(x, type) };
 }
 
 /** Exactly one member is given. With $words, those without a value are words of one field. */

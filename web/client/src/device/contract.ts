@@ -46,6 +46,8 @@ export interface DeviceEvents {
   skew: number;
   /** A row of the list has changed. */
   info: ConversationInfo;
+  /** Messages of this conversation may have changed while the device was away. */
+  revised: string;
   push: Frame;
   /** The device has learned that this conversation is sealed. */
   sealed: string;

@@ -55,7 +55,9 @@ export class ConversationList {
 
   /** Takes the next message of its conversation. */
   add(message: Message): void {
-    const { conversation: id, seq } = message;
+    const { conversation: id, seq, apart } = message;
+    if (message.aside)
+      return this.#passOver(message);
     if (!this.#rows.has(id)) {
       if (!this.#stale.has(id))
         this.#request(id);
@@ -69,18 +71,18 @@ export class ConversationList {
       row.last &&= revised(row.last, message);
     else if (seq > (row.last?.seq ?? 0) && !(row.last && isSilent(message)))
       row.last = message;
-    if (seq > row.head ? !written || seq > row.head + 1 : own && seq > row.read)
+    if (seq > row.head ? !written || seq > row.head + 1 : own && !apart && seq > row.read)
       this.#stale.add(id);
-    if (row.unread && message.type === "revision" && !message.reaction && message.target > row.read)
+    if (row.unread && !apart && message.type === "revision" && !message.reaction && message.target > row.read)
       this.#stale.add(id); // It may change the mentions, or erase an unread message.
     if (seq > row.head) {
       row.head = seq;
       row.active = message.time;
       row.hidden &&= message.type !== "message";
-      if (own && written) {
+      if (own && written && !apart) {
         row.read = seq;
         row.unread = row.mentions = 0;
-      } else if (message.type === "message" && seq > row.read) {
+      } else if (message.type === "message" && !apart && seq > row.read) {
         ++row.unread;
         if (message.mention_all || message.mentions?.includes(this.#user)) {
           ++row.mentions;
@@ -162,6 +164,15 @@ export class ConversationList {
     this.#recount.clear();
   }
 
+  /** A record aside moves only the head. Records that are missing before it may have changed the counts. */
+  #passOver({ conversation: id, seq }: Message): void {
+    const row = this.#rows.get(id);
+    if (row && seq > row.head + 1)
+      this.#stale.add(id);
+    if (row && seq > row.head)
+      this.#set({ ...row, head: seq });
+  }
+
   /** The read cursor never moves back, so this only asks. The answer comes to `update`. */
   #request(conversation: string): void {
     this.#session.request("read", { conversation, seq: 0 })
@@ -169,7 +180,7 @@ export class ConversationList {
   }
 
   #set(row: ConversationInfo): void {
-    if (hidesMembers(row.last))
+    if (hidesMembers(row.last) || row.last?.aside)
       row.last = undefined;
     this.#rows.set(row.conversation, row);
     this.#onChange(row);

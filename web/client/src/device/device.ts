@@ -119,6 +119,8 @@ export class Device {
     if (page.messages && fields.conversation)
       page.messages =
         await this.#sealed.openAll(page.messages, conversationId(this.#user, fields.conversation as string));
+    if (member === "search_all") // A search for files also finds sealed messages.
+      page.messages = await this.#sealed.openAll(page.messages!);
     if (member === "conversations")
       await this.#rowsOpened;
     if (member === "history" && fields.back && !fields.to && !fields.until && !fields.thread && !fields.pinned)
@@ -188,6 +190,9 @@ export class Device {
       return;
     if (member === "conversations") {
       value.conversations.forEach(row => this.#onRow(row));
+      // A page with a cursor marks rows as revised only if the device had a valid cursor before.
+      const areAllInDoubt = value.cursor && (value.too_old || !this.session.identity.listed);
+      value.conversations.forEach(row => (row.revised || areAllInDoubt) && this.#emit("revised", row.conversation));
     } else if (member === "conversation") {
       this.#onRow(value, isPush);
       if (value.next)

@@ -108,7 +108,7 @@ export class SealedConversations {
     }
   }
 
-  async openAll(messages: Message[], conversation: string): Promise<Message[]> {
+  async openAll(messages: Message[], conversation?: string): Promise<Message[]> {
     const opened = [];
     for (const message of messages)
       opened.push(await this.open(message, conversation));

@@ -10,6 +10,7 @@ import { userId } from "../wire/ids.js";
 import type { Answers } from "../wire/json.js";
 import { filesOf, lastingOf, pick, referencesOf, storedOf } from "../wire/messages.js";
 import { forNode } from "../wire/older_nodes.js";
+import { notEncrypted, plainField } from "../wire/protection.js";
 import type { HistoryPage, Message } from "../wire/types.js";
 import type { Emit, Options } from "./contract.js";
 import { findSent } from "./find_sent.js";
@@ -102,9 +103,10 @@ export class Sender {
     this.#inFlight.add(entry);
     try {
       const mayBeSealed = hasContent(entry) && !this.#sealed.isPlain(entry.conversation);
-      // Without the module, an attempt from before the sealing cannot be repeated. The node may have stored it.
+      // An attempt from before the sealing can be repeated only sealed. The node may have stored it.
+      const canSeal = this.#seals && !plainField(entry.fields);
       const orphaned = entry.device && (entry.device !== this.#session.identity.devices[0]
-        || (mayBeSealed && !this.#seals && await this.#sealed.check(entry.conversation)));
+        || (mayBeSealed && !canSeal && await this.#sealed.check(entry.conversation)));
       if (!orphaned && (mayBeSealed || filesOf(entry.fields).some(x => x.key)))
         await this.#seal(entry);
       const message = await (orphaned ? findSent(this.#session, entry) : this.#send(entry, previous));
@@ -139,6 +141,9 @@ export class Sender {
     const { online, features } = this.#session;
     const sealed = await this.#sealed.check(entry.conversation);
     forNode(features, entry.member, entry.fields); // The node does not see what a sealed body has.
+    const plain = sealed && plainField(entry.fields);
+    if (plain)
+      throw notEncrypted(plain);
     if (!sealed && filesOf(entry.fields).some(x => x.key))
       throw new ParleyError("malformed", "the file is encrypted: send it with sendFile");
     if (sealed && this.#seals && !entry.guarded) {
@@ -173,7 +178,10 @@ export class Sender {
     // Only the node has a rewritten text, the link to a file, the count of a reaction, and the message of a recalled
     // reaction.
     const hasFiles = filesOf(entry.fields)[0] || entry.sealed?.files;
-    const page = seq && (rewritten || hasFiles || fields.reaction || fields.change === "recall" || isInDoubt)
+    // The answer does not show whether a reply, or the edit of one, is apart.
+    const mayBeApart = !peer && (fields.target || fields.thread) && features.includes("additions");
+    const page = seq
+      && (rewritten || hasFiles || fields.reaction || fields.change === "recall" || isInDoubt || mayBeApart)
       ? await online!.request<HistoryPage>("history", { conversation, from: seq, to: seq }).catch(rethrowRetryable)
       : undefined;
     return page?.messages[0] ?? {

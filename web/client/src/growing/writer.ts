@@ -8,7 +8,8 @@ import type { ParleyError } from "../wire/errors.js";
 import type { Content, Stored } from "../wire/types.js";
 
 /** `mentions`, `mention_spans` and `data` come with the end, so an interrupted message lacks them. */
-export interface GrowOptions extends Pick<Content, "reply_to" | "thread" | "mentions" | "mention_spans" | "data"> {
+export interface GrowOptions extends Pick<Content,
+  "reply_to" | "thread" | "mentions" | "mention_spans" | "data" | "summary" | "push" | "also_in_room"> {
   /** Readers may stop the message. */
   stoppable?: boolean;
 }
@@ -133,8 +134,9 @@ class Writer {
       return { held: 0 };
     if (step === "interrupt" && !this.#held)
       throw new RangeError("nothing was written");
-    const { reply_to, thread, mentions, mention_spans, data, stoppable } = this.#options;
-    const content = step === "end" ? { text: this.#text, reply_to, thread, mentions, mention_spans, data }
+    const { reply_to, thread, mentions, mention_spans, data, summary, push, also_in_room, stoppable } = this.#options;
+    const content = step === "end"
+      ? { text: this.#text, reply_to, thread, mentions, mention_spans, data, summary, push, also_in_room }
       : step === "piece" && { offset: this.#held, text, reply_to, thread, stoppable };
     try {
       return await this.#chat.request("grow", { ...this.#name, step, ...content });

@@ -4,6 +4,7 @@ import type { Chat, Conversation, ConversationInfo, ListOptions, ListTotals, Par
 import { listPageRows, listRetryAfter, maxListPageRows, totalsPause } from "../limits.js";
 import { ignore, type Timer } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
+import { passes } from "../wire/list_filter.js";
 
 /** `limit` is the number of rows on a page; by default 40. */
 export type LiveListOptions = Omit<ListOptions, "page" | "which"> & { which?: "shown" | "hidden" };
@@ -43,6 +44,8 @@ export class LiveList {
   readonly #options: LiveListOptions;
   readonly #events = new Emitter<{ change: ListState }>();
   readonly #known = new Set<Conversation>();
+  /** The titles that have passed the node's filter, which folds more letters than the library's. */
+  readonly #foundTitles = new Set<string>();
   /** The next page and the row before it. Later rows are not shown, because rows between them may be missing. */
   #next: { page: string; after: ConversationInfo } | undefined;
   #nodeTotals: ListTotals | undefined;
@@ -122,6 +125,8 @@ export class LiveList {
   async #load(limit: number, page?: string): Promise<void> {
     const rows = await this.#chat.list({ ...this.#options, limit, page });
     rows.forEach(row => this.#known.add(row));
+    if (this.#options.title)
+      rows.forEach(row => this.#foundTitles.add(row.title));
     // A message may have moved the last row up meanwhile.
     const after = rows.flatMap(row => row.info ?? []).sort(byPlace).at(-1) ?? this.#next?.after;
     this.#next = rows.next && after ? { page: rows.next, after } : undefined;
@@ -144,16 +149,17 @@ export class LiveList {
   }
 
   async #count(): Promise<void> {
-    const { tag, unread } = this.#options;
+    const { tag, tags, title, unread } = this.#options;
     this.#recount = undefined;
-    this.#nodeTotals = await this.#chat.totals({ tag, unread });
+    this.#nodeTotals = await this.#chat.totals({ tag, tags, title, unread });
     this.#changed(false);
   }
 
   #shows(row: ConversationInfo): boolean {
-    const { which, tag, unread } = this.#options;
-    return row.hidden === (which === "hidden") && (!tag || !!row.tags?.includes(tag))
-      && (!unread || !!(row.unread || row.unread_from)) && (!this.#next || byPlace(row, this.#next.after) <= 0);
+    const { which, title, ...others } = this.#options;
+    return row.hidden === (which === "hidden") && passes(row, others)
+      && (this.#foundTitles.has(row.title) || passes(row, { title }))
+      && (!this.#next || byPlace(row, this.#next.after) <= 0);
   }
 
   #render(): ListState {

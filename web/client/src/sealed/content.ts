@@ -25,7 +25,7 @@ export function toFrame(x: Content): Bytes {
   if (problem)
     throw problem;
   const { text, file, location, kind, body = "", reply_to = 0, forwarded = "", data } = x;
-  const { attachments = [], thread = 0, mention_all, alert, mention_spans } = x;
+  const { attachments = [], thread = 0, mention_all, alert, mention_spans, summary } = x;
   const mentions = mentionedIn(x) ?? [];
   const content: Init<schema.Content> = file ? { file: packFile(file) }
     : location ? { location } : kind ? { custom: { kind, body: unhex(body) } } : { text };
@@ -33,8 +33,10 @@ export function toFrame(x: Content): Bytes {
     content, reply_to: BigInt(reply_to), mentions: mentions.map(normalize), forwarded: normalize(forwarded),
     data: data && JSON.stringify(data), attachments: attachments[0] && attachments.map(packFile),
     thread: BigInt(thread), mention_all, alert, mention_spans: mention_spans?.[0] && mention_spans,
+    summary: summary || undefined,
   };
-  const isComposed = reply_to || mentions[0] || forwarded || data || attachments[0] || thread || mention_all || alert;
+  const isComposed =
+    reply_to || mentions[0] || forwarded || data || attachments[0] || thread || mention_all || alert || summary;
   return encode(schema.Content, isComposed ? { composed } : content);
 }
 
@@ -69,13 +71,14 @@ export function fromFrame(padded: Bytes): Content {
   const root = decode(schema.Content, padded.subarray(0, end));
   const { content = root, reply_to, mentions, forwarded, data, attachments, fallback, thread, mention_all, alert } =
     root.composed ?? {};
-  const { mention_spans } = root.composed ?? {};
+  const { mention_spans, summary } = root.composed ?? {};
   const result = {
     ...bodyOf(content), ...reply_to && { reply_to: Number(reply_to) }, ...mentions?.length && { mentions },
     ...forwarded && { forwarded }, ...data && { data: parse(data) },
     ...attachments?.length && { attachments: attachments.map(unpackFile), fallback },
     ...thread && { thread: Number(thread) }, ...mention_all && { mention_all },
     ...(alert === "none" || alert === "ring") && { alert }, ...mention_spans?.length && { mention_spans },
+    ...summary && { summary },
   } as Content;
   cutFallback(result);
   const problem = problemOf(result);
@@ -108,7 +111,7 @@ const sizesOf = ({ name, type, preview = "", waveform = "", thumbnail }: FileRef
 ];
 
 function problemOf(content: Content): ParleyError | undefined {
-  const { text, file, location, kind, body, reply_to = 0, forwarded, data } = content;
+  const { text, file, location, kind, body, reply_to = 0, forwarded, data, summary } = content;
   const { attachments = [], thread = 0, alert = "normal", mention_spans: spans = [] } = content;
   const mentions = mentionedIn(content) ?? [];
   const shown = file ? [file] : attachments;
@@ -121,6 +124,7 @@ function problemOf(content: Content): ParleyError | undefined {
     ...shown.flatMap(sizesOf),
     [sizeOf(location?.label), most.label, "bytes in the label of a place"],
     [sizeOf(JSON.stringify(data)), most.data, "bytes in 'data'"],
+    [sizeOf(summary), most.summary, "bytes in 'summary'"],
     [mentions.length, most.mentions, "mentions in a message"],
     [spans.length, most.spans, "spans of mentions in a message"],
   ];
@@ -134,7 +138,8 @@ function problemOf(content: Content): ParleyError | undefined {
   const demands: [holds: boolean, what: string][] = [
     [[text, file, location, kind].filter(x => x !== undefined).length === 1, "one of text, file, location and kind"],
     [!attachments[0] || text !== undefined, "a text beside its attachments, if only an empty one"],
-    [[text ?? kind, ...shown.map(x => x.name)].every(x => typeof (x ?? "") === "string"), "a text that is a string"],
+    [[text ?? kind, summary, ...shown.map(x => x.name)].every(x => typeof (x ?? "") === "string"),
+      "a text that is a string"],
     [isHex(body) && shown.every(x => isHex(x.preview) && isHex(x.waveform)), "bytes in hexadecimal digits"],
     [files.flatMap(x => [x.sha256, x.key]).every(x => x?.length === 64 && isHex(x)), "hashes and keys of its files"],
     [numbers.every(x => Number.isSafeInteger(x) && x >= 0), "whole numbers of at least 0"],

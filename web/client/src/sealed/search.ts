@@ -4,6 +4,7 @@
 import type { Port } from "../device/sealing_contract.js";
 import { maxFound, maxSearchBytes, searchedRecords } from "../limits.js";
 import { ParleyError } from "../wire/errors.js";
+import { normalize } from "../wire/ids.js";
 import type { Answers } from "../wire/json.js";
 import { marked } from "../wire/protection.js";
 import type { Message, Profile, Requests, Said } from "../wire/types.js";
@@ -25,6 +26,13 @@ function checkedMatcher({ text, prefix, before = 0, limit = 0 }: Requests["searc
   if (!matches)
     throw new ParleyError("bad_text", "'text' has no word to search for");
   return matches;
+}
+
+/** Videos count as pictures, as on a node. */
+function passesFilters(x: Said, { sender, files = "none" }: Requests["search"]): boolean {
+  const kinds = (x.file ? [x.file] : x.attachments ?? []).map(y => /^(image|video)\//.test(y.type));
+  return (!sender || normalize(sender) === x.sender)
+    && (files === "none" || kinds.some(isPicture => files === "any" || isPicture === (files === "pictures")));
 }
 
 /** The record as it is shown, if it has the words. */
@@ -52,7 +60,7 @@ export async function searchHistory(port: Port, conversation: string, request: R
     const foundBefore = messages.length;
     for (const record of records) {
       const hit = record.type === "message" && await hitOf({ ...record, conversation }, matches, reader);
-      if (hit)
+      if (hit && passesFilters(hit, request))
         messages.push(hit);
       next = record.seq;
       if (messages.length === limit)

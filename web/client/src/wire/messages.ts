@@ -36,7 +36,7 @@ export const pick = <T, K extends keyof T>(x: T, keys: K[]): Pick<T, K> =>
   Object.fromEntries(keys.filter(key => x[key] !== undefined).map(key => [key, x[key]])) as Pick<T, K>;
 
 export const headerOf = (x: Message) =>
-  pick(x, ["conversation", "seq", "ordinal", "time", "sender", "sender_id", "client_id"]);
+  pick(x, ["conversation", "seq", "ordinal", "time", "sender", "sender_id", "client_id", "apart"]);
 
 export const storedOf = (x: Stored): Stored => pick(x, ["conversation", "seq", "time", "expires"]);
 
@@ -44,10 +44,11 @@ export const bodyOf = (x: Content): Content => pick(x, ["text", "file", "locatio
 
 /** Returns the fields beside the body that an edit replaces. */
 export const referencesOf = (x: Content): Content =>
-  pick({ ...x, mentions: mentionedIn(x) }, ["reply_to", "mentions", "mention_spans", "forwarded", "data"]);
+  pick({ ...x, mentions: mentionedIn(x) },
+    ["reply_to", "mentions", "mention_spans", "forwarded", "data", "summary", "push"]);
 
 /** Returns the fields beside the body that no edit changes. */
-export const lastingOf = (x: Content): Content => pick(x, ["thread", "mention_all", "alert"]);
+export const lastingOf = (x: Content): Content => pick(x, ["thread", "mention_all", "alert", "also_in_room"]);
 
 /** Returns the attachments that a message keeps in an edit. A caption makes one of its `file`. */
 export const attachmentsAfter = ({ file, attachments }: Content, edit: Content): Content["attachments"] =>
@@ -69,6 +70,9 @@ export function asStored({ attachments = [], ...x }: Content): Content {
     ...file && (isLone ? { text: undefined, file } : { text: x.text ?? "", attachments }),
   };
 }
+
+/** Whether a room with threads apart keeps this content out of its timeline. */
+export const isOnlyForThread = (x: Content): boolean => !!x.thread && !x.also_in_room && !x.mention_all;
 
 /** A thread outlasts its root. */
 export const tombstone = (x: Message, why: Gone["why"]): Gone =>
@@ -114,9 +118,10 @@ export function revised(target: Message, x: Revision): Message {
     return target.edited! >= x.seq || (x.protection && x.sender_id !== target.sender_id) ? target : {
       ...headerOf(target),
       ...pick(target, ["type", "reactions", "expires", "replies", "last_reply", "reply_to", "forwarded"]),
-      // A sealed edit repeats the attachments.
-      ...pick(x.protection && x.protection !== "plain" ? x : { attachments: attachmentsAfter(target, x) },
-        ["attachments"]),
+      // A sealed edit repeats the attachments, and must not vouch for annotations.
+      ...pick(x.protection && x.protection !== "plain" ? { attachments: x.attachments }
+        : { attachments: attachmentsAfter(target, x), annotations: target.annotations },
+      ["attachments", "annotations"]),
       ...lastingOf(target), ...bodyOf(x), ...referencesOf(x),
       ...pick(x, ["protection", "unreadable"]), edited: x.seq,
     };

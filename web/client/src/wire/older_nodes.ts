@@ -35,6 +35,22 @@ const needRich: Record<string, string[] | undefined> = {
   change_thread: ["conversation"],
 };
 
+const addedContent = ["poll", "summary", "push"];
+
+/** The same for `additions`. A request of that feature is listed with `true`. */
+const needAdditions: Record<string, string[] | true | undefined> = {
+  send: addedContent,
+  revise: addedContent,
+  grow: addedContent,
+  conversations: ["tags", "title"],
+  search: ["sender", "files"],
+  reactions: ["votes"],
+  threads: ["unread"],
+  change_room: ["picture"],
+  annotate: true, vote: true, end_poll: true, signal: true, schedule: true, unschedule: true, list_scheduled: true,
+  files: true, search_all: true, unread_threads: true, read_all: true,
+};
+
 /** The requests of `push`. Its fields in other requests are `alert` and `notify`. */
 const pushRequests = ["set_push", "push", "set_quiet_hours"];
 
@@ -43,6 +59,13 @@ export function forNode(features: string[], member: string, fields: object): obj
   if (!features.includes("rich") && Object.entries({ ...fields, ...(fields as Content).file })
     .some(([name, value]) => value !== undefined && needRich[member]?.includes(name)))
     throw new ParleyError("unsupported", "the node lacks the feature rich");
+  if (!features.includes("additions")) {
+    const needed = needAdditions[member];
+    if (needed === true || needed?.some(name => (fields as Fields)[name] !== undefined))
+      throw new ParleyError("unsupported", "the node lacks the feature additions");
+    if ("also_in_room" in fields) // Every reply stands in the room there.
+      fields = { ...fields, also_in_room: undefined };
+  }
   const { alert, notify, mention_spans, sealed, type } = fields as Fields;
   if (sealed && member === "create_room" && !features.includes("readers"))
     throw new ParleyError("unsupported", "the node lacks the feature readers");

@@ -4,7 +4,7 @@
 import { ParleyError } from "./errors.js";
 import { conversationId, directId } from "./ids.js";
 import { headerOf, pick } from "./messages.js";
-import type { Message, Revision, Said, Unreadable } from "./types.js";
+import type { Content, Message, Revision, Said, Unreadable } from "./types.js";
 
 const lines: Record<Unreadable["why"], string> = {
   no_module: "This message is encrypted, and this program has no module to open it.",
@@ -18,12 +18,16 @@ const lines: Record<Unreadable["why"], string> = {
 
 /** The conversation for which a request shows the node what the user writes, if it does. */
 export function plainAddressee(user: string, member: string, fields: object): string | undefined {
-  const { conversation, to = conversation, change, name, text } = fields as Record<string, string | undefined>;
+  const { conversation, to = conversation, change, name, text, data } = fields as Record<string, string | undefined>;
   if (member === "change_contact" && change === "request" && text)
     return name && directId(user, name);
-  if (["send", "grow", "search"].includes(member) || (member === "revise" && change === "edit"))
+  if (["send", "grow", "search", "vote", "signal", "schedule"].includes(member)
+    || (member === "revise" && change === "edit") || (member === "annotate" && data))
     return to && conversationId(user, to);
 }
+
+/** The name of a field that the node would have to read, so that the content cannot be sealed. */
+export const plainField = ({ poll, push }: Content): string | undefined => poll ? "poll" : push && "push";
 
 export const notEncrypted = (what: string): ParleyError =>
   new ParleyError("sealed_only", `the conversation is sealed, and '${what}' would not be encrypted`);
@@ -36,7 +40,8 @@ export const isSealed = (x?: Message): x is Said | Revision => !!x && hasContent
 /** A record without the content and the references that the node gave. It keeps what only the node knows. */
 export const envelopeOf = <T extends Said | Revision>(x: T): T => ({
   ...headerOf(x), ...pick(x as Revision, ["target", "change"]),
-  ...pick(x as Said, ["type", "edited", "reactions", "reaction_records", "expires", "replies", "last_reply"]),
+  ...pick(x as Said,
+    ["type", "edited", "reactions", "reaction_records", "expires", "replies", "last_reply", "also_in_room"]),
 }) as Message as T;
 
 /** It stays in its thread, where the node counts it. */

@@ -7,7 +7,7 @@ export type {
   Access, Audience, Contact, EventKind, File as FileRef, HistoryAccess, Invitation,
   Link as RoomLink, Location as Place, Member, MembersPage, Piece, Presence, Privacy, Profile, Reason, Receipt, Report,
   Reactor, Retention, Role, Room as RoomInfo, Sealed as SealedBody, Thread, Thumbnail, Visibility,
-  Alert, Notify, PushApp, PushState, QuietHours,
+  Alert, Notify, PushApp, PushState, QuietHours, Annotation, FileFilter, Poll, PushText, Signal, Tally,
 } from "./json.js";
 
 /** Only the fields `K` are required, so that a program that builds such an object need not give the others. */
@@ -71,6 +71,26 @@ export interface Unknown extends json.UnknownMessage {
 }
 
 export type Message = Said | Happened | Revision | Gone | Unknown;
+
+/** A message that the node sends later. */
+export interface Scheduled extends Omit<json.Scheduled, "message"> {
+  /** The message as it will look, while it waits or after it was refused. */
+  message?: Message;
+}
+
+/** Narrows a search or a list of files. */
+export interface MessageFilter extends Extras {
+  sender?: string;
+  files?: json.FileFilter;
+  limit?: number;
+}
+
+/** Messages that were found. A page that has `next` may be short or empty. */
+export interface FoundPage<Next> {
+  messages: Message[];
+  next?: Next;
+  people?: json.Profile[];
+}
 
 /** A conversation in the user's list. */
 export interface ConversationInfo extends Omit<json.Conversation, "last" | "data" | "member_data"> {

@@ -294,6 +294,41 @@ async function policy(backend: Caller, bob: Caller): Promise<void> {
   await backend.ask("delete_tenant", { tenant: "école" });
 }
 
+async function additions(backend: Caller, ada: Caller, bob: Caller): Promise<void> {
+  const [type, picture, at] = ["team", btoa("GIF89a"), (Date.now() + 86_400_000) * 1000];
+  await backend.ask("put_room_type", { type, threads_apart: true });
+  const { room } = await backend.ask("create_room",
+    { nonce: 7, title: "Café", members: ["ada", "bob"], managed: true, type, tags: ["x", "y"] });
+  const conversation = room;
+  await backend.ask("change_room", { room, picture });
+  await ada.ask("get_room", { room });
+  const { seq } = await ada.ask("send", ...each({ to: room }, { file, summary: "a", push: { title: "b", sound: "c" } },
+    { text: "lunch", poll: { options: ["@home", "out"], votes: 2, ends: at } }));
+  await backend.ask("annotate", { conversation, seq, annotation: "preview", data: { title: "é" }, picture });
+  await bob.ask("get_file", { conversation, seq, picture: true });
+  await bob.ask("vote", ...each({ conversation, seq }, { options: [0] }, { options: [] }, { options: [0, 1] }));
+  await ada.pages("reactions", { conversation, seq, votes: true });
+  await ada.ask("end_poll", { conversation, seq });
+  await bob.ask("send", ...each({ to: room, thread: seq, text: "yes" }, {}, { also_in_room: true }));
+  await bob.ask("history", { conversation });
+  await ada.askUntil("conversations", { tags: ["x", "y"], title: "cafe" }, /^(?=.*also_in_room).*picture_url/);
+  await ada.ask("unread_threads", {});
+  await ada.ask("files", { conversation, files: "pictures", sender: "@ada" });
+  await ada.askUntil("search_all", { text: "lunch", sender: "ada" }, /@home/);
+  await bob.ask("signal", { conversation, kind: "thinking", data: { step: 1 } });
+  await ada.pushed("signal");
+  await backend.ask("remind", ...each({ conversation, seq }, { seconds: 9000 }, { seconds: 0 }));
+  await backend.ask("change_room", { room, picture: "" });
+  await backend.askUntil("query_rooms", { tags: ["x"], type }, /Café/);
+  for (const to of [room, "@bob"]) {
+    const { scheduled } = await ada.ask("schedule", { to, counter: 72, at, text: "later" });
+    await ada.ask("list_scheduled", { conversation: to });
+    await ada.ask("unschedule", { conversation: to, scheduled });
+    ada.hide(scheduled as string);
+  }
+  await ada.ask("read_all", {});
+}
+
 async function mistakes(ada: Caller): Promise<void> {
   await ada.refused("toString", {});
   await ada.refused("send", { to: "bob", text: "x" }, ...each({ to: "@bob" }, {}, { text: 1 }, { text: "" },
@@ -391,7 +426,7 @@ export async function everyRequest(node: Node, open: OpenSocket): Promise<Transc
   for (const part of [people, messages, growing, rooms, contacts, safety, mistakes, sealing, rich, push])
     await part(ada, bob);
   await services(service);
-  const key = await node.addKey("app", "users", "act", "rooms", "read", "import", "configure", "moderate");
+  const key = await node.addKey("app", "users", "act", "rooms", "read", "import", "configure", "moderate", "send");
   const [name, token] = key.replace("parley_sk_", "").split("~");
   const backend = await greeted();
   await backend.ask("quiet_login", { name, token });
@@ -400,6 +435,7 @@ export async function everyRequest(node: Node, open: OpenSocket): Promise<Transc
   await imports(backend);
   await feeds(node, backend, ada);
   await policy(backend, bob);
+  await additions(backend, ada, bob);
   await ada.ask("ping", {});
   await ada.ask("online_times", { name: "ada" });
   await (await greeted()).ask("login", { name: "ada", password, device: "phone", label: "B" });
