@@ -5,6 +5,7 @@ import { plugAuthenticator } from "./authenticator.js";
 import { times, type Fixture } from "./fixture.js";
 import { paintPicture, plugMicrophone } from "./media.js";
 import { createSample } from "./sample.js";
+import { tourOfAdditions } from "./tour_additions.js";
 import type { Visitor } from "./visitor.js";
 
 export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen: string) => Promise<void>,
@@ -113,6 +114,7 @@ export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen:
   await overlay("wave", ".newcomers li");
   await visitor.press("Escape");
 
+  await tourOfAdditions(fixture, visitor, screen, { ada, bob, words });
   await tourOfEncryption(fixture, visitor, screen, { words, suffix });
 
   const many = await times(40, () => bob.with(ada.user).send(words("Hello?")));

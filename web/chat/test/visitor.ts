@@ -7,11 +7,12 @@ import type { BrowserContext, Locator, Page } from "playwright-core";
 import { inFirefox } from "../../test/browser.js";
 import { eventually, timeout } from "../../test/wait.js";
 import { en, type Texts } from "../src/texts/en.js";
+import { enAdditions } from "../src/texts/en_additions.js";
 import { enEncryption } from "../src/texts/en_encryption.js";
 
 type TextKey = keyof Texts;
 
-export const english: Texts = { ...en, ...enEncryption };
+export const english: Texts = { ...en, ...enEncryption, ...enAdditions };
 
 export const password = "correct horse";
 

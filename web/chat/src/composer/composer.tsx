@@ -9,6 +9,7 @@ import type { Room } from "../state/room.js";
 import { useSession } from "../state/session.js";
 import type { Staged } from "../state/uploads.js";
 import { errorText, t } from "../texts/index.js";
+import { Checkbox } from "../ui/controls.js";
 import { chooseFiles } from "../ui/file_chooser.js";
 import { IconButton } from "../ui/icon.js";
 import { isComposing, isTouchScreen } from "../ui/keyboard.js";
@@ -18,6 +19,7 @@ import { useCompletion } from "./completion.js";
 import { DropZone, StagedFiles, UploadList } from "./files.js";
 import { focusComposer } from "./focus.js";
 import { afterChange, chosenIn, editableParts, mentionsIn, withMention } from "./mentions.js";
+import { MoreButton } from "./more.js";
 import { canRecord, Recorder } from "./recorder.js";
 import { TaskLine, type Tasks } from "./task.js";
 
@@ -57,6 +59,7 @@ export function Composer({ room, thread, task, setTask, editLast, sent }: Props)
   const [text, setText] = useState("");
   const [original, setOriginal] = useState(false);
   const [recording, setRecording] = useState(false);
+  const [alsoInRoom, setAlsoInRoom] = useState(false);
   const files = editing ? [] : uploads.staged(draft);
   const message = trimmed(replaceEmojiNames(text));
   const bytesLeft = session.server.max_text_bytes - new TextEncoder().encode(message).length;
@@ -116,7 +119,16 @@ export function Composer({ room, thread, task, setTask, editLast, sent }: Props)
     session.chosenMentions.set(chosenKey, withMention(chosen(), mention, at));
   });
 
-  const place: Content = { ...replyTo && { reply_to: replyTo }, thread: editing ? editing.thread : thread };
+  const place: Content = {
+    ...replyTo && { reply_to: replyTo }, thread: editing ? editing.thread : thread,
+    ...(editing ? editing.also_in_room : alsoInRoom) && { also_in_room: true },
+  };
+  const clear = () => {
+    change("");
+    typedAt.current = 0;
+    setAlsoInRoom(false);
+    endTask();
+  };
   const sendFiles = (all: Staged[], content: Content) => {
     uploads.send({ draft, conversation, files: all, content: { ...content, ...place }, original });
     sent();
@@ -134,7 +146,8 @@ export function Composer({ room, thread, task, setTask, editLast, sent }: Props)
       uploads.unstage(draft);
       setOriginal(false);
     } else if (!editing || editing.waiting) {
-      inBackground(conversation.send({ ...content, ...place, mention_all, attachments: editing?.attachments }));
+      const { attachments, poll } = editing ?? {};
+      inBackground(conversation.send({ ...content, ...place, mention_all, attachments, poll }));
       sent();
     } else if (message !== editedText) {
       conversation.edit(editing.seq, { ...content, reply_to: replyTo }).catch((error: unknown) => {
@@ -143,9 +156,7 @@ export function Composer({ room, thread, task, setTask, editLast, sent }: Props)
         setText(current => current || message);
       });
     }
-    change("");
-    typedAt.current = 0;
-    endTask();
+    clear();
     focus();
   };
   const stage = (chosen: File[]) => {
@@ -210,6 +221,9 @@ export function Composer({ room, thread, task, setTask, editLast, sent }: Props)
               placeholder={t(hint)} aria-label={t(thread ? "replyInThread" : "message")} {...completion.inputProps}
               onInput={event => change(event.currentTarget.value)} onKeyDown={onKeyDown} onPaste={onPaste} />
           </div>
+          {!editing && files.length === 0 && session.takesAdditions(conversation)
+            && <MoreButton conversation={conversation} text={message} done={() => { clear(); sent(); }}
+              contentOf={text => ({ text, ...mentionsIn(text, chosen().mentions, room, session), ...place })} />}
           <IconButton icon="smile" label={t("emoji")} onClick={pickEmoji} />
           {takesFiles && <IconButton icon="attach" label={t("attach")}
             onClick={() => chooseFiles({ multiple: true }, stage)} />}
@@ -219,6 +233,8 @@ export function Composer({ room, thread, task, setTask, editLast, sent }: Props)
               onClick={send} />}
         </>}
       </div>
+      {thread && conversation.threadsApart && !editing
+        && <Checkbox label={t("alsoInRoom")} checked={alsoInRoom} change={setAlsoInRoom} />}
       {bytesLeft < 0 ? <p class="limit error" role="alert">{t("tooLong", -bytesLeft)}</p>
         : bytesLeft < warnFromBytesLeft && <small class="limit">{t("bytesLeft", bytesLeft)}</small>}
     </div>

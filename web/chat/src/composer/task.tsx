@@ -29,7 +29,7 @@ export function useTasks(draft: string, messages: readonly Shown[], hasEnd: bool
   useLayoutEffect(() => isGone && task?.kind === "reply" ? setTask(undefined) : undefined, [isGone]);
   const editLast = () => {
     const message = messages.filter(item => item.type === "message")
-      .filter(({ sender, text, seq }) => sender === chat.user && text && seq > 0).at(-1);
+      .filter(({ sender, text, seq, poll }) => sender === chat.user && text && !poll && seq > 0).at(-1);
     if (message && hasEnd)
       setTask({ kind: "edit", message });
   };

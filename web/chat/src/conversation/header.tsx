@@ -21,7 +21,7 @@ import { useSurface } from "../ui/surface.js";
 import { PinBar } from "./pins.js";
 
 /** The panels that can be open beside the messages. */
-export type Panel = "search" | "encryption" | "pins" | "threads";
+export type Panel = "search" | "encryption" | "pins" | "threads" | "files";
 
 const [hour, day] = [3600, 86_400];
 
@@ -49,6 +49,8 @@ export function Header({ room, writable, panel, toggle }:
     seconds => attempt(conversation.setDisappearing(seconds).then(() => room.loadDisappearing())));
   const openOptions = (at: Point) => openMenu(at, () => [
     isStored(conversation) && ["thread", t("threads"), () => toggle("threads")],
+    isStored(conversation) && session.takesAdditions(conversation)
+      && ["file", t("picturesAndFiles"), () => toggle("files")],
     isStored(conversation) && writable && (Boolean(peer) || room.isAdmin)
       && ["timer", t("disappearing"), () => chooseTimer(at)],
     writable && maySeal(room) && panel !== "encryption" && ["lock", t("encryptChat"), () => toggle("encryption")],

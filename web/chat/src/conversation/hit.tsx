@@ -20,6 +20,7 @@ export function MessageHit({ message, title, words = [], open, children }:
   const { people: { nameOf } } = useSession();
   const author = nameOf(message.sender);
   const text = summary(message, nameOf);
+  const found = words.length > 0 && message.text ? { ...message, summary: undefined } : message; // It has the words.
   return (
     <li>
       <button class="row hit" onClick={open}>
@@ -28,7 +29,7 @@ export function MessageHit({ message, title, words = [], open, children }:
             <strong>{title && title !== author ? t("authorInRoom", author, title) : author}</strong>
             <time>{shortTime(message.time)}</time>
           </div>
-          <Marked text={text.length > maxParsed ? text : preview(message, nameOf, maxParsed)} words={words} />
+          <Marked text={text.length > maxParsed ? text : preview(found, nameOf, maxParsed)} words={words} />
           {children}
         </div>
       </button>

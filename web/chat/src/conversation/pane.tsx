@@ -5,6 +5,7 @@ import { isMuted, type Conversation, type Shown } from "../client.js";
 import { Composer, draftKey } from "../composer/composer.js";
 import { focusComposer } from "../composer/focus.js";
 import { useTasks } from "../composer/task.js";
+import { onDemand } from "../parts/on_demand.js";
 import { deletedName } from "../people/names.js";
 import { lacksKey, OpenEncryption, useEncryption } from "../sealed/hooks.js";
 import { EncryptionNotice, EncryptionPanel } from "../sealed/on_demand.js";
@@ -18,6 +19,7 @@ import { useSurface } from "../ui/surface.js";
 import { Header, type Panel } from "./header.js";
 import { PinsPanel } from "./pins.js";
 import { isForPeople } from "./rows.js";
+import { ScheduledLink } from "./scheduled.js";
 import { Search } from "./search.js";
 import { StrangerNotice } from "./stranger.js";
 import { ThreadPanel } from "./thread.js";
@@ -26,6 +28,8 @@ import { Timeline } from "./timeline.js";
 import { Typing } from "./typing.js";
 
 const mutedPollMs = 15_000;
+
+const FilesPanel = onDemand(async parts => (await parts.additions()).FilesPanel);
 
 export function ConversationPane({ conversation }: { conversation: Conversation }) {
   const session = useSession();
@@ -66,6 +70,7 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
             begin={writable ? tasks.setTask : undefined} changes={encryption.group?.changes} />
           <Typing conversation={conversation} />
           {sealed && (!readOnly || locked) && <EncryptionNotice conversation={conversation} encryption={encryption} />}
+          {conversation.info && session.takesAdditions(conversation) && <ScheduledLink conversation={conversation} />}
           {readOnly && <p class="read-only" role="status">{t(readOnly)}</p>}
           {writable && <Composer room={room} {...tasks} sent={() => setSends(sends + 1)} />}
         </div>
@@ -73,6 +78,7 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
           close={() => { closeThread(); focusComposer(); }} /> : null}
       </OpenEncryption.Provider>
       {shownPanel === "search" && <Search conversation={conversation} close={closePanel} />}
+      {shownPanel === "files" && <FilesPanel conversation={conversation} close={closePanel} />}
       {shownPanel === "pins" && <PinsPanel room={room} close={closePanel} />}
       {shownPanel === "threads" && <ThreadsPanel conversation={conversation} close={closePanel} />}
       {shownPanel === "encryption" && <EncryptionPanel conversation={conversation} encryption={encryption}

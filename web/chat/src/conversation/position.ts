@@ -60,13 +60,19 @@ export function usePosition(conversation: Conversation, { view, all, messages, s
   const [arrival, setArrival] = useState<{ place: Place }>();
   const isStill = () => arrival !== undefined && arrival === move.current;
   const go = async (place: Place, cursor = reading.cursor()) => {
-    const goal = move.current = { place };
+    const goal: { place: Place } = move.current = { place };
     if (place === "unread")
       drawLine(cursor);
     if (place !== "here" && !(place === "end" && view.atEnd)) {
       const seq = place === "unread" ? cursor + 1 : place === "end" ? undefined
         : typeof place === "object" ? place.seq : place;
-      await view.jump(seq).catch(() => false);
+      const isShown = await view.jump(seq).catch(() => false);
+      const other = !isShown && typeof place === "number" && session.online
+        && await conversation.load(place).catch(() => undefined);
+      if (other && other.type === "message" && other.apart && goal === move.current) { // Only its thread shows it.
+        surface.navigate(`${chatPath(conversation)}/thread/${other.thread}`, true);
+        goal.place = { seq: other.seq, offset: 0 };
+      }
     }
     if (goal === move.current)
       setArrival(goal);

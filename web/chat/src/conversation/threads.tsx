@@ -11,6 +11,7 @@ import { t } from "../texts/index.js";
 import { Empty, LongList } from "../ui/controls.js";
 import { ErrorLine } from "../ui/form.js";
 import { useLoad, useSettled } from "../ui/hooks.js";
+import { closeOverlays } from "../ui/overlays.js";
 import { SidePanel } from "../ui/side_panel.js";
 import { MessageHit } from "./hit.js";
 
@@ -36,12 +37,12 @@ export function ThreadsPanel({ conversation, close }: { conversation: Conversati
   );
 }
 
-function ThreadRow({ conversation, thread: { root, replies, unread } }:
-  { conversation: Conversation; thread: Thread }) {
+export function ThreadRow({ conversation, thread: { root, replies, unread }, title }:
+  { conversation: Conversation; thread: Thread; title?: string }) {
   const { value } = useLoad(() => conversation.load(root), [replies]);
   const [message] = useUnexpired(value && [value]);
   return message ? (
-    <MessageHit message={message} open={() => openThread(conversation, root)}>
+    <MessageHit message={message} title={title} open={() => { closeOverlays(); openThread(conversation, root); }}>
       <div>
         <small>{t("replyCount", replies)}</small>
         {unread > 0 && <b class="badge" role="img" aria-label={t("unreadCount", unread)}>{unread}</b>}

@@ -3,7 +3,7 @@
 import { Fragment, h } from "preact";
 import { useEffect, useState } from "preact/hooks";
 
-import type { Conversation, Message } from "../client.js";
+import type { Conversation, FoundPage, Message } from "../client.js";
 import { MessageHit, wordsOf } from "../conversation/hit.js";
 import { useUnexpired } from "../message/expiry.js";
 import { RoomAvatar } from "../people/avatar.js";
@@ -16,6 +16,7 @@ import { Empty, LongList, More } from "../ui/controls.js";
 import { ErrorLine } from "../ui/form.js";
 import { useLoad, useSettled } from "../ui/hooks.js";
 import { useSurface } from "../ui/surface.js";
+import { useLoadTitles } from "./titles.js";
 
 const chatsAtOnce = 6;
 const hitsPerRound = 30;
@@ -31,6 +32,7 @@ export function Found({ text, chats }: { text: string; chats: readonly Conversat
   const rooms = listed.filter(({ room }) => canJoin && !chats.some(row => row.id === room));
   const { hits, error, searching, more } = useMessageSearch(settled);
   const messages = useUnexpired(hits).filter(message => !session.people.isBlocked(message.sender));
+  useLoadTitles(messages);
   const isEmpty = chats.length + people.length + rooms.length + messages.length === 0;
   return <>
     {people.length > 0 && <>
@@ -65,8 +67,12 @@ export function Found({ text, chats }: { text: string; chats: readonly Conversat
   </>;
 }
 
-/** A page of a conversation that is not searched yet. */
-type Page = [conversation: Conversation, before: number];
+/** Searches a page that is not searched yet. */
+type Page = () => Promise<{ messages: Message[]; next?: Page }>;
+
+function pageOf<Next>(search: (from?: Next) => Promise<FoundPage<Next>>, from?: Next): Page {
+  return () => search(from).then(({ messages, next }) => ({ messages, next: next ? pageOf(search, next) : undefined }));
+}
 
 interface Progress {
   text: string;
@@ -76,7 +82,7 @@ interface Progress {
   error?: unknown;
 }
 
-/** A node searches one conversation at a time, so this asks for each, the most recent first, until it has enough. */
+/** Asks for pages until it has enough. Sealed conversations, and all on an older node, are searched one by one. */
 function useMessageSearch(text: string) {
   const session = useSession();
   const [progress, setProgress] = useState<Progress>({ text: "", hits: [] });
@@ -95,25 +101,31 @@ function useMessageSearch(text: string) {
 
 async function searchOn(session: Session, from: Progress, signal: AbortSignal,
   report: (progress: Progress) => void): Promise<void> {
-  const { list, server, searcher, keys } = session;
+  const { chat, list, server, searcher, keys } = session;
   const { text } = from;
   let { hits, left, error } = from;
   if (!(server.features.includes("search") || keys.present) || wordsOf(text).length === 0)
     return;
   if (!left) {
-    await list.loadAll().catch((failure: unknown) => error = failure);
-    left = [...list.rows(), ...list.rows(true)].filter(row => session.canSearch(row)).map(row => [row, 0]);
+    const atOnce = session.hasAdditions && server.features.includes("search");
+    if (!atOnce || keys.present)
+      await list.loadAll().catch((failure: unknown) => error = failure);
+    left = [...list.rows(), ...list.rows(true)].filter(row => session.canSearch(row) && (row.sealed || !atOnce))
+      .map(row => pageOf<number>(before => searcher.messages(row, text, before)));
+    if (atOnce)
+      left.unshift(pageOf<string>(page => searcher.everywhere(chat, text, page)));
   }
   while (left.length > 0 && hits.length < from.hits.length + hitsPerRound && !signal.aborted) {
     const asked: Page[] = left.slice(0, chatsAtOnce);
     left = left.slice(chatsAtOnce);
-    const pages = await Promise.allSettled(asked.map(([row, before]) => searcher.messages(row, text, before)));
-    for (const [at, page] of pages.entries())
+    const pages = await Promise.allSettled(asked.map(search => search()));
+    for (const page of pages)
       if (page.status === "rejected") {
         error = page.reason;
       } else {
-        hits = [...hits, ...page.value.messages].sort((a, b) => b.time - a.time);
-        left = page.value.next ? [...left, [asked[at]![0], page.value.next]] : left;
+        hits = [...new Map([...hits, ...page.value.messages].map(x => [`${x.conversation} ${x.seq}`, x])).values()]
+          .sort((a, b) => b.time - a.time);
+        left = page.value.next ? [...left, page.value.next] : left;
       }
     if (!signal.aborted)
       report({ text, hits, left, error });

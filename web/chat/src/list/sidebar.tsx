@@ -12,6 +12,7 @@ import { useFilteredChats } from "./chat_picker.js";
 import { ChatRow } from "./chat_row.js";
 import { Found } from "./found.js";
 import { InvitationsLink } from "./invitations.js";
+import { ListMenu } from "./list_menu.js";
 import { openNewChat } from "./new_chat.js";
 
 export function Sidebar({ open, children }: { open: Conversation | undefined; children: ComponentChildren }) {
@@ -26,7 +27,10 @@ export function Sidebar({ open, children }: { open: Conversation | undefined; ch
   return (
     <nav class="sidebar" aria-label={t("chats")} onKeyDown={navigateResults}>
       {children}
-      <SearchBox label={t("searchAll")} value={filter} change={setFilter} />
+      <div class="list-tools">
+        <SearchBox label={t("searchAll")} value={filter} change={setFilter} />
+        <ListMenu />
+      </div>
       <div class="scroller">
         <InvitationsLink />
         <LongList items={rows} loadMore={list.hasMore && (() => inBackground(list.loadMore()))}

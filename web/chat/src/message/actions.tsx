@@ -65,7 +65,8 @@ export function openMessageMenu(at: Point, subject: Subject): void {
 function commonItems(at: Point, subject: Subject, selected: string): MenuItem[] {
   const { session, room, message, inThread, begin } = subject;
   const { conversation } = room;
-  const { seq, text } = message;
+  const { seq, text, poll, tally, annotations = [] } = message;
+  const isOpenPoll = !!poll && !tally?.ended && (poll.ends ?? Infinity) > session.chat.now() && !conversation.sealed;
   const own = message.sender === session.chat.user;
   const stored = seq > 0; // Nothing can refer to a waiting or live message.
   const writable = stored && begin !== undefined;
@@ -77,7 +78,11 @@ function commonItems(at: Point, subject: Subject, selected: string): MenuItem[] 
     writable && ["reply", t("reply"), () => begin({ kind: "reply", message })],
     writable && !inThread && ["thread", t("replyInThread"), () => openThread(conversation, message.thread ?? seq)],
     writable && ["smile", t("react"), () => openEmojiPicker({ at, pick: react })],
-    writable && own && text !== undefined && ["edit", t("edit"), () => begin({ kind: "edit", message })],
+    writable && own && text !== undefined && !poll && ["edit", t("edit"), () => begin({ kind: "edit", message })],
+    writable && (own || room.isAdmin) && isOpenPoll && ["check", t("endPoll"),
+      () => confirmAction({ title: t("endPoll"), text: t("endPollWarning"), action: () => conversation.endPoll(seq) })],
+    own && annotations.some(({ name }) => name === "preview")
+      && ["close", t("removePreview"), () => attempt(conversation.removePreview(seq))],
     Boolean(text) && ["copy", t("copyText"), () => copy(selected && text!.includes(selected) ? selected : text!)],
     !message.waiting && !message.unreadable && ["forward", t("forward"), () => openOverlay(() =>
       <ChatPicker title={t("forward")} onlySealed={conversation.sealed}

@@ -2,6 +2,7 @@ import { h } from "preact";
 import { useContext } from "preact/hooks";
 
 import type { Message, Said, Shown } from "../client.js";
+import { onDemand } from "../parts/on_demand.js";
 import { lacksKey, OpenEncryption } from "../sealed/hooks.js";
 import { chatPath } from "../state/route.js";
 import { useSession, type Task } from "../state/session.js";
@@ -11,12 +12,15 @@ import { contentText, preview, warningOf } from "../texts/summary.js";
 import { useLoad } from "../ui/hooks.js";
 import { Icon } from "../ui/icon.js";
 import { useSurface } from "../ui/surface.js";
+import { Annotations } from "./annotations.js";
 import { Attachments, filesOf } from "./attachment.js";
 import { CustomMessage } from "./custom.js";
 import { openVersions } from "./dialogs.js";
 import { useUnexpired } from "./expiry.js";
 import type { MessageProps } from "./props.js";
 import { RichText } from "./rich_text.js";
+
+const Poll = onDemand(async parts => (await parts.additions()).Poll);
 
 const stateIcons = { refused: "alert", waiting: "clock", sent: "check", delivered: "checks", read: "checks" } as const;
 
@@ -38,7 +42,8 @@ export function Bubble(props: MessageProps & { quoted: Shown | undefined; inThre
   const { message, tabIndex } = props;
   const { location, forwarded, kind, expires } = message;
   const hasFiles = filesOf(message).length > 0;
-  const text = hasFiles ? message.text : kind ? t("unknownMessage") : message.text ?? contentText(message, nameOf);
+  const text = hasFiles ? message.text
+    : kind ? message.summary ?? t("unknownMessage") : message.text ?? contentText(message, nameOf);
   const draw = kind && Object.hasOwn(kinds, kind) && kinds[kind];
   const mentions = [...message.mentions ?? [], ...message.mention_all ? ["all"] : []];
   const state = stateOf(message);
@@ -57,6 +62,8 @@ export function Bubble(props: MessageProps & { quoted: Shown | undefined; inThre
       {draw ? <CustomMessage message={message} draw={draw} />
         : location ? <a href={`geo:${location.latitude},${location.longitude}`} tabIndex={tabIndex}>{text}</a>
           : text && <RichText text={text} spans={message.mention_spans} mentions={mentions} tabIndex={tabIndex} />}
+      {message.poll && <Poll {...props} />}
+      {message.annotations && <Annotations {...props} />}
       {lacksKey(message) && keys.appSecrets === 0
         && <button class="link" tabIndex={tabIndex} onClick={openEncryption}>{t("enterKey")}</button>}
       <small class="meta">

@@ -26,5 +26,5 @@ export function CustomMessage({ message, draw }: { message: Said; draw: DrawMess
       box.remove();
     };
   }, [draw, message.seq, message.edited, message.body]);
-  return <slot name={slot}>{t("unknownMessage")}</slot>;
+  return <slot name={slot}>{message.summary ?? t("unknownMessage")}</slot>;
 }

@@ -3,7 +3,8 @@
 import { createContext, type FunctionComponent } from "preact";
 import { useContext } from "preact/hooks";
 
-import type { Conversation, Said, Shown, View } from "../client.js";
+import type { Content, Conversation, Said, Shown, View } from "../client.js";
+import type { MessageProps } from "../message/props.js";
 import type { Encryption } from "../sealed/hooks.js";
 import type { Room } from "../state/room.js";
 
@@ -25,7 +26,30 @@ export interface EncryptionPanelProps extends EncryptionProps {
   close: () => void;
 }
 
+export interface PanelProps {
+  conversation: Conversation;
+  close: () => void;
+}
+
+/** A dialog that takes over the composer's draft. */
+export interface WritingProps {
+  conversation: Conversation;
+  text: string;
+  /** Adds the mentions, the quote and the thread. */
+  contentOf: (text: string) => Content;
+  /** Empties the composer. */
+  done: () => void;
+}
+
 export interface Parts {
+  additions(): Promise<{
+    FilesPanel: FunctionComponent<PanelProps>;
+    NewPoll: FunctionComponent<WritingProps>;
+    NewScheduled: FunctionComponent<WritingProps>;
+    Poll: FunctionComponent<MessageProps>;
+    ScheduledList: FunctionComponent<{ conversation?: Conversation }>;
+    UnreadThreads: FunctionComponent;
+  }>;
   room(): Promise<{ RoomDetails: FunctionComponent<{ room: Room }> }>;
   viewer(): Promise<{ Viewer: FunctionComponent<ViewerProps> }>;
   encryption(): Promise<{

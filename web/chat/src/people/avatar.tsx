@@ -13,27 +13,36 @@ export function hueOf(name: string) {
 
 const initial = (title: string) => [...title][0]?.toUpperCase();
 
-export function Avatar({ user, withPresence = false }: { user: string; withPresence?: boolean }) {
-  const { chat, people, pictures } = useSession();
-  const url = people.profile(user)?.avatar_url;
+/** Covers the initial, unless it fails to load. */
+function Picture({ url }: { url: string | undefined }) {
+  const { chat, pictures } = useSession();
   const [failed, addFailed] = useFailedLoads();
+  return url && !failed.includes(url) ? <img key={url} src={chat.link(url)} alt=""
+    onLoad={() => pictures.keep(chat.link(url))} onError={() => addFailed(url)} /> : null;
+}
+
+export function Avatar({ user, withPresence = false }: { user: string; withPresence?: boolean }) {
+  const { people } = useSession();
   const state = withPresence && people.presence.get(user)?.state;
   return (
     <span class="avatar" style={hueOf(user)}>
       <span aria-hidden="true" data-initial={initial(people.nameOf(user))} />
-      {url && !failed.includes(url) && <img key={url} src={chat.link(url)} alt=""
-        onLoad={() => pictures.keep(chat.link(url))} onError={() => addFailed(url)} />}
+      <Picture url={people.profile(user)?.avatar_url} />
       {state && state !== "offline" && <i class={state} role="img" aria-label={t(state)} />}
     </span>
   );
 }
 
-export function ChatAvatar({ conversation: { peer, title } }: { conversation: Conversation }) {
-  return peer ? <Avatar user={peer} withPresence /> : <RoomAvatar title={title} />;
+export function ChatAvatar({ conversation: { peer, title, info } }: { conversation: Conversation }) {
+  return peer ? <Avatar user={peer} withPresence /> : <RoomAvatar title={title} url={info?.picture_url} />;
 }
 
-export function RoomAvatar({ title }: { title: string }) {
-  return <span class="avatar square" style={hueOf(title)} aria-hidden="true" data-initial={initial(title)} />;
+export function RoomAvatar({ title, url }: { title: string; url?: string }) {
+  return (
+    <span class="avatar square" style={hueOf(title)} aria-hidden="true" data-initial={initial(title)}>
+      <Picture url={url} />
+    </span>
+  );
 }
 
 /** Anybody can choose any display name, so the row has the user name, too. */

@@ -2,12 +2,14 @@ import { Fragment, h } from "preact";
 
 import type { Retention, Role } from "../client.js";
 import type { Room } from "../state/room.js";
+import { useSession } from "../state/session.js";
 import { accessOptions, secondsOptions } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Button, Checkbox, Select } from "../ui/controls.js";
 import { confirmAction } from "../ui/dialog.js";
 import { Field, Form, type FormValue } from "../ui/form.js";
 import { attempt, closeOverlays, openOverlay, toast } from "../ui/overlays.js";
+import { RoomPicture } from "./picture.js";
 import { Wave } from "./wave.js";
 
 const roles: Role[] = ["member", "admin", "owner"];
@@ -20,6 +22,7 @@ function limitOptions(current: number): [number, string][] {
 
 /** What admins and the owner can change. */
 export function Rules({ room }: { room: Room }) {
+  const { hasAdditions } = useSession();
   const { conversation } = room;
   const { announcement, quiet, access, inviters, slow, newcomers } = room.details!;
   const save = async (value: FormValue) => {
@@ -31,6 +34,7 @@ export function Rules({ room }: { room: Room }) {
     toast(t("saved"));
   };
   return <>
+    {hasAdditions && <RoomPicture conversation={conversation} />}
     <Form button={t("save")} submit={save}>
       <Field name="title" label={t("title")} defaultValue={conversation.title} required />
       <Field name="announcement" label={t("announcement")} defaultValue={announcement} multiline />

@@ -13,10 +13,11 @@ const linesKept = 5;
 export type Alert =
   (news: { author: string; text: string; conversation: Conversation; seq: number; inSight: boolean }) => void;
 
-function alerts({ alert, mentions, mention_all }: Said, info: ConversationInfo | undefined, user: string): boolean {
+/** A reply that stands only in its thread alerts only those whom it mentions. */
+function alerts({ alert, apart, mentions, mention_all }: Said, info: ConversationInfo | undefined, user: string) {
   const level = info?.notify ?? "all";
   return !isMuted(info) && alert !== "none"
-    && (level === "all" || (level === "mentions" && Boolean(mention_all || mentions?.includes(user))));
+    && ((level === "all" && !apart) || (level !== "none" && Boolean(mention_all || mentions?.includes(user))));
 }
 
 /** Reports the messages of others to screen readers, and to `alert`. */

@@ -11,16 +11,13 @@ export class Searcher {
   #hasDirectory = true;
 
   /** The last word may be the beginning of one, if the node offers that or the device searches. */
-  async messages(conversation: Conversation, text: string, before = 0): ReturnType<Conversation["search"]> {
-    const prefix = this.#hasPrefixes || conversation.sealed;
-    try {
-      return await conversation.search(text, before, prefix ? { prefix } : {});
-    } catch (error) {
-      if (!prefix || errorCode(error) !== "unsupported")
-        throw error;
-      this.#hasPrefixes = false;
-      return conversation.search(text, before);
-    }
+  messages(conversation: Conversation, text: string, before = 0): ReturnType<Conversation["search"]> {
+    return this.#withPrefix(this.#hasPrefixes || conversation.sealed, how => conversation.search(text, before, how));
+  }
+
+  /** The same in all conversations that are not sealed. */
+  everywhere(chat: Chat, text: string, page?: string): ReturnType<Chat["search"]> {
+    return this.#withPrefix(this.#hasPrefixes, how => chat.search(text, { ...how, page, with: ["people"] }));
   }
 
   people(chat: Chat, text: string): Promise<Profile[]> {
@@ -33,6 +30,17 @@ export class Searcher {
 
   async hasDirectory(chat: Chat): Promise<boolean> {
     return this.people(chat, "zz").then(() => this.#hasDirectory, () => false);
+  }
+
+  async #withPrefix<Page>(prefix: boolean, search: (how: { prefix?: true }) => Promise<Page>): Promise<Page> {
+    try {
+      return await search(prefix ? { prefix } : {});
+    } catch (error) {
+      if (!prefix || errorCode(error) !== "unsupported")
+        throw error;
+      this.#hasPrefixes = false;
+      return search({});
+    }
   }
 
   async #inDirectory<Row>(text: string, find: () => Promise<Row[]>): Promise<Row[]> {

@@ -83,6 +83,7 @@ export class Session {
       closeOverlays();
       toast(t("restored"));
     });
+    chat.on("scheduled", ({ state }) => state === "refused" && toast(t("scheduledRefused")));
     chat.on("store_failed", () => toast(t("storeFailed")));
     chat.on("push", ({ member, value }) => {
       if (member === "dropped")
@@ -101,6 +102,15 @@ export class Session {
   /** Whether a reload would lose something. Drafts and the outbox are stored. */
   get hasUnsavedWork(): boolean {
     return this.edits.size > 0 || this.recordings > 0 || this.uploads.hasFiles;
+  }
+
+  get hasAdditions(): boolean {
+    return this.server.features.includes("additions");
+  }
+
+  /** Polls, scheduled messages and the list of files need a node that stores the messages and can read them. */
+  takesAdditions({ info, sealed }: Conversation): boolean {
+    return this.hasAdditions && !sealed && info?.kind !== "live";
   }
 
   /** A device with keys searches a sealed conversation itself. */

@@ -1,5 +1,6 @@
 // English, the source of all translations. {0}, {1} and {2} stand for values.
 
+import type { enAdditions } from "./en_additions.js";
 import type { enEncryption } from "./en_encryption.js";
 
 export const en = {
@@ -64,6 +65,8 @@ export const en = {
   hiddenChats: "Hidden chats",
   hideChat: "Hide chat",
   unhideChat: "Show in the list",
+  markAllRead: "Mark all as read",
+  listOptions: "Options for all chats",
   markRead: "Mark as read",
   markUnread: "Mark as unread",
   markedUnread: "Marked as unread",
@@ -125,6 +128,9 @@ export const en = {
   searchHint: "Finds the messages that have all of your words.",
   searchSealedHint: "Finds the messages that this device has opened, and that have all of your words.",
   foundCount: { one: "{0} message", other: "{0} messages" },
+  picturesAndFiles: "Pictures and files",
+  pictures: "Pictures",
+  files: "Files",
   pinnedMessages: "Pinned messages",
   disappearing: "Disappearing messages…",
   disappearingOwn: "Your new messages disappear after",
@@ -132,6 +138,8 @@ export const en = {
   disappearAfter: "disappear after {0}",
   disappearsAt: "Disappears: {0}",
   thread: "Thread",
+  unreadThreads: "Unread threads",
+  alsoInRoom: "Also send to the room",
   threads: "Threads",
   noThreads: "Threads that you follow appear here.",
   replyInThread: "Reply in thread",
@@ -181,6 +189,10 @@ export const en = {
   waitsForTurn: "Is sent after a short wait.",
   folded: "Message of a person you blocked",
   unfold: "Show",
+  removePreview: "Remove link preview",
+  beforeEdit: "(before the edit)",
+  endPoll: "End poll",
+  endPollWarning: "Nobody can vote afterwards. This cannot be undone.",
   removeReaction: "Remove a reaction",
   state_refused: "not sent",
   state_waiting: "waiting",
@@ -193,6 +205,12 @@ export const en = {
   send: "Send",
   editing: "Editing",
   replyingTo: "Replying to {0}",
+  pollOrLater: "Poll or scheduled message",
+  newPoll: "Create a poll",
+  sendLater: "Send later",
+  scheduledMessages: "Scheduled messages",
+  scheduledCount: { one: "{0} scheduled message", other: "{0} scheduled messages" },
+  scheduledRefused: "A scheduled message was not sent.",
   attach: "Attach files",
   caption: "Add a caption",
   attached: "Attached files",
@@ -355,6 +373,7 @@ export const en = {
   event_tags_changed: "{0} changed the room’s tags",
   event_directory_changed: "{0} changed where the room is listed",
   event_type_changed: "{0} changed the room’s type",
+  event_picture_changed: "{0} changed the room’s picture",
   event_other: "{0} changed the room",
   operator: "The operator",
   others: { one: "{0} other", other: "{0} others" },
@@ -549,6 +568,7 @@ export const en = {
   error_offline: "The server cannot be reached. Check your connection and try again.",
   error_overloaded: "The server is busy. Wait a moment.",
   error_part_missing: "This part of the chat could not be loaded. Check your connection, and reload the page.",
+  error_poll_ended: "This poll has ended.",
   error_push_failed: "The browser could not sign up for push notifications. Its push service may be off or blocked.",
   error_push_gone: "This server no longer sends push notifications.",
   error_push_insecure: "Push notifications need an address that begins with https://.",
@@ -577,6 +597,7 @@ export const en = {
   error_too_many_members: "The room has too many members for that.",
   error_too_many_pins: "Too many chats are pinned. Unpin one first.",
   error_too_many_requests: "Too many requests are waiting for an answer.",
+  error_too_many_scheduled: "Too many messages are scheduled in this chat.",
   error_unchanged: "It is so already.",
   error_unknown_conversation: "This room does not exist, or needs an invitation.",
   error_unknown_file: "This file is no longer there.",
@@ -589,5 +610,5 @@ export const en = {
 type Plural = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string };
 
 export type TextKey = keyof typeof en;
-/** A translation has the texts of both English files. */
-export type Texts = Record<TextKey | keyof typeof enEncryption, string | Plural>;
+/** A translation has the texts of all English files. */
+export type Texts = Record<TextKey | keyof typeof enEncryption | keyof typeof enAdditions, string | Plural>;

@@ -1,4 +1,4 @@
-// Looks texts up in the user's language. To add a language, translate both English files, and list the result here.
+// Looks texts up in the user's language. To add a language, translate all English files, and list the result here.
 
 import { redraw } from "../state/redraw.js";
 import { en, type TextKey, type Texts } from "./en.js";

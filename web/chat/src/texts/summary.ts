@@ -23,8 +23,9 @@ export function summary(message: Message, nameOf: NameOf): string {
 
 /** The beginning of the summary. Only a message's own text is Markdown, and no name of a file, a place or a room. */
 export function preview(message: Message, nameOf: NameOf, length: number): string {
-  const isText = (message.type === "message" || message.type === "revision") && message.text;
-  const shown = isText ? { ...message, text: previewOf(message, nameOf, length), mention_spans: [] } : message;
+  const isText = (message.type === "message" || message.type === "revision") && (message.summary ?? message.text);
+  const shown = isText ? { ...message, text: message.summary ?? previewOf(message, nameOf, length), mention_spans: [] }
+    : message;
   return summary(shown, nameOf).slice(0, length);
 }
 
@@ -43,7 +44,7 @@ export function contentText(message: Message, nameOf: NameOf): string {
   const text = message.text && withNames(message, nameOf);
   if (attachments ?? file)
     return text || describeFiles(attachments ?? [file!]);
-  return text ?? (location ? location.label || t("location") : t("message")); // An app's own kind.
+  return text ?? (location ? location.label || t("location") : message.summary ?? t("message")); // An app's own kind.
 }
 
 export function isVoiceNote({ type, duration_ms }: FileRef): boolean {

@@ -60,13 +60,16 @@ interface FieldProps {
   defaultValue?: string;
   /** The values that end in "password" make it a password field. */
   autocomplete?: string;
+  type?: "text" | "datetime-local";
+  min?: string;
+  max?: string;
   required?: boolean;
   autofocus?: boolean;
   multiline?: boolean;
   onInput?: (event: Event) => void;
 }
 
-export function Field({ label, hint, multiline, autocomplete = "off", ...rest }: FieldProps) {
+export function Field({ label, hint, multiline, type = "text", autocomplete = "off", ...rest }: FieldProps) {
   const id = useId();
   const [revealed, setRevealed] = useState(false);
   const { field, error } = useContext(Failure);
@@ -78,7 +81,7 @@ export function Field({ label, hint, multiline, autocomplete = "off", ...rest }:
       <label for={id}>{label}</label>
       <div class="control">
         {multiline ? <textarea {...props} rows={2} />
-          : <input {...props} type={secret && !revealed ? "password" : "text"} autocapitalize="off"
+          : <input {...props} type={secret && !revealed ? "password" : type} autocapitalize="off"
             spellcheck={false} />}
         {secret && <IconButton icon={revealed ? "hide" : "eye"} label={t("showPassword")} aria-pressed={revealed}
           onClick={() => setRevealed(!revealed)} />}

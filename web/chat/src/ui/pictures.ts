@@ -77,15 +77,15 @@ export function previewUrl(hex: string): string {
 }
 
 /** The square in the middle, scaled down. */
-export async function cropAvatar(file: Blob): Promise<Blob> {
+export async function cropAvatar(file: Blob, pixels = avatarPixels): Promise<Blob> {
   const bitmap = await createImageBitmap(file).catch(() => {
     throw pageError("bad_picture");
   });
   const { width, height } = bitmap;
   const side = Math.min(width, height);
-  return paint(avatarPixels, avatarPixels, "image/jpeg", context => {
+  return paint(pixels, pixels, "image/jpeg", context => {
     context.fillStyle = "white";
-    context.fillRect(0, 0, avatarPixels, avatarPixels);
-    context.drawImage(bitmap, (width - side) / 2, (height - side) / 2, side, side, 0, 0, avatarPixels, avatarPixels);
+    context.fillRect(0, 0, pixels, pixels);
+    context.drawImage(bitmap, (width - side) / 2, (height - side) / 2, side, side, 0, 0, pixels, pixels);
   });
 }

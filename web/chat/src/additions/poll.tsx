@@ -1,0 +1,66 @@
+// The answers of a poll in its message, and the list of its voters.
+
+import { h } from "preact";
+import { useState } from "preact/hooks";
+
+import { useUnexpired } from "../message/expiry.js";
+import type { MessageProps } from "../message/props.js";
+import { PersonRow } from "../people/avatar.js";
+import { dateAndTime, listOf } from "../texts/format.js";
+import { reworded } from "../texts/index.js";
+import { LongList } from "../ui/controls.js";
+import { Dialog } from "../ui/dialog.js";
+import { ErrorLine } from "../ui/form.js";
+import { useLoad } from "../ui/hooks.js";
+import { Icon } from "../ui/icon.js";
+import { attempt, openOverlay, toast } from "../ui/overlays.js";
+import { t } from "./texts.js";
+
+export function Poll(props: MessageProps) {
+  const { conversation, message: { seq, poll, tally }, tabIndex } = props;
+  const { options, votes = 1, ends } = poll!;
+  const { counts = [], voters = 0 } = tally ?? {};
+  /** A second click builds on the vote that is still on its way. */
+  const [pending, setPending] = useState<number[]>();
+  const chosen = pending ?? tally?.chosen ?? [];
+  const hasEnded = useUnexpired([{ expires: ends }]).length === 0 || Boolean(tally?.ended);
+  const isClosed = hasEnded || !seq || conversation.sealed;
+  const toggle = (option: number) => {
+    const next = chosen.includes(option) ? chosen.filter(x => x !== option) : [...votes > 1 ? chosen : [], option];
+    if (next.length > votes)
+      return toast(t("chooseUpTo", votes));
+    setPending(next);
+    attempt(conversation.vote(seq, next).catch(reworded({ too_late: "poll_ended" }))
+      .finally(() => setPending(latest => latest === next ? undefined : latest)));
+  };
+  const facts = hasEnded ? [t("pollEnded")]
+    : [votes > 1 && t("chooseUpTo", votes), ends && t("until", dateAndTime(ends))];
+  return (
+    <div class="poll">
+      {options.map((option, at) =>
+        <button key={at} class="option" tabIndex={tabIndex} aria-pressed={chosen.includes(at)} disabled={isClosed}
+          style={{ "--share": `${100 * (counts[at] ?? 0) / (voters || 1)}%` }} onClick={() => toggle(at)}>
+          <Icon name="check" />
+          <bdi>{option}</bdi>
+          <b role="img" aria-label={t("voteCount", counts[at] ?? 0)}>{counts[at] ?? 0}</b>
+        </button>)}
+      <small>
+        {voters > 0 && <button class="link" tabIndex={tabIndex} onClick={() => openOverlay(() => <Votes {...props} />)}>
+          {t("voterCount", voters)}
+        </button>}
+        {facts.filter(Boolean).join(" · ")}
+      </small>
+    </div>
+  );
+}
+
+function Votes({ conversation, message: { seq, poll } }: MessageProps) {
+  const { value = [], error } = useLoad(() => conversation.votes(seq));
+  return (
+    <Dialog title={t("votes")}>
+      <ErrorLine error={error} />
+      <LongList items={value} row={({ user, chosen = [] }) =>
+        <PersonRow key={user} user={user} note={listOf(chosen.map(at => poll!.options[at]!))} />} />
+    </Dialog>
+  );
+}

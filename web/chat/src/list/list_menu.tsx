@@ -1,0 +1,22 @@
+import { h } from "preact";
+
+import { useParts } from "../parts/contract.js";
+import { openPart } from "../parts/on_demand.js";
+import { useSession } from "../state/session.js";
+import { t } from "../texts/index.js";
+import { IconButton } from "../ui/icon.js";
+import { openMenu, pointOf, type MenuItem } from "../ui/menu.js";
+import { attempt } from "../ui/overlays.js";
+
+/** The button for what concerns all chats. */
+export function ListMenu() {
+  const { chat, hasAdditions } = useSession();
+  const parts = useParts();
+  const items = (): MenuItem[] => [
+    ["thread", t("unreadThreads"), () => openPart(parts.additions(), ({ UnreadThreads }) => <UnreadThreads />)],
+    ["clock", t("scheduledMessages"), () => openPart(parts.additions(), ({ ScheduledList }) => <ScheduledList />)],
+    ["checks", t("markAllRead"), () => attempt(chat.readAll())],
+  ];
+  return hasAdditions
+    ? <IconButton icon="more" label={t("listOptions")} onClick={event => openMenu(pointOf(event), items)} /> : null;
+}
