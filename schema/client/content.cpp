@@ -78,6 +78,9 @@ std::string_view first_link(std::string_view text) {
   if (start == std::string_view::npos)
     return {};
   auto link = text.substr(start, text.find_first_of(" \t\r\n<>\"`", start) - start);
+  // These bytes begin the quotation marks, spaces and punctuation beyond ASCII.
+  for (auto mark : {"\xc2\xa0", "\xc2\xab", "\xc2\xbb", "\xe2\x80", "\xe3\x80", "\xef\xbc"})
+    link = link.substr(0, link.find(mark));
   std::string_view closing = link.find('(') == std::string_view::npos ? ".,;:!?'*])" : ".,;:!?'*]";
   return link.substr(0, link.find_last_not_of(closing) + 1);
 }

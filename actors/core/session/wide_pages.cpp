@@ -88,7 +88,7 @@ wire::scheduled_page merge_scheduled(wide_cursor& cursor, const std::vector<fram
                       std::back_inserter(result.scheduled));
   }
   cursor.open.erase(cursor.open.begin(), cursor.open.begin() + (part - parts.begin()));
-  std::ranges::sort(result.scheduled, {}, &wire::scheduled::at);
+  std::ranges::stable_sort(result.scheduled, {}, &wire::scheduled::at);
   return result;
 }
 

@@ -43,7 +43,8 @@ class Annotations(Club):
 
     def test_an_edit_keeps_the_preview_until_its_link_changes(self):
         self.add_preview()
-        for text, stays in ("see https://example.org/a.", True), ("https://example.org/b", False):
+        for text, stays in (("see https://example.org/a.", True), ("“https://example.org/a”", True),
+                            ("看https://example.org/a。好", True), ("https://example.org/b", False)):
             self.does(self.ada.token, f"PATCH {self.message}", {"text": text})
             now = self.shown(self.bob, self.seq)
             self.assertEqual((now["text"], "annotations" in now), (text, stays))

@@ -36,6 +36,23 @@ class Scheduled(Club):
         self.assertEqual(self.does(self.ada.token, cancel)["state"], "cancelled")
         self.assertEqual(self.pending(self.ada), [])
 
+    def test_those_for_one_time_keep_their_order(self):
+        at = in_seconds(0.5)
+        for text in "abcdef":
+            self.schedule(self.ada.token, text, 0, at=at)
+        wait_for(lambda: self.row(self.bob)["unread"] == 6)
+        self.assertEqual(self.texts(self.bob.token, self.room), [*"abcdef"])
+
+    def test_its_key_takes_no_other_text(self):
+        post, at = f"POST {self.here}/scheduled", in_seconds(3600)
+        self.does(self.ada.token, post, {"at": at, "text": "a"}, Idempotency_Key="k")
+        self.refused("conflict", self.ada.token, post, {"at": at, "text": "b"}, Idempotency_Key="k")
+
+    def test_it_loses_the_name_of_a_closed_account(self):
+        self.schedule(self.ada.token, "look", 3600, mentions=[self.bob.name])
+        self.erase(self.bob)
+        wait_for(lambda: self.pending(self.ada)[0]["message"]["mentions"] == ["(deleted)"])
+
     def test_it_can_begin_a_direct_chat(self):
         for token, sender in (self.ada.token, self.ada.name), (self.key, "shop"):
             chat = self.schedule(token, sender, 0, f"@{self.bob.name}")["conversation"]

@@ -1,7 +1,9 @@
 #include "actors/core/room/additions/scheduled_messages.hpp"
 
+#include "actors/core/room/moderation/forgetting.hpp"
 #include "actors/core/room/timeline/room_tasks.hpp"
 #include "actors/core/timeline/present.hpp"
+#include "schema/client/body_digest.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
@@ -38,6 +40,39 @@ waiting_request as_first_send(waiting_request x, const wire::schedule& body) {
 
 const wire::send& send_in(const waiting_request& x) {
   return std::get<wire::send>(x.what.body);
+}
+
+/// The record has the digest of what was asked as its counter, so the digest goes with the words.
+bool is_repeat_of(const record::scheduled& known, const wire::schedule& x) {
+  frame bytes{known.message};
+  auto message = written(bytes);
+  return known.at == x.at && (!message || message->counter == digest_of(x.content));
+}
+
+void forget_in_scheduled(room_log& log, const record::wipe& what, const row& x) {
+  auto row = record::decode<record::scheduled>(x.value.bytes()).value_or(record::scheduled{});
+  auto at = x.key.bytes();
+  auto sender = keys::user_at_end(at.substr(0, owner_bytes + sizeof(user_id)));
+  if (std::ranges::count(what.users, sender) != 0) {
+    log.rows().erase(x.key);
+    log.timers().erase({row.due, keys::seq_at_end(at)}, log.rows());
+  } else if (frame message{row.message};
+             what.forget && take_name_out(message, what.users.front())) {
+    row.message = message.bytes();
+    log.rows().put(x.key, record::encode(row));
+  }
+}
+
+/// Calls `use` with each row of a range, a page at a time. Requests wait meanwhile.
+void walk_rows(room_log& log, lookups& reads, const key_range& range,
+               const std::function<void(const row&)>& use) {
+  reads.load({{range, limits::page_rows, limits::page_bytes}},
+             [&log, &reads, range, use](const rows& found) {
+               std::ranges::for_each(found.results[0], use);
+               log.flush();
+               if (!found.results[0].empty())
+                 walk_rows(log, reads, behind(found.results[0], range), use);
+             });
 }
 
 bool is_event_about(user_id user, const row& x) {
@@ -99,8 +134,8 @@ void scheduled_messages::decide(const waiting_request& x, const wire::schedule& 
   if (is_due_timer(x))
     return fire(x, body.counter);
   if (auto id = scheduled_id(*x.from, body.counter); auto known = find(id))
-    return known->at == body.at ? log_.answer(x, shown_scheduled(room_.id, id, *known))
-                                : log_.refuse(x, ec::conflict);
+    return is_repeat_of(*known, body) ? log_.answer(x, shown_scheduled(room_.id, id, *known))
+                                      : log_.refuse(x, ec::conflict);
   if (body.at > room_.now.trusted() + std::chrono::microseconds{limits::timer_ahead_max}.count())
     return log_.refuse(x, {ec::malformed, "'at' must be at most a year ahead"});
   if (!rates_.admits(x))
@@ -124,7 +159,8 @@ void scheduled_messages::add(const waiting_request& x, const wire::schedule& bod
   auto content = body.content;
   auto judged = room_.judges(from) ? room_.judge(from, content) : judged_text{};
   auto message = wire::encode_answer(
-    0, wire::message{room_.id, 0, 0, body.at, from.user, from.name, {}, 0, content});
+    0, wire::message{
+         room_.id, 0, 0, body.at, from.user, from.name, {}, digest_of(body.content), content});
   if (auto wrong = judged.refused ? judged.refusal() : check_space(message.size_bytes());
       wrong != ec::none)
     return log_.refuse(x, wrong);
@@ -172,7 +208,8 @@ void scheduled_messages::decide(const waiting_request& x, const wire::list_sched
   for (auto& [id, row] : *found_)
     if (!row.message.empty())
       page.scheduled.push_back(shown_scheduled(room_.id, id, row));
-  std::ranges::sort(page.scheduled, {}, &wire::scheduled::at);
+  std::ranges::sort(page.scheduled, {},
+                    [this](auto& one) { return std::pair{one.at, find(one.id)->due}; });
   log_.answer(x, std::move(page));
 }
 
@@ -183,6 +220,9 @@ void scheduled_messages::put(user_id user, uint64_t id, record::scheduled& row) 
     log_.timers().erase({row.due, id}, log_.rows());
   auto now = room_.now.trusted();
   row.due = row.state == scheduled_state::waiting ? std::max(row.at, now) : now + kept.count();
+  for (auto& [other_id, other] : *found_) // Messages for the same time keep their order.
+    if (other.at == row.at && other.state == row.state && other.state == scheduled_state::waiting)
+      row.due = std::max(row.due, other.due + 1);
   log_.put_task({row.due, id, {record::task_kind::scheduled, user}});
   log_.rows().put(keys::scheduled(room_.id, user, id), record::encode(row));
   log_.building().shows.push_back(
@@ -248,21 +288,14 @@ void scheduled_messages::send(const waiting_request& x) {
 void erase_timers_of(room_state& room, room_log& log, lookups& reads, const record::wipe& what) {
   if (room.rules.format < record::format_with_additions)
     return;
-  for (auto user : what.users)
-    reads.load({{keys::scheduled(room.id, user)}}, [&log](const rows& found) {
-      for (auto& x : found.results[0]) {
-        log.rows().erase(x.key);
-        if (auto row = record::decode<record::scheduled>(x.value.bytes()))
-          log.timers().erase({row->due, keys::seq_at_end(x.key.bytes())}, log.rows());
-      }
-    });
+  walk_rows(log, reads, keys::scheduled(room.id),
+            [&log, what](const row& x) { forget_in_scheduled(log, what, x); });
   if (!what.forget)
     return;
   for (auto& range : keys::own_events(room.id))
-    reads.load({{range}}, [&log, user = what.users.front()](const rows& found) {
-      for (auto& x : found.results[0])
-        if (is_event_about(user, x))
-          log.rows().erase(x.key);
+    walk_rows(log, reads, range, [&log, user = what.users.front()](const row& x) {
+      if (is_event_about(user, x))
+        log.rows().erase(x.key);
     });
 }
 

@@ -56,8 +56,8 @@ private:
   std::unique_ptr<rows_by_id> found_; ///< Those of the user whose request is at the front.
 };
 
-/// Erases the scheduled messages of the users of a wipe, and the events of timers that name a
-/// deleted one.
+/// Erases the scheduled messages of the users of a wipe. The name of a deleted user also leaves
+/// those of others, and the events of timers.
 void erase_timers_of(room_state& room, room_log& log, lookups& reads, const record::wipe& what);
 
 } // namespace parley::core

@@ -154,16 +154,19 @@ bool names(const wire::message& record, user_id user) {
   return replace_name(copy, user);
 }
 
+bool take_name_out(frame& record, user_id user) {
+  auto stored = wire::decode_server(record);
+  if (!stored || !replace_name(std::get<wire::message>(stored->body), user))
+    return false;
+  record = wire::encode(*stored);
+  return true;
+}
+
 void put_without_name(room_log& log, const row& x, user_id user) {
   auto messages = messages_of(x.value);
   auto changed = false;
-  for (auto& bytes : messages) {
-    auto stored = wire::decode_server(bytes);
-    if (auto& message = std::get<wire::message>(stored->body); replace_name(message, user)) {
-      bytes = wire::encode_answer(0, message);
-      changed = true;
-    }
-  }
+  for (auto& bytes : messages)
+    changed |= take_name_out(bytes, user);
   if (!changed)
     return;
   log.rows().put(x.key, join_messages(messages));

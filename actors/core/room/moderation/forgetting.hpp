@@ -10,6 +10,9 @@ namespace parley::core {
 /// Whether the name is that of the sender, or stands among the members or mentions of the record.
 bool names(const wire::message& record, user_id user);
 
+/// Replaces the user's name in a record. Returns false if it has none.
+bool take_name_out(frame& record, user_id user);
+
 /// Writes a row of messages or of the room's log again, if it has the name.
 void put_without_name(room_log& log, const row& x, user_id user);
 

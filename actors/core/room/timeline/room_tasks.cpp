@@ -96,6 +96,7 @@ void room_tasks::follow_up(const timer_rows::task& x) {
 /// The number of the request is the time at which its task repeats.
 void room_tasks::ask_for(timer_rows::task x, wire::client_body what) {
   x.at = room_.now.trusted() + std::chrono::microseconds{limits::timer_again_after}.count();
+  x.at += static_cast<time_us>(backlog_.size()); // The repeats keep the order of their tasks.
   log_.put_task(x);
   origin from{.user = x.what.user, .verdict = verdict::allowed, .tenant = room_.tenant};
   backlog_.push_back({std::make_shared<const origin>(std::move(from)),
