@@ -49,6 +49,12 @@ target_link_libraries(parley_push
   PUBLIC parley_webhooks
   PRIVATE nlohmann_json::nlohmann_json OpenSSL::Crypto CURL::libcurl Threads::Threads)
 
+# Link previews.
+parley_library(parley_previews core/previews/*.cpp previews/*.cpp)
+target_link_libraries(parley_previews
+  PUBLIC parley_webhooks
+  PRIVATE nlohmann_json::nlohmann_json PkgConfig::ICU CURL::libcurl Threads::Threads)
+
 # Checks JSON Web Tokens.
 parley_library(parley_jwt core/session/jwt*.cpp core/session/key_ring.cpp)
 target_link_libraries(parley_jwt
@@ -65,5 +71,5 @@ parley_unit(parley_actors engine chat/*.cpp cluster/*.cpp io/*.cpp threads/*.cpp
 parley_unit(parley_actors services admin/*.cpp push/*.cpp storage/*.cpp webhooks/*.cpp
   EXCEPT "(http|push)_client")
 target_link_libraries(parley_actors
-  PUBLIC parley_core parley_tls parley_push parley_replica CAF::io spdlog::spdlog
+  PUBLIC parley_core parley_tls parley_previews parley_push parley_replica CAF::io spdlog::spdlog
   PRIVATE parley_jwt PkgConfig::SODIUM)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/directory.hpp"
+#include "actors/previews/preview_client.hpp"
 
 #include <caf/send.hpp>
 
@@ -150,6 +151,8 @@ void carry(Self* self, directory& to, writer_id as, actions&& what) {
     hand_to_dispatcher(to, std::move(what.webhooks));
   if (!what.pushes.empty()) // After the webhooks, which have their apps.
     hand_to_notifier(to, std::move(what.pushes));
+  for (auto& x : what.previews)
+    to.previews->take(std::move(x));
   if (!what.outcomes.empty())
     hand_to_queries(to, std::move(what.outcomes));
   to.hashes_waiting += what.hashes.size();

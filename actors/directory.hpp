@@ -13,6 +13,7 @@
 #include "actors/core/session/address_limits.hpp"
 #include "actors/core/session/key_ring.hpp"
 #include "actors/core/session/session_commons.hpp"
+#include "actors/core/telemetry/preview_meters.hpp"
 #include "actors/core/telemetry/push_meters.hpp"
 #include "actors/core/telemetry/tracer.hpp"
 #include "actors/core/telemetry/webhook_meters.hpp"
@@ -41,6 +42,7 @@
 namespace parley {
 
 class http_client;
+class preview_client;
 struct admin_endpoint;
 
 /// Where everybody is: the actors that live as long as the node. Filled by the
@@ -216,6 +218,10 @@ struct directory : core::session_commons {
   notifier_actor notifier;
   parley::push_meters push_meters;
 
+  /// Fetches link previews. Null: the node makes none.
+  std::shared_ptr<preview_client> previews;
+  parley::preview_meters preview_meters{};
+
   /// How many devices of a kind, and for how long.
   login_rules logins;
   core::token_keys token_keys;
@@ -327,7 +333,8 @@ inline room_rules rules_of_rooms(const directory& x) {
           .writing = x.writing,
           .keep = x.keep,
           .keep_reports = x.keep_reports,
-          .format = x.agreed_format};
+          .format = x.agreed_format,
+          .previews = x.previews != nullptr};
 }
 
 /// The time for a step. Virtual under the test coordinator.

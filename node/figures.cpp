@@ -227,6 +227,16 @@ void gather_push_apps(push_figures x, const std::vector<push_app>& apps, gatheri
   out.put(std::move(paused));
 }
 
+void gather_previews(const preview_meters& x, gathering& out) {
+  auto results =
+    family("parley_link_previews_total",
+           "Links in messages, by result: fetched, empty, forbidden, failed or dropped.",
+           MetricType::Counter);
+  for (size_t i = 0; i < x.size(); ++i)
+    add(results, static_cast<double>(x[i].load()), {{"result", preview_outcome_names[i]}});
+  out.put(std::move(results));
+}
+
 void gather_push(const push_figures& x, const webhooks_ptr& known, gathering& out) {
   if (known && !known->push.apps.empty())
     gather_push_apps(x, known->push.apps, out);
@@ -351,6 +361,7 @@ std::vector<MetricFamily> gather_figures(const directory& dir, const store& disk
   gather_files(dir.file_board.found(), result);
   gather_webhooks(dir.webhook_meters.read(), result);
   gather_push(dir.push_meters.read(), dir.webhooks.get(), result);
+  gather_previews(dir.preview_meters, result);
   gather_store(disk, result);
   gather_dates(when, result);
   gather_process(result);

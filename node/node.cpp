@@ -7,6 +7,7 @@
 #include "actors/core/net/trial_certificate.hpp"
 #include "actors/end_process.hpp"
 #include "actors/log.hpp"
+#include "actors/previews/preview_client.hpp"
 #include "actors/push/notifier.hpp"
 #include "actors/storage/file_replicator.hpp"
 #include "actors/storage/history.hpp"
@@ -89,6 +90,23 @@ core::web_rules rules_at(const std::string& host, uint16_t port, const node_opti
   for (auto& x : options.trusted_proxies)
     result.proxies.push_back(*core::network::parse(x));
   return result;
+}
+
+core::address_rules rules_allowing(const std::vector<std::string>& networks) {
+  core::address_rules result;
+  for (auto& x : networks)
+    result.allowed.push_back(*core::network::parse(x));
+  return result;
+}
+
+void start_previews(directory& dir, const node_options& options) {
+  auto mail_to_room = [&dir](conversation_id to, requests what) {
+    room_mails mail;
+    mail.items.push_back({to, std::move(what)});
+    caf::anon_send(dir.shard(shard_of(to)), std::move(mail));
+  };
+  dir.previews = std::make_shared<preview_client>(rules_allowing(options.preview_networks),
+                                                  dir.preview_meters, mail_to_room);
 }
 
 } // namespace
@@ -275,6 +293,8 @@ status node::renew_certificates() {
 }
 
 void node::spawn_all(const node_options& options) {
+  if (options.link_previews)
+    start_previews(*dir_, options);
   spawn_engine(options);
   spawn_webhooks(options);
   spawn_notifier(options);
@@ -314,8 +334,7 @@ void node::spawn_engine(const node_options& options) {
 
 void node::spawn_webhooks(const node_options& options) {
   http_client::options how{.authorities = options.webhook_authorities.string()};
-  for (auto& x : options.webhook_networks)
-    how.rules.allowed.push_back(*core::network::parse(x));
+  how.rules = rules_allowing(options.webhook_networks);
   dir_->http = std::make_shared<http_client>(std::move(how));
   dir_->screener = engine_->system().spawn(screener, dir_);
   dir_->dispatcher = engine_->system().spawn<caf::detached>(dispatcher, dir_);
@@ -323,8 +342,7 @@ void node::spawn_webhooks(const node_options& options) {
 
 void node::spawn_notifier(const node_options& options) {
   push_client::options how{.authorities = options.push_authorities.string()};
-  for (auto& x : options.push_networks)
-    how.rules.allowed.push_back(*core::network::parse(x));
+  how.rules = rules_allowing(options.push_networks);
   dir_->notifier = engine_->system().spawn<caf::detached>(notifier, dir_, std::move(how));
 }
 
@@ -399,6 +417,8 @@ void node::stop() {
   caf::scoped_actor self{engine_->system()};
   auto end = [&self](const auto& who) { self->send_exit(who, caf::exit_reason::user_shutdown); };
   clients_.stop();
+  if (dir_->previews)
+    dir_->previews->stop();
   if (admin_listener_)
     end(admin_listener_);
   if (archiver_) {

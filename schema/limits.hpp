@@ -20,6 +20,7 @@
 #include "schema/limits/operators.hpp"
 #include "schema/limits/people.hpp"
 #include "schema/limits/policy.hpp"
+#include "schema/limits/previews.hpp"
 #include "schema/limits/push.hpp"
 #include "schema/limits/push_providers.hpp"
 #include "schema/limits/raft.hpp"

@@ -1,13 +1,13 @@
 #include "actors/webhooks/http_client_transfer.hpp"
 
-#include "schema/authorities.hpp"
+#include "actors/webhooks/http_client_curl.hpp"
 #include "schema/limits/webhooks.hpp"
 
 #include <curl/curl.h>
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
+#include <cstdlib>
 #include <memory>
 
 #include <netdb.h>
@@ -18,22 +18,13 @@ namespace {
 
 using namespace std::chrono;
 
-using lines = std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)>;
-
-lines lines_of(std::initializer_list<std::string> all) {
-  curl_slist* list = nullptr;
-  for (auto& x : all)
-    list = curl_slist_append(list, x.c_str());
-  return {list, curl_slist_free_all};
-}
-
-lines headers_of(const http_post& x) {
+curl::lines headers_of(const http_post& x) {
   if (x.is_get)
-    return lines_of({"Accept: application/jwk-set+json, application/json"});
+    return curl::lines_of({"Accept: application/jwk-set+json, application/json"});
   auto now = duration_cast<seconds>(system_clock::now().time_since_epoch()).count();
-  return lines_of({"Content-Type: application/json", "Expect:", "webhook-id: " + x.id,
-                   "webhook-timestamp: " + std::to_string(now),
-                   "webhook-signature: " + core::signature_of(x, now)});
+  return curl::lines_of({"Content-Type: application/json", "Expect:", "webhook-id: " + x.id,
+                         "webhook-timestamp: " + std::to_string(now),
+                         "webhook-signature: " + core::signature_of(x, now)});
 }
 
 /// Headers and body together have a limit.
@@ -53,16 +44,6 @@ struct answer {
     return taken;
   }
 };
-
-long in_ms(steady_clock::duration x) {
-  return std::max<long>(ceil<milliseconds>(x).count(), 1); // 0 would be for ever.
-}
-
-/// The libcurl of the tarball looks where Debian has them. Returns null if they are there.
-const char* authorities_of_other_systems() {
-  auto file = system_authorities();
-  return file != nullptr && std::string_view{file} == debian_authorities ? nullptr : file;
-}
 
 } // namespace
 
@@ -89,19 +70,10 @@ std::vector<std::string> ask_the_system(const std::string& host) {
 }
 
 http_transfer::http_transfer(const http_client::options& how)
-    : how_(how), curl_((begin_curl(), curl_easy_init())) {
-  curl_easy_setopt(curl_, CURLOPT_NOSIGNAL, 1L);
-  curl_easy_setopt(curl_, CURLOPT_PROXY, "");
-  curl_easy_setopt(curl_, CURLOPT_PROTOCOLS_STR, "http,https");
-  curl_easy_setopt(curl_, CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_1_1));
+    : how_(how), curl_((begin_curl(), curl::open(how.authorities))) {
   curl_easy_setopt(curl_, CURLOPT_USERAGENT, "parleyd");
   curl_easy_setopt(curl_, CURLOPT_HEADERFUNCTION, &answer::take_header);
   curl_easy_setopt(curl_, CURLOPT_WRITEFUNCTION, &answer::take_body);
-  static const auto of_system = authorities_of_other_systems();
-  if (auto file = how.authorities.empty() ? of_system : how.authorities.c_str()) {
-    curl_easy_setopt(curl_, CURLOPT_CAINFO, file);
-    curl_easy_setopt(curl_, CURLOPT_CAPATH, nullptr);
-  }
 }
 
 http_transfer::~http_transfer() {
@@ -109,22 +81,20 @@ http_transfer::~http_transfer() {
 }
 
 std::optional<http_transfer::place> http_transfer::parse(const std::string& url) {
-  std::unique_ptr<CURLU, decltype(&curl_url_cleanup)> parsed{curl_url(), curl_url_cleanup};
+  curl::url parsed{curl_url(), curl_url_cleanup};
   if (url.find('\0') != std::string::npos
       || curl_url_set(parsed.get(), CURLUPART_URL, url.c_str(), 0) != CURLUE_OK)
     return std::nullopt;
-  auto part = [&parsed](CURLUPart which) {
-    char* text = nullptr;
-    std::string result = curl_url_get(parsed.get(), which, &text, 0) == CURLUE_OK ? text : "";
-    curl_free(text);
-    return result;
-  };
+  auto part = [&parsed](CURLUPart which) { return curl::part_of(parsed, which); };
   auto scheme = part(CURLUPART_SCHEME);
   auto host = part(CURLUPART_HOST);
   if ((scheme != "http" && scheme != "https") || host.empty() || !part(CURLUPART_USER).empty()
       || !part(CURLUPART_PASSWORD).empty() || !part(CURLUPART_ZONEID).empty())
     return std::nullopt;
-  return place{host.starts_with('[') ? host.substr(1, host.size() - 2) : host, scheme == "https"};
+  auto port =
+    std::strtoul(curl::part_of(parsed, CURLUPART_PORT, CURLU_DEFAULT_PORT).c_str(), nullptr, 10);
+  return place{host.starts_with('[') ? host.substr(1, host.size() - 2) : host, scheme == "https",
+               static_cast<uint16_t>(port)};
 }
 
 http_result http_transfer::post(const http_post& x) {
@@ -165,8 +135,7 @@ http_result http_transfer::post_to_any(const http_post& x, const place& at,
 std::optional<http_result> http_transfer::post_to(const std::string& address, const http_post& x,
                                                   clock::duration within, size_t addresses_left) {
   auto headers = headers_of(x);
-  auto is_ipv6 = address.find(':') != std::string::npos;
-  auto instead = lines_of({"::" + (is_ipv6 ? "[" + address + "]" : address) + ":"});
+  auto instead = curl::only_to(address);
   answer said;
   curl_easy_setopt(curl_, CURLOPT_URL, x.url.c_str());
   curl_easy_setopt(curl_, CURLOPT_CONNECT_TO, instead.get());
@@ -177,8 +146,8 @@ std::optional<http_result> http_transfer::post_to(const std::string& address, co
     curl_easy_setopt(curl_, CURLOPT_HTTPGET, 1L);
   curl_easy_setopt(curl_, CURLOPT_HEADERDATA, &said);
   curl_easy_setopt(curl_, CURLOPT_WRITEDATA, &said);
-  curl_easy_setopt(curl_, CURLOPT_TIMEOUT_MS, in_ms(within));
-  curl_easy_setopt(curl_, CURLOPT_CONNECTTIMEOUT_MS, in_ms(within / addresses_left));
+  curl_easy_setopt(curl_, CURLOPT_TIMEOUT_MS, curl::in_ms(within));
+  curl_easy_setopt(curl_, CURLOPT_CONNECTTIMEOUT_MS, curl::in_ms(within / addresses_left));
   auto code = curl_easy_perform(curl_);
   long status = 0;
   long sent = 0;

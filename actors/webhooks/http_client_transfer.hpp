@@ -22,6 +22,7 @@ public:
   struct place {
     std::string host; ///< An IPv6 address without its brackets.
     bool https = false;
+    uint16_t port = 0;
   };
 
   /// `how` must outlive it.

@@ -253,6 +253,15 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
                 "system's")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
+  app.add_flag("--link-previews", out.link_previews,
+               "Fetches the title, description and picture of the first link in each message; the "
+               "same on all nodes of a cluster");
+  app
+    .add_option("--link-preview-allow", out.preview_networks,
+                "A network from which link previews may be fetched at any port, besides public "
+                "addresses; may be given several times")
+    ->type_name("ADDRESS[/BITS]")
+    ->check(check_network);
   app
     .add_option("--web-origin", out.web_origins,
                 "Whose pages may connect to this node besides its own, as in "

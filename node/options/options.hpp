@@ -87,6 +87,10 @@ struct node_options {
   /// Whose certificates receivers of webhooks may have; empty: as the system says.
   std::filesystem::path webhook_authorities;
 
+  /// Whether the node fetches link previews, and from which networks besides public addresses.
+  bool link_previews = false;
+  std::vector<std::string> preview_networks;
+
   /// Where Web Push may go besides public addresses, as networks.
   std::vector<std::string> push_networks;
 

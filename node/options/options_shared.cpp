@@ -57,6 +57,7 @@ std::vector<shared_setting> shared_settings_of(const node_options& x, const std:
     number_of("--file-grace", x.file_grace_seconds),
     number_of("--file-limit", x.file_mib),
     number_of("--file-quota", x.user_files_mib),
+    number_of("--link-previews", x.link_previews),
   };
 }
 

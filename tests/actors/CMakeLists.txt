@@ -24,6 +24,9 @@ parley_test(push_test core/push/*.cpp push_client_test.cpp UNIT web)
 parley_test(tls_test core/net/tls_test.cpp UNIT web)
 parley_test(web_test core/web/*.cpp core/web/api/*.cpp core/net/websocket*.cpp UNIT web)
 
+parley_test_program(previews_tests LIBS parley_previews)
+parley_test(previews_test core/previews/*.cpp)
+
 parley_test_program(actors_tests LIBS parley_actors DEFINES ${DOCS})
 set(WHO_LEARNS app closed_account erasing_format_9 privacy rich sealed who_learns)
 list(JOIN WHO_LEARNS | OTHERS)

@@ -12,7 +12,7 @@
 #   build-fuzz/tests/fuzz/fuzz-client -merge=1 OLD NEW
 #   tests/fuzz/corpus.py pack OLD tests/fuzz/corpus/client.pack
 
-set(FUZZERS client frame_decoder record peer message_row jwt web log_record sealed)
+set(FUZZERS client frame_decoder record peer message_row jwt web log_record sealed page_head)
 
 # The sources of the product that they run, besides the schema and MLS, with sanitizers.
 set(CORE ${CMAKE_SOURCE_DIR}/actors/core)
@@ -25,6 +25,7 @@ parley_unit(parley_fuzzed web ${CORE}/web/*.cpp ${CORE}/web/api/*.cpp
 parley_unit(parley_fuzzed checks ${CORE}/session/app_fields.cpp ${CORE}/session/*_check.cpp
   ${CORE}/session/request_route.cpp ${CORE}/session/reserved_names.cpp ${CORE}/mail/mail*.cpp)
 parley_unit(parley_fuzzed words ${CORE}/policy/word_filter.cpp ${CORE}/policy/folded_letters.cpp)
+parley_unit(parley_fuzzed pages ${CORE}/previews/page_*.cpp ${CORE}/previews/link_answer.cpp)
 parley_unit(parley_fuzzed bytes ${CORE}/net/frame_decoder.cpp ${CORE}/net/websocket.cpp
   ${PERSISTENCE}/log/log_record.cpp ${PERSISTENCE}/disk_cipher.cpp
   ${PERSISTENCE}/rocks/rocks_checksum.cpp ${SEALED}/content.cpp ${SEALED}/roster.cpp)

@@ -29,7 +29,7 @@ CORE = {"schema", "actors/core/base", "actors/core/net", "actors/core/telemetry"
 SUBJECTS = ("session", "room", "shard")
 CARRIED_OUT = {f"actors/core/{subject}"
                for subject in (*SUBJECTS, "inbox", "mail", "files", "cluster", "web", "webhooks",
-                               "push", "settings")}
+                               "previews", "push", "settings")}
 
 # Folder: (folders, libraries). The longest matching folder counts.
 LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
@@ -44,6 +44,7 @@ LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
                              {"nlohmann"}),
     "actors/core/push": (CORE | {"actors/core/mail", "actors/core/web", "actors/core/push"},
                          {"nlohmann"}),
+    "actors/core/previews": (CORE | {"actors/core/mail", "actors/core/previews"}, {"nlohmann"}),
     "actors/core/mail": (CORE | {"actors/core/mail"}, set()),
     **{f"actors/core/{subject}": (CORE | {"actors/core/mail", f"actors/core/{subject}"}, set())
        for subject in SUBJECTS},
@@ -81,7 +82,7 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"actors/core/web/compression\.cpp", {"isal", "zlib"}),
     (r"actors/core/web/credentials\.cpp", {"openssl"}),  # Base64.
     (r"tools/parleyctl/commands/(check_web|health)\.cpp", {"httplib"}),
-    (r"actors/webhooks/http_client_transfer\.cpp", {"curl"}),
+    (r"actors/webhooks/http_client_(transfer\.cpp|curl\.hpp)", {"curl"}),
     (r"actors/push/push_client_channel\.cpp", {"curl"}),
     (r"persistence/objects/s3_request\.cpp", {"curl", "openssl"}),  # MD5.
     (r"persistence/objects/s3_text\.[ch]pp", {"boost"}),  # XML.
@@ -95,6 +96,7 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"schema/words/search_terms\.cpp", {"icu"}),  # What a word is, in any script.
     (r"actors/core/session/reserved_names\.cpp", {"icu"}),  # And what is invisible.
     (r"actors/core/policy/folded_letters\.cpp", {"icu"}),  # What looks alike.
+    (r"actors/core/previews/page_text\.cpp", {"icu"}),  # Charsets.
     (r"actors/core/inbox/push/quiet_hours\.cpp", {"icu"}),  # Time zones.
     (r"schema/rows/effect_codec\.cpp", {"lz4"}),  # Packed entries.
     (r"schema/(text/base64|identity)\.cpp", {"sodium"}),  # All hashing is there.
@@ -159,7 +161,7 @@ def library_of(header: str) -> str | None:
 def is_actor_header(header: str, files: Container[str]) -> bool:
     return (re.fullmatch(r"actors/(?!core/|threads/)(\w+/)?\w+\.hpp", header) is not None
             and not header.startswith(("actors/webhooks/http_client", "actors/push/push_client",
-                                       "actors/io/multiplexer"))
+                                       "actors/previews/preview_client", "actors/io/multiplexer"))
             and header.replace(".hpp", ".cpp") in files)
 
 

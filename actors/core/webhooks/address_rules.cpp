@@ -1,5 +1,7 @@
 #include "actors/core/webhooks/address_rules.hpp"
 
+#include "schema/limits/previews.hpp"
+
 #include <algorithm>
 #include <initializer_list>
 
@@ -47,6 +49,11 @@ std::string_view address_rules::why_not(std::string_view address, bool by_key, b
   if (!by_key || is_in(allowed, address) || (https && is_public(address) && is_public(inner)))
     return {};
   return "the webhook of an API key may only go to public HTTPS, or to what --webhook-allow names";
+}
+
+bool address_rules::allows_link(std::string_view address, uint16_t port, bool https) const {
+  auto usual = https ? limits::link_https_port : limits::link_http_port;
+  return why_not(address, true, true).empty() && (port == usual || is_in(allowed, address));
 }
 
 } // namespace parley::core

@@ -15,6 +15,10 @@ struct address_rules {
 
   /// Why a request may not go to this IP address; empty if it may.
   std::string_view why_not(std::string_view address, bool by_key, bool https) const;
+
+  /// Returns true if a link preview may be fetched from there. The addresses are those of an API
+  /// key. A public one may also have plain HTTP, but only the usual port of its scheme.
+  bool allows_link(std::string_view address, uint16_t port, bool https) const;
 };
 
 } // namespace parley::core

@@ -1,0 +1,77 @@
+#include "actors/core/previews/page_head.hpp"
+
+#include "schema/identity.hpp"
+#include "schema/limits/previews.hpp"
+
+#include <boost/test/unit_test.hpp>
+
+BOOST_AUTO_TEST_SUITE(page_head_test)
+
+using namespace parley;
+
+std::string title_of(std::string_view page, std::string_view type = "text/html") {
+  return core::read_page_head(page, type).title;
+}
+
+BOOST_AUTO_TEST_CASE(open_graph_comes_first_however_it_is_spelled) {
+  auto head = core::read_page_head(R"(<!DOCTYPE html><html><head><title>plain</title>
+    <meta property="og:title" content=" "><META Content = 'a > "b"' PROPERTY=OG:Title>
+    <meta property="og:title" content="second"><meta name=description content=words />
+    <meta name="og:site_name"content="Shop"/><meta name="twitter:image" content="/a?b&amp;c&d">)",
+                                   "");
+  BOOST_TEST(head.title == "a > \"b\"");
+  BOOST_TEST(head.description == "words");
+  BOOST_TEST(head.site == "Shop");
+  BOOST_TEST(head.picture == "/a?b&c&d");
+}
+
+BOOST_AUTO_TEST_CASE(only_the_head_counts) {
+  for (std::string end : {"</HEAD>", "<body class=a>"})
+    BOOST_TEST(title_of("<title>a</title>" + end + "<meta name=og:title content=b>") == "a");
+}
+
+BOOST_AUTO_TEST_CASE(comments_scripts_and_values_hide_their_tags) {
+  for (std::string before : {"<!-- > </head> -->", "<script>'<title>x</title><body>'</SCRIPT>",
+                             "<link title='</head>'>", "<!-->", "1 < 2"}) {
+    BOOST_TEST(!core::has_whole_head(before));
+    BOOST_TEST(title_of(before + "<title>a <b></title>") == "a <b>");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_tag_that_is_cut_off_says_nothing) {
+  std::string_view page = "<meta name='og:title' content='whole'>";
+  for (size_t size = 0; size < page.size(); ++size)
+    BOOST_TEST(title_of(page.substr(0, size)) == "");
+}
+
+BOOST_AUTO_TEST_CASE(references_are_read_once) {
+  BOOST_TEST(
+    title_of("<title>&amp;lt; &uuml;&yuml;&mdash;&#x1F600;&#146; &no; A&B &#xd800;</title>")
+    == "&lt; üÿ—😀’ &no; A&B \ufffd");
+}
+
+BOOST_AUTO_TEST_CASE(a_text_is_one_line_without_controls) {
+  BOOST_TEST(title_of("<title>\n a\r\n\tb\x1b&nbsp;c&#x202e;d&#10;</title>") == "a b cd");
+}
+
+BOOST_AUTO_TEST_CASE(the_charset_of_the_answer_comes_before_that_of_the_page) {
+  BOOST_TEST(title_of("<meta charset=koi8-r><title>\xe9</title>", "text/html; charset=\"Latin1\"")
+             == "é");
+  BOOST_TEST(title_of("<title>\x93\xfa</title><meta charset=Shift_JIS>") == "日");
+  BOOST_TEST(title_of("<meta http-equiv=Content-Type content='text/html; charset=gb2312'>"
+                      "<title>\xd6\xd0</title>")
+             == "中");
+  BOOST_TEST(title_of("<meta charset=other><title>é\xff</title>") == "é\ufffd");
+}
+
+BOOST_AUTO_TEST_CASE(a_long_text_is_cut_between_letters_and_a_long_address_is_left_out) {
+  std::string text;
+  while (text.size() <= limits::link_bytes)
+    text += "日";
+  auto head = core::read_page_head(
+    "<title>" + text + "</title><meta name=og:image content=" + text + ">", "");
+  BOOST_TEST(head.title == cut_to(text, limits::link_title_bytes));
+  BOOST_TEST(head.picture == "");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
