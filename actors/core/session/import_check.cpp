@@ -1,10 +1,13 @@
 #include "actors/core/session/import_check.hpp"
 
+#include "actors/core/session/additions_check.hpp"
 #include "actors/core/session/app_fields.hpp"
 #include "actors/core/session/request_check.hpp"
 #include "actors/core/session/rich_check.hpp"
 #include "schema/app_ids.hpp"
+#include "schema/client/imported_additions.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/additions.hpp"
 #include "schema/limits/apps.hpp"
 #include "schema/limits/messages.hpp"
 #include "schema/limits/rooms.hpp"
@@ -36,7 +39,7 @@ complaint check_head(const wire::conversation_head& x, bool is_direct) {
   wire::change_room rest{
     .room{}, .what = wire::room_change::announcement, .text = x.announcement, .keep = x.keep};
   rest.seconds = std::max(x.slow, x.newcomers);
-  return check_request(rest);
+  return first_of({check_request(rest), check_picture(x.picture, limits::room_picture_bytes)});
 }
 
 complaint check_reactions(const std::vector<wire::imported_reaction>& xs) {
@@ -60,9 +63,21 @@ complaint check_reactions(const std::vector<wire::imported_reaction>& xs) {
   return ec::none;
 }
 
+complaint check_imported_additions(const wire::imported_message& x) {
+  if (auto why = wire::why_wrong_additions(x); !why.empty())
+    return {ec::malformed, why};
+  for (auto& ballot : x.ballots)
+    if (!normalize_name(ballot.user))
+      return ec::bad_name;
+  for (auto& one : x.annotations)
+    if (auto wrong = check_additions(wire::annotate{{}, 1, one.name, one.data}); wrong != ec::none)
+      return wrong;
+  return ec::none;
+}
+
 complaint check_deleted(const wire::imported_message& x) {
   if (x.content.is_text() && x.content.body.empty() && !x.content.extra && !x.pinned
-      && x.seqs() == 1)
+      && x.seqs() == 1 && x.annotations.empty() && !x.poll_ended && !x.apart)
     return ec::none;
   return {ec::malformed, "a deleted message has only 'sender', 'time' and an empty 'text'"};
 }
@@ -80,7 +95,8 @@ complaint check_message(const wire::imported_message& x) {
   if (sent.extra && sent.extra->interrupted && sent.is_text()) // A send may not have that mark.
     sent = sent.with([](wire::content_extra& extra) { extra.interrupted = false; });
   auto wrong = check_request(wire::send{{}, {}, 1, 0, sent});
-  return wrong != ec::none ? wrong : check_reactions(x.reactions);
+  return wrong != ec::none ? wrong
+                           : first_of({check_reactions(x.reactions), check_imported_additions(x)});
 }
 
 /// `end` is the seq behind all messages.
@@ -125,9 +141,10 @@ complaint check_outline(const wire::import_batch& x) {
     return {ec::malformed, "members and bans come in batches behind those of the messages"};
   auto records = x.messages.size() + x.members.size() + x.bans.size();
   for (auto& message : x.messages)
-    records += message.reactions.size();
+    records += message.reactions.size() + message.ballots.size();
   if (records > limits::import_records)
-    return over(limits::import_records, "messages, reactions, members and bans in a batch");
+    return over(limits::import_records,
+                "messages, reactions, ballots, members and bans in a batch");
   return check_request(wire::invite{{}, x.users});
 }
 

@@ -75,6 +75,7 @@ void node_session::connect() {
     welcome.nodes.clear();
   nodes_.reached(welcome.nodes);
   has_policy_ = std::ranges::count(welcome.features, wire::feature_policy) != 0;
+  has_additions_ = std::ranges::count(welcome.features, wire::feature_additions) != 0;
   if (how_.needs_proof)
     demand_proof();
   greeted_ = true;

@@ -77,6 +77,11 @@ public:
     return has_policy_;
   }
 
+  /// The same for the feature `additions`.
+  bool has_additions() const noexcept {
+    return has_additions_;
+  }
+
   /// The node's clock at the last login.
   time_us login_time() const noexcept {
     return login_time_;
@@ -108,6 +113,7 @@ private:
   std::unique_ptr<blocking_link> link_;
   bool greeted_ = false;
   bool has_policy_ = false;
+  bool has_additions_ = false;
   bool is_outside_ = false;
   std::optional<std::string> user_; ///< Whose requests these are; empty: the service's.
   time_us login_time_ = 0;

@@ -9,10 +9,8 @@ namespace parley::core {
 namespace {
 
 /// The event of the vote is to be stored next.
-void replace_vote(const room_state& room, subjects& known, const subjects::reactor_key& who,
-                  std::vector<uint64_t> chosen) {
-  auto& tally = known.find(who.first)->now.tally;
-  auto& own = known.find(who)->now;
+void count_vote(const room_state& room, record::tally& tally, record::reacted& own,
+                std::vector<uint64_t> chosen) {
   for (auto option : own.chosen)
     --tally.counts[option];
   for (auto option : chosen)
@@ -20,7 +18,17 @@ void replace_vote(const room_state& room, subjects& known, const subjects::react
   tally.voters = tally.voters + !chosen.empty() - !own.chosen.empty();
   own.chosen = std::move(chosen);
   own.voted = room.head + 1;
+}
+
+void replace_vote(const room_state& room, subjects& known, const subjects::reactor_key& who,
+                  std::vector<uint64_t> chosen) {
+  count_vote(room, known.find(who.first)->now.tally, known.find(who)->now, std::move(chosen));
   known.write(who);
+}
+
+wire::event tally_event(seq_t poll, wire::tally shown) {
+  return {
+    .members{}, .target = poll, .tally = std::make_shared<const wire::tally>(std::move(shown))};
 }
 
 void store_tally(const room_state& room, room_log& log, subjects& known, const origin& from,
@@ -30,9 +38,7 @@ void store_tally(const room_state& room, room_log& log, subjects& known, const o
   known.write(poll);
   auto own = known.find({poll, from.user});
   auto shown = tally_of(tally, own != nullptr ? own->now.chosen : std::vector<uint64_t>{});
-  log.store_aside(
-    from,
-    {.members{}, .target = poll, .tally = std::make_shared<const wire::tally>(std::move(shown))});
+  log.store_aside(from, tally_event(poll, std::move(shown)));
 }
 
 } // namespace
@@ -110,6 +116,14 @@ void polls::answer(const waiting_request& x, seq_t seq, const complaint& outcome
     return log_.refuse(x, outcome);
   log_.answer(x,
               tally_of(known_.find(seq)->now.tally, known_.find({seq, x.from->user})->now.chosen));
+}
+
+void import_vote(const room_state& room, room_log& log, const origin& from, seq_t poll,
+                 std::vector<uint64_t> chosen, record::tally& tally, record::reacted& own) {
+  std::ranges::sort(chosen);
+  count_vote(room, tally, own, std::move(chosen));
+  tally.seq = room.head + 1;
+  log.store_aside(from, tally_event(poll, tally_of(tally, own.chosen)));
 }
 
 void erase_vote(room_state& room, room_log& log, subjects& known, seq_t record) {

@@ -31,6 +31,11 @@ private:
   addition_rates& rates_;
 };
 
+/// Stores an imported vote as any other, and counts it in `tally`. The caller writes the voter's
+/// row `own` and the poll's.
+void import_vote(const room_state& room, room_log& log, const origin& from, seq_t poll,
+                 std::vector<uint64_t> chosen, record::tally& tally, record::reacted& own);
+
 /// Takes the vote out of its poll if the known event `record` was its voter's last one.
 void erase_vote(room_state& room, room_log& log, subjects& known, seq_t record);
 

@@ -13,24 +13,32 @@ void export_requests::decide(const waiting_request& x, const wire::export_page& 
   if (!room_.is_read_by(*x.from))
     return log_.refuse(x, ec::forbidden, only_backends_read);
   std::vector<user_id> users;
-  std::vector<query> hidden;
+  std::vector<query> wanted;
   auto& all = room_.members.members();
   for (auto at = all.upper_bound(body.after);
        at != all.end() && users.size() < limits::exported_members; ++at) {
     users.push_back(at->first);
-    hidden.push_back(
+    wanted.push_back(
       {keys::hidden(room_.id, at->first, room_.first(), room_.head), limits::hidden_per_member});
   }
-  if (users.empty())
+  if (room_.conversation->picture != 0 && !body.after)
+    wanted.push_back(query::of_row(keys::room_picture(room_.id)));
+  if (wanted.empty())
     return show(x, {}, {});
-  reads_.load_for(x, std::move(hidden),
+  reads_.load_for(x, std::move(wanted),
                   [this, x, users](const rows& found) { show(x, users, found); });
 }
 
+/// `found` has the hidden messages of each user, and on the first page the picture behind them.
 void export_requests::show(const waiting_request& x, const std::vector<user_id>& users,
-                           const rows& hidden) {
+                           const rows& found) {
   auto& now = *room_.conversation;
   wire::exported page{room_.id, now.key, room_.is_direct(), now.dissolved, head()};
+  std::optional<record::picture> picture;
+  if (found.results.size() > users.size() && !found.results.back().empty())
+    picture = record::decode<record::picture>(found.results.back().front().value.bytes());
+  if (picture)
+    page.head.picture = picture->bytes;
   for (size_t i = 0, seqs = 0; i < users.size() && seqs < limits::hidden_per_member; ++i) {
     page.next = users[i];
     auto member = room_.members.find(users[i]);
@@ -38,7 +46,7 @@ void export_requests::show(const waiting_request& x, const std::vector<user_id>&
       continue;
     auto& state = page.members.emplace_back(state_of(*member));
     state.disappearing = room_.is_direct() ? now.disappearing_for(users[i]) : 0;
-    for (auto& row : hidden.results[i])
+    for (auto& row : found.results[i])
       state.hidden.push_back(keys::seq_at_end(row.key.bytes()));
     seqs += state.hidden.size();
   }

@@ -18,7 +18,7 @@ public:
   void decide(const waiting_request& x, const wire::export_page& body);
 
 private:
-  void show(const waiting_request& x, const std::vector<user_id>& users, const rows& hidden);
+  void show(const waiting_request& x, const std::vector<user_id>& users, const rows& found);
   wire::conversation_head head() const;
   wire::member_state state_of(const record::member& x) const;
 

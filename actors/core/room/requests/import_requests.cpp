@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/import_requests.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/room/additions/polls.hpp"
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/requests/app_settings.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
@@ -58,6 +59,21 @@ std::string stored_data(std::string_view x) {
   return wire::patch_data({}, x, SIZE_MAX).value_or("");
 }
 
+shown_in where_shown(const wire::imported_message& x) {
+  return x.apart ? shown_in::thread : shown_in::timeline;
+}
+
+/// No event tells of these annotations, so each has the seq of the version that it describes.
+std::vector<record::annotation> imported_annotations(const wire::imported_message& x, seq_t seq) {
+  std::vector<record::annotation> result;
+  for (auto& one : x.annotations) {
+    auto describes_edit = x.edited && (one.seq == 0 || one.seq > seq);
+    result.push_back(
+      {std::string{one.name}, std::string{one.data}, describes_edit ? seq + 1 : seq});
+  }
+  return result;
+}
+
 } // namespace
 
 import_requests::import_requests(room_state& room, room_log& log, lookups& reads,
@@ -93,6 +109,8 @@ people import_requests::named_in(const wire::import_batch& body) const {
       others.insert(message.sender);
     for (auto& reaction : message.reactions)
       others.insert(reaction.user);
+    for (auto& ballot : message.ballots)
+      others.insert(ballot.user);
     if (auto& extra = message.content.extra)
       std::ranges::copy(wire::mentioned_in(*extra), std::inserter(others, others.end()));
   }
@@ -236,6 +254,8 @@ complaint import_requests::check_users(const wire::import_batch& body) const {
     names.push_back(message.sender);
     for (auto& reaction : message.reactions)
       names.push_back(reaction.user);
+    for (auto& ballot : message.ballots)
+      names.push_back(ballot.user);
     auto sender = person_of(message.sender);
     if (auto code = checks_.may_name(sender.first, message.content);
         code != ec::none && !is_closed(sender.first))
@@ -362,12 +382,15 @@ void import_requests::begin(const origin& from, const wire::import_batch& body) 
   else if (!body.key.empty()) // A node of an older build may be the one that ends the import.
     made.inviters = wire::room_role::owner;
   give_title(made, from.user, head.time);
+  if (!head.picture.empty()) // It gets the seq of the next event, which no message has.
+    set_picture(room_, log_, from.user, head.picture);
   log_.store(from, 0, wire::event{wire::event_kind::created, {}}, head.time);
 }
 
-/// A message and its reactions are in one append, so the head never stands between them.
+/// A message, its reactions and its ballots are in one append, so the head never stands between
+/// them.
 void import_requests::put_message(const wire::imported_message& x, bool is_root) {
-  if (x.reactions.size() > limits::reactions_per_member)
+  if (x.reactions.size() + x.ballots.size() > limits::reactions_per_member)
     log_.flush();
   auto sender =
     x.sender.empty() ? person{user_of(deleted_name), deleted_name} : person_of(x.sender);
@@ -385,42 +408,54 @@ void import_requests::put_message(const wire::imported_message& x, bool is_root)
       room_.conversation->pins.push_back(seq);
       log_.put_conversation();
     }
-    auto content = put_mentions(from.user, as_stored(from, x.content));
-    log_.store(from, 0, content, x.time);
+    auto content = put_mentions(from.user, as_stored(from, x.content), x.apart);
+    log_.store(from, 0, content, x.time, where_shown(x));
     if (x.edited)
-      now.edits.push_back(put_edit(from, content, x.time));
+      now.edits.push_back(put_edit(from, content, x.time, where_shown(x)));
+    now.annotations = imported_annotations(x, seq);
   }
-  put_reactions(seq, x, now);
+  reactors by_user;
+  put_reactions(seq, x, now, by_user);
+  put_ballots(seq, x, now.tally, by_user);
+  for (auto& [user, reacted] : by_user)
+    log_.rows().put(keys::reacted(room_.id, seq, user), record::encode(reacted));
   if (!now.empty())
     log_.rows().put(keys::revised(room_.id, seq), record::encode(now));
-  if (is_root)
-    subjects_.add(seq, {.is = is_gone(x) ? subject::nothing : subject::message,
-                        .by = from.user,
-                        .time = x.time,
-                        .now = std::move(now)});
+  if (is_root) {
+    subject root{.is = is_gone(x) ? subject::nothing : subject::message,
+                 .by = from.user,
+                 .time = x.time,
+                 .now = std::move(now)};
+    if (auto poll = x.content.as_poll())
+      root.poll = {poll->options.size(), std::max(poll->votes, 1u), poll->ends};
+    subjects_.add(seq, std::move(root));
+  }
   log_.flush_if_complete();
 }
 
 /// A tombstone counts as its message did, but is unread for nobody.
 void import_requests::put_tombstone(const origin& from, const wire::imported_message& x) {
-  ++room_.ordinal;
-  auto seq = log_.store(from, 0, wire::tombstone{}, x.time).seq;
-  if (auto at = keys::gone(room_.id, seq); room_.rules.format >= record::format_with_gone_messages)
+  room_.ordinal += x.apart ? 0 : 1;
+  auto seq = log_.store(from, 0, wire::tombstone{}, x.time, where_shown(x)).seq;
+  if (auto at = keys::gone(room_.id, seq);
+      !x.apart && room_.rules.format >= record::format_with_gone_messages)
     log_.put_again(at, record::encode(record::counter{gone_[at] |= gone_bit(seq)}));
   if (x.edited)
-    log_.store(from, 0, wire::tombstone{}, x.time);
+    log_.store(from, 0, wire::tombstone{}, x.time, where_shown(x));
 }
 
 /// Stores an edit that changes nothing of the last message, and returns its seq.
-seq_t import_requests::put_edit(const origin& from, const wire::content& x, time_us time) {
+seq_t import_requests::put_edit(const origin& from, const wire::content& x, time_us time,
+                                shown_in where) {
   auto edit = x.extra ? x.with(keep_what_an_edit_has) : x;
   put_naming(room_, log_, from.user, edit);
   wire::revision what{room_.head, wire::revision_kind::edit, std::move(edit)};
-  return log_.store(from, 0, std::move(what), time).seq;
+  return log_.store(from, 0, std::move(what), time, where).seq;
 }
 
-/// Returns the content without the names of closed accounts.
-wire::content import_requests::put_mentions(user_id sender, wire::content x) {
+/// Returns the content without the names of closed accounts. A reply apart is no mention in its
+/// room.
+wire::content import_requests::put_mentions(user_id sender, wire::content x, bool apart) {
   if (!x.extra)
     return x;
   auto extra = *x.extra;
@@ -430,7 +465,7 @@ wire::content import_requests::put_mentions(user_id sender, wire::content x) {
   for (auto& name : extra.mentions)
     if (auto user = person_of(name).first; is_closed(user))
       name = deleted_name;
-    else if (user != sender && noted_.contains(user) && !extra.mention_all)
+    else if (user != sender && noted_.contains(user) && !extra.mention_all && !apart)
       log_.rows().put(keys::mention(room_.id, user, room_.head + 1), row);
   for (auto& span : extra.mention_spans)
     if (is_closed(person_of(span.user).first))
@@ -441,26 +476,39 @@ wire::content import_requests::put_mentions(user_id sender, wire::content x) {
 
 /// Each reaction is a record, because erasing finds reactions only in the timeline.
 void import_requests::put_reactions(seq_t target, const wire::imported_message& x,
-                                    record::revised& now) {
-  std::map<user_id, record::reacted> by_user;
+                                    record::revised& now, reactors& by_user) {
   for (auto& one : x.reactions) {
     auto user = person_of(one.user);
     auto from = author_of(user, is_closed(user.first));
     if (is_closed(from.user) || is_gone(x)) {
-      log_.store(from, 0, wire::tombstone{}, x.time);
+      log_.store(from, 0, wire::tombstone{}, x.time, where_shown(x));
       continue;
     }
     auto counted = std::ranges::find(now.reactions, one.reaction, &record::revised::reaction::what);
     if (counted == now.reactions.end())
       counted = now.reactions.insert(counted, {std::string{one.reaction}});
     wire::revision what{target, wire::revision_kind::react, {}, one.reaction, ++counted->count};
-    auto seq = log_.store(from, 0, std::move(what), x.time).seq;
+    auto seq = log_.store(from, 0, std::move(what), x.time, where_shown(x)).seq;
     counted->add_record(seq);
     by_user[from.user].with.emplace_back(one.reaction);
     by_user[from.user].records.push_back(seq);
   }
-  for (auto& [user, reacted] : by_user)
-    log_.rows().put(keys::reacted(room_.id, target, user), record::encode(reacted));
+}
+
+/// The end of a poll takes no seq, so the events of its ballots have it already.
+void import_requests::put_ballots(seq_t poll, const wire::imported_message& x, record::tally& tally,
+                                  reactors& by_user) {
+  if (auto asked = x.content.as_poll(); asked != nullptr && !is_gone(x))
+    tally = {std::vector<uint64_t>(asked->options.size()), 0, x.poll_ended,
+             x.poll_ended ? poll : 0};
+  for (auto& one : x.ballots) {
+    auto user = person_of(one.user);
+    auto from = author_of(user, is_closed(user.first));
+    if (is_closed(from.user) || is_gone(x))
+      log_.store(from, 0, wire::tombstone{}, x.time, shown_in::nowhere);
+    else
+      import_vote(room_, log_, from, poll, one.options, tally, by_user[from.user]);
+  }
 }
 
 /// The two of a direct chat have read everything, unless a batch says otherwise.

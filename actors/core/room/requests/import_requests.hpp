@@ -35,6 +35,8 @@ public:
   void end_if_given_up();
 
 private:
+  using reactors = std::map<user_id, record::reacted>;
+
   seq_t next_of(const wire::import_batch& body) const;
   bool goes_on(const origin& from, const wire::import_batch& body) const;
   people named_in(const wire::import_batch& body) const;
@@ -50,9 +52,12 @@ private:
   void begin(const origin& from, const wire::import_batch& body);
   void put_message(const wire::imported_message& x, bool is_root);
   void put_tombstone(const origin& from, const wire::imported_message& x);
-  seq_t put_edit(const origin& from, const wire::content& x, time_us time);
-  void put_reactions(seq_t target, const wire::imported_message& x, record::revised& now);
-  wire::content put_mentions(user_id sender, wire::content x);
+  seq_t put_edit(const origin& from, const wire::content& x, time_us time, shown_in where);
+  void put_reactions(seq_t target, const wire::imported_message& x, record::revised& now,
+                     reactors& by_user);
+  void put_ballots(seq_t poll, const wire::imported_message& x, record::tally& tally,
+                   reactors& by_user);
+  wire::content put_mentions(user_id sender, wire::content x, bool apart);
   void end_messages();
   void put_member(const wire::member_state& x);
   void settle_management();

@@ -4,6 +4,7 @@
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/words.hpp"
+#include "schema/text/base64.hpp"
 #include "tools/parleyctl/transfer/export/export_member.hpp"
 #include "tools/parleyctl/transfer/shared_progress.hpp"
 
@@ -92,6 +93,7 @@ export_line head_of(const listed_conversation& x, const wire::exported& page,
   put_flag(result, "sealable", head.sealable);
   put_flag(result, "orphaned", head.orphaned);
   put_data(result, head.data);
+  put_text(result, "picture", to_base64(head.picture));
   put_flag(result, "dissolved", page.dissolved);
   return result;
 }

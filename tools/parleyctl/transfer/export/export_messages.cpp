@@ -5,6 +5,7 @@
 #include "schema/identity.hpp"
 #include "schema/json/words.hpp"
 #include "schema/limits/apps.hpp"
+#include "tools/parleyctl/transfer/export/export_additions.hpp"
 #include "tools/parleyctl/transfer/export/export_line.hpp"
 #include "tools/parleyctl/transfer/export/export_mentions.hpp"
 #include "tools/parleyctl/transfer/local_file.hpp"
@@ -118,7 +119,9 @@ private:
   }
 
   void take(const wire::message& x) {
-    if (x.counter != 0)
+    if (x.aside != 0)
+      return;
+    if (x.counter != 0 && !x.apart)
       out_.last_written[std::string{x.sender_name}] = x.seq;
     auto now = state_of(x);
     if (now && is_exported(x, now->content)
@@ -180,6 +183,10 @@ private:
       put_extra(line, *now.content.extra);
     put_flag(line, "pinned", pinned_.contains(x.seq));
     put_flag(line, "edited", now.edited != 0);
+    put_flag(line, "apart", x.apart && line.contains("thread"));
+    put_additions(line, now);
+    if (now.tally && now.tally->voters != 0)
+      put_ballots(line, x.seq);
     if (!now.reactions.empty())
       put_reactions(line, x.seq, now.reactions);
     out_.lines.append(text_of_line(line));
@@ -222,16 +229,35 @@ private:
     put_data(out, x.data);
   }
 
-  /// A message only counts its reactions. Their users are in later records, which are read once.
+  /// A message only counts its reactions and votes. Their users are in later records, which are
+  /// read once.
+  void read_users_behind(seq_t seq) {
+    if (reactions_)
+      return;
+    reactions_.emplace();
+    read_records(node_, {id_, seq + 1}, [this](const wire::message& x) {
+      if (x.aside == 0)
+        note_reaction(x);
+      else if (auto user = accounts_.marked(x.sender_name))
+        voters_.emplace(x.sender, user);
+    });
+  }
+
+  void put_ballots(export_line& out, seq_t seq) {
+    read_users_behind(seq);
+    for (size_t count = 0; auto& [user, options] : ballots_of(node_, id_, seq, voters_))
+      if (++count < limits::import_records)
+        out["ballots"].push_back({{"user", user}, {"options", options}});
+      else
+        ++out_.lost_ballots;
+  }
+
   void put_reactions(export_line& out, seq_t seq, const std::vector<wire::reaction>& kinds) {
-    if (!reactions_) {
-      reactions_.emplace();
-      read_records(node_, {id_, seq + 1}, [this](const wire::message& x) { note_reaction(x); });
-    }
+    read_users_behind(seq);
     auto all = reactions_->extract(seq);
     if (!all)
       return;
-    size_t count = 0;
+    auto count = out.contains("ballots") ? out["ballots"].size() : 0;
     for (auto& [user, reaction] : all.mapped())
       if (std::ranges::count(kinds, reaction, &wire::reaction::what) != 0
           && ++count < limits::import_records)
@@ -259,6 +285,7 @@ private:
   std::optional<std::set<seq_t>> roots_;
   time_us last_time_ = 0;
   std::optional<std::map<seq_t, std::vector<reacted>>> reactions_;
+  voter_names voters_;
 };
 
 } // namespace

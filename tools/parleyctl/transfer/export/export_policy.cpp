@@ -14,6 +14,7 @@ export_line line_of(const wire::room_type& x) {
   for (auto& role : x.roles)
     result["roles"].push_back({{"name", role.name}, {"can", role.can}, {"rank", role.rank}});
   put_flag(result, "hide_member_events", x.hide_member_events);
+  put_flag(result, "threads_apart", x.threads_apart);
   return result;
 }
 

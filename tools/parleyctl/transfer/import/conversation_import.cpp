@@ -72,7 +72,7 @@ private:
     if (line->type() == line_type::message) {
       auto message = reader_->read_message(line->fields());
       if (message.seq >= next_)
-        make_place(1 + message.reactions.size(), true);
+        make_place(1 + message.reactions.size() + message.ballots.size(), true);
       if (message.seq < next_ || ended_)
         return true;
       add(std::move(message), line->fields());
@@ -133,6 +133,8 @@ private:
       rename(span.user);
     for (auto& reaction : x.reactions)
       rename(reaction.user);
+    for (auto& ballot : x.ballots)
+      rename(ballot.user);
     if (batch_.messages.empty())
       first_ = x.seq;
     batch_.messages.push_back(x.for_batch());

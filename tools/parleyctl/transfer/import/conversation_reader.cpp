@@ -7,6 +7,7 @@
 #include "schema/limits/apps.hpp"
 #include "schema/limits/rich.hpp"
 #include "schema/limits/rooms.hpp"
+#include "tools/parleyctl/transfer/import/addition_fields.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -89,6 +90,8 @@ message_line conversation_reader::read_message(wire::fields& in) {
       result.extra.reply_to = seqs_of("reply_to", *target).first;
     if (auto root = get_message_id(in, "thread"))
       result.extra.thread = count_reply(*root);
+    if (!result.deleted)
+      read_additions(in, result);
     if (is_direct_ && (result.pinned || result.extra.mention_all))
       throw wire::bad_json{"a direct chat has neither 'pinned' nor 'mention_all'"};
     if (result.pinned)

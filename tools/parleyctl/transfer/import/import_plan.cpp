@@ -5,6 +5,7 @@
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/files.hpp"
 #include "schema/limits/people.hpp"
+#include "tools/parleyctl/transfer/import/addition_fields.hpp"
 #include "tools/parleyctl/transfer/import/conversation_reader.hpp"
 #include "tools/parleyctl/transfer/line_words.hpp"
 #include "tools/parleyctl/transfer/local_file.hpp"
@@ -105,6 +106,8 @@ private:
 
   void take_policy(std::unique_ptr<json_line> source) {
     auto request = read_policy_line(*source);
+    if (auto type = std::get_if<wire::room_type>(&request))
+      plan_.has_additions |= type->threads_apart;
     auto subject = std::visit([](const auto& x) { return subject_of(x); }, request);
     auto [first, is_new] = plan_.policy.emplace(
       subject, planned_policy{place_.number, std::move(source), std::move(request)});
@@ -144,6 +147,7 @@ private:
     reader_.emplace(head_line{}); // The lines behind a wrong head are still checked.
     auto head = read_head_line(line);
     reader_.emplace(head);
+    plan_.has_additions |= !head.head.picture.empty();
     auto& name = head.name;
     auto [first, is_new] =
       heads_.emplace(std::tuple{name.room, name.key, name.users}, place_.number);
@@ -180,6 +184,9 @@ private:
     auto& sender = need_author(x.sender);
     for (auto& reaction : x.reactions)
       need_author(reaction.user);
+    for (auto& ballot : x.ballots)
+      need_author(ballot.user);
+    plan_.has_additions |= has_additions(x);
     for (auto user : wire::mentioned_in(x.extra))
       user_named(user);
     for (auto path = x.paths.begin(); auto file : x.files()) {

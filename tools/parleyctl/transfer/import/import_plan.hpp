@@ -77,6 +77,7 @@ struct import_plan {
   uint64_t messages = 0;
   uint64_t file_count = 0;
   bool has_moved_state = false; ///< A line has a field that needs disk format 12.
+  bool has_additions = false;   ///< A line has a field that needs the feature `additions`.
   bool has_app_roles = false;
 };
 

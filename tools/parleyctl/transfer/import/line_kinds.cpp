@@ -12,6 +12,7 @@
 #include "schema/limits/rich.hpp"
 #include "schema/limits/rooms.hpp"
 #include "schema/limits/safety.hpp"
+#include "tools/parleyctl/transfer/import/addition_fields.hpp"
 #include "tools/text/utf8.hpp"
 
 #include <algorithm>
@@ -108,6 +109,7 @@ void read_room_settings(wire::fields& in, head_line& out) {
   head.directory = get_text(in, "directory", limits::directory_bytes);
   head.members_mention_all = in.get<bool>("members_mention_all");
   head.disappearing = read_disappearing(in);
+  head.picture = read_room_picture(in);
   read_room_rules(in, out);
   if (in.has("keep")) {
     auto keep = in.inner("keep");
@@ -258,14 +260,17 @@ std::vector<message_line::file_fields> message_line::files() {
 }
 
 wire::imported_message message_line::for_batch() const {
-  wire::imported_message result{sender, time, {kind, body}, reactions, pinned, edited, deleted};
+  wire::imported_message result{sender,  time,        {kind, body}, reactions,  pinned, edited,
+                                deleted, annotations, ballots,      poll_ended, apart};
   if (extra.thing.index() != 0 || extra.interrupted || extra.is_composed())
     result.content.extra = std::make_shared<const wire::content_extra>(extra);
   return result;
 }
 
 seq_t message_line::seqs() const {
-  return wire::imported_message{.sender{}, .reactions = reactions, .edited = edited}.seqs();
+  return wire::imported_message{
+    .sender{}, .reactions = reactions, .edited = edited, .ballots = ballots}
+    .seqs();
 }
 
 user_line read_user_line(wire::fields& in) {

@@ -50,9 +50,13 @@ struct message_line {
   std::string_view body;
   wire::content_extra extra; ///< The size and hash of a file are those that the line claims.
   std::vector<wire::imported_reaction> reactions;
+  std::vector<wire::annotation> annotations;
+  std::vector<wire::imported_ballot> ballots;
   std::vector<std::string_view> paths; ///< Of the files of files(), in their order.
   bool pinned = false;
   bool edited = false;
+  bool poll_ended = false;
+  bool apart = false;
   bool deleted = false; ///< Then `sender` may be empty.
   seq_t seq = 0;
 
@@ -76,7 +80,8 @@ user_line read_user_line(wire::fields& in);
 
 head_line read_head_line(json_line& line);
 
-/// Reads all but `id`, `time`, `reply_to` and `thread`, which depend on the lines before.
+/// Reads all but `id`, `time`, `reply_to`, `thread` and the additions, which depend on the lines
+/// before.
 message_line read_message_line(wire::fields& in);
 
 /// Reads `disappearing`, a number of seconds.

@@ -133,6 +133,10 @@ void check_users_on_node(session_pool& pool, tenancy where, import_plan& plan, w
 void check_conversations_on_node(session_pool& pool, import_plan& plan, wrong_lines& wrong) {
   if (plan.has_moved_state)
     check_format_of_node(pool.one());
+  if (plan.has_additions && !pool.one().has_additions())
+    throw command_failed{failed,
+                         "the file has fields that need the feature 'additions' on all nodes, "
+                         "such as 'poll' or 'annotations'; nothing was written"};
   shared_progress progress{"checking conversations", plan.conversations.size()};
   pool.for_each(plan.conversations.size(), [&](node_session& node, size_t i) {
     check_conversation_on_node(node, plan, plan.conversations[i], wrong);

@@ -1,0 +1,156 @@
+#!/usr/bin/env python3
+"""Polls, annotations, threads apart and the pictures of rooms survive an export and an import."""
+import base64
+import unittest
+from typing import Any
+
+from app_backend import add_key
+from transfer_tools import SCOPES, Line, Transfers, at, member, message, room, user
+from webhook_receiver import wait_for
+
+PICTURE = b"\x89PNG".ljust(40 << 10, b"p")
+POLL = {"options": ["pizza", "ramen", "salad"], "votes": 2}
+MESSAGES = "conversations/key:team/messages"
+
+
+def ballot(name: str, *options: int) -> Line:
+    return {"user": f"id:{name}", "options": list(options)}
+
+
+class Additions(Transfers):
+    maxDiff = None
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.begin()
+
+    def begin(self) -> None:
+        self.new_node("--user-rate", "0")
+        self.key = add_key(self.node, *SCOPES, "configure")
+        self.ada, self.bob = self.user("ada").token, self.user("bob").token
+
+    def make_room(self, **more: Any) -> None:
+        self.does(self.key, "PUT rooms/key:team",
+                  {"title": "team", "members": ["id:ada", "id:bob"], **more})
+
+    @property
+    def room(self) -> str:
+        return self.does(self.key, "GET rooms/key:team")["room"]
+
+    def move(self) -> None:
+        lines = self.exported()
+        self.begin()
+        self.imports(lines)
+        self.assert_lines(self.exported(), lines)
+
+    def shown(self) -> dict[str, Any]:
+        return {x["text"]: x for x in self.history(self.bob, self.room) if x["type"] == "message"}
+
+    def row(self) -> Any:
+        return wait_for(lambda: self.listed(self.bob).get(self.room))
+
+    def vote(self, token: str, seq: int, *options: int) -> Any:
+        return self.does(token, f"PUT conversations/{self.room}/messages/{seq}/vote",
+                         {"options": list(options)})
+
+    def test_a_poll_goes_on_with_its_votes_unless_it_has_ended(self) -> None:
+        self.make_room()
+        over = self.send(self.ada, self.room, "over", poll=POLL)
+        self.does(self.ada, f"POST conversations/{self.room}/messages/{over}/end-poll")
+        seq = self.send(self.ada, self.room, "open", poll={**POLL, "ends": at(3e9)})
+        self.send(self.ada, self.room, "reply", thread=seq)
+        self.does(self.bob, f"PUT conversations/{self.room}/messages/{seq}/reactions?reaction=yes")
+        self.vote(self.ada, seq, 0)
+        self.vote(self.bob, seq, 1)
+        self.vote(self.bob, seq, 2, 0)
+        self.move()
+        over, poll = self.shown()["over"]["seq"], self.shown()["open"]
+        self.assertEqual(poll["poll"], {**POLL, "ends": at(3e9)})
+        self.assertEqual([poll["tally"][x] for x in ("counts", "voters", "chosen")],
+                         [[2, 0, 1], 2, [0, 2]])
+        self.assertEqual(self.vote(self.bob, poll["seq"], 1)["counts"], [1, 1, 0])
+        self.refused("too_late", self.bob, f"PUT conversations/{self.room}/messages/{over}/vote",
+                     {"options": [0]})
+
+    def test_erasing_a_voter_finds_an_imported_ballot(self) -> None:
+        self.imports([user("id:eve"), room("team"),
+                      message(1, "id:ada", "lunch", poll=POLL,
+                              ballots=[ballot("eve", 2, 0), ballot("bob", 0)]), member("id:bob")])
+        self.assertEqual(self.row()["last"]["text"], "lunch")
+        self.assertEqual(self.shown()["lunch"]["tally"]["counts"], [2, 0, 1])
+        self.does(self.key, "DELETE users/id:eve")
+        wait_for(lambda: self.shown()["lunch"]["tally"]["counts"] == [1, 0, 0])
+
+    def test_an_export_says_how_many_ballots_an_import_would_not_take(self) -> None:
+        poll = {"options": [str(x) for x in range(20)]}
+        ballots = [ballot(str(x), x % 20) for x in range(255)]
+        self.imports([*(user(x["user"]) for x in ballots), room("team"),
+                      message(1, "id:ada", "all", poll=poll, ballots=ballots), member("id:bob")])
+        self.assertEqual(self.vote(self.bob, 2, 0)["voters"], 256)
+        self.assertIn("left out 1 ballot ", self.finish(self.start("export")).stderr)
+
+    def test_annotations_stay_with_their_version_and_only_the_room_keeps_a_picture(self) -> None:
+        self.make_room()
+        picture = base64.b64encode(PICTURE).decode()
+        self.does(self.key, "PATCH rooms/key:team", {"picture": picture})
+        push = {"title": "Order", "text": "Monday", "sound": "parcel.caf"}
+        self.send(self.ada, self.room, "shipped", push=push)
+        seq = self.send(self.ada, self.room, "helo")
+        self.does(self.key, f"PUT {MESSAGES}/{seq}/annotations/fr", {"data": {"text": None}})
+        self.does(self.ada, f"PATCH conversations/{self.room}/messages/{seq}",
+                  {"text": "hello", "summary": "hi"})
+        self.does(self.key, f"PUT {MESSAGES}/{seq}/annotations/preview",
+                  {"data": {"title": "Bike"}, "picture": picture})
+        self.move()
+        moved = self.shown()["hello"]
+        self.assertEqual((moved["summary"], self.shown()["shipped"]["push"]), ("hi", push))
+        self.assertEqual(moved["annotations"],
+                         [{"name": "fr", "data": {"text": None}, "seq": moved["seq"]},
+                          {"name": "preview", "data": {"title": "Bike"}, "seq": moved["edited"]}])
+        self.assertEqual(self.node.ask("GET", self.row()["picture_url"], None, self.bob).bytes,
+                         PICTURE)
+
+    def test_replies_apart_are_not_unread_and_mark_nothing_as_read(self) -> None:
+        self.does(self.key, "PUT room-types/tidy", {"threads_apart": True})
+        self.make_room(type="tidy")
+        root = self.send(self.ada, self.room, "root")
+        self.send(self.bob, self.room, "own", thread=root)
+        self.send(self.ada, self.room, "apart", thread=root, mentions=[self.user("bob").name])
+        self.send(self.ada, self.room, "both", thread=root, also_in_room=True)
+        self.move()
+        self.send(self.ada, self.room, "new", thread=self.shown()["root"]["seq"])
+        self.assertEqual([text for text, x in self.shown().items() if x.get("apart")],
+                         ["own", "apart", "new"])
+        self.assertEqual((self.row()["unread"], self.row()["mentions"]), (2, 0))
+
+    def test_parleyctl_and_the_node_refuse_what_does_not_fit(self) -> None:
+        note = {"name": "a", "data": {}}
+        wrong: list[tuple[str, Line]] = [
+            ("need a 'poll'", {"ballots": [ballot("bob", 0)]}),
+            ("need a 'poll'", {"poll_ended": True}),
+            ("not 'edited'", {"poll": POLL, "edited": True}),
+            ("'options'", {"poll": {"options": ["one"]}}),
+            ("positions", {"poll": POLL, "ballots": [ballot("bob", 3)]}),
+            ("positions", {"poll": POLL, "ballots": [ballot("bob", 1, 1)]}),
+            ("at most 2", {"poll": POLL, "ballots": [ballot("bob", 0, 1, 2)]}),
+            ("two ballots", {"poll": POLL, "ballots": [ballot("bob", 0), ballot("bob", 1)]}),
+            ("nobody", {"poll": POLL, "ballots": [ballot("nobody", 0)]}),
+            ("'thread'", {"apart": True}),
+            ("of its own", {"annotations": [note, note]}),
+            ("a-z", {"annotations": [{**note, "name": "a b"}]}),
+            ("at most 8", {"annotations": [{**note, "name": x} for x in "abcdefghi"]})]
+        head = {"title": "team", "time": at(0)}
+        batch = {"key": "team", "fingerprint": "1", "start": 2, "head": head}
+        for words, fields in wrong:
+            lines = [room("team"), message(1, "id:ada", "a", **fields)]
+            self.assertIn(words, self.imports(lines, "--check", status=1).stderr)
+            messages = [{"sender": "id:ada", "time": at(1), "text": "a", **fields}]
+            said = self.ask(self.key, "POST imports", {**batch, "messages": messages})
+            self.assertIn(words, said.json["title"])
+        self.assertIn("PNG", self.imports([room("team", picture="AAAA")], status=1).stderr)
+        self.assertIn("PNG", self.refused("malformed", self.key, "POST imports",
+                                          {**batch, "head": {**head, "picture": "AAAA"}}))
+
+
+if __name__ == "__main__":
+    unittest.main()
