@@ -63,9 +63,10 @@ class Additions(Transfers):
         self.vote(self.ada, seq, 0)
         self.vote(self.bob, seq, 1)
         self.vote(self.bob, seq, 2, 0)
+        before = self.shown()["open"]["poll"]
         self.move()
         over, poll = self.shown()["over"]["seq"], self.shown()["open"]
-        self.assertEqual(poll["poll"], {**POLL, "ends": at(3e9)})
+        self.assertEqual(poll["poll"], before)
         self.assertEqual([poll["tally"][x] for x in ("counts", "voters", "chosen")],
                          [[2, 0, 1], 2, [0, 2]])
         self.assertEqual(self.vote(self.bob, poll["seq"], 1)["counts"], [1, 1, 0])

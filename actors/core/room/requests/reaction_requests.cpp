@@ -47,6 +47,7 @@ record::reacted reaction_requests::seen_by(const origin& reader, seq_t message,
   auto all = record::decode<record::reacted>(stored.value.bytes()).value_or(record::reacted{});
   auto view = room_.view_of(reader);
   record::reacted result;
+  result.voted = all.voted;
   if (all.voted <= visible_end(view, room_.head))
     result.chosen = std::move(all.chosen);
   for (size_t i = 0; i < all.with.size(); ++i)
@@ -57,13 +58,14 @@ record::reacted reaction_requests::seen_by(const origin& reader, seq_t message,
   return result;
 }
 
-/// A service reacts without being a member, so its name stands only in its record.
+/// A service or an imported voter need not be a member, and then only its record has its name.
 void reaction_requests::answer(const waiting_request& x, const std::vector<reactor>& found,
                                bool more) {
   std::vector<query> records;
   for (auto& one : found)
-    if (auto& seqs = one.seen.records; !seqs.empty() && room_.members.find(one.user) == nullptr)
-      records.push_back({keys::messages(room_.id, seqs.front(), seqs.front())});
+    if (auto seq = one.seen.with.empty() ? one.seen.voted : one.seen.records.front();
+        room_.members.find(one.user) == nullptr)
+      records.push_back({keys::messages(room_.id, seq, seq)});
   reads_.load_for(x, std::move(records), [this, x, found, more](const rows& read) {
     std::map<user_id, std::string_view> services;
     for (auto& result : read.results)
