@@ -185,6 +185,7 @@ class EveryType(Town):
             self.node.ctl("webhook", "test", number)
         self.change_a_room()
         self.change_an_account()
+        self.fire_timers(receivers)
         self.moderate_and_delete_a_tenant()
         for got in receivers:
             got.next_of_type("room.dissolved")
@@ -237,6 +238,16 @@ class EveryType(Town):
         self.node.ctl("lock", "max")
         self.node.ctl("unlock", "max")
         self.does(token, "DELETE", "me")
+
+    def fire_timers(self, receivers: list[Receiver]) -> None:
+        sent = self.send("look", "@bob")
+        chat = f"conversations/{sent['conversation']}"
+        self.does(self.key("mailer", "send"), "PUT", f"{chat}/messages/{sent['seq']}/reminder",
+                  {"seconds": 1})
+        self.does(self.ada, "POST", f"{chat}/scheduled",
+                  {"at": sent["time"], "text": "what?", "reply_to": 999})
+        for got in receivers:
+            got.next_of_type("timer.unread")
 
     def moderate_and_delete_a_tenant(self) -> None:
         key, sent = self.key("office", "moderate", "configure"), self.send("rude", "@bob")
