@@ -191,7 +191,7 @@ SECTIONS = {
             "kind": OfNode("kind_bytes"), "file_name": OfNode("file_name_bytes"),
             "file_type": OfNode("file_type_bytes"), "preview": OfNode("preview_bytes"),
             "label": OfNode("title_bytes"), "data": OfNode("data_bytes"),
-            "mentions": OfNode("mentions_per_message"),
+            "summary": OfNode("summary_bytes"), "mentions": OfNode("mentions_per_message"),
             "spans": OfNode("mention_spans_per_message"),
             "span_bytes": OfNode("mention_span_bytes"),
             "attachments": OfNode("attachments_per_message"),

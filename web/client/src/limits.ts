@@ -154,6 +154,7 @@ export const contentLimits = {
   preview: 1024,
   label: 256,
   data: 2048,
+  summary: 256,
   mentions: 32,
   spans: 64,
   spanBytes: 129,
