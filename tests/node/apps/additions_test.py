@@ -193,7 +193,8 @@ class ThreadsApart(Club):
         phone.ask("conversations")
         phone.ask("send", to=self.room, text="one", thread=self.root)
         reply = self.send(self.bob.token, self.room, "two", thread=self.root)
-        self.does(self.bob.token, f"PATCH conversations/{self.room}/messages/{reply}", {"text": "2"})
+        self.does(self.bob.token, f"PATCH conversations/{self.room}/messages/{reply}",
+                  {"text": "2"})
         self.assertTrue(self.shown(self.ada, reply)["apart"])
         for _ in "online", "after a restart":
             self.assertEqual((self.unread(self.ada), self.unread(self.bob)), ((0, [2]), (1, [])))
