@@ -101,6 +101,8 @@ void dispatcher::on(events_wait&& x) {
     known->recover();
     census_.hurry();
   }
+  if (hooks_ && hooks_->was_removed(x.place.webhook)) // The row may be newer than the last census.
+    census_.hurry();
   with_parts(x.place.webhook, [&x](auto& known) { known.events.add(std::move(x)); });
 }
 

@@ -294,6 +294,21 @@ BOOST_FIXTURE_TEST_CASE(a_webhook_that_is_removed_leaves_no_row, world) {
   BOOST_TEST(count_rows(keys::webhook_places) + count_rows(keys::dead_letters) == 0u);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_late_event_for_a_removed_webhook_is_erased, world) {
+  add_webhook();
+  change({change_webhook::verb::remove, {.id = {1}}});
+  pass(1min, 500ms);
+  user_id user{1, 2};
+  effect late;
+  late.put(keys::person_event(user, {1}, 1), frame{std::string{"an event"}});
+  BOOST_REQUIRE(disk.write({&late, 1}).ok());
+  pass(1min, 500ms);
+  BOOST_REQUIRE(count_rows(keys::person_events) == 1u);
+  dispatch(dispatcher_event{events_wait{same_bits<event_source>(user), {.webhook = {1}}}});
+  pass(10s, 500ms);
+  BOOST_TEST(count_rows(keys::person_events) == 0u);
+}
+
 BOOST_FIXTURE_TEST_CASE(a_listener_that_is_gone_loses_its_webhook, world) {
   change({change_webhook::verb::add, {.url = std::string{listener_url}}, change_webhook::url});
   for (int second = 0; second < 20; ++second) {
