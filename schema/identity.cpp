@@ -243,6 +243,9 @@ bool skips_ascii(const unsigned char*& at, const unsigned char* end) noexcept {
 bool is_utf8(std::string_view text) noexcept {
   auto at = reinterpret_cast<const unsigned char*>(text.data());
   auto end = at + text.size();
+  if (constexpr auto word = sizeof(uint64_t); text.size() > word)
+    if (auto last = end - word; skips_ascii<1>(last, end))
+      end -= text.size() % word; // ASCII at the end needs no check byte by byte.
   auto continues = [&](int n) {
     if (end - at <= n)
       return false;
