@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <cstring>
+#include <tuple>
 
 namespace parley {
 
@@ -230,9 +231,7 @@ bool skips_ascii(const unsigned char*& at, const unsigned char* end) noexcept {
   if (static_cast<size_t>(end - at) < sizeof words)
     return false;
   std::memcpy(words.data(), at, sizeof words);
-  uint64_t all = 0;
-  for (auto word : words)
-    all |= word;
+  auto all = std::apply([](auto... word) { return (word | ...); }, words);
   auto is_ascii = (all & 0x8080808080808080ull) == 0;
   at += is_ascii ? sizeof words : 0;
   return is_ascii;
@@ -243,9 +242,6 @@ bool skips_ascii(const unsigned char*& at, const unsigned char* end) noexcept {
 bool is_utf8(std::string_view text) noexcept {
   auto at = reinterpret_cast<const unsigned char*>(text.data());
   auto end = at + text.size();
-  if (constexpr auto word = sizeof(uint64_t); text.size() > word)
-    if (auto last = end - word; skips_ascii<1>(last, end))
-      end -= text.size() % word; // ASCII at the end needs no check byte by byte.
   auto continues = [&](int n) {
     if (end - at <= n)
       return false;
