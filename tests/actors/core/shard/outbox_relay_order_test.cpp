@@ -5,6 +5,7 @@
 #include "schema/limits/engine.hpp"
 #include "schema/limits/requests.hpp"
 #include "schema/limits/safety.hpp"
+#include "tests/support/codes.hpp"
 
 #include <boost/test/unit_test.hpp>
 
