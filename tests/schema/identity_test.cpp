@@ -133,9 +133,6 @@ BOOST_DATA_TEST_CASE(well_formed_text_is_utf8, data::make(good_text)) {
 
 BOOST_DATA_TEST_CASE(malformed_text_is_not_utf8, data::make(bad_text)) {
   BOOST_TEST(!is_utf8(sample));
-  for (size_t before = 0; before <= 16; ++before)
-    for (size_t behind = 0; behind <= 16; ++behind)
-      BOOST_TEST(!is_utf8(std::string(before, 'a').append(sample).append(behind, 'a')));
 }
 
 BOOST_AUTO_TEST_CASE(utf8_is_judged_the_same_at_every_offset) {
