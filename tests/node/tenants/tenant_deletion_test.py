@@ -5,6 +5,7 @@ import json
 import os
 import pathlib
 import subprocess
+import time
 import unittest
 from typing import Any
 
@@ -38,8 +39,14 @@ class Deletion(Tenants):
         return {kind: x["rows"] for kind, x in counted["kinds"].items() if kind != "V"}
 
     def rows_at_rest(self) -> dict[str, int]:
-        """An outbox row, of the kind `o`, is work that is still to be done."""
-        return wait_for(lambda: "o" not in (found := self.rows()) and found)
+        """Outbox rows (`o`) and timers (`T`, `Y`) are work that is still to be done."""
+        begun = time.monotonic()
+
+        def look() -> dict[str, int]:
+            time.sleep((time.monotonic() - begun) / 2)  # A look kills the node, and ends its work.
+            found = self.rows()
+            return found if found.keys().isdisjoint("oTY") else {}
+        return wait_for(look)
 
     def files_with(self, word: str) -> list[str]:
         """A key in a table leaves out the bytes that it shares with the key before it."""

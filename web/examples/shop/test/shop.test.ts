@@ -23,7 +23,7 @@ const [browser, shop] = await Promise.all([openBrowser(), start((...given) => {
 
 const button = (page: Page, name: string) => page.getByRole("button", { name });
 const lines = (page: Page) => page.locator(".message .text").allTextContents();
-const orders = (page: Page) => page.locator("nav button").allTextContents();
+const orders = (page: Page) => page.locator("nav:not(.sidebar) button").allTextContents();
 const post = (page: Page, path: string) => page.request.post(shop.url + path);
 const picture = async (page: Page, name: string) =>
   process.env.SCREENSHOTS && await page.screenshot({ path: `${process.env.SCREENSHOTS}/${name}.png` });
