@@ -1,6 +1,6 @@
 import {
-  isMuted, type Chat, type Conversation, type Member, type MembersPage, type Message, type ParleyError, type Role,
-  type RoomInfo,
+  isDirectPermission, isMuted, usualRank, type Chat, type Conversation, type Member, type MembersPage, type Message,
+  type ParleyError, type Permission, type Role, type RoomInfo,
 } from "../client.js";
 import { redraw } from "./redraw.js";
 
@@ -48,14 +48,25 @@ export class Room {
     return this.me?.role === "owner";
   }
 
+  /** Whether the user may do that here now. Until a node has said so, and with older nodes, the role decides. */
+  may(permission: Permission): boolean {
+    const { details, conversation: { can, peer, info } } = this;
+    if (peer && !can?.[0]) // The user's next message begins the chat, or opens it again.
+      return isDirectPermission(permission) && (!!info || (this.chat.can?.includes("begin_chats") ?? true));
+    if (can)
+      return can.includes(permission);
+    if (permission === "invite")
+      return !!details && rankOf(this.me) >= ranks.indexOf(details.inviters) && !isMuted(this.me) && !this.isQuiet;
+    return (permission === "mention_all" && !!details?.members_mention_all)
+      || (info?.last_seq ? permission === "recall_own" : rankOf(this.me) >= usualRank(permission));
+  }
+
   get mayInvite(): boolean {
-    const { details, me } = this;
-    return !!details && rankOf(me) >= ranks.indexOf(details.inviters) && !isMuted(me)
-      && (!details.quiet || this.isAdmin);
+    return this.may("invite");
   }
 
   get mayMentionAll(): boolean {
-    return this.isAdmin || (this.details?.members_mention_all ?? false);
+    return this.may("mention_all");
   }
 
   get isQuiet(): boolean {
@@ -83,7 +94,9 @@ export class Room {
       details ?? await this.chat.request<RoomInfo>("get_room", { room: this.conversation.id });
     const members = details?.next && this.#wantsAll ? await this.conversation.members() : details?.members ?? [];
     const me = details && (members.find(member => member.name === this.chat.user) ?? await this.#loadOwnRow());
-    const seesLog = rankOf(me) > 0 && (details?.permissions?.includes("see_log") ?? true);
+    const seesLog = details?.permissions?.includes("see_log") ?? rankOf(me) > 0;
+    if (details?.permissions?.join() !== this.conversation.can?.join()) // No push tells of the end of a mute.
+      await this.conversation.loadMembers();
     const asking = seesLog ? await this.conversation.members("asking") : [];
     const banned = seesLog ? await this.conversation.members("banned") : [];
     const invited = await this.conversation.members("invited").catch(() => []); // A dissolved room refuses this.

@@ -1,11 +1,12 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 
-import { Growing, type Chat, type Conversation, type Device, type Said, type Shown } from "../client.js";
+import { Growing, type Chat, type Conversation, type Device, type Right, type Said, type Shown } from "../client.js";
 import type { Chosen } from "../message/mentions.js";
 import { deletedName, inPlainOrder } from "../people/names.js";
 import { errorText, t } from "../texts/index.js";
 import { closeOverlays, toast } from "../ui/overlays.js";
+import { keepLoaded } from "./background.js";
 import { ChatList } from "./chat_list.js";
 import { Drafts } from "./drafts.js";
 import { Invitations } from "./invitations.js";
@@ -64,6 +65,8 @@ export class Session {
     this.invitations = new Invitations(chat);
     this.growing = new Growing(chat);
     this.keys = new Keys(chat);
+    keepLoaded(chat, async () => void (chat.can ?? await chat.profile()));
+    chat.on("can", redraw);
     chat.on("device_added", device => {
       this.newDevices.set(device.device, device);
       redraw();
@@ -97,6 +100,11 @@ export class Session {
 
   get online(): boolean {
     return this.chat.state.name === "online";
+  }
+
+  /** Whether the user has a right outside of rooms. It is true until a node has said otherwise. */
+  may(right: Right): boolean {
+    return this.chat.can?.includes(right) ?? true;
   }
 
   /** Whether a reload would lose something. Drafts and the outbox are stored. */
