@@ -61,7 +61,7 @@ export class ParleyChatElement extends HTMLElement {
 
   set kinds(kinds: Record<string, DrawMessage> | undefined) {
     this.#surface.kinds = kinds ?? {};
-    ++this.#surface.kindsVersion;
+    ++this.#surface.version;
     redraw();
   }
 

@@ -1,30 +1,24 @@
-import { h } from "preact";
-import { useLayoutEffect, useState } from "preact/hooks";
+import { h, type ComponentChildren } from "preact";
+import { useMemo } from "preact/hooks";
 
 import type { Said } from "../client.js";
 import type { DrawMessage } from "../embed/contract.js";
+import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
-import { useSurface } from "../ui/surface.js";
+import { summary } from "../texts/summary.js";
+import { Replaceable, Replacement } from "../ui/replaceable.js";
+import type { MessageProps } from "./props.js";
 
-let lastSlot = 0;
-
-/** Lets the app draw a message of its own kind. The box is a child of the element, so the app's styles apply. */
+/** Lets the app draw a message of its own kind. Receipts and reactions do not draw it again. */
 export function CustomMessage({ message, draw }: { message: Said; draw: DrawMessage }) {
-  const { host } = useSurface();
-  const [slot] = useState(() => `message-${++lastSlot}`);
-  useLayoutEffect(() => {
-    const box = host!.appendChild(Object.assign(document.createElement("div"), { slot }));
-    let end: ReturnType<DrawMessage>;
-    try {
-      end = draw(message, box);
-    } catch (error) { // The sender chooses the body, and it must not break the other messages.
-      box.remove();
-      reportError(error);
-    }
-    return () => {
-      end?.();
-      box.remove();
-    };
-  }, [draw, message.seq, message.edited, message.body]);
-  return <slot name={slot}>{message.summary ?? t("unknownMessage")}</slot>;
+  const data = useMemo(() => message, [draw, message.seq, message.edited, message.body]);
+  return <Replacement part="kind" draw={draw} data={data}>{message.summary ?? t("unknownMessage")}</Replacement>;
+}
+
+/** Lets the app replace the content of any bubble. */
+export function MessageBody({ conversation, message, children }: MessageProps & { children: ComponentChildren }) {
+  const { chat, people } = useSession();
+  const data = () =>
+    ({ conversation, message, text: summary(message, people.nameOf), own: message.sender === chat.user });
+  return <Replaceable part="messageBody" data={data}>{children}</Replaceable>;
 }

@@ -9,15 +9,22 @@ export function isComposing(event: KeyboardEvent): boolean {
 }
 
 export function isTyping(event: Event): boolean {
-  return (event.target as Element).matches("input, textarea, select");
+  return (event.composedPath()[0] as Element).matches("input, textarea, select, [contenteditable]");
+}
+
+/** A field in a replaced part keeps its keys. */
+function isAppsField(event: Event): boolean {
+  return isTyping(event) && !(event.currentTarget as Element).contains(event.target as Element);
 }
 
 /** Lets arrows, Home and End move the focus among the matching elements. Returns the one that got the focus. */
-export function moveFocus(event: KeyboardEvent, selector: string, sideways = false): HTMLElement | undefined {
-  if (event.altKey || isComposing(event))
+export function moveFocus(event: KeyboardEvent, among: string | HTMLElement[], sideways = false) {
+  const list = event.currentTarget as Element;
+  if (event.altKey || isComposing(event) || isAppsField(event))
     return;
-  const items = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>(selector)];
-  const at = items.findIndex(item => item.contains(event.target as Element));
+  const items = typeof among === "string" ? [...list.querySelectorAll<HTMLElement>(among)] : among;
+  const path = event.composedPath();
+  const at = items.findIndex(item => path.includes(item));
   const right = getComputedStyle(event.target as Element).direction === "rtl" ? -1 : 1;
   const places: Record<string, number | undefined> = {
     ArrowDown: at + 1, ArrowUp: at - 1,
@@ -34,7 +41,7 @@ export function moveFocus(event: KeyboardEvent, selector: string, sideways = fal
 /** For a search box with results: arrows go through them, and Enter in the box takes the first. */
 export function navigateResults(event: KeyboardEvent, selector = ".row", sideways = false): void {
   moveFocus(event, `input, ${selector}`, sideways);
-  if (event.key === "Enter" && isTyping(event) && !isComposing(event)) {
+  if (event.key === "Enter" && isTyping(event) && !isComposing(event) && !isAppsField(event)) {
     event.preventDefault();
     (event.currentTarget as Element).querySelector<HTMLElement>(selector)?.click();
   }

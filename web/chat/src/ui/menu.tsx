@@ -1,12 +1,15 @@
 import { h, type ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 
+import type { MenuEntry, PartData } from "../embed/contract.js";
 import { duration } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { useModal } from "./dialog.js";
+import { passed, shownIn } from "./flat_tree.js";
 import { Icon, type IconName } from "./icon.js";
 import { moveFocus } from "./keyboard.js";
 import { openOverlay, Toast, useClose } from "./overlays.js";
+import { Replaceable } from "./replaceable.js";
 import { activeSurface } from "./surface.js";
 
 /** Items without an icon stand side by side at the top. False ones are left out. */
@@ -14,6 +17,9 @@ export type MenuItem = false | [icon: IconName | undefined, label: string, actio
 
 /** Returns a menu's items. Each draw calls it, so an open menu follows rights and settings that arrive later. */
 export type MenuItems = () => MenuItem[];
+
+/** The subject of a menu, for an app that replaces it. */
+type About = Pick<PartData["menu"], "conversation" | "message">;
 
 export interface Point {
   x: number;
@@ -29,25 +35,31 @@ export function pointOf(event: Event): Point {
   if (event instanceof MouseEvent && event.type !== "click")
     return { x: event.clientX, y: event.clientY };
   const element = event.currentTarget as Element;
-  const { left, bottom } = (element.querySelector(".bubble") ?? element).getBoundingClientRect();
+  return below(element.querySelector(".bubble") ?? element);
+}
+
+export function below(element: Element): Point {
+  const { left, bottom } = element.getBoundingClientRect();
   return { x: left, y: bottom };
 }
 
-export function openMenu(at: Point, items: MenuItems): void {
+export function openMenu(at: Point, items: MenuItems, about?: About): void {
   const isOpen = activeSurface()?.root.querySelector(".menu"); // Android sends a contextmenu event during a long press.
   if (!isOpen && items().some(Boolean))
-    openSubmenu(at, items);
+    openSubmenu(at, items, about);
 }
 
 /** Takes the place of the menu whose item was chosen. */
-export function openSubmenu(at: Point, items: MenuItems): void {
-  openOverlay(() => <Menu at={at} items={items()} />);
+export function openSubmenu(at: Point, items: MenuItems, about?: About): void {
+  openOverlay(() => <Menu at={at} about={about}
+    entries={items().filter(item => item !== false).map(([icon, label, action]) => ({ icon, label, action }))} />);
 }
 
 /** Offers values, and marks the current one. */
 export function openChoice<Value>(at: Point, label: string, options: [Value, string][], current: Value,
   choose: (value: Value) => void): void {
-  openOverlay(() => <Choice at={at} label={label} options={options} current={current} choose={choose} />);
+  openOverlay(() => <Menu at={at} title={label} entries={options.map(([value, label]) =>
+    ({ icon: "check", label, checked: value === current, action: () => value === current || choose(value) }))} />);
 }
 
 /** Asks for how long to mute. */
@@ -61,8 +73,8 @@ export function openMuteMenu(at: Point, mute: (until: number | "forever") => voi
 export function contextMenu(open: (at: Point) => void) {
   return {
     onContextMenu: (event: MouseEvent) => {
-      if ((event.target as Element).closest("a[target]"))
-        return; // Links keep the browser's menu.
+      if (passed(event, "a[target], input, textarea"))
+        return; // Links and fields keep the browser's menu.
       event.preventDefault();
       open(pointOf(event));
     },
@@ -114,42 +126,33 @@ export function Popover({ at, above, kind, label, children }:
   );
 }
 
-function Menu({ at, items }: { at: Point; items: MenuItem[] }) {
+type Entry = MenuEntry & { icon?: IconName; action: () => void };
+
+function Menu({ at, title, entries, about }: { at: Point; title?: string; entries: Entry[]; about?: About }) {
   const close = useClose();
   const list = useRef<HTMLDivElement>(null);
+  const buttons = () => shownIn(list.current!, "[role^=menuitem]");
   useLayoutEffect(() => {
-    if (document.activeElement === document.body) // The item that had the focus is gone.
-      list.current!.querySelector("button")?.focus();
+    if (!list.current!.matches(":focus-within")) // The item that had the focus is gone.
+      buttons()[0]?.focus();
   });
+  const choose = ({ label }: MenuEntry) => {
+    close();
+    entries.find(entry => entry.label === label)?.action();
+  };
+  const data = () =>
+    ({ ...about, items: entries.map(({ icon, label, checked }) => ({ icon, label, checked })), choose, close });
   return (
-    <Popover at={at} kind="menu" label={t("actions")}>
-      <div ref={list} role="menu" onKeyDown={event => moveFocus(event, "button", true)}>
-        {items.filter(item => item !== false).map(([icon, label, action]) =>
-          <button key={label} role="menuitem" class={!icon ? "quick" : destructive.includes(icon) ? "warning" : ""}
-            onClick={() => { close(); action(); }}>
-            {icon && <Icon name={icon} />}{label}
-          </button>)}
-      </div>
-    </Popover>
-  );
-}
-
-function Choice<Value>({ at, label, options, current, choose }:
-  { at: Point; label: string; options: [Value, string][]; current: Value; choose: (value: Value) => void }) {
-  const close = useClose();
-  return (
-    <Popover at={at} kind="menu" label={label}>
-      <small>{label}</small>
-      <div role="menu" onKeyDown={event => moveFocus(event, "button")}>
-        {options.map(([value, text]) =>
-          <button key={text} role="menuitemradio" aria-checked={value === current}
-            onClick={() => {
-              close();
-              if (value !== current)
-                choose(value);
-            }}>
-            <Icon name="check" />{text}
-          </button>)}
+    <Popover at={at} kind="menu" label={title ?? t("actions")}>
+      {title && <small>{title}</small>}
+      <div ref={list} role="menu" onKeyDown={event => moveFocus(event, buttons(), !title)}>
+        <Replaceable part="menu" data={data}>
+          {entries.map(({ icon, label, checked }) =>
+            <button key={label} role={title ? "menuitemradio" : "menuitem"} aria-checked={checked}
+              class={!icon ? "quick" : destructive.includes(icon) ? "warning" : ""} onClick={() => choose({ label })}>
+              {icon && <Icon name={icon} />}{label}
+            </button>)}
+        </Replaceable>
       </div>
     </Popover>
   );

@@ -2,7 +2,7 @@ import { createContext, type ComponentChild } from "preact";
 import { useContext } from "preact/hooks";
 
 import type { Conversation } from "../client.js";
-import type { DrawMessage } from "../embed/contract.js";
+import type { Action, DrawMessage, DrawParts } from "../embed/contract.js";
 import { isAttended } from "../state/attention.js";
 import { redraw } from "../state/redraw.js";
 
@@ -19,8 +19,11 @@ const activate = (surface: Surface | undefined) => active = surface;
 export class Surface {
   layout: "both" | "list" | "chat" = "both";
   kinds: Record<string, DrawMessage> = {};
-  /** Rises when `kinds` is set. */
-  kindsVersion = 0;
+  parts: DrawParts = {};
+  /** Rises when the app sets its kinds, parts or texts. */
+  version = 0;
+  /** Closes the support bubble. Other surfaces have none. */
+  close: (() => void) | undefined;
   /** False while an element is scrolled out of the window. */
   inView = true;
   layers: { id: number; render: () => ComponentChild }[] = [];
@@ -69,6 +72,13 @@ export class Surface {
 /** The surface that the user has touched last. The dialogs, notices and screens that follow an action appear there. */
 export function activeSurface(): Surface | undefined {
   return active;
+}
+
+/** Offers the user's action to the app. True if the app has taken it over. */
+export function appTakes(detail: Action): boolean {
+  const event = new CustomEvent("parley-action", { detail, bubbles: true, cancelable: true });
+  active?.host?.dispatchEvent(event);
+  return event.defaultPrevented;
 }
 
 export const SurfaceContext = createContext<Surface | undefined>(undefined);
