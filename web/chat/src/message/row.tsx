@@ -108,14 +108,14 @@ function Row({ room, message, quoted, grouped, marked, focused, isTabStop, inThr
       aria-label={said && said.kind ? undefined : label}>
       {!grouped && !own && !conversation.peer && <Author user={sender} tabIndex={tabIndex} />}
       <div class="bubble-line">
-        {said ? <Bubble conversation={conversation} message={said} quoted={quoted} inThread={inThread}
+        {said ? <Bubble room={room} conversation={conversation} message={said} quoted={quoted} inThread={inThread}
           tabIndex={tabIndex} />
           : <p class="bubble gone">{text}</p>}
         {said && hovered && <HoverBar session={session} room={room} message={said} inThread={inThread} begin={begin} />}
         {said && <IconButton icon="more" label={t("actions")} tabIndex={-1} aria-hidden={!focused}
           onClick={event => openMenu(pointOf(event))} />}
       </div>
-      {said && said.reactions && <Reactions conversation={conversation} message={said} tabIndex={tabIndex} />}
+      {said && said.reactions && <Reactions room={room} conversation={conversation} message={said} tabIndex={tabIndex} />}
       {replies > 0 && !inThread && <button class="link replies" tabIndex={tabIndex}
         onClick={() => openThread(conversation, message.seq)}><Icon name="thread" />{t("replyCount", replies)}</button>}
       {said && said.waiting && <Refusal message={said} begin={begin} />}
