@@ -66,7 +66,7 @@ export function secondsOptions(zero: TextKey, usual: number[], current = 0): [nu
 /** As in 0:07. */
 export function minutesAndSeconds(ms: number): string {
   const seconds = Math.round(ms / 1000);
-  return `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, "0")}`;
+  return `${numeral(Math.floor(seconds / 60))}:${numeral(seconds % 60).padStart(2, numeral(0))}`;
 }
 
 export function accessOptions(): [Access, string][] {
@@ -75,4 +75,8 @@ export function accessOptions(): [Access, string][] {
 
 export function listOf(items: string[]): string {
   return new Intl.ListFormat(locale()).format(items);
+}
+
+export function numeral(value: number): string {
+  return value.toLocaleString(locale());
 }

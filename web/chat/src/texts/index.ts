@@ -1,59 +1,73 @@
-// Looks texts up in the user's language. To add a language, translate all English files, and list the result here.
+// Looks texts up in the user's language (docs/build/texts.md).
 
 import { redraw } from "../state/redraw.js";
+import { chooseLocale, loadCatalogs, type Catalog } from "./catalogs.js";
+import type { AppTexts } from "./contract.js";
 import { en, type TextKey, type Texts } from "./en.js";
 import { pseudo, pseudoLocale } from "./pseudo.js";
 
+export { languageOf } from "./catalogs.js";
+export { languages } from "./languages.js";
 export type { TextKey };
 
 type ErrorName = { [Key in keyof Texts]: Key extends `error_${infer Name}` ? Name : never }[keyof Texts];
 
-/** The texts of a part join these when the part loads. */
-const english = en as Texts;
+const appTexts = new Map<object, AppTexts>();
+let current = { tag: "en", catalogs: [{ tag: "en", texts: en }] as Catalog[], version: 0 };
+let chosen = "";
+let loads = 0;
 
-export const languages: Record<string, { name: string; load: () => Promise<Texts> }> = {
-  en: { name: "English", load: () => Promise.resolve(english) },
-  zh: { name: "中文", load: async () => (await import("./zh.js")).zh },
-};
-
-let current: { tag: string; texts: Texts } = { tag: "en", texts: english };
-let wanted = "";
-
-export const languageOf = (tag: string): string => tag.split("-")[0]!;
-
-/**
- * Loads a language, or the browser's if `chosen` is empty. It keeps the browser's region where that fits, for the
- * formats of dates. If the texts cannot be loaded, the present ones stay.
- */
-export async function setLanguage(chosen: string): Promise<void> {
-  const fits = (tag: string) => chosen ? languageOf(tag) === chosen : languageOf(tag) in languages;
-  const tag = wanted = navigator.languages.find(tag => /^[a-z\d-]+$/i.test(tag) && fits(tag)) ?? (chosen || "en");
-  const texts = await (languages[languageOf(tag)] ?? languages.en!).load().catch(() => undefined);
-  if (texts && tag === wanted)
-    current = { tag, texts };
+/** Loads a language, or the browser's if `wanted` has no texts. If the load fails, the present texts stay. */
+export async function setLanguage(wanted: string): Promise<void> {
+  chosen = wanted;
+  const [version, apps] = [++loads, [...appTexts.values()]];
+  const tag = chooseLocale(chosen, navigator.languages, apps);
+  const catalogs = await loadCatalogs(tag, apps).catch(() => undefined);
+  if (catalogs && version === loads)
+    current = { tag, catalogs, version };
   redraw();
+}
+
+const spelledOut = (texts: AppTexts | undefined) =>
+  JSON.stringify(texts ?? {}, (_, value: unknown) => typeof value === "function" ? String(value) : value);
+
+/** Sets or removes the texts of one element. An equal copy changes nothing, as React makes one in each render. */
+export function setAppTexts(owner: object, texts: AppTexts | undefined): void {
+  const before = appTexts.get(owner);
+  if (texts)
+    appTexts.set(owner, texts);
+  else
+    appTexts.delete(owner);
+  if (spelledOut(before) !== spelledOut(texts))
+    void setLanguage(chosen);
 }
 
 export function locale(): string {
   return current.tag;
 }
 
+/** Rises when the language or an app's texts change. */
+export function textsVersion(): number {
+  return current.version;
+}
+
 export function direction(): "ltr" | "rtl" {
-  return /^(ar|fa|he|ur)\b/.test(locale()) ? "rtl" : "ltr";
+  return /^(Adlm|Arab|Hebr|Nkoo|Rohg|Syrc|Thaa)$/.test(new Intl.Locale(locale()).maximize().script!) ? "rtl" : "ltr";
 }
 
 /** Puts the values in the places {0}, {1} and so on. The first value selects the plural form. */
 export function t(key: TextKey, ...values: (string | number)[]): string {
-  const { tag, texts } = current;
-  const entry = texts[key];
+  const { tag, texts } = current.catalogs.find(({ texts }) => key in texts)!;
+  const entry = texts[key]!;
   const text = typeof entry === "string" ? entry
     : entry[new Intl.PluralRules(tag).select(Number(values[0]))] ?? entry.other;
-  return (tag === pseudoLocale ? pseudo(text) : text).replace(/\{(\d)\}/g, (_, at: number) => String(values[at]));
+  return (locale() === pseudoLocale ? pseudo(text) : text)
+    .replace(/\{(\d)\}/g, (place, at: number) => values[at]?.toLocaleString(locale()) ?? place);
 }
 
 /** Adds the English texts of a part that loads on demand. Only the `t` that it returns takes their keys. */
 export function withTexts<Key extends keyof Texts>(more: Pick<Texts, Key>) {
-  Object.assign(english, more);
+  Object.assign(en, more);
   return t as (key: TextKey | Key, ...values: (string | number)[]) => string;
 }
 
