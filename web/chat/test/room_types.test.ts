@@ -15,7 +15,7 @@ const setRoster = (key: string, ...members: object[]) =>
   backend<{ room: string }>("PUT", `rooms/key:${key}/roster`, { title: "Class 7b", type: "class", members });
 
 suite("rooms with a type", fixture.stop, () => {
-  test("a pupil who may not list the members gets the announcement, masked texts and a refusal's words", async () => {
+  test("a pupil who may not list the members gets the announcement and masked texts", async () => {
     const pia = await fixture.signedIn("pia");
     const { room } = await setRoster("a", { user: "pia" });
     await backend("PATCH", "rooms/key:a", { announcement: "Bring a pencil" });
@@ -25,9 +25,7 @@ suite("rooms with a type", fixture.stop, () => {
     await pia.sees(".message:not(.waiting)", "homework");
     assert.doesNotMatch(await pia.message("homework").innerText(), /darn/);
     await pia.click("roomDetails");
-    await pia.click("leaveRoom");
-    await pia.top.getByRole("button", { name: pia.text("leaveRoom") }).last().click();
-    await pia.sees("body", "You lack the permission to leave the room.");
+    await pia.sees("dialog", pia.text("membersHidden"));
   });
 
   test("a teacher writes in a quiet room, and sees a new roster with its roles but no line for it", async () => {

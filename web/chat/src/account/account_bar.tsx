@@ -25,7 +25,9 @@ export function AccountBar() {
   return <>
     <div class="bar">
       <Avatar user={user} />
-      <div class="lines"><strong>{people.nameOf(user)}</strong><small><bdi>{handleOf(user)}</bdi></small></div>
+      <div class="lines">
+        <strong dir="auto">{people.nameOf(user)}</strong><small><bdi>{handleOf(user)}</bdi></small>
+      </div>
       <IconButton icon="people" label={t("contacts")} badge={people.group("asked").length}
         onClick={() => openOverlay(() => <Contacts />)} />
       <IconButton icon="settings" label={t("settings")} onClick={() => openOverlay(() => <Settings />)} />

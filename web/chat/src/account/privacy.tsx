@@ -9,10 +9,11 @@ import { useLoad } from "../ui/hooks.js";
 import { attempt } from "../ui/overlays.js";
 
 export function PrivacySettings() {
-  const { chat, searcher } = useSession();
+  const session = useSession();
+  const { chat, searcher } = session;
   const { value, error, reload } = useLoad(async () => ({
     ...await chat.privacy(), visibility: (await chat.request("ask_presence", { names: [] })).visibility as Visibility,
-    hasDirectory: await searcher.hasDirectory(chat),
+    mayBeListed: session.may("change_profile") && await searcher.hasDirectory(chat),
   }));
   if (!value)
     return <ErrorLine error={error} />;
@@ -29,7 +30,7 @@ export function PrivacySettings() {
     <Select label={t("whoMentions")} value={value.mention} options={options} change={mention => set({ mention })} />
     <Checkbox label={t("receipts")} hint={t("receiptsHint")} checked={value.receipts}
       change={receipts => set({ receipts })} />
-    {value.hasDirectory && <Checkbox label={t("listed")} hint={t("listedHint")} checked={value.listed ?? false}
+    {value.mayBeListed && <Checkbox label={t("listed")} hint={t("listedHint")} checked={value.listed ?? false}
       change={listed => set({ listed })} />}
   </>;
 }

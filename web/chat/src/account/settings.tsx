@@ -20,13 +20,15 @@ import { Preferences } from "./preferences.js";
 import { PrivacySettings } from "./privacy.js";
 
 export function Settings() {
-  const { list, server } = useSession();
+  const session = useSession();
+  const { list, server } = session;
   const encrypts = server.features.includes("sealing") || list.rows().some(row => row.sealed);
   return (
     <Dialog title={t("settings")}>
       <Tabs panels={{
         profile: <OwnProfile />, privacy: <PrivacySettings />, encryption: encrypts && <EncryptionSettings />,
-        general: <Preferences />, devices: <Devices />, account: <Account />,
+        general: <Preferences />, devices: <Devices />,
+        account: (!server.sign_in_url || session.may("close_account")) && <Account />,
       }} />
     </Dialog>
   );
@@ -36,6 +38,7 @@ function OwnProfile() {
   const session = useSession();
   const { chat, people } = session;
   const profile = people.profile(chat.user);
+  const mayChange = session.may("change_profile");
   const save = async (change: Partial<Profile>) => {
     await chat.setProfile(change);
     await people.reloadProfile(chat.user);
@@ -48,14 +51,15 @@ function OwnProfile() {
   return <>
     <div class="portrait">
       <Avatar user={chat.user} />
-      <Button label={t("choosePicture")}
-        action={() => chooseFiles({ accept: "image/*" }, ([file]) => file && attempt(setPicture(file)))} />
-      {profile?.avatar
+      {!mayChange && <strong dir="auto">{people.nameOf(chat.user)}</strong>}
+      {mayChange && <Button label={t("choosePicture")}
+        action={() => chooseFiles({ accept: "image/*" }, ([file]) => file && attempt(setPicture(file)))} />}
+      {mayChange && profile?.avatar
         && <IconButton icon="trash" label={t("removePicture")} onClick={() => attempt(save({ avatar: "" }))} />}
     </div>
-    <Form inline button={t("save")} submit={value => save({ display_name: value("displayName").trim() })}>
+    {mayChange && <Form inline button={t("save")} submit={value => save({ display_name: value("displayName").trim() })}>
       <Field name="displayName" label={t("displayName")} defaultValue={profile?.display_name} />
-    </Form>
+    </Form>}
     <hr />
     <Button icon="leave" label={t("logOut")} action={() => attempt(logOut(session))} />
   </>;
@@ -86,7 +90,8 @@ export function Devices() {
 }
 
 function Account() {
-  const { chat, server } = useSession();
+  const session = useSession();
+  const { chat, server } = session;
   const deleteAccount = () => confirmAction({
     title: t("deleteAccount"), text: t("deleteAccountWarning"), phrase: chat.user,
     action: () => account.delete(),
@@ -103,8 +108,9 @@ function Account() {
         <Field name="old" label={t("oldPassword")} autocomplete="current-password" required />
         <Field name="new" label={t("newPassword")} hint={t("passwordHint")} autocomplete="new-password" required />
       </Form>
-      <hr />
+      {session.may("close_account") && <hr />}
     </>}
-    <Button icon="trash" kind="warning" label={t("deleteAccount")} action={deleteAccount} />
+    {session.may("close_account")
+      && <Button icon="trash" kind="warning" label={t("deleteAccount")} action={deleteAccount} />}
   </>;
 }

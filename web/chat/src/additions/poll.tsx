@@ -3,10 +3,12 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
 
+import { allowedActions } from "../message/allowed.js";
 import { useUnexpired } from "../message/expiry.js";
-import type { MessageProps } from "../message/props.js";
+import type { ActiveProps, MessageProps } from "../message/props.js";
 import { PersonRow } from "../people/avatar.js";
-import { dateAndTime, listOf } from "../texts/format.js";
+import { useSession } from "../state/session.js";
+import { dateAndTime, listOf, numeral } from "../texts/format.js";
 import { reworded } from "../texts/index.js";
 import { LongList } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
@@ -16,7 +18,8 @@ import { Icon } from "../ui/icon.js";
 import { attempt, openOverlay, toast } from "../ui/overlays.js";
 import { t } from "./texts.js";
 
-export function Poll(props: MessageProps) {
+export function Poll(props: ActiveProps) {
+  const mayVote = allowedActions(useSession(), props.room, props.message).react;
   const { conversation, message: { seq, poll, tally }, tabIndex } = props;
   const { options, votes = 1, ends } = poll!;
   const { counts = [], voters = 0 } = tally ?? {};
@@ -24,7 +27,7 @@ export function Poll(props: MessageProps) {
   const [pending, setPending] = useState<number[]>();
   const chosen = pending ?? tally?.chosen ?? [];
   const hasEnded = useUnexpired([{ expires: ends }]).length === 0 || Boolean(tally?.ended);
-  const isClosed = hasEnded || !seq || conversation.sealed;
+  const isClosed = hasEnded || !mayVote || conversation.sealed;
   const toggle = (option: number) => {
     const next = chosen.includes(option) ? chosen.filter(x => x !== option) : [...votes > 1 ? chosen : [], option];
     if (next.length > votes)
@@ -42,7 +45,7 @@ export function Poll(props: MessageProps) {
           style={{ "--share": `${100 * (counts[at] ?? 0) / (voters || 1)}%` }} onClick={() => toggle(at)}>
           <Icon name="check" />
           <bdi>{option}</bdi>
-          <b role="img" aria-label={t("voteCount", counts[at] ?? 0)}>{counts[at] ?? 0}</b>
+          <b role="img" aria-label={t("voteCount", counts[at] ?? 0)}>{numeral(counts[at] ?? 0)}</b>
         </button>)}
       <small>
         {voters > 0 && <button class="link" tabIndex={tabIndex} onClick={() => openOverlay(() => <Votes {...props} />)}>

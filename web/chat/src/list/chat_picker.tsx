@@ -1,8 +1,9 @@
 import { h } from "preact";
 import { useEffect, useState } from "preact/hooks";
 
-import type { Conversation } from "../client.js";
+import type { Conversation, Permission } from "../client.js";
 import { ChatAvatar } from "../people/avatar.js";
+import { deletedName } from "../people/names.js";
 import { inBackground } from "../state/background.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
@@ -21,13 +22,22 @@ export function useFilteredChats(rows: readonly Conversation[], filter: string):
   return filter ? rows.filter(row => matches(filter, row.title, session.titleOf(row))) : rows;
 }
 
-export function ChatPicker({ title, pick, onlySealed }:
-  { title: string; pick: (conversation: Conversation) => void; onlySealed?: boolean }) {
+interface Props {
+  title: string;
+  pick: (conversation: Conversation) => void;
+  onlySealed?: boolean;
+  /** A room is left out if the user is known to lack one of these. The list's rows name no permissions. */
+  needs?: Permission[];
+}
+
+export function ChatPicker({ title, pick, onlySealed, needs = [] }: Props) {
   const session = useSession();
   const { list } = session;
   const close = useClose();
   const [filter, setFilter] = useState("");
-  const rows = useFilteredChats([...list.rows(), ...list.rows(true)].filter(x => x.sealed || !onlySealed), filter);
+  const fits = ({ sealed, peer, info, can }: Conversation) => (sealed || !onlySealed) && needs.every(permission =>
+    peer ? peer !== deletedName && !session.people.isBlocked(peer) : can?.includes(permission) ?? !info?.last_seq);
+  const rows = useFilteredChats([...list.rows(), ...list.rows(true)].filter(fits), filter);
   return (
     <Dialog title={title}>
       <div class="stack picker" onKeyDown={navigateResults}>
@@ -37,7 +47,7 @@ export function ChatPicker({ title, pick, onlySealed }:
           <li key={row.id}>
             <button class="row" onClick={() => { close(); pick(row); }}>
               <ChatAvatar conversation={row} />
-              <span class="lines"><strong>{session.titleOf(row)}</strong></span>
+              <span class="lines"><strong dir="auto">{session.titleOf(row)}</strong></span>
             </button>
           </li>} />
         {rows.length === 0 && <Empty text={t("nothingFound")} />}

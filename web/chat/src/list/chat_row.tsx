@@ -1,15 +1,18 @@
 import { Fragment, h } from "preact";
 
 import { isMuted, type Conversation } from "../client.js";
+import { firstMedium, Thumbnail } from "../message/thumbnail.js";
 import { ChatAvatar } from "../people/avatar.js";
 import { chatPath } from "../state/route.js";
-import { useSession } from "../state/session.js";
-import { shortTime } from "../texts/format.js";
+import { useSession, type Session } from "../state/session.js";
+import { numeral, shortTime } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { preview } from "../texts/summary.js";
 import { Icon } from "../ui/icon.js";
 import { contextMenu, openMenu } from "../ui/menu.js";
 import { chatItems } from "./chat_menu.js";
+import { RowContent } from "./row_content.js";
+import { Ticks } from "./ticks.js";
 
 const previewLength = 120;
 
@@ -17,43 +20,57 @@ export function ChatRow({ conversation, isOpen, isTabStop }:
   { conversation: Conversation; isOpen: boolean; isTabStop: boolean }) {
   const session = useSession();
   const { pinned, active, unread, unread_from, mentions } = conversation.info!;
+  const { last } = conversation;
+  const isOwn = last?.type === "message" && last.sender === session.chat.user && last.seq > 0;
+  const { by = "", text, medium } = lastLine(session, conversation);
   const muted = isMuted(conversation.info);
   const draft = isOpen ? "" : session.drafts.get(conversation.id).trim().slice(0, previewLength);
   return (
     <li>
       <a class="row" href={chatPath(conversation)} aria-current={isOpen} tabIndex={isTabStop ? 0 : -1}
-        {...contextMenu(at => openMenu(at, () => chatItems(at, session, conversation)))}>
-        <ChatAvatar conversation={conversation} />
-        <div class="lines">
-          <div>
-            <strong>{session.titleOf(conversation)}</strong>
-            {conversation.sealed && <Icon name="lock" label={t("encrypted")} />}
-            {muted && <Icon name="mute" label={t("muted")} />}
-            {pinned && <Icon name="pin" label={t("pinned")} />}
-            {active > 0 && <time>{shortTime(active)}</time>}
+        {...contextMenu(at => openMenu(at, () => chatItems(at, session, conversation), { conversation }))}>
+        <RowContent conversation={conversation} selected={isOpen} preview={by + text}>
+          <ChatAvatar conversation={conversation} />
+          <div class="lines">
+            <div>
+              <strong dir="auto">{session.titleOf(conversation)}</strong>
+              {conversation.sealed && <Icon name="lock" label={t("encrypted")} />}
+              {muted && <Icon name="mute" label={t("muted")} />}
+              {pinned && <Icon name="pin" label={t("pinned")} />}
+              {isOwn && !draft && <Ticks conversation={conversation} seq={last.seq} />}
+              {active > 0 && <time>{shortTime(active)}</time>}
+            </div>
+            <div>
+              <small class="last-line">
+                {draft ? <><em>{t("draft")} </em><bdi>{draft}</bdi></> : <>
+                  {by && <span class="by">{by}</span>}
+                  {medium && <Thumbnail file={medium} />}
+                  <span dir={last?.type === "event" ? undefined : "auto"}>{text}</span>
+                </>}
+              </small>
+              {mentions > 0 && <b class="badge mentions" role="img" aria-label={t("mentionCount", mentions)}>@</b>}
+              {unread > 0 && <b class={muted ? "badge muted" : "badge"} role="img"
+                aria-label={t("unreadCount", unread)}>
+                {unread > 999 ? `${numeral(999)}+` : numeral(unread)}
+              </b>}
+              {unread === 0 && Boolean(unread_from)
+                && <b class="badge dot" role="img" aria-label={t("markedUnread")} />}
+            </div>
           </div>
-          <div>
-            <small>{draft ? <><em>{t("draft")}</em> {draft}</> : <LastLine conversation={conversation} />}</small>
-            {mentions > 0 && <b class="badge mentions" role="img" aria-label={t("mentionCount", mentions)}>@</b>}
-            {unread > 0 && <b class={muted ? "badge muted" : "badge"} role="img" aria-label={t("unreadCount", unread)}>
-              {unread > 999 ? "999+" : unread}
-            </b>}
-            {unread === 0 && Boolean(unread_from) && <b class="badge dot" role="img" aria-label={t("markedUnread")} />}
-          </div>
-        </div>
+        </RowContent>
       </a>
     </li>
   );
 }
 
-function LastLine({ conversation: { last, peer } }: { conversation: Conversation }) {
-  const { chat, people } = useSession();
-  const { nameOf } = people;
+/** The author stands apart from the text, because each has its own direction. */
+function lastLine({ chat, people }: Session, { last, peer }: Conversation) {
   if (!last)
-    return null;
+    return { text: "" };
   if (!peer && last.type === "message" && people.isBlocked(last.sender))
-    return <>{t("folded")}</>;
-  const text = preview(last, nameOf, previewLength);
-  const author = last.sender === chat.user ? t("you") : nameOf(last.sender);
-  return <>{last.type === "event" || last.sender === peer || !text ? text : t("authorAndText", author, text)}</>;
+    return { text: t("folded") };
+  const text = preview(last, people.nameOf, previewLength);
+  const author = last.sender === chat.user ? t("you") : people.nameOf(last.sender);
+  const by = last.type === "event" || last.sender === peer || !text ? "" : t("authorAndText", author, "");
+  return { by, text, medium: firstMedium(last) };
 }

@@ -7,7 +7,7 @@ import type { Conversation, FoundPage, Message } from "../client.js";
 import { MessageHit, wordsOf } from "../conversation/hit.js";
 import { useUnexpired } from "../message/expiry.js";
 import { RoomAvatar } from "../people/avatar.js";
-import { writeTo } from "../people/contacts.js";
+import { mayWriteTo, writeTo } from "../people/contacts.js";
 import { PersonButton, usePeopleSuggestions } from "../people/picker.js";
 import { navigate, openChat } from "../state/route.js";
 import { useSession, type Session } from "../state/session.js";
@@ -26,9 +26,10 @@ export function Found({ text, chats }: { text: string; chats: readonly Conversat
   const session = useSession();
   const { chat, searcher } = session;
   const settled = useSettled(text);
-  const people = usePeopleSuggestions(text).filter(name => !chats.some(row => row.peer === name));
-  const { value: listed = [] } = useLoad(() => searcher.rooms(chat, settled), [settled]);
-  const canJoin = useSurface().layout === "both"; // A list alone has no room for that screen.
+  const people = usePeopleSuggestions(text)
+    .filter(name => mayWriteTo(session, name) && !chats.some(row => row.peer === name));
+  const canJoin = useSurface().layout === "both" && session.may("join_rooms"); // A list alone cannot show that screen.
+  const { value: listed = [] } = useLoad(async () => canJoin ? searcher.rooms(chat, settled) : [], [settled, canJoin]);
   const rooms = listed.filter(({ room }) => canJoin && !chats.some(row => row.id === room));
   const { hits, error, searching, more } = useMessageSearch(settled);
   const messages = useUnexpired(hits).filter(message => !session.people.isBlocked(message.sender));
@@ -44,7 +45,7 @@ export function Found({ text, chats }: { text: string; chats: readonly Conversat
       <LongList items={rooms} row={({ room, title, access }) => <li key={room}>
         <button class="row suggested" onClick={() => navigate(`#join/${room}`)}>
           <RoomAvatar title={title} />
-          <span class="lines"><strong>{title}</strong><small>{t(`access_${access}`)}</small></span>
+          <span class="lines"><strong dir="auto">{title}</strong><small>{t(`access_${access}`)}</small></span>
         </button>
       </li>} />
     </>}

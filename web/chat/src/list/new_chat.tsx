@@ -7,7 +7,7 @@ import { cleanName, nameErrors } from "../people/names.js";
 import { PeopleField, PersonButton, pickedNames, usePeopleSuggestions } from "../people/picker.js";
 import { joinRoom } from "../room/join.js";
 import { enterPattern, openChat } from "../state/route.js";
-import { useSession } from "../state/session.js";
+import { useSession, type Session } from "../state/session.js";
 import { accessOptions } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Checkbox, LongList, Select, Tabs } from "../ui/controls.js";
@@ -19,14 +19,22 @@ import { closeOverlays, openOverlay, toast } from "../ui/overlays.js";
 
 export const openNewChat = (): void => openOverlay(() => <NewChat />);
 
+export const mayStartChat = (session: Session): boolean => session.may("begin_chats") || session.may("create_rooms");
+
+/** Every user gets it, because an invite link needs no right. */
 export function NewChatButton() {
   return <IconButton icon="plus" label={t("newChat")} onClick={openNewChat} />;
 }
 
 function NewChat() {
+  const session = useSession();
   return (
     <Dialog title={t("newChat")}>
-      <Tabs panels={{ person: <WithPerson />, room: <NewRoom />, joinByLink: <JoinByLink /> }} />
+      <Tabs panels={{
+        person: session.may("begin_chats") && <WithPerson />,
+        room: session.may("create_rooms") && <NewRoom />,
+        joinByLink: <JoinByLink />,
+      }} />
     </Dialog>
   );
 }
@@ -50,7 +58,8 @@ function WithPerson() {
 }
 
 function NewRoom() {
-  const { chat, server } = useSession();
+  const session = useSession();
+  const { chat, server } = session;
   const [sealed, setSealed] = useState(false);
   const maySeal = ["sealing", "readers"].every(feature => server.features.includes(feature));
   const submit = async (value: FormValue) => {
@@ -63,7 +72,7 @@ function NewRoom() {
   return (
     <Form button={t("createRoom")} errorFields={nameErrors} submit={submit}>
       <Field name="title" label={t("title")} required />
-      <PeopleField label={t("members")} eager />
+      {session.may("invite") && <PeopleField label={t("members")} eager />}
       <Select name="access" label={t("access")} options={accessOptions()} />
       {maySeal && <Checkbox label={t("encrypted")} hint={t("sealedRoomHint")} checked={sealed} change={setSealed} />}
       {!sealed && <Checkbox name="history" label={t("shareHistory")} />}

@@ -16,7 +16,9 @@ import { confirmAction } from "../ui/dialog.js";
 import { IconButton } from "../ui/icon.js";
 import { openMenu, openSubmenu, pointOf, type MenuItem, type Point } from "../ui/menu.js";
 import { attempt, openOverlay } from "../ui/overlays.js";
-import { activeSurface } from "../ui/surface.js";
+import { activeSurface, appTakes } from "../ui/surface.js";
+import { allowedActions } from "./allowed.js";
+import { filesOf } from "./attachment.js";
 import { Readers } from "./dialogs.js";
 import { ReactionRemover, Reactors, toggleReaction } from "./reactions.js";
 
@@ -29,27 +31,38 @@ export interface Subject {
   room: Room;
   message: Shown & Said;
   inThread?: boolean;
-  /** Missing where the user cannot write. */
+  /** Missing in a chat that is locked or closed to the user. */
   begin?: (task: Task) => void;
 }
 
 const reactTo = ({ room: { conversation }, message }: Subject) =>
   (reaction: string) => toggleReaction({ conversation, message }, reaction);
 
+function offersOf({ session, room, message, inThread, begin }: Subject) {
+  const may = allowedActions(session, room, message);
+  return {
+    ...may,
+    react: !!begin && may.react,
+    quote: !!begin && (inThread ? may.replyInThread : may.quote),
+    replyInThread: !!begin && may.replyInThread && !inThread,
+    edit: !!begin && may.edit,
+  };
+}
+
 /** It is for the mouse. The keyboard and screen readers have the menu, which has the same. */
 export function HoverBar(subject: Subject) {
-  const { room, message, inThread, begin } = subject;
-  const writable = message.seq > 0 && begin;
+  const { room, message, begin } = subject;
+  const offers = offersOf(subject);
   const react = reactTo(subject);
   return (
     <div class="hover-bar" aria-hidden="true" onMouseDown={event => event.preventDefault()}>
-      {writable && quickReactions.slice(0, 2).map(emoji =>
+      {offers.react && quickReactions.slice(0, 2).map(emoji =>
         <button key={emoji} class="icon-button quick" tabIndex={-1} onClick={() => react(emoji)}>{emoji}</button>)}
-      {writable && <IconButton icon="smile" label={t("react")} tabIndex={-1}
+      {offers.react && <IconButton icon="smile" label={t("react")} tabIndex={-1}
         onClick={event => openEmojiPicker({ at: pointOf(event), pick: react })} />}
-      {writable && <IconButton icon="reply" label={t("reply")} tabIndex={-1}
-        onClick={() => begin({ kind: "reply", message })} />}
-      {writable && !inThread && <IconButton icon="thread" label={t("replyInThread")} tabIndex={-1}
+      {offers.quote && <IconButton icon="reply" label={t("reply")} tabIndex={-1}
+        onClick={() => begin!({ kind: "reply", message })} />}
+      {offers.replyInThread && <IconButton icon="thread" label={t("replyInThread")} tabIndex={-1}
         onClick={() => openThread(room.conversation, message.thread ?? message.seq)} />}
       <IconButton icon="more" label={t("actions")} tabIndex={-1}
         onClick={event => openMessageMenu(pointOf(event), subject)} />
@@ -59,37 +72,38 @@ export function HoverBar(subject: Subject) {
 
 export function openMessageMenu(at: Point, subject: Subject): void {
   const selected = getSelection()?.toString() ?? "";
-  openMenu(at, () => commonItems(at, subject, selected));
+  const { room: { conversation }, message } = subject;
+  openMenu(at, () => commonItems(at, subject, selected), { conversation, message });
 }
 
 function commonItems(at: Point, subject: Subject, selected: string): MenuItem[] {
-  const { session, room, message, inThread, begin } = subject;
+  const { session, room, message, begin } = subject;
   const { conversation } = room;
-  const { seq, text, poll, tally, annotations = [] } = message;
-  const isOpenPoll = !!poll && !tally?.ended && (poll.ends ?? Infinity) > session.chat.now() && !conversation.sealed;
+  const { seq, text, annotations = [] } = message;
   const own = message.sender === session.chat.user;
-  const stored = seq > 0; // Nothing can refer to a waiting or live message.
-  const writable = stored && begin !== undefined;
+  const offers = offersOf(subject);
   const react = reactTo(subject);
   const isPinned = room.pins.some(pin => pin.seq === seq);
+  const forward = () => appTakes({ type: "forward", conversation, message }) || openOverlay(() =>
+    <ChatPicker title={t("forward")} onlySealed={conversation.sealed}
+      needs={filesOf(message).length > 0 ? ["write", "attach"] : ["write"]}
+      pick={to => attempt(conversation.forward(message, to), t("forwarded"))} />);
   const rarer = () => rarerItems(subject);
   return [
-    ...quickReactions.map((emoji): MenuItem => writable && [undefined, emoji, () => react(emoji)]),
-    writable && ["reply", t("reply"), () => begin({ kind: "reply", message })],
-    writable && !inThread && ["thread", t("replyInThread"), () => openThread(conversation, message.thread ?? seq)],
-    writable && ["smile", t("react"), () => openEmojiPicker({ at, pick: react })],
-    writable && own && text !== undefined && !poll && ["edit", t("edit"), () => begin({ kind: "edit", message })],
-    writable && (own || room.isAdmin) && isOpenPoll && ["check", t("endPoll"),
+    ...quickReactions.map((emoji): MenuItem => offers.react && [undefined, emoji, () => react(emoji)]),
+    offers.quote && ["reply", t("reply"), () => begin!({ kind: "reply", message })],
+    offers.replyInThread && ["thread", t("replyInThread"), () => openThread(conversation, message.thread ?? seq)],
+    offers.react && ["smile", t("react"), () => openEmojiPicker({ at, pick: react })],
+    offers.edit && ["edit", t("edit"), () => begin!({ kind: "edit", message })],
+    offers.endPoll && ["check", t("endPoll"),
       () => confirmAction({ title: t("endPoll"), text: t("endPollWarning"), action: () => conversation.endPoll(seq) })],
     own && annotations.some(({ name }) => name === "preview")
       && ["close", t("removePreview"), () => attempt(conversation.removePreview(seq))],
     Boolean(text) && ["copy", t("copyText"), () => copy(selected && text!.includes(selected) ? selected : text!)],
-    !message.waiting && !message.unreadable && ["forward", t("forward"), () => openOverlay(() =>
-      <ChatPicker title={t("forward")} onlySealed={conversation.sealed}
-        pick={to => attempt(conversation.forward(message, to), t("forwarded"))} />)],
-    stored && room.isAdmin && ["pin", t(isPinned ? "unpin" : "pin"),
+    !message.waiting && !message.unreadable && ["forward", t("forward"), forward],
+    offers.pin && ["pin", t(isPinned ? "unpin" : "pin"),
       () => attempt(isPinned ? conversation.unpin(seq) : conversation.pin(seq))],
-    stored && (own || room.isAdmin) && ["trash", t("recall"),
+    offers.recall && ["trash", t("recall"),
       () => confirmAction({ title: t("recall"), text: t("recallWarning"), action: () => conversation.recall(seq) })],
     rarer().some(Boolean) && ["more", t("more"), () => openSubmenu(at, rarer)],
   ];
@@ -108,9 +122,9 @@ function rarerItems({ session, room, message }: Subject): MenuItem[] {
   return [
     stored && !host && ["link", t("copyLink"), () => copy(absoluteLink(chat, `#chat/${conversation.id}/${seq}`))],
     stored && layout === "both" && ["unread", t("markUnread"), () => markUnread(session, conversation, seq)],
-    stored && ["checks", t("readers"), show(Readers)],
+    stored && room.may("see_members") && ["checks", t("readers"), show(Readers)],
     hasReactions && ["smile", t("reactors"), show(Reactors)],
-    hasReactions && room.isAdmin && ["close", t("removeReaction"), show(ReactionRemover)],
+    hasReactions && room.may("recall_others") && ["close", t("removeReaction"), show(ReactionRemover)],
     message.sender !== chat.user && reportItem("reportMessage", report, conversation.sealed),
     stored && ["hide", t("hide"),
       () => confirmAction({ title: t("hide"), text: t("hideWarning"), action: () => conversation.hide([seq]) })],

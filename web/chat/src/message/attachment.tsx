@@ -14,13 +14,16 @@ import { isVoiceNote } from "../texts/summary.js";
 import { ErrorLine } from "../ui/form.js";
 import { Icon } from "../ui/icon.js";
 import { isPicture, previewUrl } from "../ui/pictures.js";
-import { useSource } from "./source.js";
+import { appTakes } from "../ui/surface.js";
+import { useSource, useWantedOnScreen } from "./source.js";
 import { VoiceNote } from "./voice_note.js";
 
 const maxSide = 320;
 const minSide = 48;
+/** The time would cover a narrower picture. */
+const minWidthUnderTime = 140;
 /** A larger sealed picture waits for a click. */
-const maxUnaskedBytes = 20e6;
+export const maxUnaskedBytes = 20e6;
 
 /** The view whose pictures the viewer pages through. */
 export const Gallery = createContext<View | undefined>(undefined);
@@ -36,7 +39,7 @@ export function Attachments({ message, tabIndex }: { message: Shown & Said; tabI
   const [failed, addFailed] = useFailedLoads();
   const files = filesOf(message);
   const pictures = files.filter(file => showsAsPicture(file) && !failed.includes(file.url ?? ""));
-  const open = (file: FileRef) => openPart(parts.viewer(),
+  const open = (file: FileRef) => appTakes({ type: "file", file, message }) || openPart(parts.viewer(),
     ({ Viewer }) => <Viewer view={view!} message={message} index={files.indexOf(file)} />);
   return <>
     {pictures.length > 0 && <div class={pictures.length > 1 ? "pictures album" : "pictures"}>
@@ -44,7 +47,7 @@ export function Attachments({ message, tabIndex }: { message: Shown & Said; tabI
         open={() => open(file)} onError={() => addFailed(file.url!)} />)}
     </div>}
     {files.map((file, at) => !pictures.includes(file)
-      && <OtherFile key={`${at} ${file.sha256}`} file={file} tabIndex={tabIndex} />)}
+      && <OtherFile key={`${at} ${file.sha256}`} file={file} message={message} tabIndex={tabIndex} />)}
   </>;
 }
 
@@ -63,13 +66,7 @@ function Picture({ file, tabIndex, open, onError }:
   const [attempts, setAttempts] = useState(0);
   const [loaded, setLoaded] = useState(false);
   const small = file.thumbnail ?? file;
-  const { url, error } = useSource(small, attempts);
-  useEffect(() => {
-    const observer = new IntersectionObserver(seen => seen.some(x => x.isIntersecting) && setAttempts(x => x || 1));
-    if (small.key)
-      observer.observe(button.current!);
-    return () => observer.disconnect();
-  }, []);
+  const { url, error } = useSource(small, attempts + useWantedOnScreen(small, button));
   const onLoad = () => {
     if (!small.key) // The address of a decrypted picture is not used again.
       pictures.keep(url!, small.size);
@@ -85,15 +82,17 @@ function Picture({ file, tabIndex, open, onError }:
       </div>
     );
   const backgroundImage = file.preview && !loaded ? `url(${previewUrl(file.preview)})` : "";
+  const frame = frameOf(file);
   return (
-    <button ref={button} class="picture" style={{ ...frameOf(file), backgroundImage }} tabIndex={tabIndex}
+    <button ref={button} class={parseInt(frame["--width"]) < minWidthUnderTime ? "picture narrow" : "picture"}
+      style={{ ...frame, backgroundImage }} tabIndex={tabIndex}
       aria-label={inPlainOrder(file.name)} onClick={() => url && open()}>
       {url && <img loading="lazy" src={url} alt="" onLoad={onLoad} onError={onError} />}
     </button>
   );
 }
 
-function OtherFile({ file, tabIndex }: { file: FileRef; tabIndex?: number }) {
+function OtherFile({ file, message, tabIndex }: { file: FileRef; message: Shown & Said; tabIndex?: number }) {
   const link = useRef<HTMLAnchorElement>(null);
   const [attempts, setAttempts] = useState(0);
   const [failed, addFailed] = useFailedLoads();
@@ -102,6 +101,9 @@ function OtherFile({ file, tabIndex }: { file: FileRef; tabIndex?: number }) {
   const name = inPlainOrder(file.name);
   const medium = !failed.includes(url!) && /^(video|audio)\//.exec(file.type)?.[1];
   const poster = useSource(medium === "video" ? file.thumbnail : undefined, attempts).url;
+  const isTaken = () => appTakes({ type: "file", file, message });
+  /** The chat clicks the link of a decrypted file itself, and has asked the app before. */
+  const onClick = (event: Event) => (event.isTrusted || !file.key) && isTaken() && event.preventDefault();
   useEffect(() => {
     if (url && file.key && !medium)
       link.current!.click();
@@ -121,8 +123,10 @@ function OtherFile({ file, tabIndex }: { file: FileRef; tabIndex?: number }) {
         onLoadedMetadata={({ currentTarget: { videoWidth: width, videoHeight: height } }) =>
           file.width || setMeasured({ width, height })} />}
       {url && medium === "audio" && <audio {...player} preload="none" />}
-      {file.key && !url ? <button class="file" tabIndex={tabIndex} aria-busy={busy} onClick={load}>{label}</button>
-        : <a ref={link} class="file" href={url} download={name} target="_blank" tabIndex={tabIndex}>{label}</a>}
+      {file.key && !url ? <button class="file" tabIndex={tabIndex} aria-busy={busy}
+        onClick={() => isTaken() || load()}>{label}</button>
+        : <a ref={link} class="file" href={url} download={name} target="_blank" tabIndex={tabIndex}
+          onClick={onClick}>{label}</a>}
       <ErrorLine error={error} />
     </div>
   );

@@ -1,23 +1,23 @@
 import { h } from "preact";
 import { useContext } from "preact/hooks";
 
-import type { Message, Said, Shown } from "../client.js";
+import type { Said, Shown } from "../client.js";
+import { isFewEmoji } from "../emoji/few.js";
 import { onDemand } from "../parts/on_demand.js";
 import { lacksKey, OpenEncryption } from "../sealed/hooks.js";
-import { chatPath } from "../state/route.js";
 import { useSession, type Task } from "../state/session.js";
 import { clock, dateAndTime } from "../texts/format.js";
 import { errorText, t } from "../texts/index.js";
-import { contentText, preview, warningOf } from "../texts/summary.js";
-import { useLoad } from "../ui/hooks.js";
+import { contentText, warningOf } from "../texts/summary.js";
 import { Icon } from "../ui/icon.js";
 import { useSurface } from "../ui/surface.js";
 import { Annotations } from "./annotations.js";
 import { Attachments, filesOf } from "./attachment.js";
-import { CustomMessage } from "./custom.js";
+import { CustomMessage, MessageBody } from "./custom.js";
 import { openVersions } from "./dialogs.js";
-import { useUnexpired } from "./expiry.js";
-import type { MessageProps } from "./props.js";
+import { PlaceCard } from "./place.js";
+import type { ActiveProps } from "./props.js";
+import { Quote } from "./quote.js";
 import { RichText } from "./rich_text.js";
 
 const Poll = onDemand(async parts => (await parts.additions()).Poll);
@@ -36,7 +36,11 @@ export function stateText(message: Shown): string {
   return [clock(message.time), ...marks, state && t(`state_${state}`)].filter(Boolean).join(", ");
 }
 
-export function Bubble(props: MessageProps & { quoted: Shown | undefined; inThread?: boolean }) {
+function isLoneEmoji({ text = "", attachments, reply_to, forwarded, poll, annotations }: Said): boolean {
+  return !(attachments ?? reply_to ?? forwarded ?? poll ?? annotations) && isFewEmoji(text);
+}
+
+export function Bubble(props: ActiveProps & { quoted: Shown | undefined; inThread?: boolean }) {
   const { people: { nameOf }, keys } = useSession();
   const { kinds } = useSurface();
   const { message, tabIndex } = props;
@@ -50,7 +54,7 @@ export function Bubble(props: MessageProps & { quoted: Shown | undefined; inThre
   const warning = warningOf(message);
   const openEncryption = useContext(OpenEncryption);
   return (
-    <div class={message.unreadable ? "bubble unreadable" : "bubble"}>
+    <div class={message.unreadable ? "bubble unreadable" : isLoneEmoji(message) ? "bubble lone-emoji" : "bubble"}>
       {warning && <small class={`protection ${warning}`}>
         <Icon name={warning === "plain" ? "unlocked" : "alert"} />{t(warning)}
       </small>}
@@ -58,12 +62,14 @@ export function Bubble(props: MessageProps & { quoted: Shown | undefined; inThre
         <Icon name="forward" />{forwarded === message.sender ? t("forwarded") : t("forwardedFrom", nameOf(forwarded))}
       </small>}
       {message.reply_to && !(props.inThread && message.reply_to === message.thread) && <Quote {...props} />}
-      {hasFiles && <Attachments message={message} tabIndex={tabIndex} />}
-      {draw ? <CustomMessage message={message} draw={draw} />
-        : location ? <a href={`geo:${location.latitude},${location.longitude}`} tabIndex={tabIndex}>{text}</a>
-          : text && <RichText text={text} spans={message.mention_spans} mentions={mentions} tabIndex={tabIndex} />}
-      {message.poll && <Poll {...props} />}
-      {message.annotations && <Annotations {...props} />}
+      <MessageBody {...props}>
+        {hasFiles && <Attachments message={message} tabIndex={tabIndex} />}
+        {draw ? <CustomMessage message={message} draw={draw} />
+          : location ? <PlaceCard place={location} tabIndex={tabIndex} />
+            : text && <RichText text={text} spans={message.mention_spans} mentions={mentions} tabIndex={tabIndex} />}
+        {message.poll && <Poll {...props} />}
+        {message.annotations && <Annotations {...props} />}
+      </MessageBody>
       {lacksKey(message) && keys.appSecrets === 0
         && <button class="link" tabIndex={tabIndex} onClick={openEncryption}>{t("enterKey")}</button>}
       <small class="meta">
@@ -76,35 +82,6 @@ export function Bubble(props: MessageProps & { quoted: Shown | undefined; inThre
         </span>}
       </small>
     </div>
-  );
-}
-
-function Quote({ conversation, message, quoted, tabIndex }: MessageProps & { quoted: Shown | undefined }) {
-  const { chat, people } = useSession();
-  const surface = useSurface();
-  const { nameOf } = people;
-  const seq = message.reply_to!;
-  const { value: page } = useLoad(async () => quoted ? undefined
-    : chat.request<{ messages: Message[] }>("history",
-      { conversation: conversation.id, from: seq, to: seq, shared: true }),
-  [!quoted]);
-  const [loaded] = useUnexpired(page?.messages);
-  const original = quoted ?? loaded;
-  const folded = original && !conversation.peer && people.isBlocked(original.sender);
-  const follow = (event: MouseEvent) => {
-    if (event.ctrlKey || event.metaKey || event.shiftKey)
-      return;
-    event.preventDefault();
-    surface.address.go(chatPath(conversation, message.seq), true); // Back then returns to this message.
-    surface.navigate(chatPath(conversation, seq));
-  };
-  return (
-    <a class="quote lines" href={chatPath(conversation, seq)} tabIndex={tabIndex} onClick={follow}>
-      <strong>{original ? nameOf(original.sender) : "…"}</strong>
-      <small dir="auto">
-        {folded ? t("folded") : original && preview(original, nameOf, 80) || t("earlierMessage")}
-      </small>
-    </a>
   );
 }
 

@@ -6,14 +6,15 @@ import { emojiNamed } from "../emoji/catalog.js";
 import { PersonRow } from "../people/avatar.js";
 import { inBackground } from "../state/background.js";
 import { useSession } from "../state/session.js";
-import { listOf } from "../texts/format.js";
+import { listOf, numeral } from "../texts/format.js";
 import { errorCode, t } from "../texts/index.js";
 import { Button, LongList } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
 import { ErrorLine } from "../ui/form.js";
 import { useLoad } from "../ui/hooks.js";
 import { attempt, useClose } from "../ui/overlays.js";
-import type { MessageProps } from "./props.js";
+import { allowedActions } from "./allowed.js";
+import type { ActiveProps, MessageProps } from "./props.js";
 
 const namesInTitle = 20;
 
@@ -29,8 +30,10 @@ export function toggleReaction({ conversation, message: { seq, reacted } }: Mess
 }
 
 /** A button names those who reacted, once the pointer is over it. */
-export function Reactions(props: MessageProps) {
-  const { people } = useSession();
+export function Reactions(props: ActiveProps) {
+  const session = useSession();
+  const { people } = session;
+  const mayReact = allowedActions(session, props.room, props.message).react;
   const { conversation, message: { seq, reactions = {}, reacted = [] } } = props;
   const counts = JSON.stringify(reactions);
   const [known, setKnown] = useState<{ counts: string; all: Reactor[] }>();
@@ -42,8 +45,8 @@ export function Reactions(props: MessageProps) {
     <div class="reactions" onMouseEnter={load}>
       {Object.entries(reactions).map(([reaction, count]) =>
         <button key={reaction} tabIndex={props.tabIndex} aria-pressed={reacted.includes(reaction)}
-          title={namesFor(reaction)} onClick={() => toggleReaction(props, reaction)}>
-          {signOf(reaction)} {count}
+          title={namesFor(reaction)} aria-disabled={!mayReact} onClick={() => mayReact && toggleReaction(props, reaction)}>
+          {signOf(reaction)} {numeral(count)}
         </button>)}
     </div>
   );
@@ -62,7 +65,7 @@ export function Reactors({ conversation, message: { seq } }: MessageProps) {
   );
 }
 
-/** For admins. A click removes the latest reaction of its kind. */
+/** A click removes the latest reaction of its kind. */
 export function ReactionRemover({ conversation, message: { seq, reactions = {} } }: MessageProps) {
   const close = useClose();
   return (

@@ -5,7 +5,11 @@ import { textParts, type Content } from "../client.js";
 import { routeOf } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
+import { copy } from "../ui/clipboard.js";
+import { IconButton } from "../ui/icon.js";
 import { useSurface } from "../ui/surface.js";
+import { cutAtAddresses } from "./bare_links.js";
+import { targetOf } from "./links.js";
 import type { List, Token, Tokens } from "./markdown.js";
 import { parseParts, shownText } from "./mentions.js";
 
@@ -37,8 +41,10 @@ export function RichText({ text, spans, mentions = [], tabIndex, whole }: Props)
 
   const highlighted = (raw: string) => raw.split(/(?<![\w/])@([\w.-]*\w)/).map((part, at) => at % 2 === 0 ? part
     : mentions.includes(part.toLowerCase()) ? <b>@{part}</b> : `@${part}`);
+  const linked = (raw: string) => cutAtAddresses(raw).map(({ text, href }) =>
+    href && targetOf(href) ? <Link link={{ href, text }} tabIndex={tabIndex} /> : highlighted(text));
   const words = (raw: string) =>
-    cut(raw).map(part => part.user ? <b><bdi>{shownText(part, people.nameOf)}</bdi></b> : highlighted(part.text));
+    cut(raw).map(part => part.user ? <b><bdi>{shownText(part, people.nameOf)}</bdi></b> : linked(part.text));
   const draw = (all: object[]): ComponentChildren => (all as Token[]).map(token => {
     switch (token.type) {
       case "space": return null;
@@ -46,7 +52,11 @@ export function RichText({ text, spans, mentions = [], tabIndex, whole }: Props)
       case "heading": return <p class="heading">{draw(token.tokens)}</p>;
       case "blockquote": return <blockquote>{draw(token.tokens)}</blockquote>;
       case "hr": return <hr />;
-      case "code": return <pre dir="ltr"><code>{token.text}</code></pre>;
+      case "code": return <pre dir="ltr">
+        {!folded // A folded text may end within its code.
+          && <IconButton icon="copy" label={t("copyCode")} tabIndex={tabIndex} onClick={() => copy(token.text)} />}
+        <code>{token.text}</code>
+      </pre>;
       case "list": return <Items list={token as List} inner={draw} />;
       case "checkbox": return token.checked ? "☑ " : "☐ ";
       case "table": return <Table table={token} inner={draw} />;
@@ -84,7 +94,8 @@ function Table({ table: { header, rows }, inner }: { table: Tokens.Table; inner:
 }
 
 /** A picture is a link too: none is loaded from another host. */
-function Link({ link: { href, text: label }, tabIndex }: { link: Tokens.Link; tabIndex?: number }) {
+function Link({ link: { href, text: label }, tabIndex }:
+  { link: Pick<Tokens.Link, "href" | "text">; tabIndex?: number }) {
   const { chat } = useSession();
   const { layout } = useSurface();
   const { origin, pathname, hash } = new URL(href);

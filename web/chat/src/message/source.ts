@@ -1,8 +1,21 @@
+import type { RefObject } from "preact";
 import { useEffect, useState } from "preact/hooks";
 
 import type { FileRef, Thumbnail } from "../client.js";
 import { useSession } from "../state/session.js";
 import { reworded } from "../texts/index.js";
+
+/** Returns the `wanted` of a sealed file: 1 once its element has been on the screen, and 0 before. */
+export function useWantedOnScreen(file: FileRef | Thumbnail, element: RefObject<Element>): number {
+  const [wanted, setWanted] = useState(0);
+  useEffect(() => {
+    const observer = new IntersectionObserver(seen => seen.some(x => x.isIntersecting) && setWanted(1));
+    if (file.key)
+      observer.observe(element.current!);
+    return () => observer.disconnect();
+  }, []);
+  return wanted;
+}
 
 /**
  * Returns the address of a file's plain bytes. A sealed file is decrypted once it is `wanted`, and a failure is tried

@@ -56,7 +56,9 @@ export function Viewer({ view, message, index }: ViewerProps) {
   return (
     <dialog {...modal} class="viewer" aria-label={inPlainOrder(file?.name ?? "")} onKeyDown={onKeyDown}>
       {item && <div class="bar">
-        <div class="lines"><strong>{people.nameOf(item.sender)}</strong><small>{dateAndTime(item.time)}</small></div>
+        <div class="lines">
+          <strong dir="auto">{people.nameOf(item.sender)}</strong><small>{dateAndTime(item.time)}</small>
+        </div>
         <IconButton icon="minus" label={t("zoomOut")} aria-disabled={zoom === 1} onClick={() => scale(0.5)} />
         <IconButton icon="plus" label={t("zoomIn")} aria-disabled={zoom === maxZoom} onClick={() => scale(2)} />
         <IconButton icon="close" label={t("close")} autofocus onClick={modal.onClose} />

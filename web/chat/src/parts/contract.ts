@@ -4,7 +4,7 @@ import { createContext, type FunctionComponent } from "preact";
 import { useContext } from "preact/hooks";
 
 import type { Content, Conversation, Said, Shown, View } from "../client.js";
-import type { MessageProps } from "../message/props.js";
+import type { ActiveProps } from "../message/props.js";
 import type { Encryption } from "../sealed/hooks.js";
 import type { Room } from "../state/room.js";
 
@@ -46,8 +46,9 @@ export interface Parts {
     FilesPanel: FunctionComponent<PanelProps>;
     NewPoll: FunctionComponent<WritingProps>;
     NewScheduled: FunctionComponent<WritingProps>;
-    Poll: FunctionComponent<MessageProps>;
+    Poll: FunctionComponent<ActiveProps>;
     ScheduledList: FunctionComponent<{ conversation?: Conversation }>;
+    SharedMedia: FunctionComponent<PanelProps>;
     UnreadThreads: FunctionComponent;
   }>;
   room(): Promise<{ RoomDetails: FunctionComponent<{ room: Room }> }>;

@@ -10,14 +10,15 @@ import { Button } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
 import { pointOf, Popover, type Point } from "../ui/menu.js";
 import { openOverlay, useClose } from "../ui/overlays.js";
+import { appTakes } from "../ui/surface.js";
 import { Avatar } from "./avatar.js";
-import { contactItems, opensChats, writeTo } from "./contacts.js";
+import { contactItems, mayWriteTo, opensChats, writeTo } from "./contacts.js";
 import { deletedName, handleOf } from "./names.js";
 
 /** Returns a handler of clicks. */
 export const opensCard = (user: string) => (event: Event): void => {
   const at = pointOf(event);
-  if (user !== deletedName)
+  if (user !== deletedName && !appTakes({ type: "person", user }))
     openOverlay(() => <Card at={at} user={user} />);
 };
 
@@ -46,7 +47,7 @@ function Card({ at, user }: { at: Point; user: string }) {
             <small>{[t(relation), describePresence(people.presence.get(user))].filter(Boolean).join(" · ")}</small>
           </div>
         </div>
-        {user !== chat.user && opensChats()
+        {user !== chat.user && opensChats() && mayWriteTo(session, user)
           && <Button kind="primary" icon="chat" label={t("sendMessage")} action={() => writeTo(chat, user)} />}
         <div class="actions">
           {contactItems(session, user).filter(item => item !== false).map(([icon, label, action]) =>

@@ -16,12 +16,14 @@ import { cleanName, deletedName, nameErrors } from "./names.js";
 import { reportItem } from "./report.js";
 
 export function Contacts() {
-  const { people } = useSession();
+  const session = useSession();
+  const { people } = session;
   const groups = (["asked", "contact", "asking", "blocked"] as const)
     .map(name => ({ name, contacts: people.group(name) })).filter(group => group.contacts.length > 0);
   return (
     <Dialog title={t("contacts")}>
-      <Button icon="plus" label={t("addContact")} action={() => openOverlay(() => <AddContact />)} />
+      {session.may("begin_chats")
+        && <Button icon="plus" label={t("addContact")} action={() => openOverlay(() => <AddContact />)} />}
       {groups.length === 0 && <Empty text={t("noContacts")} />}
       {groups.map(({ name, contacts }) => <div key={name}>
         <h3>{t(`group_${name}`)}</h3>
@@ -40,7 +42,7 @@ function ContactRow({ contact: { name, state, greeting, blocked } }: { contact: 
         <IconButton icon="check" label={t("accept")} onClick={() => attempt(chat.changeContact(name, "accept"))} />
         <IconButton icon="close" label={t("refuse")} onClick={() => attempt(chat.changeContact(name, "reject"))} />
       </>}
-      {state === "contact" && !blocked
+      {state === "contact" && !blocked && mayWriteTo(session, name)
         && <IconButton icon="chat" label={t("sendMessage")} onClick={() => writeTo(chat, name)} />}
       <IconButton icon="more" label={t("actionsFor", session.people.labelOf(name))}
         onClick={event => openMenu(pointOf(event), () => contactItems(session, name))} />
@@ -53,20 +55,26 @@ export function opensChats(): boolean {
   return activeSurface()?.layout !== "chat";
 }
 
+/** A chat that exists needs no right. */
+export function mayWriteTo(session: Session, name: string): boolean {
+  return session.may("begin_chats") || session.chat.with(name).info !== undefined;
+}
+
 export function writeTo(chat: Chat, name: string): void {
   closeOverlays();
   openChat(chat.with(name));
 }
 
-export function contactItems({ chat, people }: Session, name: string): MenuItem[] {
+export function contactItems(session: Session, name: string): MenuItem[] {
+  const { chat, people } = session;
   const { state = "none", blocked = false } = people.contacts.get(name) ?? {};
   const change = (what: Parameters<Chat["changeContact"]>[1]) => () => attempt(chat.changeContact(name, what));
   return name === chat.user || name === deletedName ? [] : [
-    state === "none" && !blocked && ["plus", t("addContact"), () => openAddContact(name)],
+    state === "none" && !blocked && session.may("begin_chats") && ["plus", t("addContact"), () => openAddContact(name)],
     state === "asking" && ["close", t("withdraw"), change("withdraw")],
     state === "contact" && ["edit", t("remark"), () => openOverlay(() => <Remark name={name} />)],
     state === "contact" && ["trash", t("removeContact"), change("remove")],
-    blocked ? ["check", t("unblock"), change("unblock")] : ["ban", t("block"), change("block")],
+    blocked ? ["check", t("unblock"), change("unblock")] : session.may("block") && ["ban", t("block"), change("block")],
     reportItem("reportPerson", (reason, text) => chat.report(name, reason, text)),
   ];
 }

@@ -16,10 +16,12 @@ import { deletedName, handleOf, splitNames } from "./names.js";
 const maxSuggestions = 5;
 
 export function usePeopleSuggestions(filter: string): string[] {
-  const { chat, list, people, searcher } = useSession();
+  const session = useSession();
+  const { chat, list, people, searcher } = session;
   const text = filter.trim().replace(/^@/, "");
   const settled = useSettled(text);
-  const { value: found } = useLoad(async () => ({ settled, all: await searcher.people(chat, settled) }), [settled]);
+  const { value: found } = useLoad(async () =>
+    ({ settled, all: session.may("search_people") ? await searcher.people(chat, settled) : [] }), [settled]);
   const known = [...people.group("contact").map(({ name }) => name), ...list.rows().flatMap(row => row.peer ?? [])]
     .filter(name => matches(text, name, people.cachedName(name)));
   const listed = found?.settled === text ? found.all.map(({ name }) => name) : [];
@@ -33,7 +35,9 @@ export function PersonButton({ user, pick }: { user: string; pick: (user: string
     <li>
       <button type="button" class="row suggested" onClick={() => pick(user)}>
         <Avatar user={user} withPresence />
-        <span class="lines"><strong>{people.nameOf(user)}</strong><small><bdi>{handleOf(user)}</bdi></small></span>
+        <span class="lines">
+          <strong dir="auto">{people.nameOf(user)}</strong><small><bdi>{handleOf(user)}</bdi></small>
+        </span>
       </button>
     </li>
   );

@@ -1,6 +1,7 @@
 import { h } from "preact";
 
 import type { Room } from "../state/room.js";
+import { useSession } from "../state/session.js";
 import { listOf, secondsOptions } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Select } from "../ui/controls.js";
@@ -15,6 +16,7 @@ export function openBan(room: Room, names: string[]): void {
 }
 
 function Ban({ room, names }: { room: Room; names: string[] }) {
+  const { people } = useSession();
   const close = useClose();
   const submit = async (value: FormValue) => {
     const seconds = Number(value("seconds"));
@@ -25,7 +27,7 @@ function Ban({ room, names }: { room: Room; names: string[] }) {
     close();
   };
   return (
-    <Dialog title={t("banWhom", listOf(names))}>
+    <Dialog title={t("banWhom", listOf(names.map(name => people.labelOf(name))))}>
       <Form button={t("ban")} danger submit={submit}>
         <Select name="seconds" label={t("banFor")}
           options={secondsOptions("forEver", [hour, day, 7 * day, 30 * day])} />

@@ -1,8 +1,10 @@
 import { Fragment, h } from "preact";
 
 import { RichText } from "../message/rich_text.js";
+import { onDemand } from "../parts/on_demand.js";
 import type { Room } from "../state/room.js";
 import { absoluteLink } from "../state/route.js";
+import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { copy } from "../ui/clipboard.js";
 import { Button, Tabs } from "../ui/controls.js";
@@ -10,18 +12,25 @@ import { confirmAction, Dialog } from "../ui/dialog.js";
 import { attempt, closeOverlays } from "../ui/overlays.js";
 import { Links } from "./links.js";
 import { Log } from "./log.js";
-import { Bans, Members, Requests } from "./members.js";
-import { Rules } from "./rules.js";
+import { Bans, Invitations, Members, Requests } from "./members.js";
+import { mayManage, Rules } from "./rules.js";
+
+const SharedMedia = onDemand(async parts => (await parts.additions()).SharedMedia);
 
 export function RoomDetails({ room }: { room: Room }) {
+  const { hasAdditions } = useSession();
+  const { conversation } = room;
+  const seesLog = room.may("see_log");
   return (
-    <Dialog title={room.conversation.title}>
+    <Dialog title={conversation.title}>
       <Tabs panels={{
-        members: <Overview room={room} />,
-        links: room.mayInvite && <Links room={room} />,
-        banned: room.isAdmin && <Bans room={room} />,
-        log: room.isAdmin && <Log room={room} />,
-        manage: room.isAdmin && <Rules room={room} />,
+        [room.may("see_members") ? "members" : "room"]: <Overview room={room} />,
+        sharedMedia: hasAdditions && conversation.info?.kind !== "live"
+          && <SharedMedia conversation={conversation} close={closeOverlays} />,
+        links: (room.may("invite") || seesLog) && <Links room={room} />,
+        banned: (room.may("ban") || seesLog) && <Bans room={room} />,
+        log: seesLog && <Log room={room} />,
+        manage: mayManage(room) && <Rules room={room} />,
       }} />
     </Dialog>
   );
@@ -39,9 +48,10 @@ function Overview({ room }: { room: Room }) {
     {details && details.access !== "closed" && <Button icon="link" label={t("copyLink")}
       action={() => copy(absoluteLink(room.chat, `#join/${conversation.id}`))} />}
     {room.asking.length > 0 && <Requests room={room} />}
+    <Invitations room={room} />
     {details && <Members room={room} />}
-    <hr />
-    <Button icon="leave" kind="warning" label={t("leaveRoom")} action={leave} />
+    {!room.may("see_members") && <small>{t("membersHidden")}</small>}
+    {room.may("leave") && <><hr /><Button icon="leave" kind="warning" label={t("leaveRoom")} action={leave} /></>}
   </>;
 }
 
@@ -53,7 +63,7 @@ function Ownership({ room }: { room: Room }) {
       <p class="notice">{t(room.isOffered ? "offeredToYou" : "noOwner")}</p>
       <Button icon="shield" label={t("claim")} action={() => attempt(conversation.changeRoom({ claim: true }))} />
     </>;
-  return room.isOwner && details!.offered_to ? <>
+  return room.may("transfer") && details!.offered_to ? <>
     <p class="notice">{t("offeredTo", details!.offered_to)}</p>
     <Button label={t("withdrawOffer")} action={() => attempt(conversation.changeRoom({ owner: me!.name }))} />
   </> : null;

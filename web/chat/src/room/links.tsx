@@ -5,7 +5,7 @@ import type { RoomLink } from "../client.js";
 import { PersonRow } from "../people/avatar.js";
 import type { Room } from "../state/room.js";
 import { absoluteLink } from "../state/route.js";
-import { dateAndTime, duration } from "../texts/format.js";
+import { dateAndTime, duration, numeral } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { copy } from "../ui/clipboard.js";
 import { Button, LongList, Select } from "../ui/controls.js";
@@ -25,11 +25,11 @@ export function Links({ room }: { room: Room }) {
   };
   return <>
     <small>{t("linksHint")}</small>
-    <Form button={t("makeLink")} submit={make}>
+    {room.may("invite") && <Form button={t("makeLink")} submit={make}>
       <Select name="seconds" label={t("validFor")}
         options={[7 * 24, 1, 24, 30 * 24].map(hours => [hours * 3600, duration(hours * 3600)])} />
-      <Select name="uses" label={t("linkUses")} options={[100, 1, 10, 1000].map(count => [count, `${count}`])} />
-    </Form>
+      <Select name="uses" label={t("linkUses")} options={[100, 1, 10, 1000].map(count => [count, numeral(count)])} />
+    </Form>}
     <div class="stack" role="status">
       {links.some(({ link }) => link === made?.link) && <>
         <p class="notice">{t("linkMade")}</p>

@@ -1,9 +1,9 @@
 import { Fragment, h } from "preact";
 import { useState } from "preact/hooks";
 
-import { isMuted, type Conversation, type Member } from "../client.js";
+import { isMuted, type Conversation, type Member, type Permission } from "../client.js";
 import { PersonRow } from "../people/avatar.js";
-import { contactItems, opensChats, writeTo } from "../people/contacts.js";
+import { contactItems, mayWriteTo, opensChats, writeTo } from "../people/contacts.js";
 import { PeopleField, pickedNames } from "../people/picker.js";
 import { rankOf, type Room } from "../state/room.js";
 import { useSession, type Session } from "../state/session.js";
@@ -16,9 +16,21 @@ import { IconButton } from "../ui/icon.js";
 import { openMenu, openMuteMenu, pointOf, type MenuItem, type Point } from "../ui/menu.js";
 import { attempt } from "../ui/overlays.js";
 import { openBan } from "./bans.js";
+import { mayOutrank } from "./ranks.js";
 
 function change(room: Room, name: string, what: Parameters<Conversation["changeMembers"]>[1]): void {
   attempt(room.conversation.changeMembers([name], what));
+}
+
+export function Invitations({ room }: { room: Room }) {
+  return <>
+    {room.may("invite") && <NamesForm label={t("inviteByName")} button={t("invite")} except={room.members}
+      submit={names => room.conversation.invite(names).then(() => room.load())} />}
+    {room.invited.length > 0 && <div>
+      <h3>{t("invited")}</h3>
+      <LongList items={room.invited} row={({ name }) => <PersonRow key={name} user={name} />} />
+    </div>}
+  </>;
 }
 
 export function Members({ room }: { room: Room }) {
@@ -32,12 +44,6 @@ export function Members({ room }: { room: Room }) {
     [member.app_role ?? (rankOf(member) > 0 && t(`role_${member.role}`)), isMuted(member) && t("mutedMember")]
       .filter(Boolean).join(" · ");
   return <>
-    {room.mayInvite && <NamesForm label={t("inviteByName")} button={t("invite")} except={room.members}
-      submit={names => room.conversation.invite(names).then(() => room.load())} />}
-    {room.invited.length > 0 && <div>
-      <h3>{t("invited")}</h3>
-      <LongList items={room.invited} row={({ name }) => <PersonRow key={name} user={name} />} />
-    </div>}
     <h3>{t("memberCount", total)}</h3>
     <SearchBox label={t("searchMembers")} value={filter} change={setFilter} />
     <LongList items={members} loadMore={room.members.length < total && (() => attempt(room.loadAllMembers()))}
@@ -55,21 +61,23 @@ function openMemberMenu(at: Point, session: Session, room: Room, member: Member)
 
 function memberItems(at: Point, session: Session, room: Room, member: Member): MenuItem[] {
   const { name } = member;
-  const outranks = rankOf(room.me) > rankOf(member);
+  const may = (permission: Permission) => room.may(permission) && mayOutrank(room, name);
+  const mayBeAboveAdmins = room.isOwner || Boolean(room.me?.app_role);
+  const mayTransfer = room.may("transfer") && !room.details?.managed && member.role !== "owner";
   const isAdmin = member.role === "admin";
   return [
-    opensChats() && ["chat", t("sendMessage"), () => writeTo(session.chat, name)],
+    opensChats() && mayWriteTo(session, name) && ["chat", t("sendMessage"), () => writeTo(session.chat, name)],
     ...contactItems(session, name),
-    room.isOwner && ["shield", t(isAdmin ? "dismissAdmin" : "makeAdmin"),
+    may("appoint") && mayBeAboveAdmins && ["shield", t(isAdmin ? "dismissAdmin" : "makeAdmin"),
       () => change(room, name, { role: isAdmin ? "member" : "admin" })],
-    room.isOwner && ["forward", t("makeOwner"), () => confirmAction({
+    mayTransfer && ["forward", t("makeOwner"), () => confirmAction({
       title: t("makeOwner"), text: t("ownerWarning", session.people.labelOf(name)),
       action: () => room.conversation.changeRoom({ owner: name }),
     })],
-    outranks && (isMuted(member) ? ["bell", t("unmuteMember"), () => change(room, name, { muted_until: 0 })]
+    may("mute") && (isMuted(member) ? ["bell", t("unmuteMember"), () => change(room, name, { muted_until: 0 })]
       : ["mute", t("muteMember"), () => openMuteMenu(at, until => change(room, name, { muted_until: until }))]),
-    outranks && ["leave", t("kick"), () => attempt(room.conversation.kick([name]))],
-    outranks && ["ban", t("ban"), () => openBan(room, [name])],
+    may("remove") && ["leave", t("kick"), () => attempt(room.conversation.kick([name]))],
+    may("ban") && ["ban", t("ban"), () => openBan(room, [name])],
   ];
 }
 
@@ -79,8 +87,10 @@ export function Requests({ room }: { room: Room }) {
       <h3>{t("joinRequests")}</h3>
       <LongList items={room.asking} row={({ name }) =>
         <PersonRow key={name} user={name}>
-          <IconButton icon="check" label={t("accept")} onClick={() => change(room, name, { change: "approve" })} />
-          <IconButton icon="close" label={t("refuse")} onClick={() => change(room, name, { change: "refuse" })} />
+          {room.may("approve") && <>
+            <IconButton icon="check" label={t("accept")} onClick={() => change(room, name, { change: "approve" })} />
+            <IconButton icon="close" label={t("refuse")} onClick={() => change(room, name, { change: "refuse" })} />
+          </>}
         </PersonRow>} />
     </div>
   );
@@ -89,12 +99,12 @@ export function Requests({ room }: { room: Room }) {
 export function Bans({ room }: { room: Room }) {
   return <>
     <small>{t("bannedHint")}</small>
-    <NamesForm label={t("banByName")} button={t("ban")} except={room.banned}
-      submit={names => Promise.resolve(openBan(room, names))} />
+    {room.may("ban") && <NamesForm label={t("banByName")} button={t("ban")} except={room.banned}
+      submit={names => Promise.resolve(openBan(room, names))} />}
     <LongList items={room.banned} row={({ name, until, reason }) =>
       <PersonRow key={name} user={name}
         note={[until && t("until", dateAndTime(until)), reason].filter(Boolean).join(" · ")}>
-        <Button label={t("unban")} action={() => change(room, name, { change: "unban" })} />
+        {room.may("ban") && <Button label={t("unban")} action={() => change(room, name, { change: "unban" })} />}
       </PersonRow>} />
   </>;
 }

@@ -44,9 +44,10 @@ export const lacksKey = (message: Shown): boolean =>
   message.type === "message" && ["no_key", "outside"].includes(message.unreadable?.why ?? "");
 
 /** In a room that a backend manages, every member may once the backend allows it. */
-export function maySeal({ chat, conversation: { sealed, peer, info }, details, isAdmin }: Room): boolean {
+export function maySeal(room: Room): boolean {
+  const { chat, conversation: { sealed, peer, info }, details } = room;
   if (sealed || !chat.sealing || info?.kind === "live" || peer === deletedName
     || !serverAt(chat.url).features.includes("sealing"))
     return false;
-  return Boolean(peer ?? (details?.managed ? details.sealable && !info?.last_seq : isAdmin));
+  return Boolean(peer ?? (details && (details.managed ? details.sealable && !info?.last_seq : room.may("seal"))));
 }

@@ -13,6 +13,7 @@ export const enAdditions = {
   sendAt: "Send at",
   schedule: "Schedule",
   unschedule: "Do not send",
+  searchEarlierMessages: "Search earlier messages",
   noScheduled: "No scheduled messages",
   noUnreadThreads: "No unread threads",
 };

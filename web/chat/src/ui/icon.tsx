@@ -1,5 +1,7 @@
 import { h, type JSX } from "preact";
 
+import { numeral } from "../texts/format.js";
+
 const ring = "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18";
 const eye = "M2 12s3.5-7 10-7 10 7 10 7-3.5 7-10 7S2 12 2 12M12 9a3 3 0 1 0 0 6 3 3 0 0 0 0-6";
 const bell = "M4 17h16l-2-3V9A6 6 0 0 0 6 9v5zM10 21h4";
@@ -39,7 +41,9 @@ export const icons = {
   next: "m9 5 7 7-7 7",
   pause: "M9 5v14M15 5v14",
   people: "M9 4a4 4 0 1 0 .01 0M2 20c1-6 13-6 14 0M17 5a4 4 0 0 1 0 6M19 16q2.5 1 3 4",
+  picture: "M4 4h16v16H4zM4 17l5-5 4 4 2-2 5 5M15 9v.1",
   pin: "M8 3h8M9 3v7l-3 5h12l-3-5V3M12 15v6",
+  place: "M12 21c-4-4-7-7-7-11a7 7 0 0 1 14 0c0 4-3 7-7 11M12 7.5a2.5 2.5 0 1 0 .01 0",
   play: "M8 5v14l11-7z",
   plus: "M12 5v14M5 12h14",
   previous: "m15 5-7 7 7 7",
@@ -74,9 +78,9 @@ type ButtonProps = { icon: IconName; label: string; badge?: number } & JSX.Intri
 export function IconButton({ icon, label, badge = 0, ...rest }: ButtonProps) {
   return (
     <button type="button" class={`icon-button button-${icon}`} title={label}
-      aria-label={badge ? `${label}, ${badge}` : label} {...rest}>
+      aria-label={badge ? `${label}, ${numeral(badge)}` : label} {...rest}>
       <Icon name={icon} />
-      {badge > 0 && <b class="badge">{badge}</b>}
+      {badge > 0 && <b class="badge">{numeral(badge)}</b>}
     </button>
   );
 }
