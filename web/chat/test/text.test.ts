@@ -35,7 +35,7 @@ suite("texts", fixture.stop, () => {
       "|a|\n|-|\n|1|": "<table><thead><tr><th>a</th></tr></thead><tbody><tr><td>1</td></tr></tbody></table>",
     };
     for (const [text, html] of Object.entries(drawn))
-      assert.equal((await (await show(text)).innerHTML()).replace(/ \w+="\w*"/g, ""), html);
+      assert.equal((await (await show(text)).innerHTML()).replace(/<button.*<\/button>| \w+="\w*"/g, ""), html);
     await ada.sees(".row small", /^a 1$/);
     for (const text of [
       "<img src=x onerror=alert(1)> <b>a</b> &amp; &lt;", "<script>\nalert(1)\n</script>", "<!-- a -->",

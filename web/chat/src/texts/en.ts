@@ -211,7 +211,6 @@ export const en = {
   message: "Message",
   send: "Send",
   editing: "Editing",
-  editNotifiesNobody: "A mention that you add in an edit notifies nobody.",
   replyingTo: "Replying to {0}",
   pollOrLater: "Poll or scheduled message",
   newPoll: "Create a poll",
@@ -546,7 +545,6 @@ export const en = {
   // Errors, by code (docs/reference/errors.md)
   errorOther: "That did not work. Try again.",
   tryAgainLater: "A limit was reached. Try again {0}.",
-  lacksPermission: "You lack the permission to {0}.",
   error_account_deleted: "Your account was deleted.",
   error_bad_link: "This sign-in link is invalid or has expired. Sign in again.",
   error_bad_name: "A name has up to 64 letters a to z, digits, dots, dashes and underscores.",

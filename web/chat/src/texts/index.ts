@@ -92,9 +92,6 @@ export function errorText(error: unknown): string {
   const { text, message = text } = (error ?? {}) as { text?: string; message?: string };
   if (code === "refused" && message && message !== "this is not allowed here") // The operator's own words.
     return message;
-  const action = code === "forbidden" && /^you lack the permission '\w+', to (.+)/.exec(message ?? "")?.[1];
-  if (action)
-    return t("lacksPermission", action);
   if (code === "no_keys" && message?.includes("no device"))
     return t("error_no_device");
   return hasText(key) ? t(key) : t("errorOther") + (code && ` (${code})`);

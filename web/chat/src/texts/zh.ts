@@ -210,7 +210,6 @@ export const zh: Texts = {
   message: "输入消息",
   send: "发送",
   editing: "正在编辑",
-  editNotifiesNobody: "编辑时新增的提及不会通知任何人。",
   replyingTo: "回复 {0}",
   pollOrLater: "投票或定时消息",
   newPoll: "发起投票",
@@ -637,7 +636,6 @@ export const zh: Texts = {
   // Errors, by code (docs/reference/errors.md)
   errorOther: "操作失败，请重试。",
   tryAgainLater: "已达到限制，请在{0}重试。",
-  lacksPermission: "你没有权限执行此操作（{0}）。",
   error_account_deleted: "你的账号已注销。",
   error_bad_link: "登录链接无效或已过期，请重新登录。",
   error_bad_name: "用户名最多 64 位，只能包含英文字母、数字、点、连字符和下划线。",
