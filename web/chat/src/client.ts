@@ -1,8 +1,11 @@
 export * from "../../client/src/index.js";
-export { Growing, type GrowingText } from "../../client/src/growing.js";
+export type { GrowingText } from "../../client/src/growing.js";
 export { isMuted, LiveList } from "../../client/src/list.js";
-export * from "../../client/src/state/permissions.js";
-export { Database, resultOf } from "../../client/src/store/database.js";
+export {
+  Activity, Composer, draftKey, followedThreads, fromTime, isSearchable, limitsAt, maxSuggestions, MessageSearch,
+  nextExpiry, OpenThread, paint, prepareInPage, stateOf, unexpired, type ChatState, type NodeLimits, type Observable,
+  type Permission, type Right, type Staged, type Task, type Upload,
+} from "../../client/src/internal.js";
 export { ignore, within } from "../../client/src/util/basics.js";
 export type { GroupStatus, KeysStatus, Passkey, Sealing } from "../../client/src/sealed.js";
 export type SealedModule = typeof import("../../client/src/sealed.js");

@@ -26,6 +26,7 @@ export const entries = {
   "./capnp": { source: "client/src/capnp.ts", node: "client/src/capnp_node.ts" },
   "./element": { source: "chat/src/element.ts", esmOnly: true, options: elementOptions },
   "./growing": { source: "client/src/growing.ts" },
+  "./internal": { source: "client/src/internal.ts" },
   "./list": { source: "client/src/list.ts" },
   "./native": { source: "client/src/native.ts" },
   "./push": { source: "client/src/push.ts" },

@@ -1,24 +1,25 @@
 import { Fragment, h } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
-import type { Content, Conversation } from "../client.js";
+import { Composer as ComposerState, prepareInPage, type Staged, type TextPart } from "../client.js";
 import { replaceEmojiNames } from "../emoji/catalog.js";
 import { openEmojiPicker } from "../emoji/picker.js";
-import { inBackground } from "../state/background.js";
+import { prose } from "../message/markdown.js";
+import { parseParts } from "../message/mentions.js";
+import { useObserved } from "../state/observed.js";
 import type { Room } from "../state/room.js";
 import { useSession } from "../state/session.js";
-import type { Staged } from "../state/uploads.js";
-import { errorText, t } from "../texts/index.js";
+import { t } from "../texts/index.js";
 import { Checkbox } from "../ui/controls.js";
 import { chooseFiles } from "../ui/file_chooser.js";
 import { IconButton } from "../ui/icon.js";
 import { isComposing, isTouchScreen } from "../ui/keyboard.js";
-import { toast } from "../ui/overlays.js";
+import { attempt, toast } from "../ui/overlays.js";
 import { useSurface } from "../ui/surface.js";
 import { useCompletion } from "./completion.js";
 import { DropZone, StagedFiles, UploadList } from "./files.js";
 import { focusComposer } from "./focus.js";
-import { afterChange, chosenIn, editableParts, mentionsIn, withMention } from "./mentions.js";
+import { insertText } from "./insert.js";
 import { MoreButton } from "./more.js";
 import { canRecord, Recorder } from "./recorder.js";
 import { TaskLine, type Tasks } from "./task.js";
@@ -31,140 +32,56 @@ interface Props extends Tasks {
   sent: () => void;
 }
 
-const typingEveryMs = 3000;
 const warnFromBytesLeft = 2000;
 /** By the key that is pressed with Ctrl. */
 const marks: Record<string, string | undefined> = { b: "**", i: "*", e: "`" };
+const markup = { prose, withoutHidden: (parts: TextPart[]) => parseParts(parts).parts };
 
-/** The first of several lines keeps its indentation. */
-const trimmed = (text: string) => text.trim().includes("\n") ? text.replace(/^\s*\n/, "").trimEnd() : text.trim();
+export { draftKey } from "../client.js";
 
-export const draftKey = ({ id }: Conversation, thread?: number): string => thread ? `${id}/${thread}` : id;
+/** A user who may not write gets a box only for an edit. */
+export function Composer(props: Props) {
+  const { state, keys } = useSession();
+  const composer = useObserved(() => new ComposerState(state, props.room, {
+    thread: props.thread, prepareFile: prepareInPage, expand: replaceEmojiNames, markup,
+    cannotSeal: () => keys.present === false && keys.appSecrets === 0,
+  }));
+  return composer.mayWrite || composer.editing ? <Box {...props} composer={composer} /> : null;
+}
 
-export function Composer({ room, thread, task, setTask, editLast, sent }: Props) {
+function Box({ composer, room, thread, editLast, sent }: Props & { composer: ComposerState }) {
   const session = useSession();
   const surface = useSurface();
-  const { drafts, edits, uploads, people } = session;
   const { conversation } = room;
-  const draft = draftKey(conversation, thread);
+  const { draft, draft: { task }, text, editing, files, bytesLeft, hasContent, canSend, mayAttach } = composer;
   const input = useRef<HTMLTextAreaElement>(null);
-  const typedAt = useRef(0);
-  const editing = task?.kind === "edit" ? task.message : undefined;
-  const editKey = `${conversation.id} ${editing?.waiting?.key ?? editing?.seq}`;
-  const edited = chosenIn(editing ? editableParts(editing, people) : []);
-  const editedText = editing && edited.text;
-  const chosenKey = editing ? editKey : draft;
-  const chosen = () => session.chosenMentions.get(chosenKey) ?? edited;
-  const replyTo = editing ? editing.reply_to : task?.message.seq;
-  const [text, setText] = useState("");
-  const [original, setOriginal] = useState(false);
   const [recording, setRecording] = useState(false);
-  const [alsoInRoom, setAlsoInRoom] = useState(false);
-  const files = editing ? [] : uploads.staged(draft);
-  const message = trimmed(replaceEmojiNames(text));
-  const bytesLeft = session.server.max_text_bytes - new TextEncoder().encode(message).length;
-  const hasContent = message !== "" || files.length > 0 || Boolean(editing?.attachments);
-  const canSend = hasContent && bytesLeft >= 0 && !files.some(item => item.maxBytes);
-  const takesFiles = conversation.info?.kind !== "live";
   const focus = (writes = true) => focusComposer(writes, () => input.current);
-
-  useLayoutEffect(() => {
-    const known = drafts.get(draft);
-    let wantsDraft = !editing;
-    setText(edits.get(editKey) ?? editedText ?? known);
-    void drafts.load().then(() => {
-      if (wantsDraft && drafts.get(draft) !== known)
-        setText(drafts.get(draft));
-    });
-    return () => wantsDraft = false;
-  }, [editing]);
   useLayoutEffect(() => {
     if (surface.mayTakeFocus)
       focus(task !== undefined);
   }, [task]);
 
-  const change = (value: string) => {
-    setText(value);
-    if (!value)
-      session.chosenMentions.delete(chosenKey);
-    else
-      session.chosenMentions.set(chosenKey, afterChange(chosen(), value, input.current?.selectionEnd ?? 0));
-    if (editing)
-      return void (value === editedText ? edits.delete(editKey) : edits.set(editKey, value));
-    drafts.set(draft, value);
-    if (value && session.online && Date.now() - typedAt.current > typingEveryMs) {
-      typedAt.current = Date.now();
-      void conversation.typing();
-      if (!text)
-        inBackground(room.checkMute());
-    }
-  };
-  const endTask = () => {
-    edits.delete(editKey);
-    setTask(undefined);
-  };
-  const insert = (piece: string, replaced = 0) => {
-    const box = input.current!;
-    box.setRangeText(piece, box.selectionStart - replaced, box.selectionEnd, "end");
-    change(box.value);
-    focus();
-  };
+  const insert = (piece: string, replaced = 0) => insertText(input.current!, piece, replaced);
   const surround = (mark: string) => {
     const { selectionStart: start, selectionEnd: end } = input.current!;
     insert(mark + text.slice(start, end) + mark);
     input.current!.setSelectionRange(start + mark.length, end + mark.length);
   };
-  const completion = useCompletion(room, text.slice(0, input.current?.selectionStart), insert, mention => {
-    const at = input.current!.value.lastIndexOf(mention.text, input.current!.selectionEnd - mention.text.length);
-    session.chosenMentions.set(chosenKey, withMention(chosen(), mention, at));
-  });
+  const completion = useCompletion(composer, insert);
 
-  const place: Content = {
-    ...replyTo && { reply_to: replyTo }, thread: editing ? editing.thread : thread,
-    ...(editing ? editing.also_in_room : alsoInRoom) && { also_in_room: true },
-  };
-  const clear = () => {
-    change("");
-    typedAt.current = 0;
-    setAlsoInRoom(false);
-    endTask();
-  };
-  const sendFiles = (all: Staged[], content: Content) => {
-    uploads.send({ draft, conversation, files: all, content: { ...content, ...place }, original });
-    sent();
-    setTask(undefined);
-  };
   const send = () => {
     if (!canSend)
       return;
-    const { mention_all, ...mentioned } = mentionsIn(message, chosen().mentions, room, session);
-    const content = { text: message, ...mentioned, forwarded: editing?.forwarded, data: editing?.data };
-    if (editing?.waiting) // It was refused, and goes out as a new message.
-      session.chat.drop(editing.waiting.key);
-    if (files.length > 0) {
-      sendFiles(files, { ...content, mention_all });
-      uploads.unstage(draft);
-      setOriginal(false);
-    } else if (!editing || editing.waiting) {
-      const { attachments, poll } = editing ?? {};
-      inBackground(conversation.send({ ...content, ...place, mention_all, attachments, poll }));
+    attempt(composer.send());
+    if (!editing || editing.waiting)
       sent();
-    } else if (message !== editedText) {
-      conversation.edit(editing.seq, { ...content, reply_to: replyTo }).catch((error: unknown) => {
-        toast(errorText(error));
-        edits.set(editKey, message);
-        setText(current => current || message);
-      });
-    }
-    clear();
     focus();
   };
   const stage = (chosen: File[]) => {
-    if (!takesFiles)
-      return toast(t("noLiveFiles"));
-    if (editing)
-      setTask(undefined);
-    uploads.stage(draft, chosen.map(file => ({ file })));
+    if (!mayAttach)
+      return toast(t(conversation.info?.kind === "live" ? "noLiveFiles" : "error_forbidden"));
+    composer.attach(chosen.map(file => ({ file })));
     focus(false);
   };
   const onKeyDown = (event: KeyboardEvent) => {
@@ -173,8 +90,9 @@ export function Composer({ room, thread, task, setTask, editLast, sent }: Props)
     const control = event.ctrlKey || event.metaKey;
     const mark = control && marks[event.key];
     const keys: Record<string, (() => void) | undefined> = {
-      Enter: control || !isTouchScreen() ? send : undefined, Escape: task && endTask,
-      ArrowUp: text ? undefined : editLast, ...completion.keys, ...mark && { [event.key]: () => surround(mark) },
+      Enter: control || !isTouchScreen() ? send : undefined, Escape: task && composer.cancel,
+      ArrowUp: text || !room.may("edit") ? undefined : editLast,
+      ...completion.keys, ...mark && { [event.key]: () => surround(mark) },
     };
     if (keys[event.key])
       event.preventDefault();
@@ -190,17 +108,20 @@ export function Composer({ room, thread, task, setTask, editLast, sent }: Props)
   };
   const pickEmoji = (event: Event) => {
     const { right, top } = (event.currentTarget as Element).getBoundingClientRect();
-    openEmojiPicker({ at: { x: right - 260, y: top - 12 }, above: true, pick: insert });
+    const pick = (emoji: string) => queueMicrotask(() => insert(emoji)); // The picker has closed by then.
+    openEmojiPicker({ at: { x: right - 260, y: top - 12 }, above: true, pick });
   };
   const endRecording = (note?: Staged) => {
-    if (note)
-      sendFiles([note], {});
+    if (note) {
+      composer.sendFiles([note]);
+      sent();
+    }
     setRecording(false);
     focus(false);
   };
   const keepRecording = (note?: Staged) => {
     if (note)
-      uploads.stage(draft, [note]);
+      session.uploads.stage(composer.key, [note]);
     setRecording(false);
   };
 
@@ -208,33 +129,34 @@ export function Composer({ room, thread, task, setTask, editLast, sent }: Props)
     : conversation.sealed ? "encryptedMessage" : "message";
   return (
     <div class="composer">
-      <DropZone take={stage} />
+      <DropZone take={stage} offered={mayAttach} />
       {completion.list}
-      <UploadList draft={draft} restore={caption => text || change(caption)} />
-      {task && <TaskLine task={task} cancel={endTask} />}
-      {files.length > 0 && <StagedFiles draft={draft} original={original} setOriginal={setOriginal} />}
+      <UploadList composer={composer} />
+      {task && <TaskLine task={task} cancel={composer.cancel} />}
+      {files.length > 0 && <StagedFiles composer={composer} />}
       <div class="compose-line">
-        {recording && !editing ? <Recorder done={endRecording} interrupted={keepRecording} /> : <>
+        {recording && !editing && mayAttach ? <Recorder done={endRecording} interrupted={keepRecording} /> : <>
           <div class="grow" data-text={text}>
             {/* With autocomplete, the browser saves the text with its session. */}
             <textarea ref={input} rows={1} value={text} dir={text ? "auto" : undefined} autocomplete="off"
               placeholder={t(hint)} aria-label={t(thread ? "replyInThread" : "message")} {...completion.inputProps}
-              onInput={event => change(event.currentTarget.value)} onKeyDown={onKeyDown} onPaste={onPaste} />
+              onInput={({ currentTarget: box }) => composer.setText(box.value, box.selectionEnd)}
+              onKeyDown={onKeyDown} onPaste={onPaste} />
           </div>
           {!editing && files.length === 0 && session.takesAdditions(conversation)
-            && <MoreButton conversation={conversation} text={message} done={() => { clear(); sent(); }}
-              contentOf={text => ({ text, ...mentionsIn(text, chosen().mentions, room, session), ...place })} />}
+            && <MoreButton conversation={conversation} text={composer.message} contentOf={composer.contentOf}
+              done={() => { composer.clear(); sent(); }} />}
           <IconButton icon="smile" label={t("emoji")} onClick={pickEmoji} />
-          {takesFiles && <IconButton icon="attach" label={t("attach")}
+          {mayAttach && <IconButton icon="attach" label={t("attach")}
             onClick={() => chooseFiles({ multiple: true }, stage)} />}
-          {!hasContent && !editing && takesFiles && canRecord()
+          {!hasContent && !editing && mayAttach && canRecord()
             ? <IconButton key="record" icon="mic" label={t("record")} onClick={() => setRecording(true)} />
             : <IconButton key="send" icon="send" label={t(editing ? "save" : "send")} disabled={!canSend}
               onClick={send} />}
         </>}
       </div>
-      {thread && conversation.threadsApart && !editing
-        && <Checkbox label={t("alsoInRoom")} checked={alsoInRoom} change={setAlsoInRoom} />}
+      {composer.mayAlsoInRoom && <Checkbox label={t("alsoInRoom")} checked={draft.alsoInRoom}
+        change={alsoInRoom => draft.set({ alsoInRoom })} />}
       {bytesLeft < 0 ? <p class="limit error" role="alert">{t("tooLong", -bytesLeft)}</p>
         : bytesLeft < warnFromBytesLeft && <small class="limit">{t("bytesLeft", bytesLeft)}</small>}
     </div>

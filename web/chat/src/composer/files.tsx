@@ -3,17 +3,17 @@
 import { h } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 
+import type { Composer, Staged } from "../client.js";
 import { inPlainOrder } from "../people/names.js";
 import { useSession } from "../state/session.js";
-import type { Staged, Upload } from "../state/uploads.js";
 import { fileSize } from "../texts/format.js";
 import { errorText, t } from "../texts/index.js";
 import { Checkbox } from "../ui/controls.js";
 import { Icon, IconButton } from "../ui/icon.js";
 import { isPicture } from "../ui/pictures.js";
 
-/** Takes files that are dropped on the conversation or the thread around it. */
-export function DropZone({ take }: { take: (files: File[]) => void }) {
+/** Takes files that are dropped on the conversation or the thread around it, also if it is not `offered`. */
+export function DropZone({ take, offered }: { take: (files: File[]) => void; offered: boolean }) {
   const zone = useRef<HTMLDivElement>(null);
   const [depth, setDepth] = useState(0); // Each element under the pointer has its own enter and leave.
   const latest = useRef(take);
@@ -37,22 +37,21 @@ export function DropZone({ take }: { take: (files: File[]) => void }) {
     });
     return () => listening.abort();
   }, []);
-  return <div ref={zone} class="drop-zone" hidden={depth === 0}><Icon name="attach" />{t("dropFiles")}</div>;
+  const hidden = depth === 0 || !offered;
+  return <div ref={zone} class="drop-zone" hidden={hidden}><Icon name="attach" />{t("dropFiles")}</div>;
 }
 
-export function StagedFiles({ draft, original, setOriginal }:
-  { draft: string; original: boolean; setOriginal: (original: boolean) => void }) {
+export function StagedFiles({ composer: { key, draft, files } }: { composer: Composer }) {
   const { uploads } = useSession();
-  const files = uploads.staged(draft);
   return (
     <div class="staged">
       <ul aria-label={t("attached")}>
-        {files.map(item => <Preview key={item} item={item} remove={() => uploads.unstage(draft, item)} />)}
+        {files.map(item => <Preview key={item} item={item} remove={() => uploads.unstage(key, item)} />)}
       </ul>
       {files.filter(item => item.maxBytes).map(({ file, maxBytes }) =>
-        <p class="error" role="alert">{t("authorAndText", inPlainOrder(file.name), tooLarge(maxBytes!))}</p>)}
+        <p class="error" role="alert">{t("authorAndText", inPlainOrder(file.name ?? ""), tooLarge(maxBytes!))}</p>)}
       {files.some(({ file }) => file.type.startsWith("image/"))
-        && <Checkbox label={t("sendOriginals")} checked={original} change={setOriginal} />}
+        && <Checkbox label={t("sendOriginals")} checked={draft.original} change={original => draft.set({ original })} />}
     </div>
   );
 }
@@ -60,7 +59,7 @@ export function StagedFiles({ draft, original, setOriginal }:
 const tooLarge = (maxBytes: number) => t("fileTooLarge", fileSize(maxBytes));
 
 function Preview({ item: { file }, remove }: { item: Staged; remove: () => void }) {
-  const name = inPlainOrder(file.name);
+  const name = inPlainOrder(file.name ?? "");
   const url = useMemo(() => isPicture(file) ? URL.createObjectURL(file) : "", []);
   const [broken, setBroken] = useState(false);
   useEffect(() => () => URL.revokeObjectURL(url), []);
@@ -73,18 +72,13 @@ function Preview({ item: { file }, remove }: { item: Staged; remove: () => void 
   );
 }
 
-/** `restore` gets the caption of an upload that the user cancels. */
-export function UploadList({ draft, restore }: { draft: string; restore: (caption: string) => void }) {
+export function UploadList({ composer }: { composer: Composer }) {
   const { uploads } = useSession();
-  const cancel = (upload: Upload) => {
-    uploads.cancel(upload);
-    restore(upload.content.text ?? "");
-  };
   return (
     <div class="uploads">
-      {[...uploads.all].filter(upload => upload.draft === draft).map(upload => {
+      {composer.uploads.map(upload => {
         const { id, files, phase, progress, error } = upload;
-        const name = files.length > 1 ? t("fileCount", files.length) : inPlainOrder(files[0]!.file.name);
+        const name = files.length > 1 ? t("fileCount", files.length) : inPlainOrder(files[0]!.file.name ?? "");
         const maxBytes = files.find(item => item.maxBytes)?.maxBytes;
         return (
           <div key={id} class="task">
@@ -96,7 +90,7 @@ export function UploadList({ draft, restore }: { draft: string; restore: (captio
             </div>
             {Boolean(error) && !maxBytes
               && <button class="link" onClick={() => uploads.retry(upload)}>{t("retry")}</button>}
-            <IconButton icon="close" label={t("cancel")} onClick={() => cancel(upload)} />
+            <IconButton icon="close" label={t("cancel")} onClick={() => composer.cancelUpload(upload)} />
           </div>
         );
       })}

@@ -3,9 +3,9 @@
 import { Fragment, h } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 
+import type { Staged } from "../client.js";
 import { Waveform } from "../message/voice_note.js";
 import { useSession } from "../state/session.js";
-import type { Staged } from "../state/uploads.js";
 import { minutesAndSeconds } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { IconButton } from "../ui/icon.js";

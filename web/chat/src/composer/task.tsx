@@ -1,5 +1,5 @@
 import { h } from "preact";
-import { useCallback, useLayoutEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 
 import type { Shown } from "../client.js";
 import { useUnexpired } from "../message/expiry.js";
@@ -15,18 +15,12 @@ export interface Tasks {
 }
 
 /** A reply or an edit stays when the user opens another chat. `hasEnd`: the messages include the last one. */
-export function useTasks(draft: string, messages: readonly Shown[], hasEnd: boolean): Tasks {
-  const { chat, tasks } = useSession();
-  const [task, setState] = useState(tasks.get(draft));
-  const setTask = useCallback((next: Task | undefined) => {
-    if (next)
-      tasks.set(draft, next);
-    else
-      tasks.delete(draft);
-    setState(next);
-  }, []);
-  const isGone = messages.some(item => item.type === "tombstone" && item.seq === task?.message.seq);
-  useLayoutEffect(() => isGone && task?.kind === "reply" ? setTask(undefined) : undefined, [isGone]);
+export function useTasks(key: string, messages: readonly Shown[], hasEnd: boolean): Tasks {
+  const { chat, state } = useSession();
+  const draft = state.draft(key);
+  const { task, setTask } = draft;
+  const [, show] = useState(task);
+  useLayoutEffect(() => draft.subscribe(() => show(draft.task)), []);
   const editLast = () => {
     const message = messages.filter(item => item.type === "message")
       .filter(({ sender, text, seq, poll }) => sender === chat.user && text && !poll && seq > 0).at(-1);

@@ -12,11 +12,11 @@ import { attempt } from "../ui/overlays.js";
 
 /** Messages that grow, at the end of the timeline. No live region has them: the stored message is announced, once. */
 export function GrowingRows({ conversation, writable }: { conversation: Conversation; writable: boolean }) {
-  const { chat, people, growing } = useSession();
-  const shown = useStore(growing)
-    .filter(item => item.conversation === conversation.id && !people.isBlocked(item.sender));
+  const { chat, people, state } = useSession();
+  useStore(state.growing);
+  const shown = state.growingIn(conversation);
   const stop = (item: GrowingText) => {
-    attempt(growing.stop(item));
+    attempt(state.growing.stop(item));
     focusComposer(); // The button goes.
   };
   return <>{shown.map(({ key, sender, text, stoppable }, at) => (

@@ -1,8 +1,9 @@
 import { h } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 
-import type { Conversation, Message } from "../client.js";
+import { MessageSearch, type Conversation } from "../client.js";
 import { useUnexpired } from "../message/expiry.js";
+import { useObserved } from "../state/observed.js";
 import { openChat } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
@@ -13,35 +14,18 @@ import { isComposing, navigateResults } from "../ui/keyboard.js";
 import { coversMessages } from "../ui/side_panel.js";
 import { MessageHit, wordsOf } from "./hit.js";
 
-const pauseMs = 200;
-
-interface Found {
-  messages: Message[];
-  next?: number;
-  error?: unknown;
-}
-
 export function Search({ conversation, close }: { conversation: Conversation; close: () => void }) {
-  const { searcher } = useSession();
+  const { state } = useSession();
   const panel = useInitialFocus();
-  const [{ text, before }, setQuery] = useState({ text: "", before: 0 });
-  const [found, setFound] = useState<Found>();
-  const shown = useUnexpired(found?.messages);
+  const [text, setText] = useState("");
+  const search = useObserved(() => new MessageSearch(state, conversation));
+  const shown = useUnexpired(search.hits);
   const words = wordsOf(text);
   const hint = conversation.sealed ? "searchSealedHint" : "searchHint";
-  useEffect(() => {
-    if (words.length === 0)
-      return setFound(undefined);
-    let current = true;
-    const timer = setTimeout(() => void searcher.messages(conversation, text, before).then(
-      page => current && setFound({ ...page, messages: [...before ? found!.messages : [], ...page.messages] }),
-      (error: unknown) => current && setFound({ messages: [], error })), pauseMs);
-    return () => {
-      current = false;
-      clearTimeout(timer);
-    };
-  }, [text, before]);
-
+  const change = (value: string) => {
+    setText(value);
+    void search.find(value);
+  };
   const show = (seq: number) => {
     if (coversMessages(panel.current!))
       close();
@@ -51,17 +35,20 @@ export function Search({ conversation, close }: { conversation: Conversation; cl
     <section class="side-panel search" role="search" ref={panel}
       onKeyDown={event => event.key === "Escape" && !isComposing(event) ? close() : navigateResults(event)}>
       <div class="bar">
-        <SearchBox label={t("search")} value={text} change={text => setQuery({ text, before: 0 })} />
+        <SearchBox label={t("search")} value={text} change={change} />
         <IconButton icon="close" label={t("close")} onClick={close} />
       </div>
       <div class="scroller">
-        <ErrorLine error={found?.error} />
-        <small role="status">{!found ? t(hint) : !found.next && t("foundCount", shown.length)}</small>
+        <ErrorLine error={search.error} />
+        <small role="status">
+          {words.length === 0 ? t(hint) : search.searching ? t("searching")
+            : !search.hasMore && t("foundCount", shown.length)}
+        </small>
         <ul class="rows">
           {shown.map(message =>
             <MessageHit key={message.seq} message={message} words={words} open={() => show(message.seq)} />)}
         </ul>
-        {found?.next && <More count={found.next} load={() => setQuery({ text, before: found.next! })} />}
+        {search.hasMore && <More count={shown.length} load={search.more} />}
       </div>
     </section>
   );

@@ -1,30 +1,23 @@
 // The threads of a conversation that the user follows.
 
 import { h } from "preact";
-import { useEffect } from "preact/hooks";
 
-import type { Conversation, Thread } from "../client.js";
+import { followedThreads, type Conversation, type Thread } from "../client.js";
 import { useUnexpired } from "../message/expiry.js";
+import { useObserved } from "../state/observed.js";
 import { openThread } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { Empty, LongList } from "../ui/controls.js";
 import { ErrorLine } from "../ui/form.js";
-import { useLoad, useSettled } from "../ui/hooks.js";
+import { useLoad } from "../ui/hooks.js";
 import { closeOverlays } from "../ui/overlays.js";
 import { SidePanel } from "../ui/side_panel.js";
 import { MessageHit } from "./hit.js";
 
-/** Loads them again after new messages, and when another device has changed one. */
-export function useFollowedThreads(conversation: Conversation) {
-  const { chat, online } = useSession();
-  const loaded = useLoad(() => conversation.threads(), [online, useSettled(conversation.info?.head)]);
-  useEffect(() => chat.on("thread", thread => thread.conversation === conversation.id && loaded.reload()), []);
-  return loaded;
-}
-
 export function ThreadsPanel({ conversation, close }: { conversation: Conversation; close: () => void }) {
-  const { value: threads, error } = useFollowedThreads(conversation);
+  const { chat } = useSession();
+  const { value: threads, error } = useObserved(() => followedThreads(chat, conversation));
   return (
     <SidePanel kind="threads" title={t("threads")} close={close}>
       <div class="scroller">

@@ -1,25 +1,17 @@
 // The requests that need no login.
 
-import { ParleyError, type ErrorCode } from "../client.js";
+import { limitsAt, ParleyError, type ErrorCode, type NodeLimits } from "../client.js";
 import { isDerived } from "../people/names.js";
 import { redraw } from "./redraw.js";
 
-interface Limits {
-  features: string[];
-  max_text_bytes: number;
-  sign_in_url?: string;
-}
-
-const retryMs = 2000;
-const servers = new Map<string, Limits & { loaded: boolean }>();
+const followed = new Set<string>();
 
 /** Returns what the node offers, and loads that once. */
-export function serverAt(url: string): Limits & { loaded: boolean } {
-  if (!servers.has(url)) {
-    servers.set(url, { loaded: false, features: [], max_text_bytes: 16 << 10 });
-    void loadLimits(url);
-  }
-  return servers.get(url)!;
+export function serverAt(url: string): NodeLimits {
+  if (!followed.has(url))
+    limitsAt(url).subscribe(redraw);
+  followed.add(url);
+  return limitsAt(url);
 }
 
 async function call(path: string, init?: RequestInit): Promise<Response> {
@@ -30,15 +22,6 @@ async function call(path: string, init?: RequestInit): Promise<Response> {
     return answer;
   const { code, title } = await answer.json() as { code: ErrorCode; title: string };
   throw new ParleyError(code, title);
-}
-
-async function loadLimits(url: string): Promise<void> {
-  try {
-    Object.assign(serverAt(url), await (await call(`${url}/v1/limits`)).json(), { loaded: true });
-    redraw();
-  } catch {
-    setTimeout(() => void loadLimits(url), retryMs);
-  }
 }
 
 const post = (path: string, body: object) =>

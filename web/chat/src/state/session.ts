@@ -1,28 +1,18 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 
-import { Growing, type Chat, type Conversation, type Device, type Right, type Said, type Shown } from "../client.js";
-import type { Chosen } from "../message/mentions.js";
-import { deletedName, inPlainOrder } from "../people/names.js";
+import {
+  isSearchable, stateOf, type Chat, type ChatState, type Conversation, type Device, type Right,
+} from "../client.js";
 import { errorText, t } from "../texts/index.js";
 import { closeOverlays, toast } from "../ui/overlays.js";
-import { keepLoaded } from "./background.js";
-import { ChatList } from "./chat_list.js";
-import { Drafts } from "./drafts.js";
-import { Invitations } from "./invitations.js";
 import { KeptPictures } from "./kept_pictures.js";
 import { Keys } from "./keys.js";
-import { People } from "./people.js";
 import { redraw } from "./redraw.js";
-import { Searcher } from "./searcher.js";
 import { serverAt } from "./server.js";
-import { Uploads } from "./uploads.js";
+import { storage } from "./storage.js";
 
-/** The message that the user is answering or editing. */
-export interface Task {
-  kind: "reply" | "edit";
-  message: Shown & Said;
-}
+export type { Task } from "../client.js";
 
 /** The first message on the screen, and the distance of its lower edge from the top. */
 export interface ScrollPlace {
@@ -32,25 +22,19 @@ export interface ScrollPlace {
 
 /** Everything that belongs to the user who is signed in. Elements with the same chat share it. */
 export class Session {
-  readonly list: ChatList;
-  readonly people: People;
-  readonly drafts: Drafts;
-  /** The members whom the user has picked for a draft or an edit, by its key. */
-  readonly chosenMentions = new Map<string, Chosen>();
-  readonly uploads: Uploads;
-  readonly invitations: Invitations;
-  readonly growing: Growing;
+  /** The part that an app's hooks share. */
+  readonly state: ChatState;
+  readonly list;
+  readonly people;
+  readonly drafts;
+  readonly uploads;
+  readonly searcher;
   readonly keys: Keys;
-  readonly searcher = new Searcher();
   readonly pictures = new KeptPictures();
   /** Logins that the user has not looked at yet, by device id. */
   readonly newDevices = new Map<string, Device>();
   /** By conversation, for those that the user has left before their end. */
   readonly places = new Map<string, ScrollPlace>();
-  /** The messages that composers answer or edit, by the key of the draft. */
-  readonly tasks = new Map<string, Task>();
-  /** The texts of edits that are neither saved nor cancelled, by conversation and message. */
-  readonly edits = new Map<string, string>();
   /** The number of voice notes that are being recorded. */
   recordings = 0;
   /** Rises when the node was restored. An open chat then begins anew, because its seqs are void. */
@@ -58,15 +42,19 @@ export class Session {
 
   /** Unless it is `persistent`, drafts stay in memory. */
   constructor(readonly chat: Chat, persistent: boolean) {
-    this.list = new ChatList(chat);
-    this.people = new People(chat);
-    this.drafts = new Drafts(chat.user, persistent);
-    this.uploads = new Uploads(chat);
-    this.invitations = new Invitations(chat);
-    this.growing = new Growing(chat);
+    const state = this.state = stateOf(chat, persistent);
+    this.list = state.list;
+    this.people = state.people;
+    this.drafts = state.drafts;
+    this.uploads = state.uploads;
+    this.searcher = state.searcher;
     this.keys = new Keys(chat);
-    keepLoaded(chat, async () => void (chat.can ?? await chat.profile()));
-    chat.on("can", redraw);
+    this.people.deletedLabel = which => t(which);
+    for (const store of [state.list, state.people, state.drafts, state.uploads, state.invitations, state.rights])
+      store.subscribe(redraw);
+    for (const [id, text] of persistent ? storage.takeAll(`draft ${chat.user} `) : []) // Release 0.2 kept them there.
+      this.drafts.set(id, text);
+    void this.drafts.load();
     chat.on("device_added", device => {
       this.newDevices.set(device.device, device);
       redraw();
@@ -82,7 +70,7 @@ export class Session {
     });
     chat.on("reset", () => {
       ++this.resets;
-      [this.places, this.tasks, this.edits].forEach(x => x.clear());
+      this.places.clear();
       closeOverlays();
       toast(t("restored"));
     });
@@ -98,18 +86,22 @@ export class Session {
     return serverAt(this.chat.url);
   }
 
+  get invitations() {
+    return { all: this.state.invitations.value ?? [] };
+  }
+
   get online(): boolean {
     return this.chat.state.name === "online";
   }
 
-  /** Whether the user has a right outside of rooms. It is true until a node has said otherwise. */
+  /** Whether the user has a right outside of rooms. It is true until a node has reported otherwise. */
   may(right: Right): boolean {
-    return this.chat.can?.includes(right) ?? true;
+    return this.state.may(right);
   }
 
   /** Whether a reload would lose something. Drafts and the outbox are stored. */
   get hasUnsavedWork(): boolean {
-    return this.edits.size > 0 || this.recordings > 0 || this.uploads.hasFiles;
+    return this.recordings > 0 || this.state.hasUnsavedWork;
   }
 
   get hasAdditions(): boolean {
@@ -121,14 +113,12 @@ export class Session {
     return this.hasAdditions && !sealed && info?.kind !== "live";
   }
 
-  /** A device with keys searches a sealed conversation itself. */
-  canSearch({ info, sealed }: Conversation): boolean {
-    return info !== undefined && info.kind !== "live"
-      && (sealed ? !!this.keys.present : this.server.features.includes("search"));
+  canSearch(conversation: Conversation): boolean {
+    return isSearchable(conversation, this.server.features, !!this.keys.present);
   }
 
-  titleOf({ peer, title }: Conversation): string {
-    return peer ? this.people.nameOf(peer) : title === deletedName ? t("deletedRoom") : inPlainOrder(title);
+  titleOf(conversation: Conversation): string {
+    return this.people.titleOf(conversation);
   }
 
   dismissNewDevices(): void {

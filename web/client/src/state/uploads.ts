@@ -1,14 +1,14 @@
-import type { Attachment, Chat, Content, Conversation } from "../client.js";
-import { withoutMetadata } from "../photos/strip.js";
-import { errorCode } from "../texts/index.js";
-import { describeMedia } from "../ui/pictures.js";
-import { redraw } from "./redraw.js";
+import type { Attachment, Chat, Content, Conversation, ParleyError } from "../index.js";
+import { throwIfAborted } from "../util/abort.js";
+import { Observable } from "./observable.js";
 
 const filesPerMessage = 10;
 
+/** Makes a file ready for its upload. With `original`, the user wants a photo to keep its metadata. */
+export type PrepareFile = (item: Attachment, options: { original: boolean }) => Attachment | Promise<Attachment>;
+
 /** A file that waits in a composer for its caption. */
 export interface Staged extends Attachment {
-  file: File;
   /** The node's limit, if the file is larger. */
   maxBytes?: number;
 }
@@ -21,8 +21,7 @@ export interface Upload {
   conversation: Conversation;
   files: Staged[];
   content: Content;
-  /** Photos keep their metadata. */
-  original: boolean;
+  prepare: (item: Attachment) => ReturnType<PrepareFile>;
   /** A file is hashed before its bytes leave. Each phase has a progress from 0 to 1. */
   phase: "preparing" | "uploading";
   progress: number;
@@ -31,13 +30,15 @@ export interface Upload {
 }
 
 /** Files on their way to the node. They go one message at a time, and go on when the user opens another chat. */
-export class Uploads {
+export class Uploads extends Observable {
   readonly all = new Set<Upload>();
   readonly #staged = new Map<string, Staged[]>();
   #queue = Promise.resolve();
   #lastId = 0;
 
-  constructor(private readonly chat: Chat) {}
+  constructor(private readonly chat: Chat) {
+    super();
+  }
 
   /** Whether any file waits for its caption or is on its way. */
   get hasFiles(): boolean {
@@ -50,18 +51,18 @@ export class Uploads {
 
   stage(draft: string, added: Staged[]): void {
     this.#staged.set(draft, [...this.staged(draft), ...added]);
-    redraw();
+    this.changed();
     void this.#checkSizes(added);
   }
 
   /** Without `which` it removes all files of the draft. */
   unstage(draft: string, which?: Staged): void {
     this.#staged.set(draft, this.staged(draft).filter(item => which && item !== which));
-    redraw();
+    this.changed();
   }
 
   /** More files than a message takes become several messages, and the first has the caption. */
-  send(message: Pick<Upload, "draft" | "conversation" | "files" | "content" | "original">): void {
+  send(message: Pick<Upload, "draft" | "conversation" | "files" | "content" | "prepare">): void {
     for (let at = 0; at < message.files.length; at += filesPerMessage) {
       const upload: Upload = {
         ...message, id: ++this.#lastId, phase: "preparing", progress: 0, controller: new AbortController(),
@@ -71,7 +72,7 @@ export class Uploads {
       this.all.add(upload);
       this.#queue = this.#queue.then(() => this.#send(upload));
     }
-    redraw();
+    this.changed();
   }
 
   retry(upload: Upload): void {
@@ -83,7 +84,7 @@ export class Uploads {
   cancel(upload: Upload): void {
     upload.controller.abort();
     this.all.delete(upload);
-    redraw();
+    this.changed();
   }
 
   cancelAll(): void {
@@ -94,19 +95,19 @@ export class Uploads {
   async #checkSizes(files: Staged[]): Promise<void> {
     for (const item of files.filter(({ file }) => file.size > 1 << 20)) // No node has a lower limit.
       await this.chat.request("put_file", { sha256: "0".repeat(64), size: item.file.size }).catch((error: Error) => {
-        if (errorCode(error) === "too_large")
+        if ((error as ParleyError).code === "too_large")
           item.maxBytes = Number(/\d+/.exec(error.message)?.[0]);
-        redraw();
+        this.changed();
       });
   }
 
   async #send(upload: Upload): Promise<void> {
-    const { conversation, content, original, controller: { signal } } = upload;
+    const { conversation, content, prepare, controller: { signal } } = upload;
     const report = (phase: Upload["phase"], progress: number) => {
       const isNews = phase !== upload.phase || Math.floor(progress * 100) !== Math.floor(upload.progress * 100);
       Object.assign(upload, { phase, progress });
       if (isNews)
-        redraw();
+        this.changed();
     };
     try {
       await this.#checkSizes(upload.files);
@@ -115,9 +116,8 @@ export class Uploads {
         throw Object.assign(new Error("too large"), { code: "too_large", maxBytes });
       const files: Attachment[] = [];
       for (const item of upload.files) {
-        signal.throwIfAborted();
-        const file = original ? item.file : await withoutMetadata(item.file);
-        files.push({ ...item, ...await describeMedia(file), file });
+        throwIfAborted(signal);
+        files.push(await prepare(item));
       }
       // Once the node has the files, their message is in the outbox and shows its own state.
       await new Promise<void>((uploaded, fail) => {
@@ -129,6 +129,6 @@ export class Uploads {
     } catch (error) {
       upload.error = error;
     }
-    redraw();
+    this.changed();
   }
 }

@@ -1,8 +1,9 @@
-import type { Chat, Contact, ParleyError, Presence, Profile } from "../client.js";
-import { deletedName, handleOf, inPlainOrder } from "../people/names.js";
-import { t } from "../texts/index.js";
-import { ifRetryable, inBackground, keepLoaded } from "./background.js";
-import { redraw } from "./redraw.js";
+import type { Chat, Contact, Conversation, ParleyError, Presence, Profile } from "../index.js";
+import { ignore } from "../util/basics.js";
+import { ifRetryable, inBackground } from "./background.js";
+import { Loaded } from "./loaded.js";
+import { deletedName, handleOf, inPlainOrder } from "./names.js";
+import { Observable, type Stop } from "./observable.js";
 
 /** Nodes do not push changes of profiles. */
 const profileLifeMs = 10 * 60_000;
@@ -13,11 +14,15 @@ const namesPerRequest = 256;
 const looks = (name: string) => name.normalize("NFKD").toLowerCase().replace(/[\p{M}\p{Cf}\s]/gu, "");
 
 /** Profiles, contacts and presence, by user name. */
-export class People {
+export class People extends Observable {
   contacts = new Map<string, Contact>();
   readonly presence = new Map<string, Presence>();
   /** Rises when a name or a picture may have changed. */
   version = 0;
+  /** Returns the name of an account or a room that was deleted. */
+  deletedLabel: (which: "deletedAccount" | "deletedRoom") => string = () => deletedName;
+  readonly #watchers = new Map<string, number>();
+  #following: Stop | undefined;
   readonly #profiles = new Map<string, Profile>();
   readonly #requestedAt = new Map<string, number>();
   readonly #wanted: string[] = [];
@@ -26,18 +31,22 @@ export class People {
   #friendNames: Set<string> | undefined;
 
   constructor(private readonly chat: Chat) {
+    super();
     chat.on("contact", contact => {
       this.contacts.set(contact.name, contact);
-      this.#changed();
+      this.#namesChanged();
     });
     chat.on("presence", presence => this.#setPresence(presence));
-    chat.on("state", ({ name }) => name === "online" || this.presence.clear());
+    chat.on("state", ({ name }) => {
+      if (name !== "online")
+        this.presence.clear();
+      this.changed();
+    });
     chat.on("reset", () => { // The links to avatars have tickets that the node now refuses.
       this.#profiles.clear();
       this.#requestedAt.clear();
-      this.#changed();
+      this.#namesChanged();
     });
-    keepLoaded(chat, () => this.#refresh());
   }
 
   /** The user's remark, else the display name, else the name. */
@@ -49,7 +58,7 @@ export class People {
   /** The same without loading the profile, to filter long lists. */
   cachedName(name: string): string {
     if (name === deletedName)
-      return t("deletedAccount");
+      return this.deletedLabel("deletedAccount");
     const shown = this.contacts.get(name)?.remark || inPlainOrder(this.#cached(name)?.display_name ?? "") || name;
     return this.#posesAsFriend(name, shown) ? `${shown} (${handleOf(name)})` : shown;
   }
@@ -57,6 +66,10 @@ export class People {
   /** Returns the name by which others know the user, if it is loaded. A remark is private. */
   publicName(name: string): string {
     return inPlainOrder(this.#cached(name)?.display_name ?? "") || name;
+  }
+
+  titleOf({ peer, title }: Conversation): string {
+    return peer ? this.nameOf(peer) : title === deletedName ? this.deletedLabel("deletedRoom") : inPlainOrder(title);
   }
 
   /** Names a user in a sentence: by the user name, which is unique, unless that is derived. */
@@ -81,14 +94,19 @@ export class People {
 
   async reloadProfile(name: string): Promise<void> {
     await this.#loadProfile(name);
-    this.#changed();
+    this.#namesChanged();
   }
 
   /** Follows a user's presence until the result is called. */
   watch(name: string): () => void {
-    inBackground(this.reloadProfile(name));
-    inBackground(this.chat.watch([name]));
+    const count = (change: number) => this.#watchers.set(name, (this.#watchers.get(name) ?? 0) + change).get(name);
+    if (count(1) === 1) {
+      inBackground(this.reloadProfile(name));
+      inBackground(this.chat.watch([name]));
+    }
     return () => {
+      if (count(-1))
+        return;
       inBackground(this.chat.unwatch([name]));
       if (this.contacts.get(name)?.state !== "contact")
         this.presence.delete(name);
@@ -103,6 +121,12 @@ export class People {
   group(which: Contact["state"] | "blocked"): Contact[] {
     return [...this.contacts.values()].filter(({ blocked, state }) => (blocked ? "blocked" : state) === which)
       .sort((a, b) => a.name.localeCompare(b.name));
+  }
+
+  /** Names are needed on every screen, so the contacts stay current for as long as the chat lasts. */
+  protected override start(): Stop[] {
+    this.#following ??= new Loaded(this.chat, () => this.#refresh()).subscribe(ignore);
+    return [];
   }
 
   /** Confined users get the profiles of others only with pages of messages and members. */
@@ -130,9 +154,9 @@ export class People {
     const pushedMeanwhile = [...this.contacts].filter(([name, contact]) => before.get(name) !== contact);
     this.contacts = new Map([...loaded, ...pushedMeanwhile]);
     this.#hasContacts = true;
-    this.#changed();
+    this.#namesChanged();
     for (const names = this.group("contact").map(contact => contact.name); names.length > 0;)
-      await this.chat.people(names.splice(0, namesPerRequest)).then(() => this.#changed(), (error: ParleyError) => {
+      await this.chat.people(names.splice(0, namesPerRequest)).then(() => this.#namesChanged(), (error: ParleyError) => {
         if (error.retryable)
           throw error;
       });
@@ -147,10 +171,10 @@ export class People {
       const names = this.#wanted.slice(0, profilesAtOnce);
       await Promise.all(names.map(name => this.#loadProfile(name).catch((error: unknown) => ifRetryable(error, () => {
         this.#requestedAt.delete(name); // The next view that shows the name asks again.
-        this.#changed();
+        this.#namesChanged();
       }))));
       this.#wanted.splice(0, names.length);
-      this.#changed();
+      this.#namesChanged();
     }
   }
 
@@ -160,12 +184,12 @@ export class People {
 
   #setPresence(presence: Presence): void {
     this.presence.set(presence.name, presence);
-    redraw();
+    this.changed();
   }
 
-  #changed(): void {
+  #namesChanged(): void {
     ++this.version;
     this.#friendNames = undefined;
-    redraw();
+    this.changed();
   }
 }

@@ -1,14 +1,15 @@
-import type { Chat, Conversation, ParleyError, Profile, RoomInfo } from "../client.js";
-import { errorCode } from "../texts/index.js";
+import type { Chat, Conversation, ParleyError, Profile, RoomInfo } from "../index.js";
+import type { Right } from "./permissions.js";
 
 /** The node searches a directory only for a word of this length. */
-const minDirectoryLetters = 2;
+const directoryWord = /[\p{L}\p{N}]{2}/u;
 const directoryAttempts = 3;
 
 /** Searches messages and the directory. No feature of a node names prefixes or a directory, so it asks once. */
 export class Searcher {
   #hasPrefixes = true;
-  #hasDirectory = true;
+  /** The searches that the node has refused although the user has their right. */
+  readonly #refused = new Set<Right>();
 
   /** The last word may be the beginning of one, if the node offers that or the device searches. */
   messages(conversation: Conversation, text: string, before = 0): ReturnType<Conversation["search"]> {
@@ -21,37 +22,41 @@ export class Searcher {
   }
 
   people(chat: Chat, text: string): Promise<Profile[]> {
-    return this.#inDirectory(text, () => chat.findPeople(text));
+    return this.#inDirectory(chat, "search_people", text, () => chat.findPeople(text));
   }
 
   rooms(chat: Chat, text: string): Promise<RoomInfo[]> {
-    return this.#inDirectory(text, () => chat.findRooms(text));
+    return this.#inDirectory(chat, "join_rooms", text, () => chat.findRooms(text));
   }
 
   async hasDirectory(chat: Chat): Promise<boolean> {
-    return this.people(chat, "zz").then(() => this.#hasDirectory, () => false);
+    return this.people(chat, "zz").then(() => this.#offers(chat, "search_people"), () => false);
   }
 
   async #withPrefix<Page>(prefix: boolean, search: (how: { prefix?: true }) => Promise<Page>): Promise<Page> {
     try {
       return await search(prefix ? { prefix } : {});
     } catch (error) {
-      if (!prefix || errorCode(error) !== "unsupported")
+      if (!prefix || (error as ParleyError).code !== "unsupported")
         throw error;
       this.#hasPrefixes = false;
       return search({});
     }
   }
 
-  async #inDirectory<Row>(text: string, find: () => Promise<Row[]>): Promise<Row[]> {
-    const hasWord = new RegExp(`[\\p{L}\\p{N}]{${minDirectoryLetters}}`, "u").test(text);
-    for (let attempt = 1; hasWord && this.#hasDirectory; ++attempt)
+  #offers(chat: Chat, right: Right): boolean {
+    return !this.#refused.has(right) && chat.can?.includes(right) !== false;
+  }
+
+  async #inDirectory<Row>(chat: Chat, right: Right, text: string, find: () => Promise<Row[]>): Promise<Row[]> {
+    const hasWord = directoryWord.test(text);
+    for (let attempt = 1; hasWord && this.#offers(chat, right); ++attempt)
       try {
         return await find();
       } catch (error) {
         const { code, retryAfterMs } = error as ParleyError;
         if (code === "forbidden")
-          this.#hasDirectory = false;
+          this.#refused.add(right);
         else if (code === "too_fast" && attempt < directoryAttempts)
           await new Promise(resolve => setTimeout(resolve, retryAfterMs));
         else

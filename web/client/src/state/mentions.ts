@@ -1,32 +1,51 @@
 // Finds the mentions in a text that is being written. The box has plain text, in which a mention is an @ and a name.
 
-import { fromParts, textParts, type Content, type TextPart } from "../client.js";
-import { prose } from "../message/markdown.js";
-import { parseParts, type Chosen, type Text } from "../message/mentions.js";
-import { isDerived } from "../people/names.js";
-import type { Keys } from "../state/keys.js";
-import type { People } from "../state/people.js";
-import type { Room } from "../state/room.js";
-import type { Session } from "../state/session.js";
+import { fromParts, textParts, type Content, type TextPart } from "../index.js";
+import { isDerived } from "./names.js";
+import type { People } from "./people.js";
+import type { Room } from "./room.js";
 
+/** The members whom the user has picked in a box, in order, with their places in `text`. */
+export interface Chosen {
+  text: string;
+  mentions: (TextPart & { at: number })[];
+}
+
+/** A mention as it would stand in the box. That of all members has no `user`. */
+export type Suggestion = TextPart;
+
+export interface MentionRules {
+  /** For texts with marks, whose code and links mention nobody. */
+  markup?: { withoutHidden(parts: TextPart[]): TextPart[]; prose(text: string): string };
+  /** Whether this device has no keys and gets none by itself. By default: the chat lacks `sealing`. */
+  cannotSeal?: () => boolean;
+}
+
+export const maxSuggestions = 6;
 const maxMentions = 32;
 
-export function memberNames({ conversation: { peer }, members }: Room): string[] {
+function memberNames({ conversation: { peer }, members }: Room): string[] {
   return peer ? [peer] : members.map(member => member.name);
 }
 
-/** Returns the parts of a message for the box. A derived name that an older client wrote gives way to the user's. */
-export function editableParts(message: Text, people: People): TextPart[] {
-  return textParts(message).map(({ text, user }) =>
-    ({ text: user && isDerived(text.slice(1)) ? `@${people.publicName(user)}` : text, user }));
+/** `filter` is in lower case. A derived name means nothing to people, so its letters find nobody. */
+export function suggestMentions(filter: string, room: Room, people: People): Suggestion[] {
+  const fits = (user: string) => [user, people.cachedName(user)]
+    .some(name => (isDerived(name) ? "" : name).toLowerCase().includes(filter));
+  const members = memberNames(room).filter(user => user !== room.chat.user && fits(user))
+    .sort((a, b) => Number(b.startsWith(filter)) - Number(a.startsWith(filter)) || a.localeCompare(b))
+    .slice(0, maxSuggestions).map(user => ({ text: `@${people.publicName(user)}`, user }));
+  return room.may("mention_all") && "all".startsWith(filter) ? [...members, { text: "@all" }] : members;
 }
 
-export function chosenIn(parts: TextPart[]): Chosen {
+/** Returns a message for the box. A derived name that an older client wrote gives way to the user's. */
+export function chosenIn(message: Pick<Content, "text" | "mention_spans">, people: People): Chosen {
   const result: Chosen = { text: "", mentions: [] };
-  for (const part of parts) {
-    if (part.user)
-      result.mentions.push({ ...part, at: result.text.length });
-    result.text += part.text;
+  for (const { text: written, user } of textParts(message)) {
+    const text = user && isDerived(written.slice(1)) ? `@${people.publicName(user)}` : written;
+    if (user)
+      result.mentions.push({ text, user, at: result.text.length });
+    result.text += text;
   }
   return result;
 }
@@ -68,7 +87,7 @@ function partsOf(text: string, chosen: TextPart[], members: string[], people: Pe
     parts.push({ text: text.slice(from, index) }, { text: written, user: found.user });
     from = index + length;
   }
-  return parseParts([...parts, { text: text.slice(from) }]).parts;
+  return [...parts, { text: text.slice(from) }];
 }
 
 /**
@@ -76,25 +95,27 @@ function partsOf(text: string, chosen: TextPart[], members: string[], people: Pe
  * also in a sealed room. A room may have been sealed while the page was offline, so a device with keys then takes only
  * the names of those who have written there.
  */
-function guessed(words: string[], { conversation, details }: Room, keys: Keys): string[] {
-  const cannotSeal = keys.present === false && keys.appSecrets === 0;
+function guessed(words: string[], { conversation, details }: Room, cannotSeal: boolean): string[] {
   if (!conversation.sealed && (details ?? cannotSeal))
     return words;
   const shown = conversation.views().flatMap(view => view.get());
   return words.filter(word => shown.some(message => message.sender === word));
 }
 
-export function mentionsIn(text: string, chosen: TextPart[], room: Room, { people, keys }: Session):
+export function mentionsIn(text: string, chosen: TextPart[], room: Room, people: People, rules: MentionRules):
   Pick<Content, "mentions" | "mention_spans" | "mention_all"> {
   const members = memberNames(room);
-  const parts = partsOf(text, chosen, members, people);
-  const rest = prose(parts.map(part => part.user ? " " : part.text).join(""));
+  const { markup, cannotSeal = () => !room.chat.sealing } = rules;
+  const written = partsOf(text, chosen, members, people);
+  const parts = markup?.withoutHidden(written) ?? written;
+  const unclaimed = parts.map(part => part.user ? " " : part.text).join("");
+  const rest = markup?.prose(unclaimed) ?? unclaimed;
   const others: string[] = rest.toLowerCase().match(/(?<=(?<![\w/])@)[\w.-]{0,63}\w/g) ?? [];
   const isComplete = members.length >= (room.details?.total ?? 1);
-  const users = [...parts.flatMap(({ user }) => user ?? []), ...isComplete ? [] : guessed(others, room, keys)];
+  const users = [...parts.flatMap(({ user }) => user ?? []), ...isComplete ? [] : guessed(others, room, cannotSeal())];
   return {
     mentions: [...new Set(users)].slice(0, maxMentions),
     mention_spans: fromParts(parts).mention_spans,
-    ...room.mayMentionAll && others.includes("all") && { mention_all: true },
+    ...room.may("mention_all") && others.includes("all") && { mention_all: true },
   };
 }

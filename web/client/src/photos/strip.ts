@@ -1,7 +1,7 @@
 // Removes what a photo tells besides its picture: position, time, camera and comments. The picture is not encoded
 // again, and keeps its orientation and its colour profile.
 
-import { pageError } from "../texts/index.js";
+import type { NamedBlob } from "../files/upload.js";
 import { textAt, type Bytes } from "./bytes.js";
 import { stripGif, stripJpeg, stripPng, stripWebp } from "./formats.js";
 import { stripHeif } from "./heif.js";
@@ -16,7 +16,7 @@ const formats: [start: RegExp, strip: (bytes: Bytes) => Bytes[]][] = [
 ];
 
 /** Returns other files as they are. Rejects a damaged photo, in which a position might remain. */
-export async function withoutMetadata(file: File): Promise<File> {
+export async function withoutMetadata(file: NamedBlob): Promise<NamedBlob> {
   const start = textAt(new Uint8Array(await file.slice(0, 32).arrayBuffer()), 0, 32);
   const [, strip] = formats.find(([pattern]) => pattern.test(start)) ?? [];
   if (!strip)
@@ -24,8 +24,8 @@ export async function withoutMetadata(file: File): Promise<File> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   try {
     // Firefox fails to decode a JPEG from a file of several parts.
-    return new File([await new Blob(strip(bytes)).arrayBuffer()], file.name, { type: file.type });
+    return new File([await new Blob(strip(bytes)).arrayBuffer()], file.name ?? "", { type: file.type });
   } catch {
-    throw pageError("damaged_photo");
+    throw Object.assign(new Error("the metadata of a damaged photo cannot be removed"), { code: "damaged_photo" });
   }
 }

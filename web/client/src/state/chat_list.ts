@@ -1,18 +1,18 @@
-import { LiveList, type Chat, type Conversation } from "../client.js";
-import { redraw } from "./redraw.js";
+import type { Chat, Conversation } from "../index.js";
+import { LiveList } from "../list.js";
+import { Observable, type Stop } from "./observable.js";
 
 const maxPageRows = 256;
 
 /** The user's shown and hidden conversations. */
-export class ChatList {
+export class ChatList extends Observable {
   readonly #shown: LiveList;
   readonly #hidden: LiveList;
 
   constructor(chat: Chat) {
+    super();
     this.#shown = new LiveList(chat, { with: ["people"] });
     this.#hidden = new LiveList(chat, { with: ["people"], which: "hidden" });
-    this.#shown.subscribe(redraw);
-    this.#hidden.subscribe(redraw);
   }
 
   get loaded(): boolean {
@@ -41,5 +41,9 @@ export class ChatList {
     do
       await this.loadMore(maxPageRows);
     while (this.hasMore);
+  }
+
+  protected override start(): Stop[] {
+    return [this.#shown, this.#hidden].map(list => list.subscribe(this.changed));
   }
 }

@@ -1,7 +1,6 @@
-import { Database, resultOf } from "../client.js";
+import { Database, resultOf } from "../store/database.js";
 import { inBackground } from "./background.js";
-import { redraw } from "./redraw.js";
-import { storage } from "./storage.js";
+import { Observable } from "./observable.js";
 
 const table = "drafts";
 
@@ -10,19 +9,17 @@ type Row = [conversation: string, text: string];
 /**
  * A user's unsent texts, by conversation. They have a database of their own, which can be deleted from the disk:
  * localStorage keeps removed values in its log. They stay in memory on a shared computer, and if the database fails.
+ * Only `load` reports a change, so that a list is not drawn again for each key.
  */
-export class Drafts {
+export class Drafts extends Observable {
   readonly #database: Database | undefined;
   readonly #unsaved = new Map<string, string>();
   #saved = new Map<string, string>();
 
   constructor(user: string, persistent: boolean) {
-    if (!persistent)
-      return;
-    this.#database = new Database(`parley-drafts ${user}`, [table], true);
-    for (const [id, text] of storage.takeAll(`draft ${user} `)) // Release 0.2 kept them there.
-      this.set(id, text);
-    void this.load();
+    super();
+    if (persistent)
+      this.#database = new Database(`parley-drafts ${user}`, [table], true);
   }
 
   get(id: string): string {
@@ -53,11 +50,12 @@ export class Drafts {
     const rows = await this.#database?.run([table], "readonly", read).catch(() => undefined);
     if (rows && (rows.length > 0 || this.#saved.size > 0)) {
       this.#saved = new Map(rows);
-      redraw();
+      this.changed();
     }
   }
 
   delete(): void {
+    [this.#saved, this.#unsaved].forEach(texts => texts.clear());
     if (this.#database)
       inBackground(this.#database.delete());
   }

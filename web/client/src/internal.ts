@@ -1,0 +1,21 @@
+// The entry `parley-chat/internal`: the state that the hooks and the element share. It is not for apps.
+
+export { isPicture, paint, toHex } from "./photos/describe.js";
+export { prepareInPage } from "./photos/prepare.js";
+export { Activity } from "./state/activity.js";
+export { ifRetryable, inBackground, throttle } from "./state/background.js";
+export { stateOf, type ChatState } from "./state/chat_state.js";
+export { Composer } from "./state/composer.js";
+export { draftKey, type Task } from "./state/draft.js";
+export { fromTime, nextExpiry, unexpired } from "./state/expiry.js";
+export { Loaded } from "./state/loaded.js";
+export { loginAt, openChat } from "./state/login.js";
+export { maxSuggestions, type Suggestion } from "./state/mentions.js";
+export { isSearchable, MessageSearch, typingPauseMs } from "./state/message_search.js";
+export { deletedName, handleOf, inPlainOrder, isDerived } from "./state/names.js";
+export { limitsAt, type NodeLimits } from "./state/node_limits.js";
+export type { Observable } from "./state/observable.js";
+export type { Permission, Right } from "./state/permissions.js";
+export { rankOf, Room } from "./state/room.js";
+export { followedThreads, OpenThread } from "./state/threads.js";
+export type { PrepareFile, Staged, Upload } from "./state/uploads.js";

@@ -1,0 +1,240 @@
+import type { Chat, Conversation, Member, MembersPage, Message, ParleyError, Role, RoomInfo, View } from "../index.js";
+import { isMuted } from "../list.js";
+import { every, ifRetryable, inBackground, onNewHead, throttle } from "./background.js";
+import { Observable, type Stop } from "./observable.js";
+import { isDirectPermission, usualRank, type Permission } from "./permissions.js";
+
+type Rules = Required<Pick<MembersPage,
+  "quiet" | "access" | "keep" | "inviters" | "slow" | "newcomers" | "history" | "members_mention_all">>;
+
+const mutedPollMs = 15_000;
+const barredPollMs = 60_000;
+const ownViewMessages = 200;
+const ranks: Role[] = ["member", "admin", "owner"];
+
+export function rankOf(member: Member | undefined): number {
+  return member ? ranks.indexOf(member.role) : 0;
+}
+
+function unlessForbidden(error: ParleyError): undefined {
+  if (error.code !== "forbidden")
+    throw error;
+}
+
+/** The members and rules of the room that is open. Stays empty for a direct chat. */
+export class Room extends Observable {
+  /** A user who may not list the members has none. */
+  details: MembersPage | undefined;
+  announcement = "";
+  me: Member | undefined;
+  members: Member[] = [];
+  asking: Member[] = [];
+  banned: Member[] = [];
+  invited: Member[] = [];
+  /** Oldest first. */
+  pins: Message[] = [];
+  /** The seconds after which the user's new messages disappear, also in a direct chat; 0 if they stay. */
+  disappearing = 0;
+  threadsApart = false;
+  /** Rises with each load. */
+  version = 0;
+  /** The failure of the last load. */
+  error: unknown;
+  #wantsAll = false;
+  #isFollowed = false;
+  /** The user was muted at the last load. */
+  #wasMuted = false;
+  #lastEvent = 0;
+  #loads = 0;
+  #pinLoads = 0;
+
+  /** It follows the events in the screen's `view`, or else in one of its own. */
+  constructor(readonly chat: Chat, readonly conversation: Conversation, private readonly view?: View) {
+    super();
+  }
+
+  get isAdmin(): boolean {
+    return rankOf(this.me) > 0 && !this.conversation.info?.last_seq;
+  }
+
+  get isOwner(): boolean {
+    return this.me?.role === "owner";
+  }
+
+  /** Whether the user may do that here now. Until a node has reported that, and with older nodes, the role decides. */
+  may(permission: Permission): boolean {
+    const { details, conversation: { can, peer, info } } = this;
+    if (peer && !can?.[0]) // The user's next message begins the chat, or opens it again.
+      return isDirectPermission(permission) && (!!info || (this.chat.can?.includes("begin_chats") ?? true));
+    if (permission === "recall_own" && info?.last_seq)
+      return true;
+    if (can)
+      return can.includes(permission);
+    if (permission === "invite")
+      return !!details && rankOf(this.me) >= ranks.indexOf(details.inviters) && !isMuted(this.me) && !this.isQuiet;
+    return (permission === "mention_all" && !!details?.members_mention_all)
+      || (!info?.last_seq && rankOf(this.me) >= usualRank(permission));
+  }
+
+  get mayInvite(): boolean {
+    return this.may("invite");
+  }
+
+  get isQuiet(): boolean {
+    const { details } = this;
+    return !!details?.quiet && !(details.permissions?.includes("write_in_quiet") ?? this.isAdmin);
+  }
+
+  get isOffered(): boolean {
+    return this.details?.offered_to === this.chat.user;
+  }
+
+  /**
+   * The room has no owner, no backend manages it, and nobody outranks the user. A large room needs all its members
+   * loaded for that.
+   */
+  get isVacant(): boolean {
+    return this.members.length === this.details?.total && !this.details.managed && !this.isOwner
+      && this.members.every(member => rankOf(member) <= rankOf(this.me));
+  }
+
+  async load(): Promise<void> {
+    const load = ++this.#loads;
+    const details = await this.#page({ limit: 256, with: ["people"] }).catch(unlessForbidden);
+    const { announcement = "", can } = details ? { ...details, can: details.permissions }
+      : await this.chat.request<RoomInfo>("get_room", { room: this.conversation.id });
+    const members = details?.next && this.#wantsAll ? await this.conversation.members("members", { with: ["people"] })
+      : details?.members ?? [];
+    const me = details && (members.find(member => member.name === this.chat.user) ?? await this.#loadOwnRow());
+    const seesLog = can?.includes("see_log") ?? rankOf(me) > 0;
+    if (can?.join() !== this.conversation.can?.join()) // No push tells of the end of a mute.
+      await this.conversation.loadMembers();
+    const asking = seesLog ? await this.conversation.members("asking") : [];
+    const banned = seesLog ? await this.conversation.members("banned") : [];
+    const invited = await this.conversation.members("invited").catch(() => []); // A dissolved room refuses this.
+    if (load !== this.#loads)
+      return;
+    Object.assign(this, { details, announcement, members, me, asking, banned, invited, version: load, error: undefined });
+    this.#wasMuted = isMuted(me) || (this.#wasMuted && !!me?.muted_until && !this.may("write")); // Clocks differ.
+    this.disappearing = details?.disappearing ?? 0;
+    this.changed();
+    await this.loadPins();
+  }
+
+  async loadPins(): Promise<void> {
+    const load = ++this.#pinLoads;
+    const pins = this.conversation.info?.kind === "live" ? [] : await this.conversation.pins();
+    if (load === this.#pinLoads)
+      this.pins = pins;
+    this.changed();
+  }
+
+  /** The node does not tell a member of a mute, so the composer asks when the user begins to write. */
+  async checkMute(): Promise<void> {
+    if (this.me && isMuted(await this.#loadOwnRow()))
+      await this.load();
+  }
+
+  async loadDisappearing(): Promise<void> {
+    this.disappearing = await this.conversation.disappearing();
+    this.version ||= 1;
+    this.error = undefined;
+    this.changed();
+  }
+
+  /** Shows the new rule at once, and the old one again if the node refuses. */
+  async change(rule: { [Name in keyof Rules]: Pick<Rules, Name> }[keyof Rules]): Promise<void> {
+    const before = this.details;
+    this.details = before && { ...before, ...rule };
+    try {
+      await this.conversation.changeRoom(rule);
+    } catch (error) {
+      this.details = before;
+      throw error;
+    }
+  }
+
+  /** A large room loads its first page only, until somebody searches the members. */
+  async loadAllMembers(): Promise<void> {
+    if (this.#wantsAll || !this.details?.next)
+      return;
+    this.#wantsAll = true;
+    await this.load();
+  }
+
+  /**
+   * Each event in the timeline or in the log reloads the members and rules. No push reports the end of a mute or of
+   * the peer's block, so a user who cannot write keeps asking. A recall unpins a message without an event.
+   */
+  protected override start(): Stop[] {
+    const { chat, conversation } = this;
+    const view = this.view ?? conversation.view({ last: 1, with: ["people"] });
+    this.#isFollowed = true;
+    this.#loadSoon();
+    return [
+      view.subscribe(() => this.#lookAt(view)),
+      conversation.on("change", () => this.#lookAt(view)),
+      onNewHead(conversation, () => this.#onNewRecord()),
+      conversation.on("members", this.#loadSoon),
+      conversation.on("can", this.changed),
+      chat.on("can", this.changed),
+      chat.on("state", this.#loadSoon),
+      chat.on("reset", () => this.#lastEvent = 0),
+      chat.on("logged", entry => entry.conversation === conversation.id && this.#loadSoon()),
+      chat.on("refused", entry => entry.refused?.code === "muted" && this.#loadSoon()),
+      chat.on("contact", ({ name }) => name === conversation.peer && void conversation.loadMembers()),
+      every(mutedPollMs, () => this.#wasMuted && this.#loadSoon()),
+      every(barredPollMs, () => !this.me && !this.may("write") && void conversation.loadMembers()),
+      () => this.#isFollowed = false,
+      () => this.view ?? conversation.leave(view),
+    ];
+  }
+
+  readonly #loadSoon: () => void = throttle(100, () => {
+    const { peer, info } = this.conversation;
+    if (this.#isFollowed && this.chat.state.name === "online" && (!peer || info))
+      (peer ? this.loadDisappearing() : this.load()).catch((error: unknown) => {
+        this.error = error;
+        ifRetryable(error, this.#loadSoon);
+        this.changed();
+      });
+  });
+
+  readonly #loadPinsSoon = throttle(100, () => inBackground(this.loadPins()));
+
+  #onNewRecord(): void {
+    const { conversation } = this;
+    if (this.#wasMuted || !this.version)
+      this.#loadSoon();
+    if (conversation.peer && !this.may("write"))
+      void conversation.loadMembers();
+    if (this.pins.length > 0 && conversation.last?.type !== "message")
+      this.#loadPinsSoon();
+  }
+
+  #lookAt(view: View): void {
+    const { last, threadsApart } = this.conversation;
+    const messages = view.get();
+    for (const item of [...messages, last]) // A view that is not at the end lacks new events.
+      if (item?.type === "event" && item.seq > this.#lastEvent) {
+        this.#lastEvent = item.seq;
+        this.#loadSoon();
+      } else if (item?.type === "tombstone" && this.pins.some(pin => pin.seq === item.seq)) {
+        this.#loadPinsSoon();
+      }
+    if (threadsApart !== this.threadsApart)
+      Object.assign(this, { threadsApart }).changed();
+    if (!this.view && messages.length > ownViewMessages)
+      view.narrow(messages[ownViewMessages / 2]!.seq);
+  }
+
+  /** Pages are ordered by user id, so the page after the preceding id begins with this user. */
+  async #loadOwnRow(): Promise<Member | undefined> {
+    const page = (BigInt(`0x${this.chat.userId}`) - 1n).toString(16).padStart(32, "0");
+    return (await this.#page({ page, limit: 1 })).members.find(member => member.name === this.chat.user);
+  }
+
+  #page(fields: { limit: number; page?: string; with?: ["people"] }): Promise<MembersPage> {
+    return this.chat.request<MembersPage>("members", { room: this.conversation.id, ...fields });
+  }
+}
