@@ -3,7 +3,7 @@
 export { isPicture, paint, toHex } from "./photos/describe.js";
 export { prepareInPage } from "./photos/prepare.js";
 export { Activity } from "./state/activity.js";
-export { ifRetryable, inBackground, throttle } from "./state/background.js";
+export { inBackground, throttle } from "./state/background.js";
 export { stateOf, type ChatState } from "./state/chat_state.js";
 export { Composer } from "./state/composer.js";
 export { draftKey, type Task } from "./state/draft.js";

@@ -15,6 +15,7 @@ import { chooseFiles } from "../ui/file_chooser.js";
 import { IconButton } from "../ui/icon.js";
 import { isComposing, isTouchScreen } from "../ui/keyboard.js";
 import { attempt, toast } from "../ui/overlays.js";
+import { Replaceable } from "../ui/replaceable.js";
 import { useSurface } from "../ui/surface.js";
 import { useCompletion } from "./completion.js";
 import { DropZone, StagedFiles, UploadList } from "./files.js";
@@ -71,7 +72,7 @@ function Box({ composer, room, thread, editLast, sent }: Props & { composer: Com
   const completion = useCompletion(composer, insert);
 
   const send = () => {
-    if (!canSend)
+    if (!composer.canSend) // An app may have inserted text since this render.
       return;
     attempt(composer.send());
     if (!editing || editing.waiting)
@@ -125,6 +126,10 @@ function Box({ composer, room, thread, editLast, sent }: Props & { composer: Com
     setRecording(false);
   };
 
+  const forApp = () => ({
+    conversation, thread, text, canSend, send, insert: (piece: string) => insert(piece),
+    attach: mayAttach ? stage : undefined,
+  });
   const hint = files.length > 0 ? "caption" : thread ? "replyInThread"
     : conversation.sealed ? "encryptedMessage" : "message";
   return (
@@ -143,16 +148,18 @@ function Box({ composer, room, thread, editLast, sent }: Props & { composer: Com
               onInput={({ currentTarget: box }) => composer.setText(box.value, box.selectionEnd)}
               onKeyDown={onKeyDown} onPaste={onPaste} />
           </div>
-          {!editing && files.length === 0 && session.takesAdditions(conversation)
-            && <MoreButton conversation={conversation} text={composer.message} contentOf={composer.contentOf}
-              done={() => { composer.clear(); sent(); }} />}
-          <IconButton icon="smile" label={t("emoji")} onClick={pickEmoji} />
-          {mayAttach && <IconButton icon="attach" label={t("attach")}
-            onClick={() => chooseFiles({ multiple: true }, stage)} />}
-          {!hasContent && !editing && mayAttach && canRecord()
-            ? <IconButton key="record" icon="mic" label={t("record")} onClick={() => setRecording(true)} />
-            : <IconButton key="send" icon="send" label={t(editing ? "save" : "send")} disabled={!canSend}
-              onClick={send} />}
+          <Replaceable part="composerButtons" data={forApp}>
+            {!editing && files.length === 0 && session.takesAdditions(conversation)
+              && <MoreButton conversation={conversation} text={composer.message} contentOf={composer.contentOf}
+                done={() => { composer.clear(); sent(); }} />}
+            <IconButton icon="smile" label={t("emoji")} onClick={pickEmoji} />
+            {mayAttach && <IconButton icon="attach" label={t("attach")}
+              onClick={() => chooseFiles({ multiple: true }, stage)} />}
+            {!hasContent && !editing && mayAttach && canRecord()
+              ? <IconButton key="record" icon="mic" label={t("record")} onClick={() => setRecording(true)} />
+              : <IconButton key="send" icon="send" label={t(editing ? "save" : "send")} disabled={!canSend}
+                onClick={send} />}
+          </Replaceable>
         </>}
       </div>
       {composer.mayAlsoInRoom && <Checkbox label={t("alsoInRoom")} checked={draft.alsoInRoom}

@@ -9,6 +9,7 @@ import { t } from "../texts/index.js";
 import { Button } from "../ui/controls.js";
 import { useStore } from "../ui/hooks.js";
 import { attempt } from "../ui/overlays.js";
+import { Replaceable } from "../ui/replaceable.js";
 
 /** Messages that grow, at the end of the timeline. No live region has them: the stored message is announced, once. */
 export function GrowingRows({ conversation, writable }: { conversation: Conversation; writable: boolean }) {
@@ -22,9 +23,14 @@ export function GrowingRows({ conversation, writable }: { conversation: Conversa
   return <>{shown.map(({ key, sender, text, stoppable }, at) => (
     <li key={key} class={`message growing${sender === chat.user ? " own" : ""}`}
       aria-label={t("typing", 1, people.nameOf(sender))}>
-      {sender !== chat.user && !conversation.peer && <Author user={sender} />}
-      <div class="bubble-line"><div class="bubble"><RichText text={text} tabIndex={-1} whole /></div></div>
-      {stoppable && writable && <Button label={t("stopGrowing")} action={() => stop(shown[at]!)} />}
+      <Replaceable part="growingMessage" data={() => ({
+        conversation, user: sender, author: people.nameOf(sender), text,
+        stop: stoppable && writable ? () => stop(shown[at]!) : undefined,
+      })}>
+        {sender !== chat.user && !conversation.peer && <Author user={sender} />}
+        <div class="bubble-line"><div class="bubble"><RichText text={text} tabIndex={-1} whole /></div></div>
+        {stoppable && writable && <Button label={t("stopGrowing")} action={() => stop(shown[at]!)} />}
+      </Replaceable>
     </li>
   ))}</>;
 }

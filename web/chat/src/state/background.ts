@@ -1,1 +1,1 @@
-export { ifRetryable, inBackground, throttle } from "../../../client/src/internal.js";
+export { inBackground, throttle } from "../../../client/src/internal.js";

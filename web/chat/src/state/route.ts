@@ -2,7 +2,7 @@
 
 import type { Chat, Conversation } from "../client.js";
 import { deletedName } from "../people/names.js";
-import { activeSurface, useSurface } from "../ui/surface.js";
+import { activeSurface, appTakes, useSurface } from "../ui/surface.js";
 
 export interface Route {
   screen?: string;
@@ -52,5 +52,6 @@ export function openChat(conversation: Conversation, seq = 0): void {
 }
 
 export function openThread(conversation: Conversation, root: number): void {
-  navigate(`${chatPath(conversation)}/thread/${root}`);
+  if (!appTakes({ type: "thread", conversation, root }))
+    navigate(`${chatPath(conversation)}/thread/${root}`);
 }

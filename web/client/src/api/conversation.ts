@@ -17,8 +17,8 @@ import {
 import { marked, notEncrypted, plainField } from "../wire/protection.js";
 import type {
   Ban, Content, ConversationInfo, Data, Extras, FoundPage, Happened, Invitation, ListRow, Member, Message,
-  MessageFilter, Notify, OneOf, Reactor, Readers, Reason, Receipt, Requests, Role, RoomLink, Said, Scheduled, Signal,
-  Stored, Tally, Thread, Unknown,
+  MessageFilter, Notify, OneOf, Reactor, Readers, Reason, Receipt, Requests, Revision, Role, RoomLink, Said, Scheduled,
+  Signal, Stored, Tally, Thread, Unknown,
 } from "../wire/types.js";
 import { takeOver, uploadAll, type Attachment, type Progress } from "./attachments.js";
 import type { ChatServices } from "./contract.js";
@@ -37,6 +37,8 @@ interface ConversationEvents {
   change: Conversation;
   /** Members, roles or permissions may have changed, and perhaps no message of a view shows that. */
   members: undefined;
+  /** A message was edited, recalled or reacted to, also one that is in no view. */
+  revision: Revision;
 }
 
 /** The chat that owns a conversation, and reports its changes. */
@@ -511,6 +513,8 @@ export class Conversation extends Emitter<ConversationEvents> {
         this.live.delete(this.live.keys().next().value!);
       this.changed();
     }
+    if (message.type === "revision")
+      this.emit("revision", message);
   }
 
   /** @internal */
