@@ -1,20 +1,34 @@
-// The entry `parley-chat/react-ui`: the element <parley-chat> as React components. They need a <ChatProvider>.
+// The entry `parley-chat/react-ui`: the elements as React components. They need a <ChatProvider>.
 
 import {
-  createElement, useEffect, useMemo, useState, type ComponentType, type CSSProperties, type ReactElement,
-  type ReactNode,
+  createElement, useEffect, useState, type ComponentType, type CSSProperties, type ReactElement, type ReactNode,
 } from "react";
-import { createPortal } from "react-dom";
 
 import type { Conversation, Said } from "../../client/src/index.js";
 import { useChat } from "../../client/src/react.js";
-import type { DrawMessage, ParleyChatElement, SealingSecret } from "./element.js";
+import type { Action, AppTexts, MenuEntry, PartData, SealingSecret } from "./element.js";
+import { useBoxes } from "./embed/react_boxes.js";
+
+export type { Action, AppTexts, MenuEntry, PartData };
+
+/** `children` is the chat's own form of the part. Return it to change nothing, or put it inside your own. */
+export type PartProps<Part extends keyof PartData> = PartData[Part] & { children: ReactElement };
+
+export type PartComponents = { [Part in keyof PartData]?: ComponentType<PartProps<Part>> };
 
 interface CommonProps {
   className?: string;
-  style?: CSSProperties;
+  style?: CSSProperties | (CSSProperties & Record<`--${string}`, string | undefined>);
   /** By default it follows the page's `color-scheme`. */
   theme?: "light" | "dark";
+  /** A language tag. By default it is the page's. */
+  lang?: string;
+  /** By language, the app's own texts. */
+  texts?: AppTexts;
+  /** By part, the components that replace it. */
+  parts?: PartComponents;
+  /** The user has begun an action. `event.preventDefault()` takes it over. */
+  onAction?: (action: Action, event: Event) => void;
   /** The user has chosen another conversation. */
   onOpen?: (conversation: Conversation) => void;
   /** Sets up keys for sealed conversations without a dialog. The chat needs the option `sealing`. */
@@ -37,47 +51,70 @@ export interface ChatListProps extends CommonProps {
   selected?: Conversation | string;
 }
 
+export interface ChatBubbleProps extends ChatViewProps {
+  /** Opens or closes the window when it changes. The user can do both, too. */
+  open?: boolean;
+  onToggle?: (open: boolean) => void;
+  /** Stands on the launcher. */
+  label?: string;
+  /** Replaces the launcher's icon. */
+  icon?: ReactNode;
+  /** By default the launcher is at the end of the line: on the right, in most languages. */
+  side?: "start" | "end";
+}
+
 export function ChatView(props: ChatViewProps): ReactElement {
-  return useElement(props);
+  return useElement("parley-chat", props);
 }
 
 export function ChatList({ selected, ...rest }: ChatListProps): ReactElement {
-  return useElement({ ...rest, conversation: selected }, "list");
+  return useElement("parley-chat", { ...rest, conversation: selected }, "list");
 }
 
-function useEvent<Detail>(element: HTMLElement | null, name: string, handler?: (detail: Detail) => void): void {
+export function ChatBubble(props: ChatBubbleProps): ReactElement {
+  return useElement("parley-bubble", props);
+}
+
+function useEvent<Detail>(element: Element | null, name: string, handler: (detail: Detail, event: Event) => void) {
   useEffect(() => {
-    const listener = (event: Event) => handler?.((event as CustomEvent<Detail>).detail);
+    const listener = (event: Event) => handler((event as CustomEvent<Detail>).detail, event);
     element?.addEventListener(name, listener);
     return () => element?.removeEventListener(name, listener);
   }, [element, handler]);
 }
 
-function useElement(props: ChatViewProps, layout?: string) {
-  const { conversation, kinds = {}, actions, onOpen, sealingSecret, onError, className, ...rest } = props;
-  const chat = useChat();
-  const [element, ref] = useState<ParleyChatElement | null>(null);
-  const [boxes, setBoxes] = useState<[HTMLElement, Said][]>([]);
-  const drawers = useMemo(() => {
-    const draw: DrawMessage = (message, box) => {
-      setBoxes(before => [...before, [box, message]]);
-      return () => setBoxes(before => before.filter(([other]) => other !== box));
-    };
-    return Object.fromEntries(Object.keys(kinds).map(kind => [kind, draw]));
-  }, [Object.keys(kinds).join()]);
+function useProperty(element: Element | null, name: string, value: unknown, version = value): void {
+  useEffect(() => void (element && Reflect.set(element, name, value)), [element, version]);
+}
 
-  useEffect(() => void import("./element.js"), []); // A server has no custom elements.
-  useEffect(() => void (element && Object.assign(element, { chat, kinds: drawers })), [element, chat, drawers]);
-  useEffect(() => void (element && Object.assign(element, { sealingSecret })), [element, sealingSecret]);
-  useEvent(element, "parley-open", onOpen);
-  useEvent(element, "parley-error", onError);
+function useElement(tag: string, props: ChatBubbleProps, layout?: string) {
+  const {
+    conversation, kinds, parts, texts, lang, actions, icon, open, sealingSecret, className,
+    onOpen, onError, onAction, onToggle, ...rest
+  } = props;
+  const [element, ref] = useState<Element | null>(null);
+  const [drawKinds, kindPortals] = useBoxes(kinds, message => ({ message }));
+  const [drawParts, partPortals] = useBoxes(parts);
+
+  useEffect(() => void import("./element.js"), []); // The page's first script stays small.
+  useEffect(() => lang ? element?.setAttribute("lang", lang) : element?.removeAttribute("lang"), [element, lang]);
+  useEffect(() => void element?.toggleAttribute("open", !!open), [element, open]);
+  useProperty(element, "chat", useChat());
+  useProperty(element, "kinds", drawKinds);
+  useProperty(element, "parts", drawParts);
+  useProperty(element, "sealingSecret", sealingSecret);
+  // Texts that are written in place are a new object in each render, and must not be loaded again for that.
+  useProperty(element, "texts", texts,
+    JSON.stringify(texts, (_, value: unknown) => typeof value === "function" ? String(value) : value));
+  useEvent(element, "parley-open", (chosen: Conversation) => onOpen?.(chosen));
+  useEvent(element, "parley-error", error => onError?.(error));
+  useEvent(element, "parley-toggle", (isOpen: boolean) => onToggle?.(isOpen));
+  useEvent(element, "parley-action", (action: Action, event) => onAction?.(action, event));
 
   const target = typeof conversation !== "object" ? conversation
     : conversation.peer && !conversation.info ? `@${conversation.peer}` : conversation.id;
-  return createElement("parley-chat", { ...rest, ref, layout, conversation: target, class: className },
+  return createElement(tag, { ...rest, ref, layout, conversation: target, class: className },
     actions && createElement("div", { slot: "actions" }, actions),
-    boxes.map(([box, message]) => {
-      const component = kinds[message.kind!];
-      return component && createPortal(createElement(component, { message }), box, box.slot);
-    }));
+    icon && createElement("span", { slot: "icon", style: { display: "flex" } }, icon),
+    kindPortals, partPortals);
 }

@@ -10,14 +10,16 @@ import { describePresence, opensCard } from "../people/card.js";
 import { deletedName, handleOf } from "../people/names.js";
 import { maySeal } from "../sealed/hooks.js";
 import type { Room } from "../state/room.js";
+import { useRoomData } from "../state/room_data.js";
 import { navigate } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { duration, secondsOptions } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Icon, IconButton } from "../ui/icon.js";
-import { openChoice, openMenu, pointOf, type Point } from "../ui/menu.js";
+import { below, openChoice, openMenu, pointOf, type Point } from "../ui/menu.js";
 import { attempt } from "../ui/overlays.js";
-import { useSurface } from "../ui/surface.js";
+import { Replaceable } from "../ui/replaceable.js";
+import { appTakes, useSurface } from "../ui/surface.js";
 import { PinBar } from "./pins.js";
 
 /** The panels that can be open beside the messages. */
@@ -31,7 +33,7 @@ export function Header({ room, writable, panel, toggle }:
   { room: Room; writable: boolean; panel: Panel | undefined; toggle: (panel: Panel) => void }) {
   const session = useSession();
   const parts = useParts();
-  const { host, layout } = useSurface();
+  const { host, layout, parts: replaced } = useSurface();
   const { conversation, details, announcement, disappearing } = room;
   const { peer, info, sealed } = conversation;
   const name = peer !== deletedName && peer;
@@ -42,39 +44,50 @@ export function Header({ room, writable, panel, toggle }:
     ...peer ? [handleOf(peer), describePresence(session.people.presence.get(peer))]
       : [isMember && details && t("memberCount", details.total), isLive && t("liveRoom")],
     disappearing > 0 && t("disappearAfter", duration(disappearing)),
-  ];
-  const openDetails = () => openPart(parts.room(), ({ RoomDetails }) => <RoomDetails room={room} />);
+  ].filter(Boolean);
+  const openDetails = () => appTakes({ type: "details", conversation })
+    || openPart(parts.room(), ({ RoomDetails }) => <RoomDetails room={room} />);
   const chooseTimer = (at: Point) => openChoice(at, t(peer ? "disappearingOwn" : "disappearingAll"),
     secondsOptions("off", [hour, day, 7 * day, 30 * day], room.disappearing), room.disappearing,
     seconds => attempt(conversation.setDisappearing(seconds).then(() => room.loadDisappearing())));
   const openOptions = (at: Point) => openMenu(at, () => [
     isStored(conversation) && ["thread", t("threads"), () => toggle("threads")],
-    isStored(conversation) && session.takesAdditions(conversation)
-      && ["file", t("picturesAndFiles"), () => toggle("files")],
-    isStored(conversation) && writable && (Boolean(peer) || room.isAdmin)
+    isStored(conversation) && session.hasAdditions && ["file", t("picturesAndFiles"), () => toggle("files")],
+    isStored(conversation) && writable && room.may("set_timer")
       && ["timer", t("disappearing"), () => chooseTimer(at)],
     writable && maySeal(room) && panel !== "encryption" && ["lock", t("encryptChat"), () => toggle("encryption")],
     ...chatItems(at, session, conversation),
-  ]);
+  ], { conversation });
+  const title = session.titleOf(conversation);
+  const toggleSearch = session.canSearch(conversation) ? () => toggle("search") : undefined;
+  const data = useRoomData(conversation, "header");
+  const fields = () => ({
+    conversation, title, subtitle: facts.join(" · "), data, toggleSearch,
+    openDetails: isMember ? openDetails : undefined, openMenu: (anchor: Element) => openOptions(below(anchor)),
+  });
+  const lock = sealed && <IconButton icon="lock" label={t("encrypted")} aria-expanded={panel === "encryption"}
+    onClick={() => toggle("encryption")} />;
   return <>
     <header class="bar">
       {layout === "both" && <IconButton icon="back" label={t("back")} onClick={() => navigate("")} />}
-      <div class="who">
-        <ChatAvatar conversation={conversation} />
-        <div class="lines">
-          <h2>{session.titleOf(conversation)}</h2>
-          <small><bdi>{facts.filter(Boolean).join(" · ")}</bdi></small>
+      <Replaceable part="header" data={fields}>
+        <div class="who">
+          <ChatAvatar conversation={conversation} />
+          <div class="lines">
+            <h2><bdi>{title}</bdi></h2>
+            <small>{facts.map((fact, at) => <>{at > 0 && " · "}<bdi>{fact}</bdi></>)}</small>
+          </div>
+          {name && <button aria-label={t("profileOf", title)} onClick={opensCard(name)} />}
         </div>
-        {name && <button aria-label={t("profileOf", session.titleOf(conversation))} onClick={opensCard(name)} />}
-      </div>
-      {host && <slot name="actions" />}
-      {session.canSearch(conversation) && <IconButton icon="search" label={t("search")}
-        aria-expanded={panel === "search"} onClick={() => toggle("search")} />}
-      {sealed && <IconButton icon="lock" label={t("encrypted")} aria-expanded={panel === "encryption"}
-        onClick={() => toggle("encryption")} />}
-      {isMember && <IconButton icon="info" label={t("roomDetails")} badge={room.asking.length + Number(room.isOffered)}
-        onClick={openDetails} />}
-      <IconButton icon="more" label={t("chatOptions")} onClick={event => openOptions(pointOf(event))} />
+        {host && !replaced.header && <slot name="actions" />}
+        {toggleSearch
+          && <IconButton icon="search" label={t("search")} aria-expanded={panel === "search"} onClick={toggleSearch} />}
+        {!replaced.header && lock}
+        {isMember && <IconButton icon="info" label={t("roomDetails")}
+          badge={room.asking.length + Number(room.isOffered)} onClick={openDetails} />}
+        <IconButton icon="more" label={t("chatOptions")} onClick={event => openOptions(pointOf(event))} />
+      </Replaceable>
+      {replaced.header && <>{lock}<slot name="actions" /></>}
     </header>
     {isMember && announcement && <button class="announcement" onClick={openDetails}>
       <Icon name="announce" label={t("announcement")} /><span dir="auto">{announcement}</span>

@@ -72,6 +72,7 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
           {sealed && (!readOnly || locked) && <EncryptionNotice conversation={conversation} encryption={encryption} />}
           {conversation.info && session.takesAdditions(conversation) && <ScheduledLink conversation={conversation} />}
           {readOnly && <p class="read-only" role="status">{t(readOnly)}</p>}
+          {writable && !room.may("write") && !tasks.task && <p class="read-only" role="status">{t("mayNotWrite")}</p>}
           {writable && <Composer room={room} {...tasks} sent={() => setSends(sends + 1)} />}
         </div>
         {thread ? <ThreadPanel key={thread} room={room} root={thread} writable={writable}

@@ -33,12 +33,13 @@ interface Options {
 
 /** Returns a row for each message. Together they are one stop for the Tab key. */
 export function useRows({ room, messages, firstUnread, marked, inThread, begin }: Options): VNode[] {
-  const { chat, people } = useSession();
+  const { chat, people, keys } = useSession();
   const { version } = useSurface();
   const [focusedKey, setFocusedKey] = useState("");
   const focused = messages.find(item => item.key === focusedKey);
   const bySeq = new Map(messages.map(item => [item.seq, item]));
-  const wording = [locale(), people.version, chat.profiles.size, version].join();
+  const wording =
+    [locale(), people.version, chat.profiles.size, version, room.conversation.can, room.version, !keys.present].join();
   return messages.map((message, at) =>
     <MessageRow key={message.key} room={room} message={message} begin={begin} wording={wording} inThread={inThread}
       quoted={message.type === "message" && message.reply_to ? bySeq.get(message.reply_to) : undefined}

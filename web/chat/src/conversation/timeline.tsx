@@ -9,7 +9,7 @@ import { dayName, dayOf } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Button, Empty } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
-import { moveFocus } from "../ui/keyboard.js";
+import { moveFocus, onEscape } from "../ui/keyboard.js";
 import { attempt } from "../ui/overlays.js";
 import { GrowingRows } from "./growing.js";
 import { MentionButton } from "./mention_button.js";
@@ -57,9 +57,10 @@ export function Timeline({ room, begin, changes = [], ...contents }: Props) {
         <Button label={t("markRead")} action={() => { attempt(conversation.read()); focusComposer(); }} />
       </div>}
       <div class="scroller" ref={box} onScroll={onScroll}>
-        {!moving && messages.length === 0 && <Empty text={t("noMessages")} />}
+        {!moving && messages.length === 0 && <Empty reason="noMessages" text={t("noMessages")} />}
         <ol aria-label={t("messages")} aria-busy={moving} class={conversation.peer ? "" : "with-authors"}
-          onKeyDown={event => event.key === "Escape" ? focusComposer() : moveFocus(event, "[data-seq]")}>
+          onKeyDown={event => event.key === "Escape" && begin ? onEscape(event, focusComposer)
+            : moveFocus(event, "[data-seq]")}>
           <Gallery.Provider value={contents.view}>{rows}</Gallery.Provider>
           {contents.view.atEnd && changesBetween(messages.at(-1)?.time ?? 0, Infinity)}
           {contents.view.atEnd && <GrowingRows conversation={conversation} writable={!!begin} />}

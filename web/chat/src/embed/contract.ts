@@ -20,7 +20,7 @@ export interface PartData {
     /** The data that your backend gave the room. */
     data?: Record<string, unknown>;
   };
-  /** The bar above a conversation. The buttons "Back" and "Close" and the slot `actions` stay beside it. */
+  /** The bar above a conversation. "Back", the lock of a sealed chat and the slot `actions` stay beside it. */
   header: {
     conversation: Conversation;
     title: string;

@@ -1,23 +1,28 @@
-import css from "parley-styles";
 import { h, render } from "preact";
 
 import type { Chat } from "../../../client/src/index.js";
 import { redraw } from "../state/redraw.js";
 import { conversationAt, routeOf } from "../state/route.js";
-import { languageOf, languages, setLanguage } from "../texts/index.js";
+import type { AppTexts } from "../texts/contract.js";
+import { setAppTexts } from "../texts/index.js";
 import { Surface } from "../ui/surface.js";
-import type { DrawMessage, SealingSecret } from "./contract.js";
+import type { DrawMessage, DrawParts, SealingSecret } from "./contract.js";
+import { followLanguage } from "./language.js";
+import type { Bubble } from "./launcher.js";
 import { logIn } from "./login.js";
+import { usableParts } from "./part_names.js";
 import { Root } from "./root.js";
+import { styles } from "./styles.js";
 
-/** A constructed sheet passes the page's Content-Security-Policy. Sizes must not depend on the page's root font. */
-const styles = new CSSStyleSheet();
-styles.replaceSync(css.replace(/(-?[\d.]+)rem\b/g, "calc($1 * var(--parley-font-size, 16px))"));
+/** A server that renders a page imports this module too, and has no DOM. */
+const Base: typeof HTMLElement = globalThis.HTMLElement ?? Object;
 
 /** The web chat inside another page. It touches neither the page's title, nor its address, nor its keys. */
-export class ParleyChatElement extends HTMLElement {
+export class ParleyChatElement extends Base {
   static readonly observedAttributes = ["url", "user", "token-url", "conversation", "layout"];
 
+  /** @internal */
+  protected readonly bubble?: Bubble;
   readonly #surface: Surface;
   readonly #shadow = this.attachShadow({ mode: "open" });
   #path = "";
@@ -25,20 +30,25 @@ export class ParleyChatElement extends HTMLElement {
   /** The chat that the element has connected itself, and must close. */
   #own: Chat | undefined;
   #secret: SealingSecret | undefined;
+  #texts: AppTexts | undefined;
   #failure = "";
   #login = 0;
   #attached: AbortController | undefined;
 
   constructor() {
     super();
-    this.#shadow.adoptedStyleSheets = [styles];
+    this.#shadow.adoptedStyleSheets = [styles()];
     this.#surface = new Surface(this.#shadow, { path: () => this.#path, go: path => this.#go(path) });
     // A page may have set properties before the element was defined. They hide the setters.
-    for (const name of ["chat", "kinds", "sealingSecret"] as const)
+    for (const name of ["chat", "kinds", "parts", "texts", "sealingSecret", "open"])
       if (Object.hasOwn(this, name)) {
-        const value = this[name];
+        const value: unknown = Reflect.get(this, name);
         Reflect.deleteProperty(this, name);
-        Object.assign(this, { [name]: value });
+        try {
+          Reflect.set(this, name, value);
+        } catch (error) { // A constructor that throws leaves the element empty for good.
+          reportError(error);
+        }
       }
   }
 
@@ -65,6 +75,28 @@ export class ParleyChatElement extends HTMLElement {
     redraw();
   }
 
+  /** By part, the functions that draw it in place of the chat. */
+  get parts(): DrawParts {
+    return this.#surface.parts;
+  }
+
+  set parts(parts: DrawParts | undefined) {
+    this.#surface.parts = usableParts(parts ?? {});
+    ++this.#surface.version;
+    redraw();
+  }
+
+  /** By language, the app's own texts. They hold for all elements of the page. */
+  get texts(): AppTexts | undefined {
+    return this.#texts;
+  }
+
+  set texts(texts: AppTexts | undefined) {
+    if (this.#attached)
+      void setAppTexts(this, texts);
+    this.#texts = texts;
+  }
+
   /** With it, the element sets up keys for sealed conversations without a dialog. */
   get sealingSecret(): SealingSecret | undefined {
     return this.#secret;
@@ -86,14 +118,15 @@ export class ParleyChatElement extends HTMLElement {
     }, { threshold: 0.2 });
     observer.observe(this);
     signal.onabort = () => observer.disconnect();
-    const language = languageOf(document.documentElement.lang);
-    void setLanguage(language in languages ? language : "");
+    followLanguage(this, signal);
     this.#connect();
+    void setAppTexts(this, this.#texts);
   }
 
   disconnectedCallback(): void {
     this.#attached?.abort();
     this.#attached = undefined;
+    void setAppTexts(this, undefined);
     this.#connect();
   }
 
@@ -153,8 +186,9 @@ export class ParleyChatElement extends HTMLElement {
 
   #render(): void {
     const props = {
-      surface: this.#surface, chat: this.chat, failure: this.#failure, retry: () => this.#connect(),
-      secret: this.#secret, secretFailed: (error: unknown) => this.#emit("parley-error", error),
+      surface: this.#surface, bubble: this.bubble, chat: this.chat, failure: this.#failure,
+      retry: () => this.#connect(), secret: this.#secret,
+      secretFailed: (error: unknown) => this.#emit("parley-error", error),
     };
     render(this.#attached && h(Root, props), this.#shadow);
   }

@@ -7,10 +7,14 @@ import { Shell } from "../shell/shell.js";
 import { useRedraw } from "../state/redraw.js";
 import { Session, SessionContext } from "../state/session.js";
 import { direction, locale, t } from "../texts/index.js";
-import { Button, Empty } from "../ui/controls.js";
-import { SurfaceContext, type Surface } from "../ui/surface.js";
+import { Empty, Failure } from "../ui/controls.js";
+import { passed } from "../ui/flat_tree.js";
+import { IconButton } from "../ui/icon.js";
+import { appTakes, SurfaceContext, type Surface } from "../ui/surface.js";
 import { AppSecret } from "./app_secret.js";
 import type { SealingSecret } from "./contract.js";
+import { Launcher, type Bubble } from "./launcher.js";
+import { styles } from "./styles.js";
 
 const sessions = new WeakMap<Chat, Session>();
 
@@ -31,6 +35,7 @@ function sessionOf(chat: Chat): Session {
 
 interface Props {
   surface: Surface;
+  bubble: Bubble | undefined;
   chat: Chat | undefined;
   /** The cause of a failed login, for the app's developer. */
   failure: string;
@@ -39,33 +44,45 @@ interface Props {
   secretFailed: (error: unknown) => void;
 }
 
-/** The content of an element's shadow root. */
-export function Root({ surface, chat, failure, retry, secret, secretFailed }: Props) {
-  useRedraw();
-  // A link to a screen must not change the address of the page.
-  const onClick = (event: MouseEvent) => {
-    const link = (event.target as Element).closest("a[href^='#']");
-    if (!link || link.getRootNode() !== surface.root || event.defaultPrevented)
-      return;
+/** A link to a screen must not change the address of the page. The links in an app's own boxes are left alone. */
+function followLink(event: MouseEvent, surface: Surface): void {
+  const link = passed<HTMLAnchorElement>(event, "a[href]:not([download])");
+  if (!link || event.defaultPrevented || !isChatsOwn(link))
+    return;
+  const href = link.getAttribute("href")!;
+  if (href.startsWith("#"))
+    surface.navigate(href);
+  if (href.startsWith("#") || appTakes({ type: "link", url: link.href }))
     event.preventDefault();
-    surface.navigate(link.getAttribute("href")!);
-  };
+}
+
+const isChatsOwn = (element: Element) => (element.getRootNode() as ShadowRoot).adoptedStyleSheets?.includes(styles());
+
+/** The content of an element's shadow root. */
+export function Root({ surface, bubble, chat, failure, retry, secret, secretFailed }: Props) {
+  useRedraw();
   const hasEnded = chat?.state.code === "logged_out";
+  const session = chat && !hasEnded ? sessionOf(chat) : undefined;
+  const content = (
+    <div class="surface" lang={locale()} dir={direction()} onClick={event => followLink(event, surface)}>
+      {bubble && <IconButton icon="down" label={t("closeChat")} onClick={() => bubble.open = false} />}
+      {session ? <SessionContext.Provider key={chat} value={session}>
+        <PartsContext.Provider value={parts}><Shell /></PartsContext.Provider>
+      </SessionContext.Provider>
+        : <div class="placeholder" role="status">
+          {hasEnded ? <Failure reason="loggedOut" text={t("error_logged_out")} />
+            : failure ? <Failure reason="login" text={t("notConnected")} retry={retry}>
+              <small lang="en" dir="ltr">{failure}</small>
+            </Failure> : <Empty reason="connecting" text={t("connecting")} />}
+        </div>}
+    </div>
+  );
   return (
     <SurfaceContext.Provider value={surface}>
-      <div class="surface" lang={locale()} dir={direction()} onClick={onClick}>
-        {chat && !hasEnded
-          ? <SessionContext.Provider key={chat} value={sessionOf(chat)}>
-            {secret && <AppSecret secret={secret} failed={secretFailed} />}
-            <PartsContext.Provider value={parts}><Shell /></PartsContext.Provider>
-          </SessionContext.Provider>
-          : <div class="placeholder" role="status">
-            <Empty text={t(hasEnded ? "error_logged_out" : failure ? "notConnected" : "connecting")}>
-              {failure && <small lang="en">{failure}</small>}
-              {failure && <Button label={t("retry")} action={retry} />}
-            </Empty>
-          </div>}
-      </div>
+      {session && secret && <SessionContext.Provider key={chat} value={session}>
+        <AppSecret secret={secret} failed={secretFailed} />
+      </SessionContext.Provider>}
+      {bubble ? <Launcher bubble={bubble} session={session}>{content}</Launcher> : content}
     </SurfaceContext.Provider>
   );
 }

@@ -13,10 +13,11 @@ import { ChatRow } from "./chat_row.js";
 import { Found } from "./found.js";
 import { InvitationsLink } from "./invitations.js";
 import { ListMenu } from "./list_menu.js";
-import { openNewChat } from "./new_chat.js";
+import { mayStartChat, openNewChat } from "./new_chat.js";
 
 export function Sidebar({ open, children }: { open: Conversation | undefined; children: ComponentChildren }) {
-  const { list } = useSession();
+  const session = useSession();
+  const { list } = session;
   const { host } = useSurface();
   const [filter, setFilter] = useState("");
   const [wantsHidden, setWantsHidden] = useState(false);
@@ -36,8 +37,9 @@ export function Sidebar({ open, children }: { open: Conversation | undefined; ch
         <LongList items={rows} loadMore={list.hasMore && (() => inBackground(list.loadMore()))}
           row={row => <ChatRow key={row.id} conversation={row} isOpen={row === open} isTabStop={row === rows[0]} />} />
         {filter.trim() ? <Found text={filter.trim()} chats={rows} />
-          : list.loaded && rows.length === 0 && <Empty text={t("noChats")}>
-            {!host && <Button kind="primary" label={t("writeToSomebody")} action={openNewChat} />}
+          : list.loaded && rows.length === 0 && <Empty reason="noChats" text={t("noChats")}>
+            {!host && mayStartChat(session)
+              && <Button kind="primary" label={t("writeToSomebody")} action={openNewChat} />}
           </Empty>}
       </div>
       {hasHidden && <button class="link" onClick={() => setWantsHidden(!wantsHidden)}>

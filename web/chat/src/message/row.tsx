@@ -1,4 +1,4 @@
-import { Component, h } from "preact";
+import { Component, Fragment, h } from "preact";
 import { useState } from "preact/hooks";
 
 import type { Shown } from "../client.js";
@@ -8,11 +8,14 @@ import { handleOf } from "../people/names.js";
 import type { Room } from "../state/room.js";
 import { openThread } from "../state/route.js";
 import { useSession, type Task } from "../state/session.js";
+import { clock } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { summary } from "../texts/summary.js";
+import { isShownIn } from "../ui/flat_tree.js";
 import { Icon, IconButton } from "../ui/icon.js";
 import { isTouchScreen } from "../ui/keyboard.js";
-import { contextMenu, pointOf, type Point } from "../ui/menu.js";
+import { below, contextMenu, pointOf, type Point } from "../ui/menu.js";
+import { Replaceable } from "../ui/replaceable.js";
 import { HoverBar, openMessageMenu } from "./actions.js";
 import { Bubble, Refusal, stateText } from "./bubble.js";
 import { Reactions } from "./reactions.js";
@@ -30,7 +33,7 @@ interface Props {
   isTabStop: boolean;
   /** The row is in the panel of a thread. */
   inThread?: boolean;
-  /** Changes with the language, with people's names and with the app's kinds of message. */
+  /** Changes with the language, people's names, the user's permissions, and the app's kinds and parts. */
   wording: string;
   setFocused: (key: string) => void;
   begin?: (task: Task) => void;
@@ -69,7 +72,7 @@ function Row({ room, message, quoted, grouped, marked, focused, isTabStop, inThr
     tabIndex: isTabStop ? 0 : -1,
     onFocusIn: () => setFocused(message.key),
     onFocusOut: (event: FocusEvent) =>
-      (event.currentTarget as Element).contains(event.relatedTarget as Element) || setFocused(""),
+      isShownIn(event.currentTarget as Element, event.relatedTarget as Element | null) || setFocused(""),
   };
   if (message.type === "event")
     return <li {...stop} class="event">{text}</li>;
@@ -100,24 +103,31 @@ function Row({ room, message, quoted, grouped, marked, focused, isTabStop, inThr
   };
   const tabIndex = focused ? 0 : -1; // Links and buttons are stops only while the focus is in their message.
   const label = `${t("authorAndText", own ? t("you") : nameOf(sender), text)}, ${stateText(message)}`;
+  const frame = <>
+    {!grouped && !own && !conversation.peer && <Author user={sender} tabIndex={tabIndex} />}
+    <div class="bubble-line">
+      {said ? <Bubble room={room} conversation={conversation} message={said} quoted={quoted} inThread={inThread}
+        tabIndex={tabIndex} />
+        : <p class="bubble gone">{text}</p>}
+      {said && hovered && <HoverBar session={session} room={room} message={said} inThread={inThread} begin={begin} />}
+      {said && <IconButton icon="more" label={t("actions")} tabIndex={-1} aria-hidden={!focused}
+        onClick={event => openMenu(pointOf(event))} />}
+    </div>
+    {said && said.reactions
+      && <Reactions room={room} conversation={conversation} message={said} tabIndex={tabIndex} />}
+    {replies > 0 && !inThread && <button class="link replies" tabIndex={tabIndex}
+      onClick={() => openThread(conversation, message.seq)}><Icon name="thread" />{t("replyCount", replies)}</button>}
+  </>;
   return (
     <li {...stop} {...contextMenu(openMenu)} onKeyDown={onKeyDown}
       onPointerEnter={event => setHovered(event.pointerType === "mouse" && !isTouchScreen())}
       onPointerLeave={() => setHovered(false)}
       class={["message", ...Object.entries(flags).flatMap(([name, isSet]) => isSet ? name : [])].join(" ")}
       aria-label={said && said.kind ? undefined : label}>
-      {!grouped && !own && !conversation.peer && <Author user={sender} tabIndex={tabIndex} />}
-      <div class="bubble-line">
-        {said ? <Bubble room={room} conversation={conversation} message={said} quoted={quoted} inThread={inThread}
-          tabIndex={tabIndex} />
-          : <p class="bubble gone">{text}</p>}
-        {said && hovered && <HoverBar session={session} room={room} message={said} inThread={inThread} begin={begin} />}
-        {said && <IconButton icon="more" label={t("actions")} tabIndex={-1} aria-hidden={!focused}
-          onClick={event => openMenu(pointOf(event))} />}
-      </div>
-      {said && said.reactions && <Reactions room={room} conversation={conversation} message={said} tabIndex={tabIndex} />}
-      {replies > 0 && !inThread && <button class="link replies" tabIndex={tabIndex}
-        onClick={() => openThread(conversation, message.seq)}><Icon name="thread" />{t("replyCount", replies)}</button>}
+      {said ? <Replaceable part="message" data={() => ({
+        conversation, message: said, author: nameOf(sender), text, time: clock(said.time), own, grouped,
+        openMenu: (anchor: Element) => openMenu(below(anchor)),
+      })}>{frame}</Replaceable> : frame}
       {said && said.waiting && <Refusal message={said} begin={begin} />}
     </li>
   );

@@ -4,6 +4,7 @@ import type { Conversation } from "../client.js";
 import { useFailedLoads } from "../state/failed_loads.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
+import { Replaceable } from "../ui/replaceable.js";
 import { handleOf } from "./names.js";
 
 /** The same name always gets the same colour. */
@@ -21,13 +22,22 @@ function Picture({ url }: { url: string | undefined }) {
     onLoad={() => pictures.keep(chat.link(url))} onError={() => addFailed(url)} /> : null;
 }
 
+function Face({ user, title, url }: { user?: string; title: string; url: string | undefined }) {
+  const { chat } = useSession();
+  return (
+    <Replaceable part="avatar" data={() => ({ user, title, url: url && chat.link(url) })}>
+      <span aria-hidden="true" data-initial={initial(title)} />
+      <Picture url={url} />
+    </Replaceable>
+  );
+}
+
 export function Avatar({ user, withPresence = false }: { user: string; withPresence?: boolean }) {
   const { people } = useSession();
   const state = withPresence && people.presence.get(user)?.state;
   return (
     <span class="avatar" style={hueOf(user)}>
-      <span aria-hidden="true" data-initial={initial(people.nameOf(user))} />
-      <Picture url={people.profile(user)?.avatar_url} />
+      <Face user={user} title={people.nameOf(user)} url={people.profile(user)?.avatar_url} />
       {state && state !== "offline" && <i class={state} role="img" aria-label={t(state)} />}
     </span>
   );
@@ -39,8 +49,8 @@ export function ChatAvatar({ conversation: { peer, title, info } }: { conversati
 
 export function RoomAvatar({ title, url }: { title: string; url?: string }) {
   return (
-    <span class="avatar square" style={hueOf(title)} aria-hidden="true" data-initial={initial(title)}>
-      <Picture url={url} />
+    <span class="avatar square" style={hueOf(title)} aria-hidden="true">
+      <Face title={title} url={url} />
     </span>
   );
 }

@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 
 import { useSession } from "../state/session.js";
 import { errorText, t } from "../texts/index.js";
+import { Replaceable } from "../ui/replaceable.js";
 
 /** These causes get a sentence of their own. All others are "offline". */
 const explained = ["kicked", "overloaded", "too_many_connections", "too_many_devices", "kind_online", "storage_full"];
@@ -29,15 +30,16 @@ export function ConnectionBar() {
   else
     sentence.current = online ? "" : t("offline");
 
+  const retry = () => chat.reconnect();
   return sentence.current ? (
     <div class="connection">
-      <span role="alert">{sentence.current}</span>
-      {state.name !== "refused" && <span class="countdown">
-        {state.name === "offline" ? t("retryIn", Math.max(1, (state.retryIn ?? 0) - seconds)) : t("connecting")}
-      </span>}
-      <button class="link" onClick={() => chat.reconnect()}>
-        {t(state.name === "refused" ? "useHere" : "retryNow")}
-      </button>
+      <Replaceable part="error" data={() => ({ reason: "connection" as const, text: sentence.current, retry })}>
+        <span role="alert">{sentence.current}</span>
+        {state.name !== "refused" && <span class="countdown">
+          {state.name === "offline" ? t("retryIn", Math.max(1, (state.retryIn ?? 0) - seconds)) : t("connecting")}
+        </span>}
+        <button class="link" onClick={retry}>{t(state.name === "refused" ? "useHere" : "retryNow")}</button>
+      </Replaceable>
     </div>
   ) : null;
 }

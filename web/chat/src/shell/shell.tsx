@@ -8,7 +8,7 @@ import { Join } from "../room/join.js";
 import { conversationAt, navigate, useRoute } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
-import { Empty } from "../ui/controls.js";
+import { Empty, Failure } from "../ui/controls.js";
 import { useLoad } from "../ui/hooks.js";
 import { Overlays } from "../ui/overlays.js";
 import { useSurface } from "../ui/surface.js";
@@ -31,7 +31,8 @@ export function Shell({ top, alert }: { top?: ComponentChildren; alert?: Alert }
       {layout !== "chat" && <Sidebar open={open}>{top}</Sidebar>}
       {layout !== "list" && (open ? <OpenChat key={`${open.id} ${resets}`} conversation={open} />
         : <Placeholder>
-          {screen ? <Join key={address.path()} id={target} code={code} /> : <Empty text={t("chooseChat")} />}
+          {screen ? <Join key={address.path()} id={target} code={code} />
+            : <Empty reason="chooseChat" text={t("chooseChat")} />}
         </Placeholder>)}
       <Announcer open={open} alert={alert} />
       <Overlays />
@@ -50,7 +51,8 @@ function OpenChat({ conversation }: { conversation: Conversation }) {
   const [openedAt] = useState(Date.now);
   if (conversation.info ?? (conversation.peer && list.loaded))
     return <ConversationPane key={Math.trunc((Date.now() - openedAt) / reopenMs)} conversation={conversation} />;
-  return <Placeholder>{searched && <Empty text={t(online ? "noSuchChat" : "error_offline")} />}</Placeholder>;
+  const text = t(online ? "noSuchChat" : "error_offline");
+  return <Placeholder>{searched && <Failure reason="conversation" text={text} />}</Placeholder>;
 }
 
 function Placeholder({ children }: { children: ComponentChildren }) {

@@ -12,7 +12,8 @@ export function useRoomData(conversation: Conversation, part: "row" | "header") 
   const wanted = !!useSurface().parts[part] && !conversation.peer && online;
   useEffect(() => {
     if (wanted && !conversation.data)
-      inBackground(conversation.loadData().then(redraw));
+      inBackground(conversation.loadData());
+    return wanted ? conversation.on("change", redraw) : undefined;
   }, [wanted]);
   return conversation.data;
 }

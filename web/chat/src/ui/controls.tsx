@@ -1,9 +1,11 @@
 import { Fragment, h, type ComponentChildren } from "preact";
 import { useEffect, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 
+import type { PartData } from "../embed/contract.js";
 import { t, type TextKey } from "../texts/index.js";
 import { Icon, type IconName } from "./icon.js";
 import { moveFocus } from "./keyboard.js";
+import { Replaceable } from "./replaceable.js";
 
 export function Button({ icon, label, kind = "", action }:
   { icon?: IconName; label: string; kind?: "" | "primary" | "warning"; action: () => void }) {
@@ -110,8 +112,28 @@ export function LongList<Item>({ items, row, loadMore }:
   </>;
 }
 
-export function Empty({ text, children }: { text: string; children?: ComponentChildren }) {
-  return <div class="empty"><Icon name="chat" /><p>{text}</p>{children}</div>;
+/** The children are actions, and stay if the app replaces the rest. */
+export function Empty({ text, reason = "other", children }:
+  { text: string; reason?: PartData["empty"]["reason"]; children?: ComponentChildren }) {
+  return (
+    <div class="empty">
+      <Replaceable part="empty" data={() => ({ reason, text })}><Icon name="chat" /><p>{text}</p></Replaceable>
+      {children}
+    </div>
+  );
+}
+
+/** Stands in place of a screen that cannot be shown. */
+export function Failure({ children, ...data }: PartData["error"] & { children?: ComponentChildren }) {
+  return (
+    <div class="empty">
+      <Replaceable part="error" data={() => data}>
+        <Icon name="alert" /><p>{data.text}</p>
+        {children}
+        {data.retry && <Button label={t("retry")} action={data.retry} />}
+      </Replaceable>
+    </div>
+  );
 }
 
 /** Returns a ref for an element whose first input gets the focus. `autofocus` works in dialogs only. */

@@ -10,3 +10,9 @@ export function shownIn(parent: Element, selector: string): HTMLElement[] {
     parent instanceof HTMLSlotElement ? parent.assignedElements() : (parent.shadowRoot ?? parent).children;
   return [...children].flatMap(child => child.matches(selector) ? child as HTMLElement : shownIn(child, selector));
 }
+
+export function isShownIn(parent: Element, node: Element | null): boolean {
+  while (node && node !== parent)
+    node = node.assignedSlot ?? node.parentElement ?? (node.getRootNode() as ShadowRoot).host;
+  return !!node;
+}

@@ -5,6 +5,7 @@ import { useContext, useId, useRef, useState } from "preact/hooks";
 
 import { errorCode, errorText, t } from "../texts/index.js";
 import { IconButton } from "./icon.js";
+import { Replaceable } from "./replaceable.js";
 
 export type FormValue = (name: string) => string;
 
@@ -50,7 +51,14 @@ export function Form({ button, submit, ready, errorFields, danger, inline, child
 }
 
 export function ErrorLine({ error, id }: { error: unknown; id?: string }) {
-  return error ? <p id={id} class="error" role="alert">{errorText(error)}</p> : null;
+  if (!error)
+    return null;
+  const text = errorText(error);
+  return (
+    <p id={id} class="error" role="alert">
+      <Replaceable part="error" data={() => ({ reason: "request" as const, text })}>{text}</Replaceable>
+    </p>
+  );
 }
 
 interface FieldProps {

@@ -8,8 +8,18 @@ export function isComposing(event: KeyboardEvent): boolean {
   return event.isComposing || event.keyCode === 229;
 }
 
+export const fields = "input, textarea, select, [contenteditable]";
+
 export function isTyping(event: Event): boolean {
-  return (event.composedPath()[0] as Element).matches("input, textarea, select, [contenteditable]");
+  return (event.composedPath()[0] as Element).matches(fields);
+}
+
+/** Handles Escape, unless something further inside has. One press then closes one thing. */
+export function onEscape(event: KeyboardEvent, action: () => void): void {
+  if (event.key === "Escape" && !event.defaultPrevented && !isComposing(event)) {
+    event.preventDefault();
+    action();
+  }
 }
 
 /** A field in a replaced part keeps its keys. */

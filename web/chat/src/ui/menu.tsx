@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 
 import type { MenuEntry, PartData } from "../embed/contract.js";
 import { duration } from "../texts/format.js";
-import { t } from "../texts/index.js";
+import { direction, t } from "../texts/index.js";
 import { useModal } from "./dialog.js";
 import { passed, shownIn } from "./flat_tree.js";
 import { Icon, type IconName } from "./icon.js";
@@ -35,12 +35,12 @@ export function pointOf(event: Event): Point {
   if (event instanceof MouseEvent && event.type !== "click")
     return { x: event.clientX, y: event.clientY };
   const element = event.currentTarget as Element;
-  return below(element.querySelector(".bubble") ?? element);
+  return below(shownIn(element, ".bubble")[0] ?? element);
 }
 
 export function below(element: Element): Point {
-  const { left, bottom } = element.getBoundingClientRect();
-  return { x: left, y: bottom };
+  const { left, right, bottom } = element.getBoundingClientRect();
+  return { x: direction() === "rtl" ? right : left, y: bottom };
 }
 
 export function openMenu(at: Point, items: MenuItems, about?: About): void {
@@ -113,8 +113,9 @@ export function Popover({ at, above, kind, label, children }:
   useLayoutEffect(() => {
     const { style, offsetWidth, offsetHeight } = modal.ref.current!;
     const top = above ? at.y - offsetHeight : at.y;
+    const left = direction() === "rtl" ? at.x - offsetWidth : at.x;
     // It stays in the window also when a phone turns or shows its keyboard.
-    style.left = `clamp(${margin}px, ${at.x}px, 100% - ${offsetWidth + margin}px)`;
+    style.left = `clamp(${margin}px, ${left}px, 100% - ${offsetWidth + margin}px)`;
     style.top = `clamp(${margin}px, ${top}px, 100% - ${offsetHeight + margin}px)`;
   });
   return (

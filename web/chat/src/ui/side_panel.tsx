@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 
 import { t } from "../texts/index.js";
 import { IconButton } from "./icon.js";
-import { isComposing } from "./keyboard.js";
+import { onEscape } from "./keyboard.js";
 
 /** Stands beside the messages, or covers them where there is no room. */
 export function SidePanel({ kind, title, actions, close, children }:
@@ -12,7 +12,7 @@ export function SidePanel({ kind, title, actions, close, children }:
   useLayoutEffect(() => panel.current!.focus({ preventScroll: true }), []);
   return (
     <section class={`side-panel ${kind}`} ref={panel} tabIndex={-1} aria-label={title}
-      onKeyDown={event => event.key === "Escape" && !isComposing(event) && !event.defaultPrevented && close()}>
+      onKeyDown={event => onEscape(event, close)}>
       <div class="bar">
         <h2>{title}</h2>
         {actions}

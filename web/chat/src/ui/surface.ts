@@ -20,10 +20,8 @@ export class Surface {
   layout: "both" | "list" | "chat" = "both";
   kinds: Record<string, DrawMessage> = {};
   parts: DrawParts = {};
-  /** Rises when the app sets its kinds, parts or texts. */
+  /** Rises when the app sets its kinds or parts. */
   version = 0;
-  /** Closes the support bubble. Other surfaces have none. */
-  close: (() => void) | undefined;
   /** False while an element is scrolled out of the window. */
   inView = true;
   layers: { id: number; render: () => ComponentChild }[] = [];
