@@ -18,6 +18,11 @@ library() {
   bundle client/src/sealed.ts --format=esm --outfile="$sites/library/parley-sealed.js"
 }
 
+# Prints the paths of the chat's assets that pass these tests of find.
+assets() {
+  (cd "$sites/chat" && find assets -type f "$@" | sort | sed 's|^|/|' | xargs)
+}
+
 # The page and the element share their modules. The name of an asset has a hash of its content.
 chat() {
   site=$sites/chat
@@ -35,7 +40,8 @@ chat() {
     grep -o 'chunk-[A-Z0-9]*\.js' "$site/$page" | sort -u |
       sed 's|.*|<link rel="modulepreload" href="/assets/&">|'
     printf '<meta name="parley-offline" content="%s">\n' \
-      "$(cd "$site" && find assets -type f ! -name 'emoji*' ! -name 'element-*' | sort | sed 's|^|/|' | xargs)"
+      "$(assets ! -name 'emoji*' ! -name 'element-*' ! -name '??-*')"
+    printf '<meta name="parley-languages" content="%s">\n' "$(assets -name '??-*')"
     printf '<style>%s</style>\n<body>\n' "$(cat "$out/chat.css")"
     printf '<script type="module">import "/%s";</script>\n' "$page"
   } >"$site/index.html"

@@ -5,6 +5,7 @@ import { h, render } from "preact";
 import { PartsContext } from "./parts/contract.js";
 import { parts } from "./parts/loaders.js";
 import { App } from "./shell/app.js";
+import { keepLoadedLanguages } from "./shell/offline_texts.js";
 import { account } from "./state/account.js";
 import { preferences } from "./state/preferences.js";
 import { redraw } from "./state/redraw.js";
@@ -17,6 +18,7 @@ const surface = new Surface(document, {
 });
 surface.attach();
 account.start();
+keepLoadedLanguages();
 addEventListener("hashchange", redraw);
 void setLanguage(preferences.language).then(() => render(
   <SurfaceContext.Provider value={surface}>

@@ -16,6 +16,9 @@ export interface WorkerNews {
   conversation: string;
 }
 
+/** The cache with the copy of the page. */
+export const pageCache = "parley-page";
+
 export const notificationsLock = "parley-notifications";
 
 const lockPatienceMs = 3000;

@@ -1,6 +1,6 @@
 // Keeps one copy of the page and its modules, for a start without the node. Nothing else is cached.
 
-const cacheName = "parley-page";
+import { pageCache as cacheName } from "./contract.js";
 
 export const isPage = ({ url }: { url: string }): boolean => new URL(url).pathname === "/";
 
@@ -29,9 +29,12 @@ async function keep(answer: Response): Promise<void> {
   if (!answer.ok)
     return;
   const html = await answer.text();
-  const assets = /name="parley-offline" content="(.*?)"/.exec(html)?.[1]!.split(" ") ?? [];
+  const listed = (name: string) => new RegExp(`name="${name}" content="(.*?)"`).exec(html)?.[1]!.split(" ") ?? [];
   const cache = await caches.open(cacheName);
   const kept = (await cache.keys()).filter(isAsset).map(({ url }) => new URL(url).pathname);
+  // The page adds the languages that it uses. Those are renewed with it.
+  const isUsed = (language: string) => kept.some(path => path.split("-")[0] === language.split("-")[0]);
+  const assets = [...listed("parley-offline"), ...listed("parley-languages").filter(isUsed)];
   await cache.addAll(assets.filter(path => !kept.includes(path)));
   await cache.put("/", new Response(html, answer));
   await Promise.all(kept.filter(path => !assets.includes(path)).map(path => cache.delete(path, { ignoreVary: true })));

@@ -74,7 +74,7 @@ export function Header({ room, writable, panel, toggle }:
         <div class="who">
           <ChatAvatar conversation={conversation} />
           <div class="lines">
-            <h2><bdi>{title}</bdi></h2>
+            <h2 dir="auto">{title}</h2>
             <small>{facts.map((fact, at) => <>{at > 0 && " · "}<bdi>{fact}</bdi></>)}</small>
           </div>
           {name && <button aria-label={t("profileOf", title)} onClick={opensCard(name)} />}

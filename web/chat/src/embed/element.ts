@@ -12,7 +12,7 @@ import type { Bubble } from "./launcher.js";
 import { logIn } from "./login.js";
 import { usableParts } from "./part_names.js";
 import { Root } from "./root.js";
-import { styles } from "./styles.js";
+import { styles } from "./sheet.js";
 
 /** A server that renders a page imports this module too, and has no DOM. */
 const Base: typeof HTMLElement = globalThis.HTMLElement ?? Object;

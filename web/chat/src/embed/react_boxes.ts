@@ -7,7 +7,7 @@ import { createPortal, flushSync } from "react-dom";
 
 import type { Draw } from "./contract.js";
 
-type Components = Record<string, ComponentType<never> | undefined>;
+type Components = Record<string, object | undefined>;
 
 interface Box {
   name: string;

@@ -14,7 +14,7 @@ import { appTakes, SurfaceContext, type Surface } from "../ui/surface.js";
 import { AppSecret } from "./app_secret.js";
 import type { SealingSecret } from "./contract.js";
 import { Launcher, type Bubble } from "./launcher.js";
-import { styles } from "./styles.js";
+import { styles } from "./sheet.js";
 
 const sessions = new WeakMap<Chat, Session>();
 

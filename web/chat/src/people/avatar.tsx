@@ -62,7 +62,7 @@ export function PersonRow({ user, note, children }: { user: string; note?: strin
     <li class="person">
       <Avatar user={user} withPresence />
       <div class="lines">
-        <strong>{people.nameOf(user)}</strong>
+        <strong dir="auto">{people.nameOf(user)}</strong>
         <small><bdi>{handleOf(user)}</bdi>{handleOf(user) && note && " · "}{note}</small>
       </div>
       {children}
