@@ -15,6 +15,7 @@ import api_events
 import api_requests
 import api_routes
 import api_types
+import element
 import errors
 import limits
 import log_events
@@ -28,6 +29,7 @@ def pages(programs: Path) -> dict[str, Callable[[], str]]:
     document = openapi.served(programs)
     types = api_types.Types(json.loads(document))
     return {
+        "docs/reference/element.md": element.page,
         "docs/reference/errors.md": errors.page,
         "docs/reference/events.md": lambda: api_events.page(types),
         "docs/reference/limits.md": limits.page,

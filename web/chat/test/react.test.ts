@@ -11,7 +11,8 @@ import { openBrowser } from "../../test/browser.js";
 import { bundle, serve } from "../../test/site.js";
 import { suite } from "../../test/suite.js";
 import { jwtOf, startJwtNode, User } from "../../test/users.js";
-import { becomes, timeout } from "../../test/wait.js";
+import { becomes, timeout, until } from "../../test/wait.js";
+import { openSite, styleOf } from "./embedding.js";
 
 const folder = mkdtempSync(join(tmpdir(), "parley-react-"));
 process.once("exit", () => rmSync(folder, { recursive: true }));
@@ -60,6 +61,56 @@ suite("the React components", () => Promise.all([browser.close(), node.remove()]
     assert.deepEqual([faults, sockets], [[], 1]);
   });
 
+  test("replace parts, which keep their state and focus, wrap the chat's own, and fall back to it", async () => {
+    const [dot, support] = await Promise.all([User.create(node, "dot"), User.create(node, "support")]);
+    await Promise.all(Array.from({ length: 30 }, () => support.send(dot, "hello")));
+    const [, example] = /```tsx\n([^]*?)```/.exec(readFileSync("../docs/build/fitting.md", "utf8"))!;
+    writeFileSync(join(folder, "parts.tsx"), `import { StrictMode, useState } from "react";
+      import { createRoot } from "react-dom/client";
+      import { ChatProvider, useChat } from "parley-chat/react";
+      import { ChatBubble } from "parley-chat/react-ui";
+      ${example}
+      const openTicket = message => document.title = message.text;
+      function Body({ text, children }) {
+        const [note, setNote] = useState("");
+        window.chat = useChat();
+        if (text === "bad")
+          throw new Error("bad body");
+        return text === "hello" ? children : <input title={text} value={note} onChange={x => setNote(x.target.value)} />;
+      }
+      function App() {
+        const [open, setOpen] = useState(false);
+        return <ChatBubble conversation="@support" parts={{ ...parts, messageBody: Body }} open={open}
+          onToggle={setOpen} lang="zh" texts={{ zh: { message: "open: " + open } }} />;
+      }
+      createRoot(document.querySelector("main")).render(<StrictMode>
+        <ChatProvider url="${node.url}" tokenUrl="/token"><App /></ChatProvider></StrictMode>);`);
+    const { page, errors } = await openSite(browser, "dot", '<script type="module" src="/main.js"></script>',
+      { "/main.js": bundle(join(folder, "parts.tsx"), "--jsx=automatic") });
+    page.on("console", line => line.type() === "error" && !line.text().includes("bad body") && errors.push(line.text()));
+    await page.locator(".launcher", { hasText: "30" }).click();
+    await page.getByPlaceholder("open: true").waitFor();
+    assert.equal(await styleOf(page.locator(".staff .bubble:not([data-outer])"), "background-color"),
+      "rgb(240, 242, 245)");
+    const unread = () => page.evaluate<number>("chat.with('support').unread");
+    await until(async () => await unread() < 30);
+    assert.ok(await unread() > 10, "messages below the screen stay unread");
+
+    const { seq } = await support.send(dot, "bad");
+    const edit = (text: string) => support.http("PATCH", `conversations/@dot/messages/${seq}`, { text });
+    await page.locator(".text", { hasText: "bad" }).waitFor();
+    await edit("first");
+    await page.getByTitle("first").fill("kept");
+    await page.keyboard.press("ArrowUp");
+    await edit("second");
+    assert.equal(await page.locator("[title=second]:focus").inputValue(), "kept");
+    await page.locator("li.message").last().press("Enter");
+    await page.locator("[role=menuitem]:focus").press("End");
+    await page.keyboard.press("Enter");
+    await becomes(() => page.title(), "second");
+    assert.deepEqual(errors, []);
+  });
+
   test("set up keys with the app's secret", async () => {
     const cyd = await User.create(node, "cyd");
     writeFileSync(join(folder, "sealed.tsx"), `import { StrictMode } from "react";
@@ -86,6 +137,7 @@ suite("the React components", () => Promise.all([browser.close(), node.remove()]
 
   test("render on a server", () => {
     writeFileSync(join(folder, "server.mjs"), `import { createElement as h } from "react";
+      import "parley-chat/element";
       import { renderToString } from "react-dom/server";
       import { ChatProvider } from "parley-chat/react";
       import { ChatView } from "parley-chat/react-ui";

@@ -1,0 +1,229 @@
+// Parts, actions, texts, the brand colour and the support bubble (docs/build/fitting.md). The cases share one page.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+
+import { addBackend } from "../../test/backend.js";
+import { openBrowser } from "../../test/browser.js";
+import { suite } from "../../test/suite.js";
+import { startJwtNode, User } from "../../test/users.js";
+import { becomes } from "../../test/wait.js";
+import { openSite, styleOf, violations } from "./embedding.js";
+
+const [node, browser] = await Promise.all([startJwtNode(), openBrowser()]);
+const [ada, sam, app] = await Promise.all(
+  [User.create(node, "ada"), User.create(node, "sam"), addBackend(node, "app", "rooms", "configure")]);
+const { room } = await app<{ room: string }>("PUT", "rooms/key:bike",
+  { title: "Bike", members: ["ada", "sam"], data: { price: 80 } });
+const say = (text: string) => sam.http("POST", `conversations/${room}/messages`, { text });
+await say("see https://example.org/bike");
+await ada.http("POST", `conversations/${room}/messages`, { text: "mine" });
+
+const { page, errors } = await openSite(browser, "ada", `<style>main { --accent: pink }</style>
+  <input aria-label="Coupon"><script type="module" src="${node.url}/parley-chat-1.js"></script>
+  <parley-chat id="element" token-url="/token" layout="both" conversation="${room}"></parley-chat>`);
+const run = (code: string) => page.evaluate(code);
+const sees = (selector: string, hasText?: string) => page.locator(selector, { hasText }).first().waitFor();
+const button = (name: string) => page.getByRole("button", { name, exact: true });
+const parts = [...readFileSync("../docs/reference/element.md", "utf8").split("## Actions")[0]!.matchAll(/### `(\w+)`/g)]
+  .map(([, name]) => name!);
+
+/** Runs in the page. Returns the pairs of colours whose contrast is too low, and the number of different accents. */
+function contrasts(probe: HTMLElement, brands: string[]) {
+  const element = probe.closest<HTMLElement>("parley-chat")!;
+  const canvas = new OffscreenCanvas(1, 1).getContext("2d", { willReadFrequently: true })!;
+  const luminance = (name: string) => {
+    probe.style.color = `var(--parley-${name})`;
+    canvas.fillStyle = getComputedStyle(probe).color;
+    canvas.clearRect(0, 0, 1, 1);
+    canvas.fillRect(0, 0, 1, 1);
+    const [r, g, b] = [...canvas.getImageData(0, 0, 1, 1).data]
+      .map(x => x <= 10 ? x / 255 / 12.92 : ((x / 255 + 0.055) / 1.055) ** 2.4);
+    return 0.2126 * r! + 0.7152 * g! + 0.0722 * b!;
+  };
+  const pairs = [["on-accent", "accent"], ["dim-text", "line"], ...["text", "dim-text", "accent", "-danger"]
+    .flatMap(text => ["background", "panel", "raised", "bubble", "own-bubble", "-note"].map(ground => [text, ground]))];
+  const accents = new Set<number>();
+  const low = brands.flatMap(brand => ["light", "dark"].flatMap(scheme => {
+    element.style.cssText = `--parley-brand: ${brand}; color-scheme: ${scheme}`;
+    const values = new Map([...new Set(pairs.flat())].map(name => [name, luminance(name) + 0.05]));
+    accents.add(values.get("accent")!);
+    return pairs.filter(([a, b]) => Math.abs(Math.log(values.get(a!)! / values.get(b!)!)) < Math.log(4.5))
+      .map(pair => `${brand} ${scheme} ${pair.join(" on ")}`);
+  }));
+  element.style.cssText = "";
+  return { low, accents: accents.size };
+}
+
+suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
+  test("loads at most 130 kB gzipped for the first view", async () => {
+    await sees(".message", "mine");
+    const urls = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+    const answers = await Promise.all(urls.filter(url => url.endsWith(".js")).map(url => fetch(url)));
+    await Promise.all(answers.map(answer => answer.text()));
+    const size = answers.reduce((sum, { headers }) => sum + Number(headers.get("content-length")), 0);
+    console.log(`the element's first view has ${size} bytes`);
+    assert.ok(answers.length > 1 && size < 130_000, `${size} bytes`);
+  });
+
+  test("that shows the original of every part changes neither layout nor keys", async () => {
+    await sees("header", "2 members");
+    const layout = () => page.locator(":is(.bubble, .avatar, .lines, .icon-button, .meta):not([data-outer])")
+      .evaluateAll(all => all.map(x => `${x.className} ${JSON.stringify(x.getBoundingClientRect())}`).sort());
+    const before = await layout();
+    await run(`element.parts = Object.fromEntries(${JSON.stringify(parts)}.map(name => [name, (_, box, original) => {
+      box.append(original);
+      return { update() {} };
+    }]))`);
+    for (const part of ["row", "header", "message", "messageBody", "avatar", "composerButtons"])
+      await sees(`[data-original=${part}]`);
+    await becomes(layout, before);
+    await page.locator("li.own").press("ArrowUp");
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Tab");
+    await sees("a:focus", "example.org");
+    await page.keyboard.press("ArrowDown");
+    await page.locator("li.own:focus").press("Enter");
+    await sees("[data-original=menu] :focus", "👍");
+    assert.deepEqual(await violations(page), []);
+    await page.keyboard.press("ArrowRight");
+    await page.keyboard.press("Enter");
+    await sees(".own .reactions", "❤️");
+  });
+
+  test("takes over actions, and leaves the others to the chat", async () => {
+    await run(`element.chat.conversation("${room}").sendFile(new File(["x"], "a.txt")).then(() => {})`);
+    await run(`window.taken = [], window.take = event => {
+      const { type, user, url, file, message, conversation } = event.detail;
+      taken.push(type + " " + (user ?? url ?? file?.name ?? message?.text ?? conversation.title));
+      event.preventDefault();
+    }, element.addEventListener("parley-action", take)`);
+    for (const selector of ["button.author", ".text a", "a.file", ".button-info"])
+      await page.locator(selector).click();
+    for (const name of ["Forward", "Reply in thread"]) {
+      await page.locator("li.own").first().press("Enter");
+      await page.getByRole("menuitem", { name }).click();
+    }
+    assert.deepEqual(await run("taken"),
+      ["person sam", "link https://example.org/bike", "file a.txt", "details Bike", "forward mine", "thread Bike"]);
+    assert.deepEqual([await page.locator("dialog, .side-panel").count(), page.context().pages().length], [0, 1]);
+    await run('element.removeEventListener("parley-action", take)');
+    await page.locator("button.author").click();
+    await page.locator("dialog.profile-card").press("Escape");
+  });
+
+  test("replaces parts as the manual does", async () => {
+    await run(/```js\n([^]*?)```/.exec(readFileSync("../docs/build/fitting.md", "utf8"))![1]!);
+    await button("Thanks").click();
+    await sees("button:disabled", "Thanks");
+    await button("Send").click();
+    await sees(".own", "Thank you!");
+    await sam.send(ada, "psst");
+    await page.getByText("sam (1)").click();
+    await sees(".message", "psst");
+    await page.getByText("Bike", { exact: true }).click();
+    await sees("header", "2 members");
+    assert.equal(await run("location.hash"), "");
+  });
+
+  test("gets data only when it has changed, and keeps its focus and its own variables", async () => {
+    await run(`window.seen = [], element.parts = { header(first, box) {
+      box.innerHTML = "<input id=note>";
+      const update = ({ data, openMenu }) => data && seen.push([data.price, openMenu === first.openMenu]);
+      update(first);
+      return { update };
+    } }`);
+    await page.locator("#note").fill("kept");
+    await say("no change");
+    await sees(".message", "no change");
+    await app("PATCH", `rooms/${room}`, { data: { price: 70 } });
+    await becomes(() => run("seen"), [[80, true], [70, true]]);
+    assert.equal(await page.locator("#note:focus").inputValue(), "kept");
+    assert.equal(await styleOf(page.locator("#note"), "--accent"), "pink");
+  });
+
+  test("gets enough contrast from any brand colour", async () => {
+    const brands = ["white", "black", "gray", "yellow", "transparent", "color(display-p3 0 1 0)",
+      "light-dark(navy, gold)", ...Array.from({ length: 72 }, (_, at) => `hsl(${at * 5} 100% ${[50, 25, 80][at % 3]}%)`)];
+    const { low, accents } = await page.locator("#note").evaluate(contrasts, brands);
+    assert.deepEqual(low, []);
+    assert.ok(accents > brands.length);
+  });
+
+  test("gets the chat's own part where its function declines or fails", async () => {
+    await run(`element.parts = {
+      messageBody({ text }, box) { box.append("mine: " + text); if (text === "mine") throw new Error("body"); },
+      header: async () => { throw new Error("header"); },
+      composerButtons: () => ({ update() { throw new Error("update"); }, destroy() { throw new Error("destroy"); } }),
+      row: () => false, avatar: "round", footer() {},
+    }`);
+    await page.getByText("mine: no change").waitFor();
+    await page.locator("textarea").fill("x");
+    await Promise.all([sees(".text", "mine"), sees("h2", "Bike"), sees(".row strong", "sam"), sees(".button-send")]);
+    assert.deepEqual([...new Set(errors.splice(0).map(text => text.split(";")[0]))].sort(),
+      ["body", "destroy", "header", "parts.avatar must be a function", "parts.footer is no part", "update"]);
+    await run("element.parts = undefined");
+    await becomes(() => run("element.childElementCount"), 0);
+  });
+
+  test("sets the language and single texts, which reach the rows on the screen", async () => {
+    await run('element.texts = { en: { you: "Yours truly" } }');
+    await sees("li[aria-label^='Yours truly']");
+    await run('document.documentElement.lang = "zh"');
+    await sees(".surface[lang=zh]");
+    await run('element.lang = "en"');
+    await sees("li[aria-label^='Yours truly']");
+    await run('document.documentElement.lang = "en"');
+  });
+
+  test("shows no composer to a user who may not write", async () => {
+    await app("PUT", "room-types/news", { roles: [{ name: "member", can: ["react"] }] });
+    await app("PATCH", `rooms/${room}`, { type: "news" });
+    await sees(".read-only");
+    await becomes(() => page.locator("textarea").count(), 0);
+  });
+
+  test("draws the empty states and the failures", async () => {
+    await run(`window.draw = ({ reason, retry }, box) => box.append(reason + (retry ? " again?" : "!"));
+      element.parts = { empty: draw, error: draw }`);
+    for (const [name, value, text] of [["conversation", "", "chooseChat!"], ["conversation", "@ada", "noMessages!"],
+      ["conversation", "a".repeat(32), "conversation!"], ["token-url", "/none", "login again?"]] as const) {
+      await run(`element.setAttribute("${name}", "${value}")`);
+      await page.getByText(text).waitFor();
+    }
+  });
+
+  test("has a bubble that counts, reads only while it is open, and works by keyboard", async () => {
+    await ada.http("POST", "conversations/@sam/read", { seq: (await sam.send(ada, "old")).seq });
+    await run(`element.outerHTML = '<parley-bubble id="element" token-url="/token" conversation="@sam">';
+      window.toggles = [], element.addEventListener("parley-toggle", event => toggles.push(event.detail))`);
+    await sam.send(ada, "one");
+    await button("Open chat, 1 unread").press("Enter");
+    await page.locator("textarea:focus").fill("a draft");
+    await becomes(() => run("element.chat.with('sam').unread"), 0);
+    await button("Search").click();
+    await page.locator(".side-panel input").press("Escape");
+    await page.locator("textarea:focus").press("Escape");
+    await sees(".launcher:focus");
+    for (const count of [1, 2]) {
+      await sam.send(ada, "more");
+      await sees(".launcher .badge", `${count}`);
+    }
+    assert.equal(await page.locator(".message").count(), 0);
+    await page.getByLabel("Coupon").focus();
+    await run("element.open = true");
+    await becomes(() => page.locator("textarea").inputValue(), "a draft");
+    await sees("[aria-label=Coupon]:focus");
+    assert.deepEqual(await run("toggles"), [true, false, true]);
+  });
+
+  test("has a bubble that fills a phone, and changes sides with the page", async () => {
+    await page.setViewportSize({ width: 360, height: 640 });
+    assert.deepEqual(await page.locator(".window:modal").boundingBox(), { x: 0, y: 0, width: 360, height: 640 });
+    await page.locator(".window").getByRole("button", { name: "Close chat" }).click();
+    await run('document.dir = "rtl"');
+    assert.equal((await page.locator(".launcher:focus").boundingBox())!.x, 20);
+    assert.deepEqual(errors.filter(text => text !== "destroy"), []);
+  });
+});

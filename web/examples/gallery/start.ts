@@ -1,0 +1,53 @@
+// Starts a node with sample data, the assistant, and the gallery's server. All listen on this machine only.
+
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { setTimeout as pause } from "node:timers/promises";
+
+import { grow } from "../../client/src/growing.js";
+import { connect, type Credentials } from "../../client/src/node.js";
+import { Node } from "../../test/node.js";
+import { Parley } from "../shop/parley.js";
+import { pages } from "./pages.js";
+import { addSample } from "./sample.js";
+
+/** Stands for your language model. */
+async function* answer(): AsyncIterable<string> {
+  for (const word of "I am only a sample, but **your model** would answer here, word by word.".split(/(?= )/))
+    yield await pause(70, word);
+}
+
+export async function start() {
+  const node = await new Node().start();
+  const app = new Parley(node.url, await node.addKey("gallery", "users", "act", "rooms", "send"));
+  const files = pages(node.url, await addSample(app));
+  const tokenOf = (user: string, device?: string | null) =>
+    app.call<Credentials>("POST", `users/@${user}/tokens`, { device });
+
+  const assistant = connect(node.url, { user: "assistant", login: ({ device }) => tokenOf("assistant", device) });
+  assistant.on("message", ({ conversation, sender }) => {
+    if (sender !== assistant.user)
+      grow(assistant, assistant.conversation(conversation), answer()).catch(console.error);
+  });
+
+  const server = createServer((request, response) => {
+    const { pathname, searchParams } = new URL(request.url!, "http://localhost");
+    const user = /^\/token\/(\w+)$/.exec(pathname)?.[1]; // A real app takes the user from its own session.
+    if (user)
+      tokenOf(user, searchParams.get("device"))
+        .then(token => response.end(JSON.stringify(token)), () => response.writeHead(502).end());
+    else
+      response.writeHead(files[pathname] ? 200 : 404, { "Content-Type": "text/html; charset=utf-8" })
+        .end(files[pathname]);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+
+  async function stop(): Promise<void> {
+    server.close().closeAllConnections();
+    await assistant.close();
+    await node.remove();
+  }
+
+  return { url: `http://localhost:${(server.address() as AddressInfo).port}`, stop };
+}
