@@ -8,7 +8,7 @@ export type {
   Action, Draw, Drawing, DrawMessage, DrawParts, MenuEntry, PartData, SealingSecret,
 } from "./embed/contract.js";
 export type { BubbleAttributes, ChatAttributes } from "./embed/jsx.js";
-export type { AppTexts } from "./texts/contract.js";
+export type { AppTexts, Texts } from "./texts/contract.js";
 export { ParleyBubbleElement, ParleyChatElement };
 
 declare global {

@@ -6,10 +6,10 @@ import {
 
 import type { Conversation, Said } from "../../client/src/index.js";
 import { useChat } from "../../client/src/react.js";
-import type { Action, AppTexts, MenuEntry, PartData, SealingSecret } from "./element.js";
+import type { Action, AppTexts, MenuEntry, PartData, SealingSecret, Texts } from "./element.js";
 import { useBoxes } from "./embed/react_boxes.js";
 
-export type { Action, AppTexts, MenuEntry, PartData };
+export type { Action, AppTexts, MenuEntry, PartData, Texts };
 
 /** `children` is the chat's own form of the part. Return it to change nothing, or put it inside your own. */
 export type PartProps<Part extends keyof PartData> = PartData[Part] & { children: ReactElement };
@@ -83,8 +83,8 @@ function useEvent<Detail>(element: Element | null, name: string, handler: (detai
   }, [element, handler]);
 }
 
-function useProperty(element: Element | null, name: string, value: unknown, version = value): void {
-  useEffect(() => void (element && Reflect.set(element, name, value)), [element, version]);
+function useProperty(element: Element | null, name: string, value: unknown): void {
+  useEffect(() => void (element && Reflect.set(element, name, value)), [element, value]);
 }
 
 function useElement(tag: string, props: ChatBubbleProps, layout?: string) {
@@ -103,9 +103,7 @@ function useElement(tag: string, props: ChatBubbleProps, layout?: string) {
   useProperty(element, "kinds", drawKinds);
   useProperty(element, "parts", drawParts);
   useProperty(element, "sealingSecret", sealingSecret);
-  // Texts that are written in place are a new object in each render, and must not be loaded again for that.
-  useProperty(element, "texts", texts,
-    JSON.stringify(texts, (_, value: unknown) => typeof value === "function" ? String(value) : value));
+  useProperty(element, "texts", texts);
   useEvent(element, "parley-open", (chosen: Conversation) => onOpen?.(chosen));
   useEvent(element, "parley-error", error => onError?.(error));
   useEvent(element, "parley-toggle", (isOpen: boolean) => onToggle?.(isOpen));

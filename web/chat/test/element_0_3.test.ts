@@ -35,7 +35,7 @@ const { page, errors } = await openSite(browser, "ada", `
 const run = (code: string) => page.evaluate(code);
 const set = (name: string, value: string) => run(`chat.setAttribute("${name}", "${value}")`);
 const style = (selector: string, name: string) => styleOf(page.locator(selector), name);
-const panes = () => Promise.all([".sidebar", ".pane"].map(selector => page.locator(selector).isVisible()));
+const panes = () => Promise.all([".sidebar", "section.pane"].map(selector => page.locator(selector).isVisible()));
 
 suite("a page for 0.3.0", () => Promise.all([browser.close(), node.remove()]), () => {
   test("gets a block with list and chat, its events and its slot", async () => {

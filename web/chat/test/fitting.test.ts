@@ -195,7 +195,7 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
   });
 
   test("has a bubble that counts, reads only while it is open, and works by keyboard", async () => {
-    await ada.http("POST", "conversations/@sam/read", { seq: (await sam.send(ada, "old")).seq });
+    await ada.http("PUT", "conversations/@sam/read", { seq: (await sam.send(ada, "old")).seq });
     await run(`element.outerHTML = '<parley-bubble id="element" token-url="/token" conversation="@sam">';
       window.toggles = [], element.addEventListener("parley-toggle", event => toggles.push(event.detail))`);
     await sam.send(ada, "one");

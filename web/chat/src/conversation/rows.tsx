@@ -6,7 +6,7 @@ import { MessageRow } from "../message/row.js";
 import type { Room } from "../state/room.js";
 import { useSession, type Task } from "../state/session.js";
 import { dayOf } from "../texts/format.js";
-import { locale } from "../texts/index.js";
+import { textsVersion } from "../texts/index.js";
 import { useSurface } from "../ui/surface.js";
 
 const groupGapUs = 5 * 60e6;
@@ -39,7 +39,7 @@ export function useRows({ room, messages, firstUnread, marked, inThread, begin }
   const focused = messages.find(item => item.key === focusedKey);
   const bySeq = new Map(messages.map(item => [item.seq, item]));
   const wording =
-    [locale(), people.version, chat.profiles.size, version, room.conversation.can, room.version, !keys.present].join();
+    [textsVersion(), people.version, chat.profiles.size, version, room.conversation.can, room.version, !keys.present].join();
   return messages.map((message, at) =>
     <MessageRow key={message.key} room={room} message={message} begin={begin} wording={wording} inThread={inThread}
       quoted={message.type === "message" && message.reply_to ? bySeq.get(message.reply_to) : undefined}

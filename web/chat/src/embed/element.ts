@@ -93,7 +93,7 @@ export class ParleyChatElement extends Base {
 
   set texts(texts: AppTexts | undefined) {
     if (this.#attached)
-      void setAppTexts(this, texts);
+      setAppTexts(this, texts);
     this.#texts = texts;
   }
 
@@ -120,13 +120,13 @@ export class ParleyChatElement extends Base {
     signal.onabort = () => observer.disconnect();
     followLanguage(this, signal);
     this.#connect();
-    void setAppTexts(this, this.#texts);
+    setAppTexts(this, this.#texts);
   }
 
   disconnectedCallback(): void {
     this.#attached?.abort();
     this.#attached = undefined;
-    void setAppTexts(this, undefined);
+    setAppTexts(this, undefined);
     this.#connect();
   }
 
