@@ -11,7 +11,7 @@ import { startJwtNode, User } from "../../test/users.js";
 import { becomes } from "../../test/wait.js";
 import { openSite, styleOf, violations } from "./embedding.js";
 
-const [node, browser] = await Promise.all([startJwtNode(), openBrowser()]);
+const [node, browser] = await Promise.all([startJwtNode("--search"), openBrowser()]);
 const [ada, sam, app] = await Promise.all(
   [User.create(node, "ada"), User.create(node, "sam"), addBackend(node, "app", "rooms", "configure")]);
 const { room } = await app<{ room: string }>("PUT", "rooms/key:bike",
@@ -77,7 +77,7 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
       return { update() {} };
     }]))`);
     for (const part of ["row", "header", "message", "messageBody", "avatar", "composerButtons"])
-      await sees(`[data-original=${part}]`);
+      await page.locator(`[data-original=${part}]`).first().waitFor({ state: "attached" });
     await becomes(layout, before);
     await page.locator("li.own").press("ArrowUp");
     await page.keyboard.press("Tab");
@@ -202,7 +202,7 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
     await button("Open chat, 1 unread").press("Enter");
     await page.locator("textarea:focus").fill("a draft");
     await becomes(() => run("element.chat.with('sam').unread"), 0);
-    await button("Search").click();
+    await button("Search in this chat").click();
     await page.locator(".side-panel input").press("Escape");
     await page.locator("textarea:focus").press("Escape");
     await sees(".launcher:focus");

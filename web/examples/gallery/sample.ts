@@ -15,7 +15,7 @@ export async function addSample(app: Parley): Promise<Record<string, string>> {
     await app.call("PUT", `users/@${name}`, { display_name });
 
   const say = (to: string, [sender, content]: Line) => app.call("POST", `conversations/${to}/messages`,
-    typeof content === "string" ? { text: content } : content, { "Parley-As": `@${sender}` });
+    typeof content === "string" ? { text: content } : content, { "Parley-As": sender });
   const room = async (key: string, fields: object, members: string[], ...lines: Line[]) => {
     const { room } = await app.call<{ room: string }>("PUT", `rooms/key:${key}`,
       { ...fields, members });

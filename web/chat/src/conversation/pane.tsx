@@ -1,16 +1,15 @@
 import { h } from "preact";
-import { useCallback, useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useCallback, useMemo, useState } from "preact/hooks";
 
-import { isMuted, type Conversation, type Shown } from "../client.js";
-import { Composer, draftKey } from "../composer/composer.js";
+import { draftKey, isMuted, type Conversation, type Shown } from "../client.js";
+import { Composer } from "../composer/composer.js";
 import { focusComposer } from "../composer/focus.js";
 import { useTasks } from "../composer/task.js";
 import { onDemand } from "../parts/on_demand.js";
 import { deletedName } from "../people/names.js";
 import { lacksKey, OpenEncryption, useEncryption } from "../sealed/hooks.js";
 import { EncryptionNotice, EncryptionPanel } from "../sealed/on_demand.js";
-import { inBackground, throttle } from "../state/background.js";
-import { Room } from "../state/room.js";
+import { useRoom, type Room } from "../state/room.js";
 import { chatPath, navigate, useRoute } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { t, type TextKey } from "../texts/index.js";
@@ -27,8 +26,6 @@ import { ThreadsPanel } from "./threads.js";
 import { Timeline } from "./timeline.js";
 import { Typing } from "./typing.js";
 
-const mutedPollMs = 15_000;
-
 const FilesPanel = onDemand(async parts => (await parts.additions()).FilesPanel);
 
 export function ConversationPane({ conversation }: { conversation: Conversation }) {
@@ -38,7 +35,7 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
   const view = useMemo(() => conversation.view({ with: ["people"] }), []);
   const all = useStore(view);
   const messages = useMemo(() => all.filter(isForPeople), [all]);
-  const room = useRoom(conversation, messages);
+  const room = useRoom(conversation, view);
   const tasks = useTasks(draftKey(conversation), messages, view.atEnd);
   const [sends, setSends] = useState(0);
   const [panel, setPanel] = useState<Panel>();
@@ -86,43 +83,6 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
         lacksOldKeys={messages.some(lacksKey)} close={closePanel} />}
     </section>
   );
-}
-
-/**
- * Each event in the timeline or in the log reloads the members and rules. Only admins get the log: a member learns
- * of a mute and of its early end by asking. A recall unpins a message without an event.
- */
-function useRoom(conversation: Conversation, messages: Shown[]): Room {
-  const { chat, online } = useSession();
-  const room = useMemo(() => new Room(chat, conversation), []);
-  const loadSoon = useMemo(() => throttle(100, () => inBackground(room.load())), []);
-  const lastEvent = useRef(0); // A window that is not at the end lacks new events, so the list's row counts too.
-  lastEvent.current = Math.max(lastEvent.current,
-    ...[...messages, conversation.last].map(item => item?.type === "event" ? item.seq : 0));
-  useEffect(() => {
-    if (online && !conversation.peer)
-      loadSoon();
-    else if (online && conversation.info)
-      inBackground(room.loadDisappearing());
-  }, [online, lastEvent.current, !conversation.info]);
-  const { last } = conversation;
-  const isPinGone = messages.some(item => item.type === "tombstone" && room.pins.some(pin => pin.seq === item.seq));
-  useEffect(() => {
-    if (room.pins.length > 0 && (isPinGone || last?.type !== "message"))
-      inBackground(room.loadPins());
-  }, [isPinGone, conversation.info?.head]);
-  useEffect(() => chat.on("logged", entry => entry.conversation === conversation.id && loadSoon()), []);
-  useEffect(() => conversation.on("members", () => conversation.peer ?? loadSoon()), []);
-  useEffect(() => chat.on("refused", entry => entry.refused?.code === "muted" && loadSoon()), []);
-  const muted = isMuted(room.me);
-  useEffect(() => {
-    if (!muted)
-      return;
-    loadSoon();
-    const timer = setInterval(loadSoon, mutedPollMs);
-    return () => clearInterval(timer);
-  }, [muted, muted && conversation.info?.head]);
-  return room;
 }
 
 function whyReadOnly(room: Room, messages: Shown[]): TextKey | undefined {

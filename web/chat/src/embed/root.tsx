@@ -21,13 +21,7 @@ const sessions = new WeakMap<Chat, Session>();
 function sessionOf(chat: Chat): Session {
   let session = sessions.get(chat);
   if (!session) {
-    const created = session = new Session(chat, !chat.temporary);
-    chat.on("state", ({ code }) => {
-      if (code !== "logged_out")
-        return;
-      created.uploads.cancelAll();
-      created.drafts.delete();
-    });
+    session = new Session(chat, !chat.temporary);
     sessions.set(chat, session);
   }
   return session;
