@@ -27,6 +27,7 @@ assets() {
 chat() {
   site=$sites/chat
   bundle chat/style.css --outfile="$out/chat.css"
+  style=$(bundle chat/styles/page.css)
   bundle page=chat/src/main.tsx element=chat/src/element.ts --format=esm --splitting \
     --tsconfig=chat/tsconfig.json --alias:parley-styles="$out/chat.css" --loader:.css=text \
     --entry-names='[name]-[hash]' --outdir="$site/assets"
@@ -42,7 +43,7 @@ chat() {
     printf '<meta name="parley-offline" content="%s">\n' \
       "$(assets ! -name 'emoji*' ! -name 'element-*' ! -name '??-*')"
     printf '<meta name="parley-languages" content="%s">\n' "$(assets -name '??-*')"
-    printf '<style>%s</style>\n<body>\n' "$(cat "$out/chat.css")"
+    printf '<style>%s</style>\n<body>\n' "$style"
     printf '<script type="module">import "/%s";</script>\n' "$page"
   } >"$site/index.html"
 }

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 
-const goods = ["🪴 Pilea, 14 €", "🌵 Cactus, 9 €", "🌷 Tulips, 12 €", "🌿 Basil, 4 €"]
+const goods = ["🪴 Pilea, 14 €", "🌵 Cactus, 9 €", "🌷 Tulips, 12 €", "🌿 Basil, 4 €", "🌴 Palm, 39 €", "🌹 Rose, 8 €"]
   .map(text => text.replace(/(\S+) (.*)/, "<div><span>$1</span>$2</div>")).join("");
 const shop = `<div class="page"><h1>Fern &amp; Pot</h1><p>Plants, brought to your door.</p>
   <div class="goods">${goods}</div></div>`;

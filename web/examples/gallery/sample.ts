@@ -13,12 +13,12 @@ type Line = [sender: keyof typeof people, content: string | object];
 export async function addSample(app: Parley): Promise<Record<string, string>> {
   for (const [name, display_name] of Object.entries(people))
     await app.call("PUT", `users/@${name}`, { display_name });
+  await app.call("PATCH", "me", { display_name: "Acme" });
 
   const say = (to: string, [sender, content]: Line) => app.call("POST", `conversations/${to}/messages`,
     typeof content === "string" ? { text: content } : content, { "Parley-As": sender });
   const room = async (key: string, fields: object, members: string[], ...lines: Line[]) => {
-    const { room } = await app.call<{ room: string }>("PUT", `rooms/key:${key}`,
-      { ...fields, members });
+    const { room } = await app.call<{ room: string }>("PUT", `rooms/key:${key}`, { ...fields, members });
     for (const line of lines)
       await say(room, line);
     return room;
@@ -30,12 +30,12 @@ export async function addSample(app: Parley): Promise<Record<string, string>> {
   await say("@ada", ["ben", "Do you have a minute after lunch?"]);
   const LAUNCH_ROOM = await room("launch", { title: "Launch" }, team,
     ["mei", "The release notes are ready. Are we still on for **Thursday**?"],
-    ["ben", "All checks pass. One command is left:\n```\ndeploy --region eu --gradual\n```"],
+    ["ben", "All checks pass. One command is left:\n```\ndeploy --region eu\n```"],
     ["mei", "🎉"], ["ada", "Thursday it is. I will tell our customers."]);
 
   await say("@sam", ["noor", "Hello! Does the pilea need much sun?"]);
   await say("@noor", ["sam", "Hi Noor! It likes a bright spot without direct sun."]);
-  await say("@noor", ["sam", "Water it once a week, and it will be happy 🌱"]);
+  await say("@noor", ["sam", "Water it once a week 🌱"]);
 
   const listing = (key: string, title: string, photo: string, price: string, ...lines: Line[]) =>
     room(key, { title, data: { photo, price, place: "Pick-up in Leipzig" } }, ["lena", "jon"], ...lines);
@@ -47,6 +47,8 @@ export async function addSample(app: Parley): Promise<Record<string, string>> {
     ["jon", { kind: "offer", data: { euros: 220 }, summary: "An offer of 220 €" }],
     ["lena", "Deal! Does Saturday suit you?"]);
 
+  await say("@assistant", ["tom", "Where can I go for a sunny weekend in March?"]);
+  await say("@tom", ["assistant", "Try **Lisbon**. It is mild by then, and small enough for two days."]);
   await say("@assistant", ["tom", "Plan a day in Lisbon, all on foot."]);
   await say("@tom", ["assistant", "Here is a day that goes mostly downhill:\n\n"
     + "1. **Morning:** the castle, before the queues\n2. **Noon:** grilled sardines in Alfama\n"

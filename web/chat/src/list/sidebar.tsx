@@ -7,18 +7,15 @@ import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { Button, Empty, LongList, SearchBox } from "../ui/controls.js";
 import { navigateResults } from "../ui/keyboard.js";
-import { useSurface } from "../ui/surface.js";
 import { useFilteredChats } from "./chat_picker.js";
 import { ChatRow } from "./chat_row.js";
 import { Found } from "./found.js";
 import { InvitationsLink } from "./invitations.js";
 import { ListMenu } from "./list_menu.js";
-import { mayStartChat, openNewChat } from "./new_chat.js";
 
-export function Sidebar({ open, children }: { open: Conversation | undefined; children: ComponentChildren }) {
-  const session = useSession();
-  const { list } = session;
-  const { host } = useSurface();
+export function Sidebar({ open, startChat, children }:
+  { open: Conversation | undefined; startChat?: () => void; children: ComponentChildren }) {
+  const { list } = useSession();
   const [filter, setFilter] = useState("");
   const [wantsHidden, setWantsHidden] = useState(false);
   const hasHidden = list.rows(true).length > 0;
@@ -38,8 +35,7 @@ export function Sidebar({ open, children }: { open: Conversation | undefined; ch
           row={row => <ChatRow key={row.id} conversation={row} isOpen={row === open} isTabStop={row === rows[0]} />} />
         {filter.trim() ? <Found text={filter.trim()} chats={rows} />
           : list.loaded && rows.length === 0 && <Empty reason="noChats" text={t("noChats")}>
-            {!host && mayStartChat(session)
-              && <Button kind="primary" label={t("writeToSomebody")} action={openNewChat} />}
+            {startChat && <Button kind="primary" label={t("writeToSomebody")} action={startChat} />}
           </Empty>}
       </div>
       {hasHidden && <button class="link" onClick={() => setWantsHidden(!wantsHidden)}>

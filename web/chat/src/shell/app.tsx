@@ -3,6 +3,7 @@ import { useLayoutEffect } from "preact/hooks";
 
 import { AccountBar } from "../account/account_bar.js";
 import { SignIn } from "../account/sign_in.js";
+import { mayStartChat, openNewChat } from "../list/new_chat.js";
 import { usePush } from "../push/tidy.js";
 import { account } from "../state/account.js";
 import { preferences } from "../state/preferences.js";
@@ -56,7 +57,7 @@ function SignedIn() {
   return (
     <main class="surface">
       <h1 class="offscreen">Parley</h1>
-      <Shell top={<AccountBar />} alert={alert} />
+      <Shell top={<AccountBar />} alert={alert} startChat={mayStartChat(session) ? openNewChat : undefined} />
     </main>
   );
 }

@@ -19,7 +19,7 @@ import { ConnectionBar } from "./connection_bar.js";
 const reopenMs = 11 * 3_600_000;
 
 /** The list, and beside it what the path selects. The page and the element share it. `top` stands above the list. */
-export function Shell({ top, alert }: { top?: ComponentChildren; alert?: Alert }) {
+export function Shell({ top, alert, startChat }: { top?: ComponentChildren; alert?: Alert; startChat?: () => void }) {
   const { chat, resets } = useSession();
   const { layout, address } = useSurface();
   const route = useRoute();
@@ -28,7 +28,7 @@ export function Shell({ top, alert }: { top?: ComponentChildren; alert?: Alert }
   return (
     <div class={`shell layout-${layout}${screen ? " shows-pane" : ""}`}>
       <ConnectionBar />
-      {layout !== "chat" && <Sidebar open={open}>{top}</Sidebar>}
+      {layout !== "chat" && <Sidebar open={open} startChat={startChat}>{top}</Sidebar>}
       {layout !== "list" && (open ? <OpenChat key={`${open.id} ${resets}`} conversation={open} />
         : <Placeholder>
           {screen ? <Join key={address.path()} id={target} code={code} />
