@@ -4,6 +4,7 @@ import { test } from "node:test";
 
 import { grow } from "../../client/src/growing.js";
 import type { Said } from "../../client/src/index.js";
+import { addBackend } from "../../test/backend.js";
 import { suite } from "../../test/suite.js";
 import { becomes } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
@@ -141,6 +142,53 @@ suite("writing", fixture.stop, () => {
     await stopped;
     await ada.sees(".message:not(.growing)", /Once upon\s*interrupted/);
     await ada.seesNo(".growing");
+  });
+
+  test("Ctrl+Z undoes a completion and an emoji of the picker", async () => {
+    const { ada, bob } = await fixture.pair();
+    await ada.box.pressSequentially("hi @b");
+    await ada.sees("[role=option]", bob.user);
+    await ada.press("Enter");
+    await becomes(() => ada.box.inputValue(), `hi @${bob.user} `);
+    await ada.press("Control+z");
+    await becomes(() => ada.box.inputValue(), "hi @b");
+    await ada.press("End", "!");
+    await ada.click("emoji");
+    await ada.page.locator(".emoji-picker button", { hasText: "👍" }).first().click();
+    await becomes(() => ada.box.inputValue(), "hi @b!👍");
+    await ada.press("Control+z");
+    await becomes(() => ada.box.inputValue(), "hi @b!");
+  });
+
+  test("the composer offers what the room's type allows, and keeps the draft while writing is forbidden", async () => {
+    const [pia, backend] =
+      await Promise.all([fixture.signedIn("pia"), addBackend(fixture.node, "school", "rooms", "configure")]);
+    const roles = Object.entries({ all: ["write", "attach", "mention_all"], write: ["write"], reply: ["reply"] });
+    await backend("PUT", "room-types/class", { roles: roles.map(([name, can]) => ({ name, can })) });
+    const allow = (app_role: string) =>
+      backend("PUT", "rooms/key:a/roster", { title: "Class", type: "class", members: [{ user: "pia", app_role }] });
+    const offered = () => Promise.all((["attach", "record"] as const).map(key => pia.button(key).count()));
+    await allow("all");
+    await pia.openChat("Class");
+    await becomes(offered, [1, 1]);
+    await pia.write("question");
+    await pia.sees(".own:not(.waiting)", "question");
+    await pia.box.fill("@al");
+    await pia.sees("[role=option]", "@all");
+    await allow("reply");
+    await pia.seesNo(".composer");
+    await allow("write");
+    await becomes(() => pia.box.inputValue(), "@al");
+    await pia.box.fill("@a");
+    await pia.seesNo("[role=option]");
+    await pia.box.fill("");
+    await pia.box.press("ArrowUp");
+    assert.deepEqual([await offered(), await pia.box.inputValue()], [[0, 0], ""]);
+    await allow("reply");
+    await pia.seesNo(".composer");
+    await pia.act("question", "replyInThread");
+    await pia.sees(".side-panel .composer");
+    await pia.seesNo(".conversation .composer");
   });
 
   test("an Office file keeps its long type", async () => {

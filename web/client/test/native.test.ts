@@ -8,7 +8,9 @@ import { it } from "node:test";
 
 import { defer, suite } from "../../test/suite.js";
 import { startJwtNode, User } from "../../test/users.js";
+import { becomes } from "../../test/wait.js";
 import { signIn, type Chat, type Said } from "../src/index.js";
+import { Composer, prepareInPage, stateOf } from "../src/internal.js";
 import { fileFrom } from "../src/native.js";
 
 const node = await startJwtNode();
@@ -30,6 +32,20 @@ suite("as in React Native", () => node.remove(), () => {
     await chat.with(bob.name).sendFile(film, { signal: new AbortController().signal });
     const [{ file }] = await bob.history(`@${chat.user}`) as [Said];
     assert.deepEqual([file!.name, file!.sha256], [about.name, createHash("sha256").update(bytes).digest("hex")]);
+  });
+
+  it("the composer of the hooks sends a file with a mention", async () => {
+    const [chat, bob] = [await signedIn(), await User.create(node)];
+    const [state, conversation] = [stateOf(chat), chat.with(bob.name)];
+    const composer = new Composer(state, state.room(conversation), { prepareFile: prepareInPage });
+    defer(composer.subscribe(() => undefined));
+    composer.setText("for @");
+    composer.complete(composer.suggestions[0]!);
+    composer.attach([{ file: film }]);
+    await composer.send();
+    await becomes(() => conversation.last?.text, `for @${bob.name}`);
+    const { attachments, mentions } = conversation.last as Said;
+    assert.deepEqual([attachments![0]!.size, mentions], [bytes.length, [bob.name]]);
   });
 
   it("an upload that the platform always refuses fails with the cause", async () => {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { connect, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -16,6 +16,7 @@ import { bundle } from "../../test/site.js";
 import { defer, suite } from "../../test/suite.js";
 import { User } from "../../test/users.js";
 import { becomes, timeout, until } from "../../test/wait.js";
+import { entries } from "../pack/entries.mjs";
 import { connect as connectChat } from "../src/node.js";
 import * as sealed from "../src/sealed.js";
 import { runFirstExample } from "./support/first_example.js";
@@ -55,6 +56,14 @@ suite("the package", () => node.remove().then(() => rmSync(cwd, { recursive: tru
     const folder = join(cwd, "node_modules/parley-chat");
     const named = readFileSync(join(folder, "package.json"), "utf8").match(/\.\/dist\/[^"]+/g)!;
     assert.deepEqual(named.filter(file => !existsSync(join(folder, file))), []);
+  });
+
+  it("can be imported on a server, each entry, and lets the process end", () => {
+    for (const name of ["react", "react-dom"])
+      symlinkSync(resolve("node_modules", name), join(cwd, "node_modules", name));
+    const lines = Object.entries(entries).flatMap(([path, { esmOnly }]) =>
+      ["await import", ...esmOnly ? [] : ["require"]].map(load => `${load}("parley-chat${path.slice(1)}");`));
+    assert.equal(run(process.execPath, "-e", `(async () => { ${lines.join("")} console.log("done"); })()`), "done\n");
   });
 
   it("tells a program why it does not trust a certificate", async () => {

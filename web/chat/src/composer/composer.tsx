@@ -38,8 +38,6 @@ const warnFromBytesLeft = 2000;
 const marks: Record<string, string | undefined> = { b: "**", i: "*", e: "`" };
 const markup = { prose, withoutHidden: (parts: TextPart[]) => parseParts(parts).parts };
 
-export { draftKey } from "../client.js";
-
 /** A user who may not write gets a box only for an edit. */
 export function Composer(props: Props) {
   const { state, keys } = useSession();

@@ -31,9 +31,14 @@ export function Search({ conversation, close }: { conversation: Conversation; cl
       close();
     openChat(conversation, seq);
   };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== "Escape" || isComposing(event))
+      return navigateResults(event);
+    event.preventDefault(); // Otherwise the same press closes a bubble.
+    close();
+  };
   return (
-    <section class="side-panel search" role="search" ref={panel}
-      onKeyDown={event => event.key === "Escape" && !isComposing(event) ? close() : navigateResults(event)}>
+    <section class="side-panel search" role="search" ref={panel} onKeyDown={onKeyDown}>
       <div class="bar">
         <SearchBox label={t("search")} value={text} change={change} />
         <IconButton icon="close" label={t("close")} onClick={close} />

@@ -1,21 +1,11 @@
 import { useLayoutEffect, useMemo } from "preact/hooks";
 
-import { rankOf, Room as Shared } from "../../../client/src/internal.js";
+import { rankOf, Room } from "../../../client/src/internal.js";
 import type { Conversation, View } from "../client.js";
 import { redraw } from "./redraw.js";
 import { useSession } from "./session.js";
 
-export { rankOf };
-
-export class Room extends Shared {
-  override async loadPins(): Promise<void> {
-    await super.loadPins().finally(redraw);
-  }
-
-  override async loadDisappearing(): Promise<void> {
-    await super.loadDisappearing().finally(redraw);
-  }
-}
+export { rankOf, Room };
 
 /** Dialogs show the room too, so each change redraws everything. */
 export function useRoom(conversation: Conversation, view: View): Room {

@@ -6,7 +6,7 @@ import { Observable, type Stop } from "./observable.js";
 /** An answer of the node. It loads on each connection, and again while a busy node refuses it. */
 export class Loaded<Value> extends Observable {
   value: Value | undefined;
-  error: unknown;
+  error: Error | undefined;
   #loads = 0;
   #retry: Timer | undefined;
 

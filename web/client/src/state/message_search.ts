@@ -23,7 +23,7 @@ export class MessageSearch extends Observable {
   /** Newest first. Those of the text before stay until the first answer. */
   hits: Message[] = [];
   searching = false;
-  error: unknown;
+  error: Error | undefined;
   #left: Page[] = [];
   #searches = 0;
 
@@ -86,7 +86,7 @@ export class MessageSearch extends Observable {
         return;
       for (const page of pages)
         if (page.status === "rejected") {
-          this.error = page.reason;
+          this.error = page.reason as Error;
         } else {
           hits = [...new Map([...hits, ...page.value.messages].map(x => [`${x.conversation} ${x.seq}`, x])).values()];
           left.push(...page.value.next ? [page.value.next] : []);

@@ -39,7 +39,7 @@ export class Room extends Observable {
   /** Rises with each load. */
   version = 0;
   /** The failure of the last load. */
-  error: unknown;
+  error: Error | undefined;
   #wantsAll = false;
   #isFollowed = false;
   /** The user was muted at the last load. */
@@ -193,7 +193,7 @@ export class Room extends Observable {
   readonly #loadSoon: () => void = throttle(100, () => {
     const { peer, info } = this.conversation;
     if (this.#isFollowed && this.chat.state.name === "online" && (!peer || info))
-      (peer ? this.loadDisappearing() : this.load()).catch((error: unknown) => {
+      (peer ? this.loadDisappearing() : this.load()).catch((error: Error) => {
         this.error = error;
         ifRetryable(error, this.#loadSoon);
         this.changed();

@@ -25,7 +25,7 @@ export interface Upload {
   /** A file is hashed before its bytes leave. Each phase has a progress from 0 to 1. */
   phase: "preparing" | "uploading";
   progress: number;
-  error?: unknown;
+  error?: Error;
   controller: AbortController;
 }
 
@@ -65,8 +65,8 @@ export class Uploads extends Observable {
   send(message: Pick<Upload, "draft" | "conversation" | "files" | "content" | "prepare">): void {
     for (let at = 0; at < message.files.length; at += filesPerMessage) {
       const upload: Upload = {
-        ...message, id: ++this.#lastId, phase: "preparing", progress: 0, controller: new AbortController(),
-        files: message.files.slice(at, at + filesPerMessage),
+        ...message, id: ++this.#lastId, phase: "preparing", progress: 0, error: undefined,
+        controller: new AbortController(), files: message.files.slice(at, at + filesPerMessage),
         content: at === 0 ? message.content : { thread: message.content.thread },
       };
       this.all.add(upload);
@@ -76,9 +76,8 @@ export class Uploads extends Observable {
   }
 
   retry(upload: Upload): void {
-    upload.error = undefined;
-    this.all.delete(upload);
-    this.send(upload);
+    if (upload.error && this.all.delete(upload))
+      this.send(upload);
   }
 
   cancel(upload: Upload): void {
@@ -127,7 +126,7 @@ export class Uploads extends Observable {
       });
       this.all.delete(upload);
     } catch (error) {
-      upload.error = error;
+      upload.error = error instanceof Error ? error : new Error(String(error));
     }
     this.changed();
   }

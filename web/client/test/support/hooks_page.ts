@@ -1,4 +1,4 @@
-// A page that uses every hook of parley-chat/react, under StrictMode.
+// A page that uses the hooks for the list and the messages, under StrictMode.
 
 import { createElement as h, StrictMode, useState, type ReactElement } from "react";
 import { createRoot } from "react-dom/client";
