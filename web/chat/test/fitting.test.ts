@@ -83,9 +83,13 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
     await page.keyboard.press("Tab");
     await page.keyboard.press("Tab");
     await sees("a:focus", "example.org");
-    await page.keyboard.press("ArrowDown");
+    await say("a new row moves no focus");
+    await sees(".text", "a new row");
+    await page.locator("a:focus").press("ArrowDown");
     await page.locator("li.own:focus").press("Enter");
     await sees("[data-original=menu] :focus", "👍");
+    const menu = (await page.locator("dialog.menu").boundingBox())!;
+    assert.ok(menu.y + menu.height < page.viewportSize()!.height);
     assert.deepEqual(await violations(page), []);
     await page.keyboard.press("ArrowRight");
     await page.keyboard.press("Enter");
@@ -100,7 +104,7 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
       event.preventDefault();
     }, element.addEventListener("parley-action", take)`);
     for (const selector of ["button.author", ".text a", "a.file", ".button-info"])
-      await page.locator(selector).click();
+      await page.locator(selector).first().click();
     for (const name of ["Forward", "Reply in thread"]) {
       await page.locator("li.own").first().press("Enter");
       await page.getByRole("menuitem", { name }).click();
@@ -109,7 +113,7 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
       ["person sam", "link https://example.org/bike", "file a.txt", "details Bike", "forward mine", "thread Bike"]);
     assert.deepEqual([await page.locator("dialog, .side-panel").count(), page.context().pages().length], [0, 1]);
     await run('element.removeEventListener("parley-action", take)');
-    await page.locator("button.author").click();
+    await page.locator("button.author").first().click();
     await page.locator("dialog.profile-card").press("Escape");
   });
 

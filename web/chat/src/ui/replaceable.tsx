@@ -1,9 +1,10 @@
 // Lets an app draw a part. Its box is a child of the element and shows through a slot, so the app's styles apply.
 
-import { Component, createRef, Fragment, h, type ComponentChildren } from "preact";
-import { useRef } from "preact/hooks";
+import { Fragment, h, type ComponentChildren } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
-import type { Draw, Drawing, PartData } from "../embed/contract.js";
+import type { Draw, PartData } from "../embed/contract.js";
+import { AppBox } from "./app_box.js";
 import { Original } from "./original.js";
 import { useSurface } from "./surface.js";
 
@@ -43,73 +44,21 @@ interface Props<Data> {
   children?: ComponentChildren;
 }
 
-/** If the app declines or throws, the children stand in until the data changes. Senders choose much of that data. */
-export class Replacement<Data> extends Component<Props<Data>> {
-  readonly #name = `part-${++lastSlot}`;
-  readonly #slot = createRef<HTMLSlotElement>();
-  #original!: Original;
-  #box: HTMLElement | undefined;
-  #drawing: Drawing<Data> = {};
-
-  override componentDidMount(): void {
-    this.#original = new Original(this.#slot.current!, this.props.part);
-    this.componentDidUpdate({});
-  }
-
-  override componentDidUpdate(before: Partial<Props<Data>>): void {
-    const { draw, data, children } = this.props;
-    this.#original.show(children, this.context as object);
-    try {
-      if (draw !== before.draw || (data !== before.data && !this.#drawing.update))
-        this.#draw();
-      else if (data !== before.data)
-        this.#drawing.update!(data);
-    } catch (error) {
-      reportError(error);
-      this.#fallBack();
-    }
-  }
-
-  override componentWillUnmount(): void {
-    this.#end();
-    this.#original.remove();
-  }
-
-  render({ part }: Props<Data>) {
-    return <slot ref={this.#slot} name={this.#name} data-part={part} />;
-  }
-
-  #draw(): void {
-    const box = this.#newBox();
-    const drawn = this.props.draw(this.props.data, box, this.#original.element);
-    this.#drawing = typeof drawn === "function" ? { destroy: drawn } : drawn || {};
-    if (drawn === false)
-      this.#fallBack();
-    else if (drawn instanceof Promise)
-      drawn.catch((error: unknown) => {
-        reportError(error);
-        if (box.parentNode)
-          this.#fallBack();
-      });
-  }
-
-  #fallBack(): void {
-    this.#newBox().append(this.#original.element);
-  }
-
-  #newBox(): HTMLElement {
-    this.#end();
-    this.#box = Object.assign(document.createElement("div"), { slot: this.#name });
-    return (this.#slot.current!.getRootNode() as ShadowRoot).host.appendChild(this.#box);
-  }
-
-  #end(): void {
-    try {
-      this.#drawing.destroy?.();
-    } catch (error) {
-      reportError(error);
-    }
-    this.#drawing = {};
-    this.#box?.remove();
-  }
+/** It draws in layout effects, which run before those of the menu or the timeline that measures it. */
+export function Replacement<Data>({ part, draw, data, children }: Props<Data>, context?: object) {
+  const [name] = useState(() => `part-${++lastSlot}`);
+  const slot = useRef<HTMLSlotElement>(null);
+  const original = useRef<Original>();
+  const box = useRef<AppBox<Data>>();
+  useLayoutEffect(() => {
+    original.current = new Original(slot.current!, part);
+    box.current = new AppBox(slot.current!, original.current.element);
+    return () => {
+      box.current!.remove();
+      original.current!.remove();
+    };
+  }, []);
+  useLayoutEffect(() => original.current!.show(children, context!));
+  useLayoutEffect(() => box.current!.show(draw, data), [draw, data]);
+  return <slot ref={slot} name={name} data-part={part} />;
 }
