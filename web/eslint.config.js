@@ -4,7 +4,7 @@ import js from "@eslint/js";
 import ts from "typescript-eslint";
 
 export default ts.config(
-  { ignores: ["vendor", "**/dist", "eslint.config.js"] },
+  { ignores: ["examples/next", "vendor", "**/dist", "eslint.config.js"] },
   js.configs.recommended,
   ts.configs.recommendedTypeChecked,
   // A folder names only its own projects, because the parser loads one after the other until it finds a file.
