@@ -6,7 +6,7 @@
 import { test } from "node:test";
 
 import { suite } from "../../test/suite.js";
-import { zh } from "../src/texts/zh.js";
+import type { Texts } from "../src/texts/en.js";
 import { Fixture } from "./fixture.js";
 import { tour } from "./tour.js";
 
@@ -18,8 +18,8 @@ suite("screenshots", fixture.stop, () => {
   test(`are saved in ${OUT}`, async () => {
     const visitor = await fixture.visit({ locale: CHAT_LANGUAGE }, fixture.namedUrl);
     const { page } = visitor;
-    if (CHAT_LANGUAGE === "zh")
-      visitor.texts = zh;
+    if (CHAT_LANGUAGE !== "en")
+      visitor.texts = (await import(`../src/texts/${CHAT_LANGUAGE}.ts`) as Record<string, Texts>)[CHAT_LANGUAGE]!;
     await tour(fixture, visitor, async screen => {
       if (!new RegExp(SCREENS).test(screen))
         return;

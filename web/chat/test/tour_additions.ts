@@ -50,4 +50,13 @@ export async function tourOfAdditions(fixture: Fixture, visitor: Visitor,
   await open("chatOptions", "picturesAndFiles");
   await screen("files", ".tiles img");
   await visitor.click("close");
+  const photo = await ours.sendFile(blobOf({ ...picture, name: words("top.png") }), { width: 900, height: 450 });
+  await theirs.send({ text: words("The gate opens with\n```\nopen --code 4711\n```"), reply_to: photo.seq });
+  await theirs.send({ location: { latitude: 47.42122, longitude: 10.9863, label: words("The hut") } });
+  await ours.send("🥾");
+  await screen("contents", ".lone-emoji");
+  await visitor.click("roomDetails");
+  await visitor.tab("sharedMedia");
+  await screen("media", ".tiles img");
+  await visitor.press("Escape");
 }

@@ -73,7 +73,7 @@ export class Visitor {
   /** A count may follow the name. */
   button(key: TextKey, value?: string): Locator {
     const name = this.text(key, value).replace(/[.?()]/g, "\\$&");
-    return this.top.getByRole("button", { name: new RegExp(`^${name}(, \\d+)?$`) });
+    return this.top.getByRole("button", { name: new RegExp(`^${name}(, \\p{Nd}+)?$`, "u") });
   }
 
   field(key: TextKey, value?: string): Locator {

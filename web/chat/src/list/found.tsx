@@ -1,25 +1,23 @@
 // The results of the list's search box besides chats: people, rooms of the directory, and messages of all chats.
 
 import { Fragment, h } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
 
-import type { Conversation, FoundPage, Message } from "../client.js";
+import { MessageSearch, type Conversation } from "../client.js";
 import { MessageHit, wordsOf } from "../conversation/hit.js";
 import { useUnexpired } from "../message/expiry.js";
 import { RoomAvatar } from "../people/avatar.js";
 import { mayWriteTo, writeTo } from "../people/contacts.js";
 import { PersonButton, usePeopleSuggestions } from "../people/picker.js";
+import { useObserved } from "../state/observed.js";
 import { navigate, openChat } from "../state/route.js";
-import { useSession, type Session } from "../state/session.js";
+import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { Empty, LongList, More } from "../ui/controls.js";
 import { ErrorLine } from "../ui/form.js";
 import { useLoad, useSettled } from "../ui/hooks.js";
 import { useSurface } from "../ui/surface.js";
 import { useLoadTitles } from "./titles.js";
-
-const chatsAtOnce = 6;
-const hitsPerRound = 30;
 
 /** `chats` are shown already. */
 export function Found({ text, chats }: { text: string; chats: readonly Conversation[] }) {
@@ -31,7 +29,9 @@ export function Found({ text, chats }: { text: string; chats: readonly Conversat
   const canJoin = useSurface().layout === "both" && session.may("join_rooms"); // A list alone cannot show that screen.
   const { value: listed = [] } = useLoad(async () => canJoin ? searcher.rooms(chat, settled) : [], [settled, canJoin]);
   const rooms = listed.filter(({ room }) => canJoin && !chats.some(row => row.id === room));
-  const { hits, error, searching, more } = useMessageSearch(settled);
+  const search = useObserved(() => new MessageSearch(session.state));
+  useLayoutEffect(() => void search.find(settled, 0), [settled]);
+  const { hits, error, searching, hasMore, more } = search;
   const messages = useUnexpired(hits).filter(message => !session.people.isBlocked(message.sender));
   useLoadTitles(messages);
   const isEmpty = chats.length + people.length + rooms.length + messages.length === 0;
@@ -60,75 +60,10 @@ export function Found({ text, chats }: { text: string; chats: readonly Conversat
       </ul>
     </>}
     <ErrorLine error={error} />
-    {more && <More count={hits.length} load={more} />}
+    {hasMore && <More count={hits.length} load={more} />}
     <div role="status">
       {searching || settled !== text ? <small class="section">{t("searching")}</small>
         : isEmpty && <Empty text={t("nothingFound")} />}
     </div>
   </>;
-}
-
-/** Searches a page that is not searched yet. */
-type Page = () => Promise<{ messages: Message[]; next?: Page }>;
-
-function pageOf<Next>(search: (from?: Next) => Promise<FoundPage<Next>>, from?: Next): Page {
-  return () => search(from).then(({ messages, next }) => ({ messages, next: next ? pageOf(search, next) : undefined }));
-}
-
-interface Progress {
-  text: string;
-  hits: Message[];
-  /** Undefined before the first round. */
-  left?: Page[];
-  error?: unknown;
-}
-
-/** Asks for pages until it has enough. Sealed conversations, and all on an older node, are searched one by one. */
-function useMessageSearch(text: string) {
-  const session = useSession();
-  const [progress, setProgress] = useState<Progress>({ text: "", hits: [] });
-  const [round, setRound] = useState({});
-  const [searching, setSearching] = useState(true);
-  const current = progress.text === text ? progress : { text, hits: [] };
-  useEffect(() => {
-    const stop = new AbortController();
-    setSearching(true);
-    void searchOn(session, current, stop.signal, setProgress).then(() => stop.signal.aborted || setSearching(false));
-    return () => stop.abort();
-  }, [text, round]);
-  const more = !searching && Boolean(current.left?.length) && (() => setRound({}));
-  return { hits: current.hits, error: current.error, searching, more };
-}
-
-async function searchOn(session: Session, from: Progress, signal: AbortSignal,
-  report: (progress: Progress) => void): Promise<void> {
-  const { chat, list, server, searcher, keys } = session;
-  const { text } = from;
-  let { hits, left, error } = from;
-  if (!(server.features.includes("search") || keys.present) || wordsOf(text).length === 0)
-    return;
-  if (!left) {
-    const atOnce = session.hasAdditions && server.features.includes("search");
-    if (!atOnce || keys.present)
-      await list.loadAll().catch((failure: unknown) => error = failure);
-    left = [...list.rows(), ...list.rows(true)].filter(row => session.canSearch(row) && (row.sealed || !atOnce))
-      .map(row => pageOf<number>(before => searcher.messages(row, text, before)));
-    if (atOnce)
-      left.unshift(pageOf<string>(page => searcher.everywhere(chat, text, page)));
-  }
-  while (left.length > 0 && hits.length < from.hits.length + hitsPerRound && !signal.aborted) {
-    const asked: Page[] = left.slice(0, chatsAtOnce);
-    left = left.slice(chatsAtOnce);
-    const pages = await Promise.allSettled(asked.map(search => search()));
-    for (const page of pages)
-      if (page.status === "rejected") {
-        error = page.reason;
-      } else {
-        hits = [...new Map([...hits, ...page.value.messages].map(x => [`${x.conversation} ${x.seq}`, x])).values()]
-          .sort((a, b) => b.time - a.time);
-        left = page.value.next ? [...left, page.value.next] : left;
-      }
-    if (!signal.aborted)
-      report({ text, hits, left, error });
-  }
 }

@@ -10,13 +10,14 @@ import { IconButton } from "../ui/icon.js";
 import { attempt, closeOverlays, openOverlay } from "../ui/overlays.js";
 
 export function InvitationsLink() {
-  const { length } = useSession().invitations.all;
+  const { length } = useSession().state.invitations.value ?? [];
   const open = () => openOverlay(() => <InvitationList />);
   return length === 0 ? null : <button class="link" onClick={open}>{t("invitationCount", length)}</button>;
 }
 
 function InvitationList() {
-  const { chat, invitations: { all } } = useSession();
+  const { chat, state } = useSession();
+  const all = state.invitations.value ?? [];
   const accept = async (id: string) => {
     const room = chat.conversation(id);
     await room.join();

@@ -7,12 +7,6 @@ import { flatten, oneLine, parse, type Token } from "./markdown.js";
 export type NameOf = (user: string) => string;
 export type Text = Pick<Content, "text" | "mention_spans">;
 
-/** The members whom the user has picked in a box, in order, with their places in `text`. */
-export interface Chosen {
-  text: string;
-  mentions: (TextPart & { at: number })[];
-}
-
 export interface Parsed {
   tokens: Token[];
   /** Cuts the text of a token at its mentions. */

@@ -24,7 +24,7 @@ function reasonOfBan(error: Error): string | undefined {
 /** The screen behind a link to a room. It asks first, because joining shows the user's name to the members. */
 export function Join({ id, code }: { id: string; code?: string }) {
   const session = useSession();
-  const { chat, online, invitations } = session;
+  const { chat, online, state: { invitations } } = session;
   const surface = useSurface();
   const [outcome, setOutcome] = useState<Outcome>();
   const [reason, setReason] = useState<string>();
@@ -39,7 +39,7 @@ export function Join({ id, code }: { id: string; code?: string }) {
     setReason(reasonOfBan(refusal));
     throw refusal;
   });
-  const mayJoin = Boolean(code) || session.may("join_rooms") || invitations.all.some(({ room }) => room === id);
+  const mayJoin = Boolean(code) || session.may("join_rooms") || invitations.value?.some(({ room }) => room === id);
   const lead = preview ? t("enterLead", preview.title, t("memberCount", preview.members))
     : errorCode(error) === "unknown_conversation" ? t("linkEnded")
       : error ? errorText(error) : t(outcome === "asked" ? "joinAsked" : mayJoin ? "joinLead" : "joinNeedsInvitation");

@@ -8,7 +8,7 @@ import type { EncryptionPanelProps } from "../parts/contract.js";
 import { useSession } from "../state/session.js";
 import { ErrorLine, Form } from "../ui/form.js";
 import { IconButton } from "../ui/icon.js";
-import { isComposing } from "../ui/keyboard.js";
+import { onEscape } from "../ui/keyboard.js";
 import { toast } from "../ui/overlays.js";
 import { useSurface } from "../ui/surface.js";
 import { OwnFingerprint, Readers } from "./fingerprints.js";
@@ -29,7 +29,7 @@ export function EncryptionPanel({ conversation, encryption: { status, group, err
   useLayoutEffect(() => panel.current!.focus(), [sealed, ready, status?.missed]);
   return (
     <section class="side-panel encryption" ref={panel} tabIndex={-1} aria-label={t("endToEnd")}
-      onKeyDown={event => event.key === "Escape" && !isComposing(event) && close()}>
+      onKeyDown={event => onEscape(event, close)}>
       <div class="bar">
         <Heading />
         <IconButton icon="close" label={t("close")} onClick={close} />
