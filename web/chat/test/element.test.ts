@@ -173,20 +173,4 @@ suite("the element", () => Promise.all([browser.close(), node.remove()]), () => 
     assert.deepEqual(await Promise.all([ask("/assets/none.js"), ask("/assets/"), ask("/parley-chat-1.js", "POST")]),
       [404, 404, 405]);
   });
-
-  test("the node's own page keeps only the language in use, and starts in it without the node", async () => {
-    const page = await browser.newPage({ locale: "de" });
-    page.setDefaultTimeout(timeout);
-    await page.goto(node.url);
-    await becomes(() => page.evaluate(async () => {
-      await navigator.serviceWorker.register("/parley-worker.js");
-      await navigator.serviceWorker.ready;
-      const kept = await (await caches.open("parley-page")).keys();
-      return kept.flatMap(({ url }) => /\/assets\/(..)-/.exec(url)?.[1] ?? []);
-    }), ["de"]);
-    await node.kill();
-    await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
-    await page.reload();
-    await page.locator("html[lang=de] main").waitFor();
-  });
 });

@@ -8,7 +8,7 @@ import { addBackend } from "../../test/backend.js";
 import { openBrowser } from "../../test/browser.js";
 import { suite } from "../../test/suite.js";
 import { startJwtNode, User } from "../../test/users.js";
-import { becomes } from "../../test/wait.js";
+import { becomes, timeout } from "../../test/wait.js";
 import { openSite, styleOf, violations } from "./embedding.js";
 
 const [node, browser] = await Promise.all([startJwtNode("--search"), openBrowser()]);
@@ -229,5 +229,21 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
     await run('document.dir = "rtl"');
     assert.equal((await page.locator(".launcher:focus").boundingBox())!.x, 20);
     assert.deepEqual(errors.filter(text => text !== "destroy"), []);
+  });
+
+  test("that links to the node's own page gets only its language cached, and starts in it offline", async () => {
+    const page = await browser.newPage({ locale: "de" });
+    page.setDefaultTimeout(timeout);
+    await page.goto(node.url);
+    await becomes(() => page.evaluate(async () => {
+      await navigator.serviceWorker.register("/parley-worker.js");
+      await navigator.serviceWorker.ready;
+      const kept = await (await caches.open("parley-page")).keys();
+      return kept.flatMap(({ url }) => /\/assets\/(..)-/.exec(url)?.[1] ?? []);
+    }), ["de"]);
+    await node.kill();
+    await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+    await page.reload();
+    await page.locator("html[lang=de] main").waitFor();
   });
 });

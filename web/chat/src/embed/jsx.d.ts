@@ -32,7 +32,6 @@ interface ParleyTags<Tags> {
 }
 
 declare module "react" {
-  // eslint-disable-next-line @typescript-eslint/no-namespace -- React declares it so.
   namespace JSX {
     // eslint-disable-next-line @typescript-eslint/no-empty-object-type -- It merges with React's.
     interface IntrinsicElements extends ParleyTags<IntrinsicElements> {}
