@@ -15,6 +15,7 @@ import api_events
 import api_requests
 import api_routes
 import api_types
+import chat_texts
 import element
 import errors
 import limits
@@ -39,6 +40,7 @@ def pages(programs: Path) -> dict[str, Callable[[], str]]:
         "docs/reference/options.md": lambda: options.page(programs),
         "docs/reference/requests.md": lambda: api_requests.page(types),
         "docs/reference/routes.md": lambda: api_routes.page(types),
+        "docs/reference/texts.md": chat_texts.page,
         "docs/reference/types.md": lambda: api_types.page(types),
     }
 
