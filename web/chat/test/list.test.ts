@@ -3,8 +3,8 @@ import { test } from "node:test";
 
 import { suite } from "../../test/suite.js";
 import { becomes, until } from "../../test/wait.js";
-import type { TextKey } from "../src/texts/en.js";
 import { Fixture, times } from "./fixture.js";
+import type { TextKey } from "./visitor.js";
 
 const fixture = await Fixture.start();
 

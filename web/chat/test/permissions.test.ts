@@ -5,9 +5,8 @@ import { test } from "node:test";
 import { addBackend } from "../../test/backend.js";
 import { suite } from "../../test/suite.js";
 import { becomes } from "../../test/wait.js";
-import type { TextKey } from "../src/texts/en.js";
 import { Fixture } from "./fixture.js";
-import type { Visitor } from "./visitor.js";
+import type { TextKey, Visitor } from "./visitor.js";
 
 /** The texts of the controls that appear with these permissions, which spaces separate. */
 type Offers = Record<string, TextKey[]>;

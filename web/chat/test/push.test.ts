@@ -8,11 +8,10 @@ import axe from "axe-core";
 import { PushService } from "../../test/push/service.js";
 import { defer, suite } from "../../test/suite.js";
 import { becomes, until } from "../../test/wait.js";
-import type { TextKey } from "../src/texts/en.js";
 import { zh } from "../src/texts/zh.js";
 import { Fixture } from "./fixture.js";
 import { PushBrowser } from "./push_browser.js";
-import type { Visitor } from "./visitor.js";
+import type { TextKey, Visitor } from "./visitor.js";
 
 const service = await new PushService().start();
 const fixture = await Fixture.start(service.nodeOptions);

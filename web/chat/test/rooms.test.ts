@@ -4,8 +4,8 @@ import { test } from "node:test";
 import { addBackend } from "../../test/backend.js";
 import { suite } from "../../test/suite.js";
 import { becomes } from "../../test/wait.js";
-import type { TextKey } from "../src/texts/en.js";
 import { Fixture, times } from "./fixture.js";
+import type { TextKey } from "./visitor.js";
 import { Gate } from "./gate.js";
 
 const fixture = await Fixture.start();

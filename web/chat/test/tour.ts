@@ -1,12 +1,11 @@
 // Walks through every screen of the chat. The visitor is at the fixture's `namedUrl`.
 
-import type { TextKey } from "../src/texts/en.js";
 import { plugAuthenticator } from "./authenticator.js";
 import { times, type Fixture } from "./fixture.js";
 import { paintPicture, plugMicrophone } from "./media.js";
 import { createSample } from "./sample.js";
 import { tourOfAdditions } from "./tour_additions.js";
-import type { Visitor } from "./visitor.js";
+import type { TextKey, Visitor } from "./visitor.js";
 
 export async function tour(fixture: Fixture, visitor: Visitor, inspect: (screen: string) => Promise<void>,
   { words = (text: string) => text, suffix = "" } = {}): Promise<void> {

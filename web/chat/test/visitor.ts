@@ -9,10 +9,12 @@ import { eventually, timeout } from "../../test/wait.js";
 import { en, type Texts } from "../src/texts/en.js";
 import { enAdditions } from "../src/texts/en_additions.js";
 import { enEncryption } from "../src/texts/en_encryption.js";
+import { enPage } from "../src/texts/en_page.js";
+import { enRoom } from "../src/texts/en_room.js";
 
-type TextKey = keyof Texts;
+export type TextKey = keyof Texts;
 
-export const english: Texts = { ...en, ...enEncryption, ...enAdditions };
+export const english: Texts = { ...en, ...enEncryption, ...enAdditions, ...enPage, ...enRoom };
 
 export const password = "correct horse";
 

@@ -8,12 +8,12 @@ import { Contacts } from "../people/contacts.js";
 import { handleOf } from "../people/names.js";
 import { useSession } from "../state/session.js";
 import { dateAndTime } from "../texts/format.js";
-import { t } from "../texts/index.js";
 import { Button } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
 import { IconButton } from "../ui/icon.js";
 import { openOverlay } from "../ui/overlays.js";
 import { Devices, Settings } from "./settings.js";
+import { t } from "./texts.js";
 
 export function AccountBar() {
   const session = useSession();

@@ -1,8 +1,8 @@
 import { ignore, within } from "../client.js";
 import { account } from "../state/account.js";
 import type { Session } from "../state/session.js";
-import { t } from "../texts/index.js";
 import { confirmAction } from "../ui/dialog.js";
+import { t } from "./texts.js";
 
 /** A logout waits no longer for the node's list of the devices with keys. */
 const patienceMs = 10_000;

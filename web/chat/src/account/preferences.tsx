@@ -6,9 +6,10 @@ import { enableNotifications, notificationsEnabled, playSound } from "../shell/n
 import { ShortcutHelp } from "../shell/shortcuts.js";
 import { account } from "../state/account.js";
 import { preferences, setPreference } from "../state/preferences.js";
-import { languages, t } from "../texts/index.js";
+import { languages } from "../texts/index.js";
 import { Button, Checkbox, Select } from "../ui/controls.js";
 import { attempt, openOverlay } from "../ui/overlays.js";
+import { t } from "./texts.js";
 
 const bind = (name: keyof typeof preferences) =>
   ({ label: t(name), value: preferences[name], change: (value: string) => setPreference(name, value) });

@@ -2,11 +2,11 @@ import { Fragment, h } from "preact";
 
 import type { Audience, Chat, Visibility } from "../client.js";
 import { useSession } from "../state/session.js";
-import { t } from "../texts/index.js";
 import { Checkbox, Select } from "../ui/controls.js";
 import { ErrorLine } from "../ui/form.js";
 import { useLoad } from "../ui/hooks.js";
 import { attempt } from "../ui/overlays.js";
+import { t } from "./texts.js";
 
 export function PrivacySettings() {
   const session = useSession();

@@ -6,7 +6,6 @@ import { EncryptionSettings } from "../sealed/on_demand.js";
 import { account } from "../state/account.js";
 import { useSession } from "../state/session.js";
 import { dateAndTime } from "../texts/format.js";
-import { t } from "../texts/index.js";
 import { Button, Tabs } from "../ui/controls.js";
 import { confirmAction, Dialog } from "../ui/dialog.js";
 import { chooseFiles } from "../ui/file_chooser.js";
@@ -18,6 +17,7 @@ import { cropAvatar } from "../ui/pictures.js";
 import { logOut } from "./log_out.js";
 import { Preferences } from "./preferences.js";
 import { PrivacySettings } from "./privacy.js";
+import { t } from "./texts.js";
 
 export function Settings() {
   const session = useSession();

@@ -6,11 +6,12 @@ import { account } from "../state/account.js";
 import { useRoute } from "../state/route.js";
 import { register } from "../state/server.js";
 import { storage } from "../state/storage.js";
-import { errorText, t } from "../texts/index.js";
+import { errorText } from "../texts/index.js";
 import { Checkbox, useInitialFocus } from "../ui/controls.js";
 import { Field, Form, type FormValue } from "../ui/form.js";
 import { Icon } from "../ui/icon.js";
 import { LanguageSelect } from "./preferences.js";
+import { t } from "./texts.js";
 
 export function SignIn() {
   const { server } = account;

@@ -1,6 +1,7 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
 
+import { t } from "../account/texts.js";
 import { ParleyError, type Access } from "../client.js";
 import { writeTo } from "../people/contacts.js";
 import { cleanName, nameErrors } from "../people/names.js";
@@ -9,7 +10,6 @@ import { joinRoom } from "../room/join.js";
 import { enterPattern, openChat } from "../state/route.js";
 import { useSession, type Session } from "../state/session.js";
 import { accessOptions } from "../texts/format.js";
-import { t } from "../texts/index.js";
 import { Checkbox, LongList, Select, Tabs } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
 import { Field, Form, type FormValue } from "../ui/form.js";

@@ -1,10 +1,11 @@
 // Turns push on and off for the user who is signed in, and keeps the node's copy of the subscription current.
 
+import { t } from "../account/texts.js";
 import type { Chat, PushApp, PushState } from "../client.js";
 import { inBackground } from "../state/background.js";
 import { redraw } from "../state/redraw.js";
 import { storage } from "../state/storage.js";
-import { errorCode, errorText, pageError, reworded, t } from "../texts/index.js";
+import { errorCode, errorText, pageError, reworded } from "../texts/index.js";
 import { toast } from "../ui/overlays.js";
 import { installWorker, obstacle, removeWorker, subscribe, unsubscribe } from "./browser.js";
 

@@ -1,9 +1,9 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
 
+import { t } from "../account/texts.js";
 import type { QuietHours } from "../client.js";
 import { useSession } from "../state/session.js";
-import { t } from "../texts/index.js";
 import { Checkbox } from "../ui/controls.js";
 import { useLoad } from "../ui/hooks.js";
 import { attempt } from "../ui/overlays.js";

@@ -1,10 +1,10 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
 
+import { t } from "../account/texts.js";
 import { account } from "../state/account.js";
 import { useSession } from "../state/session.js";
 import { storage } from "../state/storage.js";
-import { t } from "../texts/index.js";
 import { Checkbox } from "../ui/controls.js";
 import { ErrorLine } from "../ui/form.js";
 import { useLoad } from "../ui/hooks.js";

@@ -3,11 +3,11 @@ import { h } from "preact";
 import type { Room } from "../state/room.js";
 import { useSession } from "../state/session.js";
 import { listOf, secondsOptions } from "../texts/format.js";
-import { t } from "../texts/index.js";
 import { Select } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
 import { Field, Form, type FormValue } from "../ui/form.js";
 import { openOverlay, useClose } from "../ui/overlays.js";
+import { t } from "./texts.js";
 
 const [hour, day] = [3600, 86_400];
 

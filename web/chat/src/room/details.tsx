@@ -5,7 +5,6 @@ import { onDemand } from "../parts/on_demand.js";
 import type { Room } from "../state/room.js";
 import { absoluteLink } from "../state/route.js";
 import { useSession } from "../state/session.js";
-import { t } from "../texts/index.js";
 import { copy } from "../ui/clipboard.js";
 import { Button, Tabs } from "../ui/controls.js";
 import { confirmAction, Dialog } from "../ui/dialog.js";
@@ -14,6 +13,7 @@ import { Links } from "./links.js";
 import { Log } from "./log.js";
 import { Bans, Invitations, Members, Requests } from "./members.js";
 import { mayManage, Rules } from "./rules.js";
+import { t } from "./texts.js";
 
 const SharedMedia = onDemand(async parts => (await parts.additions()).SharedMedia);
 

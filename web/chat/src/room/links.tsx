@@ -6,13 +6,13 @@ import { PersonRow } from "../people/avatar.js";
 import type { Room } from "../state/room.js";
 import { absoluteLink } from "../state/route.js";
 import { dateAndTime, duration, numeral } from "../texts/format.js";
-import { t } from "../texts/index.js";
 import { copy } from "../ui/clipboard.js";
 import { Button, LongList, Select } from "../ui/controls.js";
 import { ErrorLine, Form, type FormValue } from "../ui/form.js";
 import { useLoad } from "../ui/hooks.js";
 import { IconButton } from "../ui/icon.js";
 import { attempt } from "../ui/overlays.js";
+import { t } from "./texts.js";
 
 /** The node keeps only a hash of each code, so a link can be copied only until this panel closes. */
 export function Links({ room }: { room: Room }) {

@@ -4,11 +4,11 @@ import { useState } from "preact/hooks";
 import type { Room } from "../state/room.js";
 import { useSession } from "../state/session.js";
 import { dateAndTime } from "../texts/format.js";
-import { t } from "../texts/index.js";
 import { logLine } from "../texts/summary.js";
 import { More } from "../ui/controls.js";
 import { ErrorLine } from "../ui/form.js";
 import { useLoad } from "../ui/hooks.js";
+import { t } from "./texts.js";
 
 /** What was done to people in a room, newest first. */
 export function Log({ room }: { room: Room }) {

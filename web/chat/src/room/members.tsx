@@ -8,7 +8,6 @@ import { PeopleField, pickedNames } from "../people/picker.js";
 import { rankOf, type Room } from "../state/room.js";
 import { useSession, type Session } from "../state/session.js";
 import { dateAndTime } from "../texts/format.js";
-import { t } from "../texts/index.js";
 import { Button, LongList, matches, SearchBox } from "../ui/controls.js";
 import { confirmAction } from "../ui/dialog.js";
 import { Form } from "../ui/form.js";
@@ -17,6 +16,7 @@ import { openMenu, openMuteMenu, pointOf, type MenuItem, type Point } from "../u
 import { attempt } from "../ui/overlays.js";
 import { openBan } from "./bans.js";
 import { mayOutrank } from "./ranks.js";
+import { t } from "./texts.js";
 
 function change(room: Room, name: string, what: Parameters<Conversation["changeMembers"]>[1]): void {
   attempt(room.conversation.changeMembers([name], what));

@@ -4,12 +4,12 @@ import type { Permission, Retention, Role } from "../client.js";
 import type { Room } from "../state/room.js";
 import { useSession } from "../state/session.js";
 import { accessOptions, secondsOptions } from "../texts/format.js";
-import { t } from "../texts/index.js";
 import { Button, Checkbox, Select } from "../ui/controls.js";
 import { confirmAction } from "../ui/dialog.js";
 import { Field, Form, type FormValue } from "../ui/form.js";
 import { attempt, closeOverlays, openOverlay, toast } from "../ui/overlays.js";
 import { RoomPicture } from "./picture.js";
+import { t } from "./texts.js";
 import { Wave } from "./wave.js";
 
 const roles: Role[] = ["member", "admin", "owner"];

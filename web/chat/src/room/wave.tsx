@@ -7,12 +7,12 @@ import type { Room } from "../state/room.js";
 import { useSession } from "../state/session.js";
 import { endWave, findNewcomers, type Newcomer } from "../state/wave.js";
 import { clock, duration } from "../texts/format.js";
-import { t } from "../texts/index.js";
 import { Checkbox, LongList, Select } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
 import { ErrorLine, Form } from "../ui/form.js";
 import { useLoad } from "../ui/hooks.js";
 import { toast, useClose } from "../ui/overlays.js";
+import { t } from "./texts.js";
 
 const periods = [300, 600, 1800, 3600, 6 * 3600];
 
