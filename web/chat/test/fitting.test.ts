@@ -46,7 +46,7 @@ function contrasts(probe: HTMLElement, brands: string[]) {
     .flatMap(text => ["background", "panel", "raised", "bubble", "own-bubble", "-note"].map(ground => [text, ground]))];
   const accents = new Set<number>();
   const low = brands.flatMap(brand => ["light", "dark"].flatMap(scheme => {
-    element.style.cssText = `--parley-brand: ${brand}; color-scheme: ${scheme}`;
+    element.style.cssText = `--parley-brand: ${brand}; color-scheme: ${scheme}; display: none`;
     const values = new Map([...new Set(pairs.flat())].map(name => [name, luminance(name) + 0.05]));
     accents.add(values.get("accent")!);
     return pairs.filter(([a, b]) => Math.abs(Math.log(values.get(a!)! / values.get(b!)!)) < Math.log(4.5))
@@ -149,7 +149,8 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
 
   test("gets enough contrast from any brand colour", async () => {
     const brands = ["white", "black", "gray", "yellow", "transparent", "color(display-p3 0 1 0)",
-      "light-dark(navy, gold)", ...Array.from({ length: 72 }, (_, at) => `hsl(${at * 5} 100% ${[50, 25, 80][at % 3]}%)`)];
+      "light-dark(navy, gold)",
+      ...Array.from({ length: 72 }, (_, at) => `hsl(${at * 5} 100% ${[50, 25, 80][at % 3]}%)`)];
     const { low, accents } = await page.locator("#note").evaluate(contrasts, brands);
     assert.deepEqual(low, []);
     assert.ok(accents > brands.length);
@@ -226,8 +227,9 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
     await page.setViewportSize({ width: 360, height: 640 });
     assert.deepEqual(await page.locator(".window:modal").boundingBox(), { x: 0, y: 0, width: 360, height: 640 });
     await page.locator(".window").getByRole("button", { name: "Close chat" }).click();
+    await sees("[aria-label=Coupon]:focus");
     await run('document.dir = "rtl"');
-    assert.equal((await page.locator(".launcher:focus").boundingBox())!.x, 20);
+    assert.equal((await page.locator(".launcher").boundingBox())!.x, 20);
     assert.deepEqual(errors.filter(text => text !== "destroy"), []);
   });
 

@@ -25,7 +25,7 @@ type Props<Tags, Element extends ParleyChatElement> =
   & Partial<Pick<Element, "chat" | "kinds" | "parts" | "texts" | "sealingSecret">>
   & { class?: string; ref?: { current: HTMLElement | null } | ((element: Element | null) => void) | null };
 
-/** An app's own declaration of a tag overrides an inherited one, and would conflict with a direct one. */
+/** The tags are inherited, so that an app which declares one itself still compiles with `skipLibCheck`. */
 interface ParleyTags<Tags> {
   "parley-chat": ChatAttributes & Props<Tags, ParleyChatElement>;
   "parley-bubble": BubbleAttributes & Props<Tags, ParleyBubbleElement>;
