@@ -70,7 +70,8 @@ suite("a page for 0.3.0", () => Promise.all([browser.close(), node.remove()]), (
       ["panel", ".sidebar", "background-color"], ["raised", ".composer", "background-color"],
       ["bubble", ".bubble", "background-color"], ["own-bubble", ".own .bubble", "background-color"],
       ["text", ".text", "color"], ["dim-text", ".meta", "color"], ["line", "header", "border-bottom-color"],
-      ["font", ".text", "font-family"], ["font-size", "h2", "font-size"], ["radius", "header .button-more", "border-radius"],
+      ["font", ".text", "font-family"], ["font-size", "h2", "font-size"],
+      ["radius", "header .button-more", "border-radius"],
     ] as const;
     await page.locator(".own:not(.waiting)").waitFor();
     const styles = () => page.locator("#chat").evaluate(({ shadowRoot }, places) => places.map(([, selector, name]) =>
@@ -118,7 +119,8 @@ suite("a page for 0.3.0", () => Promise.all([browser.close(), node.remove()]), (
     await set("token-url", "/jwt");
     await becomes(login, ["sam", "online", node.url]);
     const url = node.url.replace("127.0.0.1", "localhost");
-    await run(`Object.entries({ user: "eve", url: "${url}", "token-url": "/named" }).map(x => chat.setAttribute(...x))`);
+    await run(`Object.entries({ user: "eve", url: "${url}", "token-url": "/named" })
+      .map(x => chat.setAttribute(...x))`);
     await becomes(login, ["eve", "online", url]);
   });
 

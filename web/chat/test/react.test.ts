@@ -76,7 +76,8 @@ suite("the React components", () => Promise.all([browser.close(), node.remove()]
         window.chat = useChat();
         if (text === "bad")
           throw new Error("bad body");
-        return text === "hello" ? children : <input title={text} value={note} onChange={x => setNote(x.target.value)} />;
+        return text === "hello" ? children
+          : <input title={text} value={note} onChange={x => setNote(x.target.value)} />;
       }
       function App() {
         const [open, setOpen] = useState(false);
@@ -87,7 +88,8 @@ suite("the React components", () => Promise.all([browser.close(), node.remove()]
         <ChatProvider url="${node.url}" tokenUrl="/token"><App /></ChatProvider></StrictMode>);`);
     const { page, errors } = await openSite(browser, "dot", '<script type="module" src="/main.js"></script>',
       { "/main.js": bundle(join(folder, "parts.tsx"), "--jsx=automatic") });
-    page.on("console", line => line.type() === "error" && !line.text().includes("bad body") && errors.push(line.text()));
+    page.on("console",
+      line => line.type() === "error" && !line.text().includes("bad body") && errors.push(line.text()));
     await page.locator(".launcher", { hasText: "30" }).click();
     await page.getByPlaceholder("open: true").waitFor();
     assert.equal(await styleOf(page.locator(".staff .bubble:not([data-outer])"), "background-color"),

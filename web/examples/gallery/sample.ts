@@ -52,6 +52,6 @@ export async function addSample(app: Parley): Promise<Record<string, string>> {
   await say("@assistant", ["tom", "Plan a day in Lisbon, all on foot."]);
   await say("@tom", ["assistant", "Here is a day that goes mostly downhill:\n\n"
     + "1. **Morning:** the castle, before the queues\n2. **Noon:** grilled sardines in Alfama\n"
-    + "3. **Afternoon:** the bookshops of Chiado\n4. **Evening:** sunset by the river\n\nShall I add a plan for rain?"]);
+    + "3. **Afternoon:** the bookshops of Chiado\n4. **Evening:** sunset by the river\n\nShall I plan for rain?"]);
   return { LAUNCH_ROOM, BIKE_ROOM };
 }

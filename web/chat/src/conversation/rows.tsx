@@ -38,8 +38,9 @@ export function useRows({ room, messages, firstUnread, marked, inThread, begin }
   const [focusedKey, setFocusedKey] = useState("");
   const focused = messages.find(item => item.key === focusedKey);
   const bySeq = new Map(messages.map(item => [item.seq, item]));
-  const wording =
-    [textsVersion(), people.version, chat.profiles.size, version, room.conversation.can, room.version, !keys.present].join();
+  const wording = [
+    textsVersion(), people.version, chat.profiles.size, version, room.conversation.can, room.version, !keys.present,
+  ].join();
   return messages.map((message, at) =>
     <MessageRow key={message.key} room={room} message={message} begin={begin} wording={wording} inThread={inThread}
       quoted={message.type === "message" && message.reply_to ? bySeq.get(message.reply_to) : undefined}
