@@ -68,7 +68,7 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
   });
 
   test("that shows the original of every part changes neither layout nor keys", async () => {
-    await sees("header", "2 members");
+    await Promise.all([sees("header", "2 members"), sees(".button-search"), sees(".composer .button-plus")]);
     const layout = () => page.locator(":is(.bubble, .avatar, .lines, .icon-button, .meta):not([data-outer])")
       .evaluateAll(all => all.map(x => `${x.className} ${JSON.stringify(x.getBoundingClientRect())}`).sort());
     const before = await layout();
