@@ -14,12 +14,14 @@ import { declarationsOf, entries } from "./entries.mjs";
 function emit(modules) {
   /** @type {Map<string, string>} */
   const emitted = new Map();
-  ts.createProgram(modules, {
+  const { diagnostics } = ts.createProgram(modules, {
     target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ES2022, moduleResolution: ts.ModuleResolutionKind.Bundler,
     lib: ["lib.es2022.d.ts", "lib.dom.d.ts", "lib.dom.iterable.d.ts"], types: [], jsx: ts.JsxEmit.Preserve,
     strict: true, noUncheckedIndexedAccess: true, stripInternal: true,
     noCheck: true, declaration: true, emitDeclarationOnly: true,
   }).emit(undefined, (path, text) => emitted.set(relative(".", path).replaceAll("\\", "/"), text));
+  for (const { file, messageText } of diagnostics) // Such a module gets no declarations.
+    console.error(`${file?.fileName}: ${ts.flattenDiagnosticMessageText(messageText, "\n")}`);
   return emitted;
 }
 
