@@ -9,7 +9,7 @@ import { createElement as h } from "react";
 import { renderToString } from "react-dom/server";
 
 import { addBackend } from "../../test/backend.js";
-import { openBrowser } from "../../test/browser.js";
+import { openBrowser, tablesWith } from "../../test/browser.js";
 import { bundle, serve } from "../../test/site.js";
 import { suite } from "../../test/suite.js";
 import { jwtOf, startJwtNode, User } from "../../test/users.js";
@@ -168,6 +168,16 @@ suite("the hooks of a room", () => Promise.all([bob.close(), browser.close(), no
     await gives(() => results.directory.rooms.map(x => x.title), ["Rose club"]);
     await page.evaluate(() => results.setQuery(""));
     await gives(found, [[], []]);
+  });
+
+  it("keep a draft over a reload, and delete it at a logout", async () => {
+    await page.evaluate(() => results.composer.setText("unsent"));
+    await becomes(() => tablesWith(page, "unsent"), ["drafts"]);
+    await page.reload();
+    await page.evaluate(() => show({ tokenUrl: "/token", user: "ada" }));
+    await gives(() => results.composer.text, "unsent");
+    await page.evaluate(() => results.chat.logout());
+    await becomes(() => tablesWith(page, "unsent"), []);
   });
 
   it("have caused no warning of React", () => assert.deepEqual(faults, []));

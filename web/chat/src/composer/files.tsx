@@ -48,8 +48,8 @@ export function StagedFiles({ composer: { key, draft, files } }: { composer: Com
       <ul aria-label={t("attached")}>
         {files.map(item => <Preview key={item} item={item} remove={() => uploads.unstage(key, item)} />)}
       </ul>
-      {files.filter(item => item.maxBytes).map(({ file, maxBytes }) =>
-        <p class="error" role="alert">{t("authorAndText", inPlainOrder(file.name ?? ""), tooLarge(maxBytes!))}</p>)}
+      {files.filter(item => item.maxBytes).map(({ file: { name = "" }, maxBytes }) =>
+        <p class="error" role="alert">{t("authorAndText", inPlainOrder(name), tooLarge(maxBytes!))}</p>)}
       {files.some(({ file }) => file.type.startsWith("image/"))
         && <Checkbox label={t("sendOriginals")} checked={draft.original} change={original => draft.set({ original })} />}
     </div>

@@ -38,7 +38,7 @@ export function TaskLine({ task: { kind, message }, cancel }: { task: Task; canc
       <Icon name={kind} />
       <div class="lines" role="status">
         <strong>{kind === "edit" ? t("editing") : t("replyingTo", nameOf(message.sender))}</strong>
-        <small>{shown ? preview(shown, nameOf, 160) : t("earlierMessage")}</small>
+        <small dir="auto">{shown ? preview(shown, nameOf, 160) : t("earlierMessage")}</small>
       </div>
       <IconButton icon="close" label={t("cancel")} onClick={cancel} />
     </div>

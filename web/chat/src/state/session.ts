@@ -86,10 +86,6 @@ export class Session {
     return serverAt(this.chat.url);
   }
 
-  get invitations() {
-    return { all: this.state.invitations.value ?? [] };
-  }
-
   get online(): boolean {
     return this.chat.state.name === "online";
   }

@@ -3,7 +3,7 @@ import {
 } from "react";
 
 import type { Chat, Login, Options } from "../index.js";
-import { loginAt, openChat } from "../internal.js";
+import { loginAt, openChat, stateOf } from "../internal.js";
 
 /** The provider connects by itself, and closes its chat. A new `url`, `tokenUrl` or `user` signs in anew. */
 export interface SignInProps extends Partial<Options> {
@@ -25,8 +25,12 @@ const ChatContext = createContext<Chat | undefined>(undefined);
 
 /** Gives a chat to the hooks below it. */
 export function ChatProvider(props: ChatProviderProps): ReactElement {
-  return !props.chat && "url" in props ? createElement(SigningIn, props)
-    : createElement(ChatContext.Provider, { value: props.chat }, props.children);
+  return !props.chat && "url" in props ? createElement(SigningIn, props) : createElement(Providing, props);
+}
+
+function Providing({ chat, children }: { chat?: Chat; children?: ReactNode }): ReactElement {
+  useEffect(() => void (chat && stateOf(chat)), [chat]); // A logout then deletes the drafts of earlier visits too.
+  return createElement(ChatContext.Provider, { value: chat }, children);
 }
 
 export function useChat(): Chat {
@@ -63,6 +67,6 @@ function SigningIn({ url, tokenUrl, user, fallback, children, ...options }: Sign
   }, [attempt]);
 
   const { chat, error } = outcome?.attempt === attempt ? outcome : {};
-  return createElement(ChatContext.Provider, { value: chat },
+  return createElement(Providing, { chat },
     chat ? children : typeof fallback === "function" ? fallback({ error, retry: () => setRound({}) }) : fallback);
 }

@@ -1,5 +1,6 @@
-import type { Chat, Contact, Conversation, ParleyError, Presence, Profile } from "../index.js";
+import type { Chat, Contact, Conversation, Presence, Profile } from "../index.js";
 import { ignore } from "../util/basics.js";
+import { rethrowRetryable } from "../wire/errors.js";
 import { ifRetryable, inBackground } from "./background.js";
 import { Loaded } from "./loaded.js";
 import { deletedName, handleOf, inPlainOrder } from "./names.js";
@@ -22,7 +23,7 @@ export class People extends Observable {
   /** Returns the name of an account or a room that was deleted. */
   deletedLabel: (which: "deletedAccount" | "deletedRoom") => string = () => deletedName;
   readonly #watchers = new Map<string, number>();
-  #following: Stop | undefined;
+  #hasStarted = false;
   readonly #profiles = new Map<string, Profile>();
   readonly #requestedAt = new Map<string, number>();
   readonly #wanted: string[] = [];
@@ -125,7 +126,9 @@ export class People extends Observable {
 
   /** Names are needed on every screen, so the contacts stay current for as long as the chat lasts. */
   protected override start(): Stop[] {
-    this.#following ??= new Loaded(this.chat, () => this.#refresh()).subscribe(ignore);
+    if (!this.#hasStarted)
+      new Loaded(this.chat, () => this.#refresh()).subscribe(ignore);
+    this.#hasStarted = true;
     return [];
   }
 
@@ -156,10 +159,7 @@ export class People extends Observable {
     this.#hasContacts = true;
     this.#namesChanged();
     for (const names = this.group("contact").map(contact => contact.name); names.length > 0;)
-      await this.chat.people(names.splice(0, namesPerRequest)).then(() => this.#namesChanged(), (error: ParleyError) => {
-        if (error.retryable)
-          throw error;
-      });
+      await this.chat.people(names.splice(0, namesPerRequest)).then(() => this.#namesChanged(), rethrowRetryable);
     // The node pushes presence once after the login, which may have been in another tab.
     for (const names = this.group("contact").map(contact => contact.name); names.length > 0;)
       (await this.chat.pages<Presence>("ask_presence", "presences", { names: names.splice(0, namesPerRequest) }))

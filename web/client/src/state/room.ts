@@ -76,10 +76,6 @@ export class Room extends Observable {
       || (!info?.last_seq && rankOf(this.me) >= usualRank(permission));
   }
 
-  get mayInvite(): boolean {
-    return this.may("invite");
-  }
-
   get isQuiet(): boolean {
     const { details } = this;
     return !!details?.quiet && !(details.permissions?.includes("write_in_quiet") ?? this.isAdmin);
@@ -115,7 +111,8 @@ export class Room extends Observable {
     if (load !== this.#loads)
       return;
     Object.assign(this, { details, announcement, members, me, asking, banned, invited, version: load, error: undefined });
-    this.#wasMuted = isMuted(me) || (this.#wasMuted && !!me?.muted_until && !this.may("write")); // Clocks differ.
+    // A mute may have ended by this device's clock, and not yet by the node's.
+    this.#wasMuted = isMuted(me) || (this.#wasMuted && !!me?.muted_until && !this.may("write"));
     this.disappearing = details?.disappearing ?? 0;
     this.changed();
     await this.loadPins();

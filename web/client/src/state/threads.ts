@@ -21,7 +21,8 @@ export class OpenThread extends Observable {
   #rootView: View | undefined;
   readonly #followed: Loaded<Thread[]>;
 
-  constructor(chat: Chat, private readonly conversation: Conversation, private readonly seq: number) {
+  constructor(private readonly chat: Chat, private readonly conversation: Conversation,
+    private readonly seq: number) {
     super();
     this.#followed = followedThreads(chat, conversation);
   }
@@ -62,8 +63,10 @@ export class OpenThread extends Observable {
     const { conversation, seq } = this;
     const replies = this.view = conversation.view({ thread: seq, with: ["people"] });
     const root = this.#rootView = conversation.view({ last: 1 });
-    root.jump(seq).then(() => root.narrow(seq, seq), ignore);
+    const findRoot = () => void root.jump(seq).then(() => root.narrow(seq, seq), ignore);
+    findRoot();
     return [
+      this.chat.on("state", ({ name }) => name === "online" && !this.root && findRoot()),
       ...[replies, root, this.#followed].map(each => each.subscribe(this.changed)),
       () => [replies, root].forEach(view => conversation.leave(view)),
     ];
