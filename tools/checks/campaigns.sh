@@ -104,6 +104,8 @@ sdks() {
   echo "campaign: fresh installations of the last commit"
   web/test/run.sh client/test/fresh.ts
   tools/sdk/fresh.sh
+  echo "campaign: a Next.js app, built from the packed library"
+  web/test/run.sh client/test/next.ts
 }
 
 fuzzers() {
