@@ -160,7 +160,7 @@ suite("the element", () => Promise.all([browser.close(), node.remove()]), () => 
     await page.locator("parley-chat").evaluate((element, jwt) => {
       const fetch = window.fetch.bind(window);
       window.fetch = (url, init) =>
-        url instanceof URL ? Promise.resolve(new Response(`{"jwt":"${jwt}"}`)) : fetch(url, init);
+        url === "/token/late" ? Promise.resolve(new Response(`{"jwt":"${jwt}"}`)) : fetch(url, init);
       element.addEventListener("parley-ready", () => document.title = "ready");
     }, jwtOf("late"));
     await page.getByRole("button", { name: "Try again" }).click();
