@@ -45,7 +45,7 @@ suite("the looks of messages", fixture.stop, () => {
     assert.ok((await boxOf(ada, ".last-line > :dir(rtl)")).width < (await boxOf(ada, ".last-line")).width);
   });
 
-  test("a sealed photo lies under its time, and shows in the list, a quote and the media until its recall", async () => {
+  test("a sealed photo lies under its time, and shows in list, quote and media until its recall", async () => {
     const { ada, toAda } = await fixture.sealedPair();
     await ada.sendFiles([await paintPicture(ada.page)]);
     await ada.sees(".row .thumbnail img[src^='data:']");

@@ -143,7 +143,8 @@ suite("rooms", fixture.stop, () => {
     await room.changeRoom({ quiet: true });
     await kim.sees(".read-only", "Only admins");
     await kim.click("roomDetails");
-    await kim.seesNo("[role=tab]");
+    await kim.sees("[role=tab]");
+    await kim.seesNo("[role=tab]", kim.text("manage"));
     await kim.click("leaveRoom");
     await kim.click("leaveRoom");
     await kim.sees(".read-only", "no longer");

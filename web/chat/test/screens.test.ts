@@ -5,6 +5,7 @@ import axe from "axe-core";
 
 import { suite } from "../../test/suite.js";
 import type { Texts } from "../src/texts/en.js";
+import { languages } from "../src/texts/languages.js";
 import { pseudo, pseudoLocale } from "../src/texts/pseudo.js";
 import { zh } from "../src/texts/zh.js";
 import { Fixture, phone } from "./fixture.js";
@@ -40,7 +41,10 @@ function misfits(): string[] {
 }
 
 /** The names of the product, of languages, users, hosts, browsers and emoji, and recovery keys. */
-const sameInAllLanguages = /Parley|English|@all|UTC|localhost|[a-z]+\.x|Chrome, \w+|:[\w+-]+:|(?:[A-Z2-7]{4}-?){4}/g;
+const sameInAllLanguages = new RegExp([
+  ...Object.values(languages).map(({ name }) => name),
+  /Parley|@all|UTC|localhost|[a-z]+\.x|Chrome, \w+|:[\w+-]+:|(?:[A-Z2-7]{4}-?){4}/.source,
+].join("|"), "g");
 
 suite("every screen", fixture.stop, () => {
   test("axe finds no violation, in light and in dark", async () => {

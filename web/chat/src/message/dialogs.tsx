@@ -29,7 +29,7 @@ function Versions({ conversation, message: { seq, edited } }: MessageProps) {
       <ErrorLine error={messages && shown.length === 0 ? { code: "unknown_message" } : error} />
       <ol class="stack">
         {shown.map(message => <li key={message.seq} class="version" aria-current={message.seq === edited}>
-          <small>{nameOf(message.sender)} · {dateAndTime(message.time)}</small>
+          <small><bdi>{nameOf(message.sender)}</bdi> · {dateAndTime(message.time)}</small>
           <RichText text={summary(message, nameOf)} />
         </li>)}
       </ol>

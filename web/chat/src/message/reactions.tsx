@@ -45,7 +45,8 @@ export function Reactions(props: ActiveProps) {
     <div class="reactions" onMouseEnter={load}>
       {Object.entries(reactions).map(([reaction, count]) =>
         <button key={reaction} tabIndex={props.tabIndex} aria-pressed={reacted.includes(reaction)}
-          title={namesFor(reaction)} aria-disabled={!mayReact} onClick={() => mayReact && toggleReaction(props, reaction)}>
+          title={namesFor(reaction)} aria-disabled={!mayReact}
+          onClick={() => mayReact && toggleReaction(props, reaction)}>
           {signOf(reaction)} {numeral(count)}
         </button>)}
     </div>

@@ -4,7 +4,7 @@ import { useMemo, useState } from "preact/hooks";
 import { textParts, type Content } from "../client.js";
 import { routeOf } from "../state/route.js";
 import { useSession } from "../state/session.js";
-import { t } from "../texts/index.js";
+import { direction, t } from "../texts/index.js";
 import { copy } from "../ui/clipboard.js";
 import { IconButton } from "../ui/icon.js";
 import { useSurface } from "../ui/surface.js";
@@ -18,6 +18,7 @@ const [maxLines, maxCharacters] = [60, 5000];
 /** More than a folded text shows. Some texts take the lexer a time that grows with the square of their length. */
 const foldedCharacters = 2000;
 const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
+const leftToRight = new RegExp(String.raw`(?!${rightToLeft.source})\p{L}`, "u");
 const overrides = /[\u202d\u202e]/g;
 
 interface Props {
@@ -68,8 +69,9 @@ export function RichText({ text, spans, mentions = [], tabIndex, whole }: Props)
       default: return words(token.raw);
     }
   });
+  const opposesLayout = (direction() === "rtl" ? leftToRight : rightToLeft).test(text);
   return <>
-    <div class={`text${rightToLeft.test(text) ? " bidi" : ""}${folded ? " folded" : ""}`} dir="auto">
+    <div class={`text${opposesLayout ? " bidi" : ""}${folded ? " folded" : ""}`} dir="auto">
       {draw(tokens)}
     </div>
     {folded && <button class="link" tabIndex={tabIndex} onClick={() => setUnfolded(true)}>{t("showMore")}</button>}
