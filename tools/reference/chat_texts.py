@@ -22,6 +22,6 @@ def page() -> str:
         sys.exit(f"an entry in {FOLDER} does not end its line with a comma")
     return markdown.page(
         "Texts of the chat", f"{FOLDER}/en*.ts",
-        "An app can [replace or translate](../build/texts.md) each entry. In the entries `event_*`, "
+        "An app can [replace or translate](../build/texts.md) each entry. In `event_*`, "
         "{0} is the person who acted, {1} the people concerned, and {2} the new value.",
         markdown.table(("key", "English"), ((markdown.code(x), wording(y)) for x, y in entries)))

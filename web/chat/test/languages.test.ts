@@ -3,15 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { bundle } from "../../test/site.js";
 import { chooseLocale } from "../src/texts/catalogs.js";
 import type { AppTexts, Texts } from "../src/texts/contract.js";
-import type * as lookup from "../src/texts/index.js";
+import { direction, languages, setAppTexts, setLanguage, t } from "../src/texts/index.js";
 import { english } from "./visitor.js";
-
-// Only the chat's own configuration finds Preact.
-const { direction, languages, setAppTexts, setLanguage, t } = await import(`data:text/javascript,${
-  encodeURIComponent(bundle("chat/src/texts/index.ts", "--tsconfig=chat/tsconfig.json"))}`) as typeof lookup;
 
 Object.defineProperty(globalThis, "navigator", { value: { languages: ["en-US"] } });
 

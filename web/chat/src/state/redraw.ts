@@ -1,6 +1,9 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 
+import { textListeners } from "../texts/index.js";
+
 const roots = new Set<(token: object) => void>();
+textListeners.add(redraw);
 
 /** Renders the page or all elements again. Preact merges the calls of one task. */
 export function redraw(): void {

@@ -1,6 +1,5 @@
 // Looks texts up in the user's language (docs/build/texts.md).
 
-import { redraw } from "../state/redraw.js";
 import { chooseLocale, loadCatalogs, type Catalog } from "./catalogs.js";
 import type { AppTexts } from "./contract.js";
 import { en, type TextKey, type Texts } from "./en.js";
@@ -11,6 +10,9 @@ export { languages } from "./languages.js";
 export type { TextKey };
 
 type ErrorName = { [Key in keyof Texts]: Key extends `error_${infer Name}` ? Name : never }[keyof Texts];
+
+/** These are called after each load of texts. */
+export const textListeners = new Set<() => void>();
 
 const appTexts = new Map<object, AppTexts>();
 let current = { tag: "en", catalogs: [{ tag: "en", texts: en }] as Catalog[], version: 0 };
@@ -25,7 +27,7 @@ export async function setLanguage(wanted: string): Promise<void> {
   const catalogs = await loadCatalogs(tag, apps).catch(() => undefined);
   if (catalogs && version === loads)
     current = { tag, catalogs, version };
-  redraw();
+  textListeners.forEach(listener => listener());
 }
 
 const spelledOut = (texts: AppTexts | undefined) =>
