@@ -51,7 +51,8 @@ export function StagedFiles({ composer: { key, draft, files } }: { composer: Com
       {files.filter(item => item.maxBytes).map(({ file: { name = "" }, maxBytes }) =>
         <p class="error" role="alert">{t("authorAndText", inPlainOrder(name), tooLarge(maxBytes!))}</p>)}
       {files.some(({ file }) => file.type.startsWith("image/"))
-        && <Checkbox label={t("sendOriginals")} checked={draft.original} change={original => draft.set({ original })} />}
+        && <Checkbox label={t("sendOriginals")} checked={draft.original}
+          change={original => draft.set({ original })} />}
     </div>
   );
 }

@@ -110,7 +110,8 @@ export class Room extends Observable {
     const invited = await this.conversation.members("invited").catch(() => []); // A dissolved room refuses this.
     if (load !== this.#loads)
       return;
-    Object.assign(this, { details, announcement, members, me, asking, banned, invited, version: load, error: undefined });
+    Object.assign(this,
+      { details, announcement, members, me, asking, banned, invited, version: load, error: undefined });
     // A mute may have ended by this device's clock, and not yet by the node's.
     this.#wasMuted = isMuted(me) || (this.#wasMuted && !!me?.muted_until && !this.may("write"));
     this.disappearing = details?.disappearing ?? 0;
