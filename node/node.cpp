@@ -106,6 +106,7 @@ void start_previews(directory& dir, const node_options& options) {
     caf::anon_send(dir.shard(shard_of(to)), std::move(mail));
   };
   dir.previews = std::make_shared<preview_client>(rules_allowing(options.preview_networks),
+                                                  options.preview_authorities.string(),
                                                   dir.preview_meters, mail_to_room);
 }
 

@@ -16,8 +16,8 @@ namespace parley {
 /// A thread lives while there is work. It is detached, because nothing can end its wait for the
 /// system's resolver.
 struct preview_client::pool {
-  pool(core::address_rules rules, preview_meters& meters, receiver then)
-      : transfers(std::move(rules)), meters(meters), then(std::move(then)) {
+  pool(core::address_rules rules, std::string authorities, preview_meters& meters, receiver then)
+      : transfers(std::move(rules), std::move(authorities)), meters(meters), then(std::move(then)) {
     // nop
   }
 
@@ -57,8 +57,10 @@ struct preview_client::pool {
   }
 };
 
-preview_client::preview_client(core::address_rules rules, preview_meters& meters, receiver then)
-    : pool_(std::make_shared<pool>(std::move(rules), meters, std::move(then))) {
+preview_client::preview_client(core::address_rules rules, std::string authorities,
+                               preview_meters& meters, receiver then)
+    : pool_(
+        std::make_shared<pool>(std::move(rules), std::move(authorities), meters, std::move(then))) {
   // nop
 }
 

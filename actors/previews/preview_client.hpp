@@ -17,7 +17,8 @@ public:
   using receiver = std::function<void(conversation_id, requests)>;
 
   /// `meters` and `then` are used until stop().
-  preview_client(core::address_rules rules, preview_meters& meters, receiver then);
+  preview_client(core::address_rules rules, std::string authorities, preview_meters& meters,
+                 receiver then);
   ~preview_client();
 
   preview_client(const preview_client&) = delete;

@@ -44,7 +44,8 @@ struct download {
 
 } // namespace
 
-preview_transfers::preview_transfers(core::address_rules rules) : rules_(std::move(rules)) {
+preview_transfers::preview_transfers(core::address_rules rules, std::string authorities)
+    : rules_(std::move(rules)), authorities_(std::move(authorities)) {
   begin_curl();
 }
 
@@ -93,7 +94,8 @@ preview_transfers::get_from(const std::string& address, const std::string& url, 
                                    ? "Accept: text/html, application/xhtml+xml"
                                    : "Accept: image/webp, image/jpeg, image/png, image/gif"});
   auto instead = curl::only_to(address);
-  std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> owner{curl::open({}), curl_easy_cleanup};
+  std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> owner{curl::open(authorities_),
+                                                            curl_easy_cleanup};
   auto handle = owner.get();
   if (!instead || curl_easy_setopt(handle, CURLOPT_CONNECT_TO, instead.get()) != CURLE_OK)
     return std::nullopt;

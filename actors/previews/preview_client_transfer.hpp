@@ -26,7 +26,7 @@ public:
     std::string redirect{};
   };
 
-  explicit preview_transfers(core::address_rules rules);
+  preview_transfers(core::address_rules rules, std::string authorities);
 
   /// `link` may be relative to the URL `base`.
   loaded get(std::string link, std::string base, link_target what);
@@ -45,6 +45,7 @@ private:
                                  size_t addresses_left) const;
 
   core::address_rules rules_;
+  std::string authorities_; ///< A file of certificates; empty for those of the system.
   std::atomic<bool> stopped_{false};
   std::shared_mutex under_way_;
 };

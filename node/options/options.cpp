@@ -263,6 +263,11 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     ->type_name("ADDRESS[/BITS]")
     ->check(check_network);
   app
+    .add_option("--link-preview-ca", out.preview_authorities,
+                "Certificates that vouch for the sites of link previews, instead of the system's")
+    ->type_name("FILE")
+    ->check(CLI::ExistingFile);
+  app
     .add_option("--web-origin", out.web_origins,
                 "Whose pages may connect to this node besides its own, as in "
                 "https://app.example.org; may be given several times; *: all")

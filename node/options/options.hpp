@@ -90,6 +90,7 @@ struct node_options {
   /// Whether the node fetches link previews, and from which networks besides public addresses.
   bool link_previews = false;
   std::vector<std::string> preview_networks;
+  std::filesystem::path preview_authorities;
 
   /// Where Web Push may go besides public addresses, as networks.
   std::vector<std::string> push_networks;

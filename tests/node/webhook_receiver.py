@@ -4,6 +4,7 @@ import hmac
 import http.server
 import json
 import ssl
+import subprocess
 import threading
 import time
 from collections.abc import Callable
@@ -16,13 +17,25 @@ T = TypeVar("T")
 Reply = int | tuple[int, Any]  # A status, perhaps with a body in JSON.
 
 
-def wait_for(fact: Callable[[], T]) -> T:
-    """What is true of it, once something is."""
-    until = time.time() + PATIENCE
+def wait_for(fact: Callable[[], T], backs_off: bool = False) -> T:
+    """Returns the first true result. A look that disturbs the node's work needs `backs_off`."""
+    begun = time.time()
     while not (seen := fact()):
-        assert time.time() < until, "waited too long"
-        time.sleep(0.02)
+        waited = time.time() - begun
+        assert waited < PATIENCE, "waited too long"
+        time.sleep(waited / 2 if backs_off else 0.02)
     return seen
+
+
+def self_signed(place: str) -> ssl.SSLContext:
+    """Returns a server's context for localhost. Its certificate is the file `cert` in `place`."""
+    subprocess.run(
+        ["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=localhost",
+         "-addext", "subjectAltName=DNS:localhost", "-keyout", f"{place}/key", "-out",
+         f"{place}/cert"], check=True, capture_output=True)
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(f"{place}/cert", f"{place}/key")
+    return tls
 
 
 class Receiver:

@@ -5,15 +5,17 @@ import gzip
 import http.server
 import os
 import re
+import ssl
+import tempfile
 import threading
 import unittest
 import unittest.mock
 from collections.abc import Callable
 from typing import Any
 
-from app_backend import BACKEND, App, add_key, unique
+from app_backend import BACKEND, App, ClusterApp, add_key, unique
 from http_node import PATIENCE, Node
-from webhook_receiver import wait_for
+from webhook_receiver import self_signed, wait_for
 
 Handler = http.server.BaseHTTPRequestHandler
 TITLE = b"<title>Blue bike</title>"
@@ -23,7 +25,7 @@ LARGEST_PICTURE = b"\x89PNG".ljust(256 << 10, b"p")
 class Site(http.server.ThreadingHTTPServer):
     """Serves what add() has got, and notes each request."""
 
-    def __init__(self, host: str = "127.0.0.1") -> None:
+    def __init__(self, host: str = "127.0.0.1", tls: ssl.SSLContext | None = None) -> None:
         self.pages: dict[str, Callable[[Handler], None]] = {}
         self.asked: list[Handler] = []
         site = self
@@ -38,6 +40,9 @@ class Site(http.server.ThreadingHTTPServer):
                 pass
         super().__init__((host, 0), Serving)
         self.url = f"http://{host}:{self.server_port}"
+        if tls:
+            self.socket = tls.wrap_socket(self.socket, server_side=True)
+            self.url = f"https://localhost:{self.server_port}"
         threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
 
     def __exit__(self, *_: object) -> None:
@@ -109,6 +114,17 @@ class Previews(App):
         preview, = self.annotations()
         self.assertEqual(preview["name"], "preview")
         return preview
+
+    def test_https_needs_a_trusted_certificate_for_the_name_in_the_link(self) -> None:
+        place = self.enterContext(tempfile.TemporaryDirectory())
+        site = self.enterContext(Site(tls=self_signed(place)))
+        options = (*self.options, "--link-preview-allow", "::1")
+        self.own_node(*options)
+        self.assertEqual(self.result_of(site.add()), "failed")
+        self.own_node(*options, "--link-preview-ca", f"{place}/cert")
+        self.assertEqual(self.result_of(site.add().replace("localhost", "127.0.0.1")), "failed")
+        self.assertEqual(site.asked, [])
+        self.assertEqual(self.preview_of(site.add())["data"]["title"], "Blue bike")
 
     def test_readers_get_the_first_link_with_its_picture_from_the_node(self) -> None:
         picture = self.site.add(LARGEST_PICTURE).removeprefix(self.site.url)
@@ -210,6 +226,22 @@ class Previews(App):
             self.result()
             self.assertEqual(self.annotations(), [], route)
         self.assertFalse([x for x in self.history(self.key, self.room) if "annotation" in x])
+
+
+class InCluster(ClusterApp):
+    options = Previews.options
+
+    def test_a_link_is_fetched_once_and_every_node_serves_its_picture(self) -> None:
+        site, ada = self.enterContext(Site()), self.user()
+        room = self.managed_room(ada)
+        for self.node in self.nodes:
+            seq = self.send(ada.token, room, site.add(with_picture(site.add(LARGEST_PICTURE))))
+            preview, = wait_for(lambda at=seq: next(
+                x for x in self.history(ada.token, room) if x["seq"] == at).get("annotations"))
+            for node in self.nodes:
+                self.assertEqual(node.insist("GET", preview["picture_url"], None, ada.token).bytes,
+                                 LARGEST_PICTURE)
+        self.assertEqual(len(site.asked), 2 * len(self.nodes))
 
 
 if __name__ == "__main__":

@@ -131,14 +131,11 @@ class RealRows(Transfers, Tenants):
 
     def assert_rows(self, present: set[str], absent: set[str]) -> None:
         """Some rows are written or erased a moment after the answer."""
-        begun = time.monotonic()
-
         def wrong() -> tuple[set[str], set[str]]:
-            time.sleep((time.monotonic() - begun) / 2)  # A look kills the node, and ends its sweep.
             found = check_store(self.node)
             return {x for x in present if x[0] not in found}, {x for x in absent if x[0] in found}
         with contextlib.suppress(AssertionError):
-            wait_for(lambda: wrong() == (set(), set()))
+            wait_for(lambda: wrong() == (set(), set()), backs_off=True)
             return
         self.assertEqual(wrong(), (set(), set()), "these are missing, and those are left")
 

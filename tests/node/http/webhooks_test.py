@@ -5,7 +5,6 @@ import os
 import re
 import shutil
 import signal
-import ssl
 import subprocess
 import tempfile
 import unittest
@@ -13,7 +12,7 @@ from typing import Any
 
 from api_document import EVENT_TYPES
 from http_node import BIN, Cluster, Node
-from webhook_receiver import Receiver, wait_for
+from webhook_receiver import Receiver, self_signed, wait_for
 
 
 class Town(unittest.TestCase):
@@ -388,12 +387,7 @@ class OverHttp(Town):
 class Allowed(Town):
     def setUp(self) -> None:
         place = self.enterContext(tempfile.TemporaryDirectory())
-        subprocess.run(
-            ["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=localhost",
-             "-addext", "subjectAltName=DNS:localhost", "-keyout", f"{place}/key", "-out",
-             f"{place}/cert"], check=True, capture_output=True)
-        self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        self.tls.load_cert_chain(f"{place}/cert", f"{place}/key")
+        self.tls = self_signed(place)
         self.options = ("--webhook-allow", "127.0.0.0/8", "--webhook-allow", "::1",
                         "--webhook-ca", f"{place}/cert")
         super().setUp()

@@ -5,7 +5,6 @@ import json
 import os
 import pathlib
 import subprocess
-import time
 import unittest
 from typing import Any
 
@@ -40,13 +39,10 @@ class Deletion(Tenants):
 
     def rows_at_rest(self) -> dict[str, int]:
         """Outbox rows (`o`) and timers (`T`, `Y`) are work that is still to be done."""
-        begun = time.monotonic()
-
         def look() -> dict[str, int]:
-            time.sleep((time.monotonic() - begun) / 2)  # A look kills the node, and ends its work.
             found = self.rows()
             return found if found.keys().isdisjoint("oTY") else {}
-        return wait_for(look)
+        return wait_for(look, backs_off=True)
 
     def files_with(self, word: str) -> list[str]:
         """A key in a table leaves out the bytes that it shares with the key before it."""
