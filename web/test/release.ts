@@ -37,6 +37,10 @@ function bundleAt(archived: string[], entry: string, options: string[]): string 
 export const loadRelease = (): Promise<typeof library> => import(`data:text/javascript,${
   encodeURIComponent(releasedBundle("node.ts", "--platform=node"))}`) as Promise<typeof library>;
 
+/** The entry for Node of release 0.3.0. */
+export const loadLastRelease = (): Promise<typeof library> => import(`data:text/javascript,${encodeURIComponent(
+  bundleAt([firstSealingRelease, "client/src"], "node.ts", ["--platform=node"]))}`) as Promise<typeof library>;
+
 /** The entry parley-chat/sealed of release 0.3.0. */
 export const loadSealingRelease = (): Promise<typeof sealed> => import(`data:text/javascript,${encodeURIComponent(
   bundleAt([firstSealingRelease, "client/src", "vendor/mls"], "sealed.ts", []))}`) as Promise<typeof sealed>;

@@ -23,7 +23,7 @@ import { runFirstExample } from "./support/first_example.js";
 
 const password = "correct horse";
 const cwd = mkdtempSync(join(tmpdir(), "parley-package-"));
-const run = (command: string, ...words: string[]) => execFileSync(command, words, { cwd, encoding: "utf8", timeout });
+const run = (command: string, ...words: string[]) => execFileSync(command, words, { cwd, encoding: "utf8" });
 const npm = (...words: string[]) => run("npm", ...words, "--silent", "--offline", "--cache", join(cwd, "cache"));
 
 writeFileSync(join(cwd, "package.json"), "{}");

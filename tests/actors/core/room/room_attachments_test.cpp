@@ -1,5 +1,6 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
+#include "schema/limits/requests.hpp"
 #include "schema/limits/rich.hpp"
 
 BOOST_AUTO_TEST_SUITE(room_attachments_test)
@@ -14,7 +15,9 @@ using kind = wire::revision_kind;
 /// A room of ada and bob. Ada has the files of an album: the last two attachments are equal, and
 /// the last one has a thumbnail.
 struct fixture : room_on_disk {
-  fixture() {
+  explicit fixture(uint16_t format = room_rules{}.format) {
+    rules.format = format;
+    wake();
     make("ada", {"bob"});
     for (size_t i = 0; i < limits::attachments_per_message; ++i) {
       owned.push_back(*file_ref::of(std::string(32, static_cast<char>('a' + i)), 70 + i));
@@ -51,9 +54,33 @@ struct fixture : room_on_disk {
   std::vector<wire::file> album;
 };
 
+struct older_room : fixture {
+  older_room() : fixture(record::format_with_additions - 1) {
+    // nop
+  }
+};
+
 } // namespace
 
 BOOST_FIXTURE_TEST_SUITE(claims, fixture)
+
+BOOST_FIXTURE_TEST_CASE(files_from_before_their_index_are_listed_behind_newer_ones, older_room) {
+  auto older = seq_of(ask("ada", message()));
+  for (size_t i = 0; i < limits::page_rows; ++i)
+    write("bob", "between");
+  rules.format = record::format_with_additions;
+  wake();
+  auto newer = seq_of(ask("ada", message()));
+  std::vector<seq_t> listed;
+  wire::list_files request{id};
+  do {
+    auto page = std::get<wire::found>(answer_to(say("bob", request)));
+    for (auto bytes : page.records)
+      listed.push_back(std::get<wire::message>(wire::decode_server(bytes)->body).seq);
+    request.before = page.next;
+  } while (request.before != 0);
+  BOOST_TEST(listed == (std::vector{newer, older}));
+}
 
 BOOST_AUTO_TEST_CASE(all_files_and_thumbnails_are_named_and_freed_in_one_row_each) {
   const std::set<file_ref> all{owned.begin(), owned.end()};
