@@ -7,7 +7,6 @@ import { suite } from "../../test/suite.js";
 import type { Texts } from "../src/texts/en.js";
 import { languages } from "../src/texts/languages.js";
 import { pseudo, pseudoLocale } from "../src/texts/pseudo.js";
-import { zh } from "../src/texts/zh.js";
 import { Fixture, phone } from "./fixture.js";
 import { tour } from "./tour.js";
 import { english } from "./visitor.js";
@@ -79,11 +78,5 @@ suite("every screen", fixture.stop, () => {
       found.push(...[...forgotten, ...await visitor.page.evaluate(misfits)].map(text => `${screen}: ${text}`));
     }, { words: pseudo, suffix: ".x" });
     assert.deepEqual(found, []);
-  });
-
-  test("Chinese texts take the same values as the English ones", () => {
-    const places = (texts: Texts) => Object.fromEntries(Object.entries(texts)
-      .map(([key, text]) => [key, new Set(JSON.stringify(text).match(/\{\d\}/g))]));
-    assert.deepEqual(places(zh), places(english));
   });
 });

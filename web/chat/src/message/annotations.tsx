@@ -1,4 +1,4 @@
-// What backends and the node have added to a message: its link preview, and texts such as a translation.
+// Shows the annotations of a message: its link preview, and texts such as a translation.
 
 import { Fragment, h } from "preact";
 
