@@ -1568,6 +1568,9 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # The room is imported as dissolved, so it can only be read. This field goes with `last`.
     outsiders @11 :List(Text) $sparse $optional;
     # The users of no tenant among those whom the batch names. Only an unbound key gives any.
+    scheduled @12 :List(Entry) $sparse $optional;
+    # All scheduled messages of one sender, in a batch behind those of the messages. Each has only
+    # `sender`, a content without files, and the `time` at which it is due.
 
     struct Entry $json("ImportedMessage") {
       # A message from another system.
@@ -1587,6 +1590,14 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       pollEnded @9 :Bool $optional;
       apart @10 :Bool $optional;
       # The reply stands only in its thread.
+      picture @11 :Data $sparse $optional $form("base64");
+      # The picture of its annotation `preview`.
+      remind @12 :UInt32 $optional;
+      # A reminder is due so many seconds after `time`.
+      continues @13 :UInt64 $optional;
+      # The seq of an earlier message that has more reactions and ballots than one batch takes. This
+      # entry comes first in its batch, has only further ones, `sender`, `time` and an empty `text`,
+      # and takes no seq itself.
     }
 
     struct Reacted $json("ImportedReaction") {
@@ -1614,6 +1625,9 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     conversation @0 :Id;
     after @1 :Id $json("page") $optional $form("page");
     # The `next` of the previous answer. Leave it out to get the first page.
+    timers @2 :Data $sparse $optional;
+    # The `timers` of an earlier answer. It asks for a page of scheduled messages and reminders in
+    # place of members.
   }
 
   struct Pull {
@@ -2775,6 +2789,17 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     members @5 :List(MemberState);
     next @6 :Id $optional;
     # The `page` of the next request. It is left out on the last page.
+    timers @7 :Data $sparse $optional;
+    # The conversation may have further timers. Give this as `timers` in another request.
+    scheduled @8 :List(Scheduled) $sparse $optional;
+    # The scheduled messages that wait, in the order in which they are due.
+    reminders @9 :List(Reminder) $sparse $optional;
+  }
+
+  struct Reminder {
+    # A reminder that has not fired yet.
+    seq @0 :UInt64;
+    at @1 :Int64;
   }
 
   struct Batches $json("BatchesPage") {

@@ -195,6 +195,7 @@ struct UserChecked {
   hasKeys @18 :Bool;
   outsider @19 :Bool;
   locked @20 :Bool;
+  service @21 :Bool;
 }
 
 struct ToInbox $variant("what") {

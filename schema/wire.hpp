@@ -1126,10 +1126,13 @@ struct imported_message {
   std::vector<imported_ballot> ballots{};
   bool poll_ended = false;
   bool apart = false;
+  std::string_view picture{}; ///< The picture of its link preview.
+  uint32_t remind = 0;        ///< A reminder is due so many seconds after `time`.
+  seq_t continues = 0;        ///< It has only further reactions and ballots for that message.
 
   /// Returns how many seqs the message takes with its edit, its reactions and its ballots.
   seq_t seqs() const noexcept {
-    return 1 + (edited ? 1 : 0) + reactions.size() + ballots.size();
+    return (continues == 0 ? 1 : 0) + (edited ? 1 : 0) + reactions.size() + ballots.size();
   }
 };
 
@@ -1153,11 +1156,13 @@ struct import_batch {
   bool last = false;
   bool dissolved = false;
   std::vector<std::string_view> outsiders{}; ///< The users of no tenant among those it names.
+  std::vector<imported_message> scheduled{}; ///< All of one sender. Each is due at its `time`.
 };
 
 struct export_page {
   conversation_id conversation;
   user_id after{};
+  std::string_view timers{}; ///< Asks for this page of timers in place of members.
 };
 
 struct list_chats : list_rooms {};
@@ -2060,16 +2065,6 @@ struct imported {
   bool ended = false;
 };
 
-struct exported {
-  conversation_id conversation;
-  std::string_view key{};
-  bool direct = false;
-  bool dissolved = false;
-  conversation_head head{};
-  std::vector<member_state> members{};
-  user_id next{}; ///< Nobody: that was all.
-};
-
 struct feed_batch {
   std::string_view cursor;
   std::string_view events; ///< A JSON array.
@@ -2255,6 +2250,24 @@ struct scheduled {
 struct scheduled_page {
   std::vector<wire::scheduled> scheduled{};
   std::string_view next{};
+};
+
+struct reminder {
+  seq_t seq = 0;
+  time_us at = 0;
+};
+
+struct exported {
+  conversation_id conversation;
+  std::string_view key{};
+  bool direct = false;
+  bool dissolved = false;
+  conversation_head head{};
+  std::vector<member_state> members{};
+  user_id next{};            ///< Nobody: that was all.
+  std::string_view timers{}; ///< The next page of timers; empty if there is none.
+  std::vector<wire::scheduled> scheduled{};
+  std::vector<reminder> reminders{};
 };
 
 struct found_all {

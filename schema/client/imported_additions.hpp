@@ -1,5 +1,6 @@
 #pragma once
 
+#include "schema/client/content.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/additions.hpp"
 #include "schema/wire.hpp"
@@ -13,24 +14,30 @@
 
 namespace parley::wire {
 
-inline std::string why_wrong_ballots(const imported_message& x) {
+/// The poll has `offered` options, of which each voter chooses up to `most`.
+inline std::string why_wrong_ballots(const std::vector<imported_ballot>& xs, size_t offered,
+                                     size_t most) {
+  std::set<std::string> voters;
+  for (auto& [user, options] : xs) {
+    if (!voters.insert(normalize_name(user).value_or(std::string{user})).second)
+      return "a user has two ballots in one poll";
+    if (options.empty() || options.size() > most)
+      return "a ballot in this poll has at least 1 and at most " + std::to_string(most)
+             + " 'options'";
+    if (std::set<uint64_t> chosen(options.begin(), options.end());
+        chosen.size() != options.size() || *chosen.rbegin() >= offered)
+      return "the 'options' of a ballot are different positions in its poll, from 0 on";
+  }
+  return {};
+}
+
+inline std::string why_wrong_poll(const imported_message& x) {
   auto poll = x.content.as_poll();
   if (poll == nullptr)
     return x.ballots.empty() && !x.poll_ended ? "" : "'ballots' and 'poll_ended' need a 'poll'";
   if (x.edited)
     return "a poll is not 'edited'";
-  std::set<std::string> voters;
-  for (auto& [user, options] : x.ballots) {
-    if (!voters.insert(normalize_name(user).value_or(std::string{user})).second)
-      return "a user has two ballots in one poll";
-    if (auto most = std::max(poll->votes, 1u); options.empty() || options.size() > most)
-      return "a ballot in this poll has at least 1 and at most " + std::to_string(most)
-             + " 'options'";
-    if (std::set<uint64_t> chosen(options.begin(), options.end());
-        chosen.size() != options.size() || *chosen.rbegin() >= poll->options.size())
-      return "the 'options' of a ballot are different positions in its poll, from 0 on";
-  }
-  return {};
+  return why_wrong_ballots(x.ballots, poll->options.size(), std::max(poll->votes, 1u));
 }
 
 inline std::string why_wrong_annotations(const std::vector<annotation>& xs) {
@@ -51,8 +58,26 @@ inline std::string why_wrong_additions(const imported_message& x) {
   auto& extra = x.content.extra;
   if (x.apart && (x.content.thread() == 0 || extra->also_in_room || extra->mention_all))
     return "a message that is 'apart' has a 'thread', and neither 'also_in_room' nor 'mention_all'";
-  auto why = why_wrong_ballots(x);
+  if (!x.picture.empty() && std::ranges::count(x.annotations, link_preview, &annotation::name) == 0)
+    return "a 'picture' needs the annotation 'preview'";
+  if (std::chrono::seconds{x.remind} > limits::timer_ahead_max)
+    return "'remind' is at most the seconds of a year";
+  auto why = why_wrong_poll(x);
   return why.empty() ? why_wrong_annotations(x.annotations) : why;
+}
+
+/// Returns true if the message has a field that only a message in a timeline has, apart from
+/// reactions and ballots.
+inline bool has_marks(const imported_message& x) {
+  return x.pinned || x.edited || !x.annotations.empty() || x.poll_ended || x.apart
+         || !x.picture.empty() || x.remind != 0;
+}
+
+inline std::string why_wrong_scheduled(const imported_message& x) {
+  if (has_marks(x) || x.deleted || x.continues != 0 || x.seqs() != 1 || !files_of(x.content).empty()
+      || (x.content.extra && x.content.extra->interrupted))
+    return "a scheduled message has only 'sender', 'time' and the fields of a send, without files";
+  return {};
 }
 
 } // namespace parley::wire

@@ -61,6 +61,9 @@ inline constexpr size_t prefix_letters = 3;
 /// Messages and reactions, or members and bans, in one batch of an import.
 inline constexpr size_t import_records = 256;
 
+/// Scheduled messages on a page of an export, so that the longest ones fit a frame.
+inline constexpr size_t exported_scheduled = 8;
+
 /// The hidden messages of a member in an import or export: 32 KiB.
 inline constexpr size_t hidden_per_member = 4096;
 

@@ -237,6 +237,7 @@ void inbox::on(const check_user& x) {
       state_.account && state_.now.trusted() < state_.account->created + young_for.count();
     what.write = state_.privacy().write;
     what.locked = what.exists && state_.is_locked();
+    what.service = what.exists && state_.account->role == record::role::service;
     what.confined = state_.is_confined();
     what.outsider = x.as_outsider;
     what.closed = state_.account && !state_.is_open();

@@ -202,6 +202,7 @@ struct user_checked {
   bool has_keys = false;      ///< Has an identity for sealed conversations.
   bool outsider = false;      ///< Was asked for as a user of no tenant, and is one.
   bool locked = false;
+  bool service = false;
 };
 
 /// Answers check_file.

@@ -8,7 +8,7 @@
 
 namespace parley::core {
 
-/// What a page says of itself. Each field is one line of valid UTF-8 within its limit, or empty.
+/// The metadata in a page's head. Each field is one line of valid UTF-8 within its limit, or empty.
 struct page_head {
   std::string title;
   std::string description;

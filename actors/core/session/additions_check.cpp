@@ -73,11 +73,13 @@ struct has_added_field {
   }
 
   bool operator()(const wire::imported_message& x) const {
-    return (*this)(x.content) || !x.annotations.empty() || x.apart;
+    return (*this)(x.content) || !x.annotations.empty() || x.apart || x.remind != 0
+           || x.continues != 0;
   }
 
   bool operator()(const wire::import_batch& x) const {
-    return (x.head && !x.head->picture.empty()) || std::ranges::any_of(x.messages, *this);
+    return (x.head && !x.head->picture.empty()) || !x.scheduled.empty()
+           || std::ranges::any_of(x.messages, *this);
   }
 
   bool operator()(const wire::change_room& x) const {

@@ -13,6 +13,7 @@
 #include "schema/limits/rooms.hpp"
 
 #include <map>
+#include <ranges>
 #include <set>
 
 namespace parley::core {
@@ -66,18 +67,26 @@ complaint check_reactions(const std::vector<wire::imported_reaction>& xs) {
 complaint check_imported_additions(const wire::imported_message& x) {
   if (auto why = wire::why_wrong_additions(x); !why.empty())
     return {ec::malformed, why};
-  for (auto& ballot : x.ballots)
-    if (!normalize_name(ballot.user))
-      return ec::bad_name;
   for (auto& one : x.annotations)
     if (auto wrong = check_additions(wire::annotate{{}, 1, one.name, one.data}); wrong != ec::none)
       return wrong;
-  return ec::none;
+  return check_picture(x.picture, limits::link_picture_bytes);
+}
+
+bool is_bare(const wire::imported_message& x) {
+  return x.content.is_text() && x.content.body.empty() && !x.content.extra && !has_marks(x);
+}
+
+/// The room checks it against the message that it continues.
+complaint check_continuation(const wire::imported_message& x) {
+  if (!is_bare(x) || x.deleted || x.seqs() == 0)
+    return {ec::malformed, "'continues' goes with 'reactions' or 'ballots', and else only with "
+                           "'sender', 'time' and an empty 'text'"};
+  return check_reactions(x.reactions);
 }
 
 complaint check_deleted(const wire::imported_message& x) {
-  if (x.content.is_text() && x.content.body.empty() && !x.content.extra && !x.pinned
-      && x.seqs() == 1 && x.annotations.empty() && !x.poll_ended && !x.apart)
+  if (is_bare(x) && x.seqs() == 1)
     return ec::none;
   return {ec::malformed, "a deleted message has only 'sender', 'time' and an empty 'text'"};
 }
@@ -87,6 +96,11 @@ complaint check_message(const wire::imported_message& x) {
     return {ec::malformed, "a message that is not deleted needs a 'sender'"};
   if (!x.sender.empty() && !normalize_name(x.sender))
     return ec::bad_name;
+  for (auto& ballot : x.ballots)
+    if (!normalize_name(ballot.user))
+      return ec::bad_name;
+  if (x.continues != 0)
+    return check_continuation(x);
   if (x.deleted)
     return check_deleted(x);
   if (x.content.as_sealed() != nullptr)
@@ -97,6 +111,20 @@ complaint check_message(const wire::imported_message& x) {
   auto wrong = check_request(wire::send{{}, {}, 1, 0, sent});
   return wrong != ec::none ? wrong
                            : first_of({check_reactions(x.reactions), check_imported_additions(x)});
+}
+
+complaint check_scheduled(const std::vector<wire::imported_message>& xs) {
+  if (xs.size() > limits::scheduled_per_conversation)
+    return over(limits::scheduled_per_conversation, "scheduled messages of a sender");
+  for (auto& x : xs) {
+    if (auto why = wire::why_wrong_scheduled(x); !why.empty())
+      return {ec::malformed, why};
+    if (x.sender != xs.front().sender)
+      return {ec::malformed, "the scheduled messages of a batch have one 'sender'"};
+    if (auto wrong = check_message(x); wrong != ec::none)
+      return wrong;
+  }
+  return ec::none;
 }
 
 /// `end` is the seq behind all messages.
@@ -137,8 +165,10 @@ complaint check_outline(const wire::import_batch& x) {
   };
   if (!x.users.empty() && std::ranges::any_of(x.messages, is_for_rooms))
     return {ec::malformed, "a direct chat has neither 'pinned' nor 'mention_all'"};
-  if (!x.messages.empty() && (!x.members.empty() || !x.bans.empty()))
-    return {ec::malformed, "members and bans come in batches behind those of the messages"};
+  if (!x.messages.empty() && (!x.members.empty() || !x.bans.empty() || !x.scheduled.empty()))
+    return {ec::malformed, "members, bans and 'scheduled' come in batches behind the messages"};
+  if (std::ranges::any_of(x.messages | std::views::drop(1), &wire::imported_message::continues))
+    return {ec::malformed, "only the first message of a batch 'continues' another"};
   auto records = x.messages.size() + x.members.size() + x.bans.size();
   for (auto& message : x.messages)
     records += message.reactions.size() + message.ballots.size();
@@ -151,7 +181,7 @@ complaint check_outline(const wire::import_batch& x) {
 } // namespace
 
 complaint check_import(const wire::import_batch& x) {
-  auto result = check_outline(x);
+  auto result = first_of({check_outline(x), check_scheduled(x.scheduled)});
   auto check_each = [&result](auto& records, auto check) {
     for (auto at = records.begin(); at != records.end() && result == ec::none; ++at)
       result = check(*at);

@@ -42,8 +42,7 @@ struct room_hits {
       time = page.next != 0 ? INT64_MAX : -1;
       return;
     }
-    frame bytes{page.records[taken]};
-    auto next = page_in<wire::message>(bytes.bytes());
+    auto next = page_in<wire::message>(page.records[taken]);
     at.seq = next.seq + 1;
     time = next.time;
   }

@@ -6,7 +6,7 @@
 
 namespace parley {
 
-/// What has become of a link.
+/// The outcome of fetching a link.
 enum class preview_outcome : uint8_t {
   fetched,
   empty,     ///< The answer is no page, or its head says nothing.

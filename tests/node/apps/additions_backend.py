@@ -1,4 +1,4 @@
-"""What the tests of annotations, polls, timers and queries have in common."""
+"""The common fixture of the tests of annotations, polls, timers and queries."""
 import base64
 import time
 from typing import Any

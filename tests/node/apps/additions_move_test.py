@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
-"""Polls, annotations, threads apart and the pictures of rooms survive an export and an import."""
+"""Polls, annotations, timers, threads apart and pictures survive an export and an import."""
 import base64
 import unittest
 from typing import Any
 
+from additions_backend import in_seconds
 from app_backend import add_key
 from transfer_tools import SCOPES, Line, Transfers, at, member, message, room, user
 from webhook_receiver import wait_for
@@ -15,6 +16,10 @@ MESSAGES = "conversations/key:team/messages"
 
 def ballot(name: str, *options: int) -> Line:
     return {"user": f"id:{name}", "options": list(options)}
+
+
+def scheduled(sender: str, text: str) -> Line:
+    return {"type": "scheduled", "sender": sender, "time": at(9), "text": text}
 
 
 class Additions(Transfers):
@@ -82,15 +87,72 @@ class Additions(Transfers):
         self.does(self.key, "DELETE users/id:eve")
         wait_for(lambda: self.shown()["lunch"]["tally"]["counts"] == [1, 0, 0])
 
-    def test_an_export_says_how_many_ballots_an_import_would_not_take(self) -> None:
-        poll = {"options": [str(x) for x in range(20)]}
-        ballots = [ballot(str(x), x % 20) for x in range(255)]
-        self.imports([*(user(x["user"]) for x in ballots), room("team"),
-                      message(1, "id:ada", "all", poll=poll, ballots=ballots), member("id:bob")])
-        self.assertEqual(self.vote(self.bob, 2, 0)["voters"], 256)
-        self.assertIn("left out 1 ballot ", self.finish(self.start("export")).stderr)
+    def test_more_ballots_and_reactions_than_a_batch_takes_survive_an_interruption(self) -> None:
+        ballots = [ballot(f"{x:03}", x % 3) for x in range(300)]
+        reactions = [{"user": x["user"], "reaction": y} for y in "ab" for x in ballots]
+        lines = [room("team"),
+                 message(1, "id:ada", "all", poll=POLL, ballots=ballots, reactions=reactions),
+                 message(2, "id:ada", "reply", thread="m1", reply_to="m1"), member("id:bob")]
+        self.imports(user(x["user"]) for x in ballots)
+        self.interrupt(lines, 70_000)
+        self.imports(lines)
+        self.assert_lines(self.exported()[-4:], lines)
+        self.does(self.key, "DELETE users/id:299")
+        wait_for(lambda: self.shown()["all"]["tally"]["counts"] == [100, 100, 99])
+        wait_for(lambda: [x["count"] for x in self.shown()["all"]["reactions"]] == [299, 299])
 
-    def test_annotations_stay_with_their_version_and_only_the_room_keeps_a_picture(self) -> None:
+    def test_the_node_holds_a_continuation_against_its_message(self) -> None:
+        batch = {"key": "team", "fingerprint": "1", "head": {"title": "team", "time": at(0)}}
+        entry, liked = {"sender": "id:ada", "time": at(1)}, [{"user": "id:bob", "reaction": "a"}]
+        self.does(self.key, "POST imports", {**batch, "start": 2, "messages": [
+            {**entry, "text": "a", "poll": POLL, "ballots": [ballot("bob", 0)],
+             "reactions": liked}]})
+        wrong: list[tuple[str, Line]] = [
+            ("two ballots", {"ballots": [ballot("bob", 1)]}),
+            ("positions", {"ballots": [ballot("ada", 3)]}),
+            ("twice", {"reactions": liked}),
+            ("goes with", {}),
+            *(("earlier message", {"reactions": liked, "continues": x}) for x in (3, 9))]
+        for words, fields in wrong:
+            messages = [{**entry, "text": "", "continues": 2, **fields}]
+            said = self.ask(self.key, "POST imports", {**batch, "start": 5, "messages": messages})
+            self.assertIn(words, said.json["title"])
+
+    def test_timers_that_wait_move_in_their_order(self) -> None:
+        self.make_room()
+        root, due = self.send(self.ada, self.room, "root"), in_seconds(3600)
+        self.does(self.key, f"PUT {MESSAGES}/{root}/reminder", {"seconds": 900})
+        for text in "kjihgfedcba":
+            made = self.does(self.ada, f"POST conversations/{self.room}/scheduled", {
+                "at": due, "text": text, "thread": root, "mentions": [self.user("bob").name]})
+        self.does(self.ada, f"DELETE conversations/{self.room}/scheduled/{made['scheduled']}")
+        self.move()
+        self.assertEqual([x["remind"] for x in self.exported() if "remind" in x], [900])
+        waiting = self.does(self.ada, f"GET scheduled?conversation={self.room}")["scheduled"]
+        self.assertEqual([[x["message"][y] for y in ("text", "thread", "mentions")] for x in waiting],
+                         [[x, 2, [self.user("bob").name]] for x in "kjihgfedcb"])
+
+    def test_imported_timers_fire_and_a_second_import_repeats_none(self) -> None:
+        receiver = self.hook("--events", "timer.*")
+        lines = [room("team"), message(1, "id:ada", "root", remind=60), member("id:ada"),
+                 member("id:bob", read=False), scheduled("id:ada", "hers"), scheduled("shop", "its")]
+        self.imports(lines)
+        wait_for(lambda: len(self.shown()) == 3)
+        self.assertEqual(receiver.next_of_type("timer.unread")["user"], self.user("bob").name)
+        self.imports(lines)
+        self.assertEqual(sorted(x["text"] for x in self.exported() if "text" in x),
+                         ["hers", "its", "root"])
+
+    def test_wrong_scheduled_lines_are_named_before_anything_is_imported(self) -> None:
+        hers = scheduled("id:ada", "a")
+        for words, lines in [("come last", [hers, member("id:ada")]),
+                             ("stand together", [hers, scheduled("id:bob", "b"), hers]),
+                             ("at most 25", [hers] * 26),
+                             ("a year ahead", [{**hers, "time": at(3e9)}]),
+                             ("fields of a send", [{**hers, "pinned": True}])]:
+            self.assertIn(words, self.imports([room("team"), *lines], "--check", status=1).stderr)
+
+    def test_annotations_stay_with_their_version_and_pictures_move(self) -> None:
         self.make_room()
         picture = base64.b64encode(PICTURE).decode()
         self.does(self.key, "PATCH rooms/key:team", {"picture": picture})
@@ -105,11 +167,21 @@ class Additions(Transfers):
         self.move()
         moved = self.shown()["hello"]
         self.assertEqual((moved["summary"], self.shown()["shipped"]["push"]), ("hi", push))
+        url = moved["annotations"][1].pop("picture_url")
+        self.assertEqual(self.node.ask("GET", url, None, self.bob).bytes, PICTURE)
         self.assertEqual(moved["annotations"],
                          [{"name": "fr", "data": {"text": None}, "seq": moved["seq"]},
-                          {"name": "preview", "data": {"title": "Bike"}, "seq": moved["edited"]}])
+                          {"name": "preview", "data": {"title": "Bike"}, "seq": moved["edited"],
+                           "picture": True}])
         self.assertEqual(self.node.ask("GET", self.row()["picture_url"], None, self.bob).bytes,
                          PICTURE)
+
+    def test_the_largest_pictures_of_previews_move(self) -> None:
+        fields: Line = {"annotations": [{"name": "preview", "data": {"title": "Bike"}}],
+                        "picture": base64.b64encode(PICTURE.ljust(256 << 10)).decode()}
+        lines = [room("team"), *(message(x, "id:ada", "look", **fields) for x in range(1, 6))]
+        self.imports(lines)
+        self.assert_lines(self.exported()[-6:], lines)
 
     def test_replies_apart_are_not_unread_and_mark_nothing_as_read(self) -> None:
         self.does(self.key, "PUT room-types/tidy", {"threads_apart": True})
@@ -136,6 +208,8 @@ class Additions(Transfers):
             ("at most 2", {"poll": POLL, "ballots": [ballot("bob", 0, 1, 2)]}),
             ("two ballots", {"poll": POLL, "ballots": [ballot("bob", 0), ballot("bob", 1)]}),
             ("nobody", {"poll": POLL, "ballots": [ballot("nobody", 0)]}),
+            ("'preview'", {"picture": base64.b64encode(PICTURE).decode()}),
+            ("a year", {"remind": 40_000_000}),
             ("'thread'", {"apart": True}),
             ("of its own", {"annotations": [note, note]}),
             ("a-z", {"annotations": [{**note, "name": "a b"}]}),

@@ -60,9 +60,9 @@ OF_SHARDS = {
     "Z conversation seq": Kind(KEPT, BLANK),
     "P conversation root seq": Kind(KEPT, GONE),
     "N conversation user -root": Kind(LEFT, GONE),
-    "1 conversation seq": Kind(KEPT, GONE),  # Only the pictures of rooms move.
+    "1 conversation seq": Kind(KEPT, GONE),
     "2 label -time conversation": Kind(KEPT, GONE),
-    "3 conversation user number": Kind(LEFT, GONE),
+    "3 conversation user number": Kind(KEPT, GONE),  # Only those that wait move.
     "Y owner time number": Kind(OWN, BLANK),
     "T user time owner is-user": Kind(OWN, BLANK),
     "l conversation -index": Kind(LEFT, GONE),

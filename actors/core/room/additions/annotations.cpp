@@ -1,5 +1,6 @@
 #include "actors/core/room/additions/annotations.hpp"
 
+#include "actors/core/room/additions/plain_refusal.hpp"
 #include "schema/limits/additions.hpp"
 
 #include <algorithm>
@@ -34,7 +35,7 @@ complaint annotations::annotate(const origin& from, const wire::annotate& body) 
 
 complaint annotations::set(const origin& from, const wire::annotate& body, subject& of) {
   if (room_.is_sealed())
-    return {ec::sealed_only, "a sealed conversation takes no annotations, which would be plain"};
+    return would_be_plain("annotations");
   if (room_.conversation->dissolved)
     return ec::dissolved;
   auto& all = of.now.annotations;

@@ -1,5 +1,6 @@
 #include "actors/core/room/additions/polls.hpp"
 
+#include "actors/core/room/additions/plain_refusal.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 
 #include <algorithm>
@@ -71,7 +72,7 @@ complaint polls::check_poll(const origin& from, seq_t seq) {
   if (of->poll.options == 0)
     return {ec::malformed, "this message is no poll"};
   if (room_.is_sealed())
-    return {ec::sealed_only, "a sealed conversation takes no votes, which would be plain"};
+    return would_be_plain("votes");
   of->now.tally.counts.resize(of->poll.options);
   return ec::none;
 }

@@ -1,5 +1,6 @@
 #include "actors/core/room/additions/scheduled_messages.hpp"
 
+#include "actors/core/room/additions/plain_refusal.hpp"
 #include "actors/core/room/moderation/forgetting.hpp"
 #include "actors/core/room/timeline/room_tasks.hpp"
 #include "actors/core/timeline/present.hpp"
@@ -150,9 +151,7 @@ void scheduled_messages::add(const waiting_request& x, const wire::schedule& bod
   if (auto wrong = room_.allows(from, needed_to_send(body.content)); wrong != ec::none)
     return log_.refuse(x, wrong);
   if (room_.is_sealed())
-    return log_.refuse(
-      x,
-      {ec::sealed_only, "a sealed conversation takes no scheduled messages, which would be plain"});
+    return log_.refuse(x, would_be_plain("scheduled messages"));
   if (room_.is_live())
     return log_.refuse(
       x, {ec::forbidden, "a live room stores nothing, so it has no scheduled messages"});

@@ -1,5 +1,6 @@
 #include "actors/core/room/additions/signals.hpp"
 
+#include "actors/core/room/additions/plain_refusal.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/additions.hpp"
 
@@ -10,8 +11,7 @@ void signals::decide(const waiting_request& x, const wire::send_signal& body) {
   if (auto wrong = room_.allows_writing(from); wrong != ec::none)
     return log_.refuse(x, wrong);
   if (room_.is_sealed())
-    return log_.refuse(
-      x, {ec::sealed_only, "a sealed conversation takes no signals, which would be plain"});
+    return log_.refuse(x, would_be_plain("signals"));
   if (online_.size() > limits::signalled_members)
     return log_.refuse(x, {ec::too_many_members, "a signal reaches at most "
                                                    + std::to_string(limits::signalled_members)

@@ -4,14 +4,25 @@
 #include "actors/core/timeline/shown_rows.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/limits/apps.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace parley::core {
+
+namespace {
+
+/// A page of timers is named by the end of a task's key: its time and its number.
+constexpr std::array<char, 2 * sizeof(uint64_t)> first_timers{};
+
+} // namespace
 
 void export_requests::decide(const waiting_request& x, const wire::export_page& body) {
   if (!room_.is_read_by(*x.from))
     return log_.refuse(x, ec::forbidden, only_backends_read);
+  if (!body.timers.empty())
+    return read_timers(x, body.timers);
   std::vector<user_id> users;
   std::vector<query> wanted;
   auto& all = room_.members.members();
@@ -33,7 +44,9 @@ void export_requests::decide(const waiting_request& x, const wire::export_page& 
 void export_requests::show(const waiting_request& x, const std::vector<user_id>& users,
                            const rows& found) {
   auto& now = *room_.conversation;
-  wire::exported page{room_.id, now.key, room_.is_direct(), now.dissolved, head()};
+  auto page = empty_page();
+  if (room_.timer() != 0 && room_.rules.format >= record::format_with_additions)
+    page.timers = {first_timers.data(), first_timers.size()};
   std::optional<record::picture> picture;
   if (found.results.size() > users.size() && !found.results.back().empty())
     picture = record::decode<record::picture>(found.results.back().front().value.bytes());
@@ -53,6 +66,59 @@ void export_requests::show(const waiting_request& x, const std::vector<user_id>&
   if (auto& all = room_.members.members(); all.upper_bound(page.next) == all.end())
     page.next = {};
   log_.answer(x, std::move(page));
+}
+
+void export_requests::read_timers(const waiting_request& x, std::string_view from) {
+  if (from.size() != first_timers.size())
+    return log_.refuse(x, {ec::malformed, "'timers' must be that of an earlier answer"});
+  auto at = static_cast<time_us>(keys::seq_at_end(from.substr(0, sizeof(time_us))));
+  auto range = keys::tasks(room_.id, room_.timer(), INT64_MAX);
+  range.from = std::clamp(keys::task(room_.id, at, keys::seq_at_end(from)), range.from, range.to);
+  reads_.load_for(x, {{range, limits::page_rows + 1}},
+                  [this, x](const rows& found) { take_tasks(x, found.results[0]); });
+}
+
+void export_requests::take_tasks(const waiting_request& x, const std::vector<row>& tasks) {
+  timers_page page;
+  std::vector<query> scheduled;
+  for (size_t taken = 0; auto& one : tasks) {
+    auto at = one.key.bytes();
+    if (taken++ == limits::page_rows || scheduled.size() == limits::exported_scheduled) {
+      page.next = at.substr(at.size() - first_timers.size());
+      break;
+    }
+    auto task = record::decode<record::task>(one.value.bytes()).value_or(record::task{});
+    if (task.kind == record::task_kind::reminder)
+      page.reminders.push_back({keys::seq_at_end(at) - reminder_task, keys::time_of_timer(at)});
+    else if (task.kind == record::task_kind::scheduled)
+      scheduled.push_back(
+        query::of_row(keys::scheduled(room_.id, task.user, keys::seq_at_end(at))));
+  }
+  if (scheduled.empty())
+    return show_timers(x, page, {});
+  reads_.load_for(x, std::move(scheduled),
+                  [this, x, page](const rows& found) { show_timers(x, page, found); });
+}
+
+void export_requests::show_timers(const waiting_request& x, const timers_page& timers,
+                                  const rows& scheduled) {
+  std::vector<std::pair<uint64_t, record::scheduled>> waiting;
+  for (auto& found : scheduled.results)
+    for (auto& one : found)
+      if (auto row = record::decode<record::scheduled>(one.value.bytes());
+          row && row->state == wire::scheduled_state::waiting)
+        waiting.emplace_back(keys::seq_at_end(one.key.bytes()), *std::move(row));
+  auto page = empty_page();
+  page.timers = timers.next;
+  page.reminders = timers.reminders;
+  for (auto& [id, row] : waiting)
+    page.scheduled.push_back({room_.id, id, row.at, row.state, row.message});
+  log_.answer(x, std::move(page));
+}
+
+wire::exported export_requests::empty_page() const {
+  auto& now = *room_.conversation;
+  return {room_.id, now.key, room_.is_direct(), now.dissolved, head()};
 }
 
 wire::conversation_head export_requests::head() const {

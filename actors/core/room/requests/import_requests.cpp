@@ -1,7 +1,7 @@
 #include "actors/core/room/requests/import_requests.hpp"
 
 #include "actors/core/base/page.hpp"
-#include "actors/core/room/additions/polls.hpp"
+#include "actors/core/room/additions/addition_import.hpp"
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/requests/app_settings.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
@@ -27,16 +27,6 @@ namespace {
 
 constexpr std::chrono::microseconds import_patience = limits::import_given_up_after;
 
-/// The session has checked the name.
-person person_of(std::string_view given) {
-  auto name = *normalize_name(given);
-  return {user_of(name), name};
-}
-
-origin author_of(const person& x, bool is_closed) {
-  return {.user = x.first, .name = is_closed ? std::string{deleted_name} : x.second};
-}
-
 seq_t first_of_last_stay(const wire::member_state& x) {
   return x.stays.empty() ? 1 : x.stays.back().first;
 }
@@ -55,6 +45,10 @@ std::set<seq_t> roots_in(const wire::import_batch& x) {
   return result;
 }
 
+const wire::imported_message* continuation_in(const wire::import_batch& x) {
+  return !x.messages.empty() && x.messages.front().continues != 0 ? x.messages.data() : nullptr;
+}
+
 std::string stored_data(std::string_view x) {
   return wire::patch_data({}, x, SIZE_MAX).value_or("");
 }
@@ -63,24 +57,13 @@ shown_in where_shown(const wire::imported_message& x) {
   return x.apart ? shown_in::thread : shown_in::timeline;
 }
 
-/// No event tells of these annotations, so each has the seq of the version that it describes.
-std::vector<record::annotation> imported_annotations(const wire::imported_message& x, seq_t seq) {
-  std::vector<record::annotation> result;
-  for (auto& one : x.annotations) {
-    auto describes_edit = x.edited && (one.seq == 0 || one.seq > seq);
-    result.push_back(
-      {std::string{one.name}, std::string{one.data}, describes_edit ? seq + 1 : seq});
-  }
-  return result;
-}
-
 } // namespace
 
 import_requests::import_requests(room_state& room, room_log& log, lookups& reads,
                                  inbox_checks& checks, retention_line& kept, subjects& known,
                                  threads& replies)
     : room_(room), log_(log), reads_(reads), checks_(checks), kept_(kept), subjects_(known),
-      threads_(replies) {
+      threads_(replies), responses_(room, log, checks, known) {
   // nop
 }
 
@@ -114,6 +97,9 @@ people import_requests::named_in(const wire::import_batch& body) const {
     if (auto& extra = message.content.extra)
       std::ranges::copy(wire::mentioned_in(*extra), std::inserter(others, others.end()));
   }
+  for (auto& message : body.scheduled)
+    if (auto& extra = message.content.extra)
+      std::ranges::copy(wire::mentioned_in(*extra), std::inserter(others, others.end()));
   for (auto& ban : body.bans)
     others.insert(ban.user);
   std::map<user_id, std::string> all;
@@ -126,6 +112,8 @@ people import_requests::named_in(const wire::import_batch& body) const {
       all.insert(person_of(message.sender));
   for (auto& member : body.members)
     all.insert(person_of(member.user));
+  for (auto& message : body.scheduled)
+    all.insert(person_of(message.sender));
   if (!room_.conversation)
     for (auto name : body.users)
       all.insert(person_of(name));
@@ -146,6 +134,8 @@ bool import_requests::ready(const waiting_request& x, const wire::import_batch& 
   for (auto& message : body.messages)
     if (message.content.extra)
       known = checks_.know_file(person_of(message.sender).first, message.content) && known;
+  if (auto first = continuation_in(body))
+    known = responses_.know_continued(*first) && known;
   return known && know_gone(body);
 }
 
@@ -214,8 +204,12 @@ complaint import_requests::check(const wire::import_batch& body) const {
       return {ec::unknown_message, "'reply_to' must be the seq of an earlier message"};
     seq += message.seqs();
   }
-  auto wrong = check_threads_and_pins(body);
-  return wrong != ec::none ? wrong : check_users(body);
+  if (is_live && !body.scheduled.empty())
+    return {ec::conflict, "a live room has no scheduled messages"};
+  auto first = continuation_in(body);
+  return first_of({first != nullptr ? responses_.check_continued(*first) : ec::none,
+                   check_imported_scheduled(room_, body.scheduled), check_threads_and_pins(body),
+                   check_users(body)});
 }
 
 /// The root of a thread may be a tombstone.
@@ -228,6 +222,10 @@ complaint import_requests::check_threads_and_pins(const wire::import_batch& body
       replies[root] = of->now.replies;
   auto pins = room_.conversation ? room_.conversation->pins.size() : 0;
   for (auto seq = body.start; auto& message : body.messages) {
+    if (message.continues != 0) {
+      seq += message.seqs();
+      continue;
+    }
     auto thread = message.content.thread();
     if (thread == 0)
       replies[seq] = 0;
@@ -263,6 +261,8 @@ complaint import_requests::check_users(const wire::import_batch& body) const {
   }
   for (auto& ban : body.bans)
     names.push_back(ban.user);
+  for (auto& message : body.scheduled)
+    names.push_back(message.sender);
   for (auto& member : body.members) {
     auto [user, name] = person_of(member.user);
     auto is_party = [user = user](auto x) { return person_of(x).first == user; };
@@ -339,6 +339,7 @@ void import_requests::take(const origin& from, const wire::import_batch& body) {
       log_.expect(ban.until);
       log_.flush_if_complete();
     }
+  put_scheduled(body.scheduled);
   if (body.last)
     end(body.dissolved);
 }
@@ -390,13 +391,18 @@ void import_requests::begin(const origin& from, const wire::import_batch& body) 
 /// A message, its reactions and its ballots are in one append, so the head never stands between
 /// them.
 void import_requests::put_message(const wire::imported_message& x, bool is_root) {
-  if (x.reactions.size() + x.ballots.size() > limits::reactions_per_member)
+  if (x.reactions.size() + x.ballots.size() > limits::reactions_per_member || !x.picture.empty())
     log_.flush();
+  if (x.continues != 0)
+    return responses_.put_continued(x);
   auto sender =
     x.sender.empty() ? person{user_of(deleted_name), deleted_name} : person_of(x.sender);
   auto from = author_of(sender, x.sender.empty() || is_closed(sender.first));
   auto seq = room_.head + 1;
-  record::revised now;
+  subject of{.is = is_gone(x) ? subject::nothing : subject::message,
+             .by = from.user,
+             .time = x.time,
+             .apart = x.apart};
   if (is_gone(x)) {
     put_tombstone(from, x);
   } else {
@@ -411,25 +417,14 @@ void import_requests::put_message(const wire::imported_message& x, bool is_root)
     auto content = put_mentions(from.user, as_stored(from, x.content), x.apart);
     log_.store(from, 0, content, x.time, where_shown(x));
     if (x.edited)
-      now.edits.push_back(put_edit(from, content, x.time, where_shown(x)));
-    now.annotations = imported_annotations(x, seq);
+      of.now.edits.push_back(put_edit(from, content, x.time, where_shown(x)));
+    import_additions(room_, log_, seq, x, of);
   }
-  reactors by_user;
-  put_reactions(seq, x, now, by_user);
-  put_ballots(seq, x, now.tally, by_user);
-  for (auto& [user, reacted] : by_user)
-    log_.rows().put(keys::reacted(room_.id, seq, user), record::encode(reacted));
-  if (!now.empty())
-    log_.rows().put(keys::revised(room_.id, seq), record::encode(now));
-  if (is_root) {
-    subject root{.is = is_gone(x) ? subject::nothing : subject::message,
-                 .by = from.user,
-                 .time = x.time,
-                 .now = std::move(now)};
-    if (auto poll = x.content.as_poll())
-      root.poll = {poll->options.size(), std::max(poll->votes, 1u), poll->ends};
-    subjects_.add(seq, std::move(root));
-  }
+  responses_.put(seq, x, of);
+  if (!of.now.empty())
+    log_.rows().put(keys::revised(room_.id, seq), record::encode(of.now));
+  if (is_root)
+    subjects_.add(seq, std::move(of));
   log_.flush_if_complete();
 }
 
@@ -458,57 +453,38 @@ seq_t import_requests::put_edit(const origin& from, const wire::content& x, time
 wire::content import_requests::put_mentions(user_id sender, wire::content x, bool apart) {
   if (!x.extra)
     return x;
-  auto extra = *x.extra;
+  auto& extra = *x.extra;
   auto row = record::encode(record::mention{sender, extra.alert == wire::alert::none});
   if (extra.mention_all)
     log_.rows().put(keys::mention(room_.id, {}, room_.head + 1), row);
   for (auto& name : extra.mentions)
-    if (auto user = person_of(name).first; is_closed(user))
-      name = deleted_name;
-    else if (user != sender && noted_.contains(user) && !extra.mention_all && !apart)
+    if (auto user = person_of(name).first;
+        !is_closed(user) && user != sender && noted_.contains(user) && !extra.mention_all && !apart)
       log_.rows().put(keys::mention(room_.id, user, room_.head + 1), row);
-  for (auto& span : extra.mention_spans)
-    if (is_closed(person_of(span.user).first))
-      span.user = deleted_name;
-  x.extra = std::make_shared<const wire::content_extra>(std::move(extra));
-  return x;
+  return without_closed_names(x);
 }
 
-/// Each reaction is a record, because erasing finds reactions only in the timeline.
-void import_requests::put_reactions(seq_t target, const wire::imported_message& x,
-                                    record::revised& now, reactors& by_user) {
-  for (auto& one : x.reactions) {
-    auto user = person_of(one.user);
-    auto from = author_of(user, is_closed(user.first));
-    if (is_closed(from.user) || is_gone(x)) {
-      log_.store(from, 0, wire::tombstone{}, x.time, where_shown(x));
-      continue;
-    }
-    auto counted = std::ranges::find(now.reactions, one.reaction, &record::revised::reaction::what);
-    if (counted == now.reactions.end())
-      counted = now.reactions.insert(counted, {std::string{one.reaction}});
-    wire::revision what{target, wire::revision_kind::react, {}, one.reaction, ++counted->count};
-    auto seq = log_.store(from, 0, std::move(what), x.time, where_shown(x)).seq;
-    counted->add_record(seq);
-    by_user[from.user].with.emplace_back(one.reaction);
-    by_user[from.user].records.push_back(seq);
-  }
+wire::content import_requests::without_closed_names(const wire::content& x) const {
+  if (!x.extra)
+    return x;
+  return x.with([this](wire::content_extra& extra) {
+    for (auto& name : extra.mentions)
+      if (is_closed(person_of(name).first))
+        name = deleted_name;
+    for (auto& span : extra.mention_spans)
+      if (is_closed(person_of(span.user).first))
+        span.user = deleted_name;
+  });
 }
 
-/// The end of a poll takes no seq, so the events of its ballots have it already.
-void import_requests::put_ballots(seq_t poll, const wire::imported_message& x, record::tally& tally,
-                                  reactors& by_user) {
-  if (auto asked = x.content.as_poll(); asked != nullptr && !is_gone(x))
-    tally = {std::vector<uint64_t>(asked->options.size()), 0, x.poll_ended,
-             x.poll_ended ? poll : 0};
-  for (auto& one : x.ballots) {
-    auto user = person_of(one.user);
-    auto from = author_of(user, is_closed(user.first));
-    if (is_closed(from.user) || is_gone(x))
-      log_.store(from, 0, wire::tombstone{}, x.time, shown_in::nowhere);
-    else
-      import_vote(room_, log_, from, poll, one.options, tally, by_user[from.user]);
-  }
+void import_requests::put_scheduled(std::vector<wire::imported_message> xs) {
+  if (xs.empty() || is_gone(xs.front()))
+    return;
+  auto from = author_of(person_of(xs.front().sender), false);
+  from.role = checks_.of(from.user).service ? record::role::service : record::role::person;
+  for (auto& x : xs)
+    x.content = without_closed_names(x.content);
+  import_scheduled(room_, log_, from, xs);
 }
 
 /// The two of a direct chat have read everything, unless a batch says otherwise.

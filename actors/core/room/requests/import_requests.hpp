@@ -4,6 +4,7 @@
 #include "actors/core/room/lookups.hpp"
 #include "actors/core/room/members/inbox_checks.hpp"
 #include "actors/core/room/members/people.hpp"
+#include "actors/core/room/requests/imported_responses.hpp"
 #include "actors/core/room/room_state.hpp"
 #include "actors/core/room/timeline/retention_line.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
@@ -17,7 +18,7 @@ namespace parley::core {
 
 /// Brings a conversation from another system, with its own times.
 ///
-///   head --> messages .. --> members and bans .. --> last: the members' lists get it
+///   head --> messages .. --> members, bans, scheduled .. --> last: the members' lists get it
 ///
 /// The head of the conversation says how far the messages have come, and members may be written
 /// again. So a batch need not be one append, and a new leader or a new run goes on where the disk
@@ -35,8 +36,6 @@ public:
   void end_if_given_up();
 
 private:
-  using reactors = std::map<user_id, record::reacted>;
-
   seq_t next_of(const wire::import_batch& body) const;
   bool goes_on(const origin& from, const wire::import_batch& body) const;
   people named_in(const wire::import_batch& body) const;
@@ -53,11 +52,9 @@ private:
   void put_message(const wire::imported_message& x, bool is_root);
   void put_tombstone(const origin& from, const wire::imported_message& x);
   seq_t put_edit(const origin& from, const wire::content& x, time_us time, shown_in where);
-  void put_reactions(seq_t target, const wire::imported_message& x, record::revised& now,
-                     reactors& by_user);
-  void put_ballots(seq_t poll, const wire::imported_message& x, record::tally& tally,
-                   reactors& by_user);
   wire::content put_mentions(user_id sender, wire::content x, bool apart);
+  wire::content without_closed_names(const wire::content& x) const;
+  void put_scheduled(std::vector<wire::imported_message> xs);
   void end_messages();
   void put_member(const wire::member_state& x);
   void settle_management();
@@ -71,6 +68,7 @@ private:
   retention_line& kept_;
   subjects& subjects_;
   threads& threads_;
+  imported_responses responses_;
   std::set<user_id> noted_; ///< Erasing finds the conversation for these. Their accounts were open.
   std::optional<std::map<seq_t, ordinal_t>>
     ordinals_;                   ///< For the members of the batch at the front.

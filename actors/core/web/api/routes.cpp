@@ -771,7 +771,7 @@ constexpr route table[]{
    .name = "exportConversation",
    .does = "Shows the settings and the current and past members of a conversation",
    .member = "export_page",
-   .query = "page?",
+   .query = "page? timers?",
    .handle = ask_request},
   {.method = "GET",
    .path = "/v1/chats",

@@ -1,5 +1,11 @@
 #include "tools/parleyctl/transfer/export/export_additions.hpp"
 
+#include "schema/limits/additions.hpp"
+#include "schema/text/base64.hpp"
+
+#include <algorithm>
+#include <set>
+
 namespace parley::ctl::transfer {
 
 namespace {
@@ -49,6 +55,45 @@ std::map<std::string, std::vector<uint64_t>> ballots_of(node_session& node, conv
   if (why.code != ec::unknown_message) // Retention may have let the poll go meanwhile.
     throw;
   return {};
+}
+
+std::string picture_of(node_session& node, conversation_id id, seq_t seq) try {
+  for (std::string bytes;;) {
+    auto piece = node.ask<wire::file_piece>(
+      wire::get_file{.conversation = id, .seq = seq, .offset = bytes.size(), .picture = true});
+    bytes += piece.data;
+    if (piece.data.empty() || bytes.size() >= piece.size)
+      return to_base64(bytes);
+  }
+} catch (const refused& why) {
+  if (why.code != ec::unknown_message && why.code != ec::unknown_file)
+    throw;
+  return {};
+}
+
+uint64_t exported_timers::seconds_to_reminder(const wire::message& x) const {
+  using std::chrono::seconds;
+  auto at = reminders.find(x.seq);
+  if (at == reminders.end())
+    return 0;
+  auto after = std::chrono::ceil<seconds>(std::chrono::microseconds{at->second - x.time});
+  return static_cast<uint64_t>(
+    std::clamp<seconds>(after, seconds{1}, limits::timer_ahead_max).count());
+}
+
+/// A timer that is tried again moves back in the order, so two pages may have it.
+exported_timers timers_of(node_session& node, conversation_id id) {
+  exported_timers result;
+  std::set<uint64_t> seen;
+  for (auto page = node.ask<wire::exported>(wire::export_page{id}); !page.timers.empty();) {
+    page = node.ask<wire::exported>(wire::export_page{id, {}, page.timers});
+    for (auto& x : page.scheduled)
+      if (seen.insert(x.id).second)
+        result.scheduled.emplace_back(x.message);
+    for (auto& x : page.reminders)
+      result.reminders[x.seq] = x.at;
+  }
+  return result;
 }
 
 } // namespace parley::ctl::transfer

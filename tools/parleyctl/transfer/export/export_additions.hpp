@@ -9,7 +9,7 @@
 
 namespace parley::ctl::transfer {
 
-/// Puts all of them but `apart` and `ballots`.
+/// Puts all of them but `apart`, `ballots`, `picture` and `remind`.
 void put_additions(export_line& out, const wire::revised& now);
 
 /// Exported users, with their names in lines.
@@ -18,5 +18,19 @@ using voter_names = std::map<user_id, const std::string*>;
 /// Returns the options that these users have chosen in a poll, by their names in lines.
 std::map<std::string, std::vector<uint64_t>> ballots_of(node_session& node, conversation_id id,
                                                         seq_t poll, const voter_names& voters);
+
+/// Returns the picture of a message's link preview in base64, or an empty text if it is gone.
+std::string picture_of(node_session& node, conversation_id id, seq_t seq);
+
+/// The timers of a conversation that have not fired.
+struct exported_timers {
+  std::vector<frame> scheduled; ///< Records, in the order in which they are due.
+  std::map<seq_t, time_us> reminders;
+
+  /// Returns 0 if the message has no reminder.
+  uint64_t seconds_to_reminder(const wire::message& x) const;
+};
+
+exported_timers timers_of(node_session& node, conversation_id id);
 
 } // namespace parley::ctl::transfer

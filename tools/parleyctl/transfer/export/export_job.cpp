@@ -30,10 +30,10 @@ public:
       write_out(x->head);
       x->messages.lines.write_to(write_out);
       write_out(x->people);
+      write_out(x->messages.scheduled);
       ++conversations;
       messages += x->messages.seqs.size();
       files += x->messages.files;
-      lost_ballots += x->messages.lost_ballots;
       lost_files += x->messages.lost_files;
       sealed += x->messages.sealed;
       disappearing += x->messages.disappearing;
@@ -52,7 +52,6 @@ public:
   uint64_t conversations = 0;
   uint64_t messages = 0;
   uint64_t files = 0;
-  uint64_t lost_ballots = 0;
   uint64_t lost_files = 0;
   uint64_t sealed = 0;
   uint64_t disappearing = 0;
@@ -116,9 +115,6 @@ int run_export(const options& how, const export_options& given) {
                  + counted(blocks.size(), "block") + "\n";
   if (out.files != 0 && given.files.empty())
     summary += "the files are only named; --files DIR saves them\n";
-  if (out.lost_ballots != 0)
-    summary += "left out " + counted(out.lost_ballots, "ballot")
-               + " of polls that have too many for an import\n";
   if (out.lost_files != 0)
     summary += "left out " + counted(out.lost_files, "message") + " whose file the node lacks\n";
   if (out.sealed != 0)

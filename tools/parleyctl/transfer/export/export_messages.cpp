@@ -4,7 +4,6 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/words.hpp"
-#include "schema/limits/apps.hpp"
 #include "tools/parleyctl/transfer/export/export_additions.hpp"
 #include "tools/parleyctl/transfer/export/export_line.hpp"
 #include "tools/parleyctl/transfer/export/export_mentions.hpp"
@@ -19,6 +18,14 @@ namespace parley::ctl::transfer {
 
 namespace {
 
+wire::message message_in(const frame& record) {
+  auto decoded = wire::decode_server(record);
+  auto message = decoded ? std::get_if<wire::message>(&decoded->body) : nullptr;
+  if (message == nullptr)
+    throw command_failed{failed, "the node sent a record that is no message"};
+  return std::move(*message);
+}
+
 /// Calls `take` with each record that the request selects.
 void read_records(node_session& node, wire::read_history request,
                   const std::function<void(const wire::message&)>& take) {
@@ -26,12 +33,9 @@ void read_records(node_session& node, wire::read_history request,
     auto page = node.ask<wire::history_page>(request);
     for (auto bytes : page.records) {
       frame record{bytes};
-      auto decoded = wire::decode_server(record);
-      auto message = decoded ? std::get_if<wire::message>(&decoded->body) : nullptr;
-      if (message == nullptr)
-        throw command_failed{failed, "the node sent a record that is no message"};
-      request.from = message->seq + 1;
-      take(*message);
+      auto message = message_in(record);
+      request.from = message.seq + 1;
+      take(message);
     }
     if (page.records.empty() || request.from > page.head)
       return;
@@ -88,7 +92,7 @@ class message_export {
 public:
   message_export(node_session& node, conversation_id id, const export_accounts& accounts,
                  const std::filesystem::path& files)
-      : node_(node), id_(id), accounts_(accounts), files_(files) {
+      : node_(node), id_(id), accounts_(accounts), files_(files), timers_(timers_of(node, id)) {
     // nop
   }
 
@@ -101,6 +105,7 @@ public:
         put_roots_before(x);
       take(x);
     });
+    put_scheduled();
     return std::move(out_);
   }
 
@@ -185,6 +190,9 @@ private:
     put_flag(line, "edited", now.edited != 0);
     put_flag(line, "apart", x.apart && line.contains("thread"));
     put_additions(line, now);
+    if (std::ranges::any_of(now.annotations, &wire::annotation::picture))
+      put_text(line, "picture", picture_of(node_, id_, x.seq));
+    put_number(line, "remind", timers_.seconds_to_reminder(x));
     if (now.tally && now.tally->voters != 0)
       put_ballots(line, x.seq);
     if (!now.reactions.empty())
@@ -192,6 +200,26 @@ private:
     out_.lines.append(text_of_line(line));
     if (now.edited != 0)
       out_.edits.push_back({out_.seqs.size(), now.edited});
+  }
+
+  void put_scheduled() {
+    std::map<std::string, std::string> by_sender;
+    for (auto& record : timers_.scheduled) {
+      auto x = message_in(record);
+      auto now = state_of(x);
+      auto sender = accounts_.marked(x.sender_name);
+      if (!now || sender == nullptr)
+        continue;
+      export_line line{{"type", "scheduled"}, {"sender", *sender}};
+      put_time(line, "time", x.time);
+      put_body(line, now->content, accounts_);
+      if (now->content.extra)
+        put_extra(line, *now->content.extra);
+      put_additions(line, *now);
+      by_sender[*sender] += text_of_line(line);
+    }
+    for (auto& [sender, lines] : by_sender)
+      out_.scheduled += lines;
   }
 
   /// Returns false if the content names a file that the node has lost or erased.
@@ -245,11 +273,8 @@ private:
 
   void put_ballots(export_line& out, seq_t seq) {
     read_users_behind(seq);
-    for (size_t count = 0; auto& [user, options] : ballots_of(node_, id_, seq, voters_))
-      if (++count < limits::import_records)
-        out["ballots"].push_back({{"user", user}, {"options", options}});
-      else
-        ++out_.lost_ballots;
+    for (auto& [user, options] : ballots_of(node_, id_, seq, voters_))
+      out["ballots"].push_back({{"user", user}, {"options", options}});
   }
 
   void put_reactions(export_line& out, seq_t seq, const std::vector<wire::reaction>& kinds) {
@@ -257,10 +282,8 @@ private:
     auto all = reactions_->extract(seq);
     if (!all)
       return;
-    auto count = out.contains("ballots") ? out["ballots"].size() : 0;
     for (auto& [user, reaction] : all.mapped())
-      if (std::ranges::count(kinds, reaction, &wire::reaction::what) != 0
-          && ++count < limits::import_records)
+      if (std::ranges::count(kinds, reaction, &wire::reaction::what) != 0)
         out["reactions"].push_back({{"user", *user}, {"reaction", reaction}});
   }
 
@@ -280,6 +303,7 @@ private:
   conversation_id id_;
   const export_accounts& accounts_;
   const std::filesystem::path& files_;
+  exported_timers timers_;
   exported_messages out_;
   std::set<seq_t> pinned_;
   std::optional<std::set<seq_t>> roots_;

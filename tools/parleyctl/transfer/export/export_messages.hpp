@@ -19,12 +19,12 @@ struct exported_messages {
   };
 
   spooled_text lines;
+  std::string scheduled;   ///< The `scheduled` lines, which stand last in a conversation.
   std::vector<seq_t> seqs; ///< On the node.
   std::vector<edit> edits;
   std::map<std::string, seq_t, std::less<>> last_written; ///< By name; also edits and reactions.
   time_us first_time = 0;
   uint64_t files = 0;
-  uint64_t lost_ballots = 0; ///< Their polls have more than an import takes.
   uint64_t lost_files = 0;   ///< The node lacks them, so their messages are left out.
   uint64_t sealed = 0;       ///< Messages that are left out because no node can read them.
   uint64_t disappearing = 0; ///< Messages that are left out because they are not to last.

@@ -76,19 +76,19 @@ void read_additions(wire::fields& in, message_line& out) {
     out.annotations.push_back(read_annotation(one));
   for (auto& one : in.list("ballots"))
     out.ballots.push_back(read_ballot(one));
-  check_limit("a message", out.reactions.size() + out.ballots.size(), limits::import_records - 1,
-              "reactions and ballots");
+  out.picture = read_picture(in, limits::link_picture_bytes);
+  out.remind = in.get<uint32_t>("remind");
   if (!has_additions(out))
     return;
   if (auto why = wire::why_wrong_additions(out.for_batch()); !why.empty())
     throw wire::bad_json{why};
 }
 
-std::string_view read_room_picture(wire::fields& in) {
+std::string_view read_picture(wire::fields& in, size_t most_bytes) {
   if (in.is_blank("picture"))
     return {};
   auto bytes = in.keep(from_base64(in.get<std::string_view>("picture")));
-  check_limit("'picture'", bytes.size(), limits::room_picture_bytes, "bytes");
+  check_limit("'picture'", bytes.size(), most_bytes, "bytes");
   if (wire::picture_type(bytes).empty())
     throw wire::bad_json{"'picture' must be a PNG, JPEG, GIF or WebP in base64"};
   return bytes;
@@ -96,7 +96,8 @@ std::string_view read_room_picture(wire::fields& in) {
 
 bool has_additions(const message_line& x) {
   return x.extra.has_additions() || x.apart || x.poll_ended || !x.annotations.empty()
-         || !x.ballots.empty();
+         || !x.ballots.empty() || !x.picture.empty() || x.remind != 0
+         || x.reactions.size() >= limits::import_records;
 }
 
 } // namespace parley::ctl::transfer

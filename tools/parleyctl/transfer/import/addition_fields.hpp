@@ -10,7 +10,7 @@ namespace parley::ctl::transfer {
 void read_additions(wire::fields& in, message_line& out);
 
 /// Returns the bytes of `picture`; none if it is not given.
-std::string_view read_room_picture(wire::fields& in);
+std::string_view read_picture(wire::fields& in, size_t most_bytes);
 
 bool has_additions(const message_line& x);
 

@@ -18,6 +18,24 @@ constexpr size_t batch_bytes = 64 << 10;
 
 constexpr auto file_has_changed = "the file has changed since it was checked";
 
+/// Returns the message at `seq` with the reactions and ballots that fit a batch, and continuations
+/// with the others.
+std::vector<wire::imported_message> in_parts(wire::imported_message x, seq_t seq) {
+  auto reactions = std::exchange(x.reactions, {});
+  auto ballots = std::exchange(x.ballots, {});
+  std::vector result{x};
+  auto with_space = [&result, &x, seq]() -> wire::imported_message& {
+    if (1 + result.back().reactions.size() + result.back().ballots.size() == limits::import_records)
+      result.push_back({.sender = x.sender, .time = x.time, .continues = seq});
+    return result.back();
+  };
+  for (auto& one : reactions)
+    with_space().reactions.push_back(one);
+  for (auto& one : ballots)
+    with_space().ballots.push_back(std::move(one));
+  return result;
+}
+
 class conversation_import {
 public:
   conversation_import(node_session& node, import_commons& all, const planned_conversation& x)
@@ -71,11 +89,11 @@ private:
     ++unshown_;
     if (line->type() == line_type::message) {
       auto message = reader_->read_message(line->fields());
-      if (message.seq >= next_)
-        make_place(1 + message.reactions.size() + message.ballots.size(), true);
-      if (message.seq < next_ || ended_)
+      if (message.seq + message.seqs() <= next_)
         return true;
-      add(std::move(message), line->fields());
+      add_message(std::move(message), line->fields());
+    } else if (line->type() == line_type::scheduled) {
+      add_scheduled(reader_->read_scheduled(line->fields()));
     } else if (line->type() == line_type::member) {
       make_place(1, false);
       batch_.members.push_back(reader_->read_member(line->fields()));
@@ -119,25 +137,56 @@ private:
       batch_.outsiders.push_back(user);
   }
 
-  void add(message_line x, wire::fields& keeper) {
+  void add_message(message_line x, wire::fields& keeper) {
+    auto responses = x.reactions.size() + x.ballots.size();
+    make_place(1 + responses, true);
+    if (ended_)
+      return;
+    if (x.seq >= next_)
+      upload_files(x, keeper);
+    auto seq = x.seq;
+    for (auto& part : in_parts(x.for_batch(), x.seq)) {
+      if (part.continues != 0)
+        send();
+      if (batch_.messages.empty())
+        first_ = seq;
+      seq += part.seqs();
+      batch_.messages.push_back(renamed(std::move(part)));
+    }
+    if (responses >= limits::import_records)
+      send();
+  }
+
+  /// A batch has all scheduled messages of one sender.
+  void add_scheduled(const message_line& x) {
+    if (batch_.scheduled.empty() || batch_.scheduled.front().sender != user_named(x.sender).name)
+      send();
+    batch_.scheduled.push_back(renamed(x.for_batch()));
+  }
+
+  void upload_files(message_line& x, wire::fields& keeper) {
     for (auto path = x.paths.begin(); auto file : x.files()) {
       auto uploaded = upload(user_named(x.sender), all_.plan.files / *path++);
       file.hash = keeper.keep(std::string{uploaded.hash_bytes()});
       file.size = uploaded.size;
     }
+  }
+
+  wire::imported_message renamed(wire::imported_message x) {
     rename(x.sender);
-    rename(x.extra.forwarded);
-    for (auto& user : x.extra.mentions)
-      rename(user);
-    for (auto& span : x.extra.mention_spans)
-      rename(span.user);
+    if (x.content.extra)
+      x.content = x.content.with([this](wire::content_extra& extra) {
+        rename(extra.forwarded);
+        for (auto& user : extra.mentions)
+          rename(user);
+        for (auto& span : extra.mention_spans)
+          rename(span.user);
+      });
     for (auto& reaction : x.reactions)
       rename(reaction.user);
     for (auto& ballot : x.ballots)
       rename(ballot.user);
-    if (batch_.messages.empty())
-      first_ = x.seq;
-    batch_.messages.push_back(x.for_batch());
+    return x;
   }
 
   /// The message of a closed account becomes a tombstone, and needs no file.
@@ -162,7 +211,8 @@ private:
   void send() {
     while (!ended_) {
       drop_stored_messages();
-      if (batch_.messages.empty() && batch_.members.empty() && batch_.bans.empty() && !batch_.last)
+      if (batch_.messages.empty() && batch_.members.empty() && batch_.bans.empty()
+          && batch_.scheduled.empty() && !batch_.last)
         break;
       batch_.start = batch_.messages.empty() ? planned_.end : first_;
       exchange();
@@ -172,6 +222,7 @@ private:
     batch_.messages.clear();
     batch_.members.clear();
     batch_.bans.clear();
+    batch_.scheduled.clear();
     batch_.outsiders.clear();
     held_.clear();
     records_ = bytes_ = 0;

@@ -1,5 +1,6 @@
 #include "tools/parleyctl/transfer/import/conversation_reader.hpp"
 
+#include "schema/client/imported_additions.hpp"
 #include "schema/client/moved_state.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
@@ -13,6 +14,13 @@
 #include <utility>
 
 namespace parley::ctl::transfer {
+
+namespace {
+
+constexpr auto scheduled_come_last =
+  "scheduled messages come last in their conversation, and those of one sender stand together";
+
+} // namespace
 
 conversation_reader::conversation_reader(const head_line& head)
     : is_direct_(!head.name.users.empty()), is_live_(head.head.live), parties_(head.name.users),
@@ -81,6 +89,8 @@ message_line conversation_reader::read_message(wire::fields& in) {
       throw wire::bad_json{"a live room stores no messages"};
     if (!people_.empty())
       throw wire::bad_json{"messages come before the members and bans of their conversation"};
+    if (!scheduled_.empty())
+      throw wire::bad_json{scheduled_come_last};
     auto time = read_time(in);
     result = read_message_line(in);
     result.time = time;
@@ -112,6 +122,28 @@ message_line conversation_reader::read_message(wire::fields& in) {
   for (auto path : result.paths)
     paths.append(paths.empty() ? "" : "\n").append(path);
   mix({.messages = {result.for_batch()}}, paths);
+  return result;
+}
+
+message_line conversation_reader::read_scheduled(wire::fields& in) {
+  if (is_live_)
+    throw wire::bad_json{"a live room has no scheduled messages"};
+  auto result = read_message_line(in);
+  in.require("time");
+  result.time = get_time(in, "time");
+  if (auto target = get_message_id(in, "reply_to"))
+    result.extra.reply_to = seqs_of("reply_to", *target).first;
+  if (auto root = get_message_id(in, "thread"))
+    result.extra.thread = seqs_of("thread", *root).first;
+  read_additions(in, result);
+  in.end();
+  if (auto why = wire::why_wrong_scheduled(result.for_batch()); !why.empty())
+    throw wire::bad_json{why};
+  auto count = ++scheduled_[std::string{result.sender}];
+  if (std::exchange(scheduling_, result.sender) != result.sender && count > 1)
+    throw wire::bad_json{scheduled_come_last};
+  check_limit("a sender", count, limits::scheduled_per_conversation, "scheduled messages");
+  mix({.scheduled = {result.for_batch()}});
   return result;
 }
 
@@ -172,6 +204,8 @@ std::vector<seq_t> conversation_reader::read_hidden(wire::fields& in) const {
 }
 
 void conversation_reader::note_person(std::string_view user, bool is_ban, bool is_current) {
+  if (!scheduled_.empty())
+    throw wire::bad_json{scheduled_come_last};
   auto& known = people_[std::string{user}];
   if (std::exchange(is_ban ? known.is_banned : known.has_member_line, true))
     throw wire::bad_json{std::string{user} + " has such a line in this conversation already"};

@@ -18,6 +18,7 @@ public:
   message_line read_message(wire::fields& in);
   wire::member_state read_member(wire::fields& in);
   wire::imported_ban read_ban(wire::fields& in);
+  message_line read_scheduled(wire::fields& in);
 
   /// The seq of the first message.
   seq_t start() const noexcept {
@@ -79,6 +80,8 @@ private:
   std::vector<seq_t> replies_; ///< The messages that stand in threads, in order.
   std::vector<seq_t> edited_;  ///< The messages that have the mark `edited`, in order.
   std::map<seq_t, size_t> thread_sizes_;
+  std::map<std::string, size_t> scheduled_; ///< The number of scheduled messages of each sender.
+  std::string scheduling_;                  ///< The sender of the last one.
   size_t pins_ = 0;
   size_t members_ = 0;
   size_t bans_ = 0;

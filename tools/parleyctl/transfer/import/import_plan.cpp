@@ -2,6 +2,7 @@
 
 #include "schema/client/mentions.hpp"
 #include "schema/json/text.hpp"
+#include "schema/limits/additions.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/files.hpp"
 #include "schema/limits/people.hpp"
@@ -70,6 +71,8 @@ private:
         return take_message(count_line().read_message(line.fields()));
       case line_type::member:
         return take_member(count_line().read_member(line.fields()));
+      case line_type::scheduled:
+        return take_scheduled(count_line().read_scheduled(line.fields()));
       case line_type::ban:
         need(count_line().read_ban(line.fields()).user);
     }
@@ -194,6 +197,15 @@ private:
       note(sender.file_at);
       check_file(plan_.files / *path++, file);
     }
+  }
+
+  void take_scheduled(const message_line& x) {
+    if (x.time > now_ + std::chrono::microseconds{limits::timer_ahead_max}.count())
+      throw wire::bad_json{"the 'time' of a scheduled message is at most a year ahead"};
+    plan_.has_additions = true;
+    need_author(x.sender);
+    for (auto user : wire::mentioned_in(x.extra))
+      user_named(user);
   }
 
   static void check_file(const std::filesystem::path& path, message_line::file_fields claimed) {

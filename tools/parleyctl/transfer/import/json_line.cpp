@@ -23,9 +23,9 @@ nlohmann::json object_of(std::string_view text) {
 }
 
 line_type type_in(wire::fields& in) {
-  static constexpr std::array<std::string_view, 10> words{
-    "user", "room",  "direct",    "message",        "member",
-    "ban",  "block", "room_type", "rights_profile", "words"};
+  static constexpr std::array<std::string_view, 11> words{
+    "user",      "room",  "direct",    "message",        "member", "ban",
+    "scheduled", "block", "room_type", "rights_profile", "words"};
   in.require("type");
   return static_cast<line_type>(in.get_word("type", words));
 }

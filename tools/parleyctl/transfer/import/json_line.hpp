@@ -18,6 +18,7 @@ enum class line_type : uint8_t {
   message,
   member,
   ban,
+  scheduled,
   block,
   room_type,
   rights_profile,

@@ -4,6 +4,7 @@
 #include "schema/client/mentions.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/additions.hpp"
 #include "schema/limits/apps.hpp"
 #include "schema/limits/files.hpp"
 #include "schema/limits/messages.hpp"
@@ -109,7 +110,7 @@ void read_room_settings(wire::fields& in, head_line& out) {
   head.directory = get_text(in, "directory", limits::directory_bytes);
   head.members_mention_all = in.get<bool>("members_mention_all");
   head.disappearing = read_disappearing(in);
-  head.picture = read_room_picture(in);
+  head.picture = read_picture(in, limits::room_picture_bytes);
   read_room_rules(in, out);
   if (in.has("keep")) {
     auto keep = in.inner("keep");
@@ -242,7 +243,6 @@ std::vector<wire::imported_reaction> read_reactions(wire::fields& in) {
   for (auto& [user, own] : by_user)
     check_limit("a message", own.size(), limits::reactions_per_member, "reactions of one user");
   check_limit("a message", kinds.size(), limits::reactions_per_message, "different reactions");
-  check_limit("a message", result.size(), limits::import_records - 1, "reactions");
   return result;
 }
 
@@ -260,8 +260,9 @@ std::vector<message_line::file_fields> message_line::files() {
 }
 
 wire::imported_message message_line::for_batch() const {
-  wire::imported_message result{sender,  time,        {kind, body}, reactions,  pinned, edited,
-                                deleted, annotations, ballots,      poll_ended, apart};
+  wire::imported_message result{sender, time,    {kind, body}, reactions, pinned,
+                                edited, deleted, annotations,  ballots,   poll_ended,
+                                apart,  picture, remind};
   if (extra.thing.index() != 0 || extra.interrupted || extra.is_composed())
     result.content.extra = std::make_shared<const wire::content_extra>(extra);
   return result;

@@ -53,6 +53,8 @@ struct message_line {
   std::vector<wire::annotation> annotations;
   std::vector<wire::imported_ballot> ballots;
   std::vector<std::string_view> paths; ///< Of the files of files(), in their order.
+  std::string_view picture;
+  uint32_t remind = 0;
   bool pinned = false;
   bool edited = false;
   bool poll_ended = false;

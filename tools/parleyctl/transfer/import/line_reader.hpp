@@ -20,7 +20,7 @@ struct line_place {
 class line_reader {
 public:
   /// No valid line is nearly as long.
-  static constexpr size_t line_bytes = 4 << 20;
+  static constexpr size_t line_bytes = 32 << 20;
 
   /// Throws command_failed, as next() does, if the file cannot be read.
   explicit line_reader(const std::filesystem::path& file, line_place from = {});

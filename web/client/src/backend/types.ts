@@ -1123,6 +1123,8 @@ export type ListBlocksQuery = {
 export type ExportConversationQuery = {
   /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
+  /** The `timers` of an earlier answer. It asks for a page of scheduled messages and reminders in place of members. */
+  timers?: Bytes;
 };
 
 export type ListChatsQuery = {

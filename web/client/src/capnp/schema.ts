@@ -446,13 +446,13 @@ export const ClientFrame_Expel: Struct<ClientFrame_Expel> =
   });
 
 export interface ClientFrame_ExportRequest {
-  conversation: Id; after: Id;
+  conversation: Id; after: Id; timers: Uint8Array;
 }
 export const ClientFrame_ExportRequest: Struct<ClientFrame_ExportRequest> =
-  struct(0, 2, 0, () => [
-    ["conversation", Id, 0], ["after", Id, 1],
+  struct(0, 3, 0, () => [
+    ["conversation", Id, 0], ["after", Id, 1], ["timers", "Data", 2],
   ], {
-    after: { json: "page", optional: true, form: "page" },
+    after: { json: "page", optional: true, form: "page" }, timers: { optional: true },
   });
 
 export interface ClientFrame_FilesRequest {
@@ -573,19 +573,20 @@ export const ClientFrame_ImportAccount: Struct<ClientFrame_ImportAccount> =
 export interface ClientFrame_ImportBatch {
   room: Id; key: string; users: string[]; fingerprint: bigint; head: ConversationHead; start: bigint;
   messages: ClientFrame_ImportBatch_Entry[]; members: MemberState[]; bans: ClientFrame_ImportBatch_Ban[]; last: boolean;
-  dissolved: boolean; outsiders: string[];
+  dissolved: boolean; outsiders: string[]; scheduled: ClientFrame_ImportBatch_Entry[];
 }
 export const ClientFrame_ImportBatch: Struct<ClientFrame_ImportBatch> =
-  struct(3, 8, 0, () => [
+  struct(3, 9, 0, () => [
     ["room", Id, 0], ["key", "Text", 1], ["users", { list: "Text" }, 2], ["fingerprint", "BigUint64", 0],
     ["head", ConversationHead, 3], ["start", "BigUint64", 1], ["messages", { list: ClientFrame_ImportBatch_Entry }, 4],
     ["members", { list: MemberState }, 5], ["bans", { list: ClientFrame_ImportBatch_Ban }, 6], ["last", "Bool", 128],
     ["dissolved", "Bool", 129], ["outsiders", { list: "Text" }, 7],
+    ["scheduled", { list: ClientFrame_ImportBatch_Entry }, 8],
   ], {
     room: { optional: true }, key: { optional: true }, users: { optional: true },
     fingerprint: { required: true, form: "decimal" }, head: { optional: true }, start: { required: true },
     messages: { optional: true }, members: { optional: true }, bans: { optional: true }, last: { optional: true },
-    dissolved: { optional: true }, outsiders: { optional: true },
+    dissolved: { optional: true }, outsiders: { optional: true }, scheduled: { optional: true },
   });
 
 export interface ClientFrame_ImportBatch_Ballot {
@@ -611,19 +612,21 @@ export const ClientFrame_ImportBatch_Ban: Struct<ClientFrame_ImportBatch_Ban> =
 export interface ClientFrame_ImportBatch_Entry {
   sender: string; time: bigint; content: Content; reactions: ClientFrame_ImportBatch_Reacted[]; pinned: boolean;
   edited: boolean; deleted: boolean; annotations: Annotation[]; ballots: ClientFrame_ImportBatch_Ballot[];
-  poll_ended: boolean; apart: boolean;
+  poll_ended: boolean; apart: boolean; picture: Uint8Array; remind: number; continues: bigint;
 }
 export const ClientFrame_ImportBatch_Entry: Struct<ClientFrame_ImportBatch_Entry> =
-  struct(2, 5, 0, () => [
+  struct(3, 6, 0, () => [
     ["sender", "Text", 0], ["time", "BigInt64", 0], ["content", Content, 1],
     ["reactions", { list: ClientFrame_ImportBatch_Reacted }, 2], ["pinned", "Bool", 64], ["edited", "Bool", 65],
     ["deleted", "Bool", 66], ["annotations", { list: Annotation }, 3],
     ["ballots", { list: ClientFrame_ImportBatch_Ballot }, 4], ["poll_ended", "Bool", 67], ["apart", "Bool", 68],
+    ["picture", "Data", 5], ["remind", "Uint32", 3], ["continues", "BigUint64", 2],
   ], {
     sender: { required: true, form: "name" }, time: { required: true }, content: { flat: true },
     reactions: { optional: true }, pinned: { optional: true }, edited: { optional: true }, deleted: { optional: true },
     annotations: { optional: true }, ballots: { optional: true }, poll_ended: { optional: true },
-    apart: { optional: true },
+    apart: { optional: true }, picture: { optional: true, form: "base64" }, remind: { optional: true },
+    continues: { optional: true },
   });
 
 export interface ClientFrame_ImportBatch_Reacted {
@@ -1971,14 +1974,16 @@ export const ServerFrame_Dropped: Struct<ServerFrame_Dropped> =
 
 export interface ServerFrame_Exported {
   conversation: Id; key: string; direct: boolean; dissolved: boolean; head: ConversationHead; members: MemberState[];
-  next: Id;
+  next: Id; timers: Uint8Array; scheduled: ServerFrame_Scheduled[]; reminders: ServerFrame_Reminder[];
 }
 export const ServerFrame_Exported: Struct<ServerFrame_Exported> =
-  struct(1, 5, 0, () => [
+  struct(1, 8, 0, () => [
     ["conversation", Id, 0], ["key", "Text", 1], ["direct", "Bool", 0], ["dissolved", "Bool", 1],
-    ["head", ConversationHead, 2], ["members", { list: MemberState }, 3], ["next", Id, 4],
+    ["head", ConversationHead, 2], ["members", { list: MemberState }, 3], ["next", Id, 4], ["timers", "Data", 5],
+    ["scheduled", { list: ServerFrame_Scheduled }, 6], ["reminders", { list: ServerFrame_Reminder }, 7],
   ], {
-    key: { optional: true }, next: { optional: true },
+    key: { optional: true }, next: { optional: true }, timers: { optional: true }, scheduled: { optional: true },
+    reminders: { optional: true },
   });
 
 export interface ServerFrame_FilePiece {
@@ -2346,6 +2351,14 @@ export const ServerFrame_Receipt: Struct<ServerFrame_Receipt> =
   ], {
     user: { json: "user_id" },
   });
+
+export interface ServerFrame_Reminder {
+  seq: bigint; at: bigint;
+}
+export const ServerFrame_Reminder: Struct<ServerFrame_Reminder> =
+  struct(2, 0, 0, () => [
+    ["seq", "BigUint64", 0], ["at", "BigInt64", 1],
+  ]);
 
 export interface ServerFrame_Reports {
   reports: ServerFrame_Reports_Made[];

@@ -1644,6 +1644,8 @@ export type ExportPageRequest = {
   conversation: ConversationInput;
   /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
+  /** The `timers` of an earlier answer. It asks for a page of scheduled messages and reminders in place of members. */
+  timers?: Bytes;
 };
 
 /** The settings of a conversation, and one page of its current and past members. */
@@ -1656,6 +1658,11 @@ export type Exported = {
   members: MemberState[];
   /** The `page` of the next request. It is left out on the last page. */
   next?: Id;
+  /** The conversation may have further timers. Give this as `timers` in another request. */
+  timers?: Bytes;
+  /** The scheduled messages that wait, in the order in which they are due. */
+  scheduled?: Scheduled[];
+  reminders?: Reminder[];
 };
 
 /** A batch has up to 100 events of one conversation or user, in their order. */
@@ -2081,6 +2088,11 @@ export type ImportBatchRequest = {
   dissolved?: boolean;
   /** The users of no tenant among those whom the batch names. Only an unbound key gives any. */
   outsiders?: string[];
+  /**
+   * All scheduled messages of one sender, in a batch behind those of the messages. Each has only `sender`, a content
+   * without files, and the `time` at which it is due.
+   */
+  scheduled?: ImportedMessageInput[];
 };
 
 /** The progress of the import of a conversation. */
@@ -2172,6 +2184,15 @@ export type ImportedMessageInput = {
   poll_ended?: boolean;
   /** The reply stands only in its thread. */
   apart?: boolean;
+  /** The picture of its annotation `preview`. */
+  picture?: Base64;
+  /** A reminder is due so many seconds after `time`. */
+  remind?: number;
+  /**
+   * The seq of an earlier message that has more reactions and ballots than one batch takes. This entry comes first in
+   * its batch, has only further ones, `sender`, `time` and an empty `text`, and takes no seq itself.
+   */
+  continues?: number;
 };
 
 /** A reaction from another system. It gets the time of its message. */
@@ -3574,6 +3595,12 @@ export type RemindRequest = {
   seq: number;
   /** The number of seconds after the time of the message. 0 cancels the reminder. */
   seconds: number;
+};
+
+/** A reminder that has not fired yet. */
+export type Reminder = {
+  seq: number;
+  at: Time;
 };
 
 /** A message that the user has not read in time. */

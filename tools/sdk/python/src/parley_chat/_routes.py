@@ -2463,12 +2463,15 @@ class Routes(Transport):
         conversation: str,
         *,
         page: str | None = None,
+        timers: str | None = None,
     ) -> models.Exported:
         """Shows the settings and the current and past members of a conversation.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param timers: The `timers` of an earlier answer. It asks for a page of scheduled
+        messages and reminders in place of members.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations/{conversation}/export",
@@ -2477,6 +2480,7 @@ class Routes(Transport):
             },
             query={
                 "page": page,
+                "timers": timers,
             },
         ))
         answer: models.Exported = parse(models.Exported, raw)
@@ -5978,12 +5982,15 @@ class AsyncRoutes(AsyncTransport):
         conversation: str,
         *,
         page: str | None = None,
+        timers: str | None = None,
     ) -> models.Exported:
         """Shows the settings and the current and past members of a conversation.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param timers: The `timers` of an earlier answer. It asks for a page of scheduled
+        messages and reminders in place of members.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations/{conversation}/export",
@@ -5992,6 +5999,7 @@ class AsyncRoutes(AsyncTransport):
             },
             query={
                 "page": page,
+                "timers": timers,
             },
         ))
         answer: models.Exported = parse(models.Exported, raw)

@@ -1202,6 +1202,11 @@ class Exported(Model):
     key: str | None = None
     next: str | None = None
     """The `page` of the next request. It is left out on the last page."""
+    timers: str | None = None
+    """The conversation may have further timers. Give this as `timers` in another request."""
+    scheduled: list[Scheduled] | None = None
+    """The scheduled messages that wait, in the order in which they are due."""
+    reminders: list[Reminder] | None = None
 
 
 class FeedBatch(Model):
@@ -1563,6 +1568,14 @@ class ImportedMessageInput(Model):
     poll_ended: bool | None = None
     apart: bool | None = None
     """The reply stands only in its thread."""
+    picture: str | None = None
+    """The picture of its annotation `preview`."""
+    remind: int | None = None
+    """A reminder is due so many seconds after `time`."""
+    continues: int | None = None
+    """The seq of an earlier message that has more reactions and ballots than one batch takes.
+    This entry comes first in its batch, has only further ones, `sender`, `time` and an empty
+    `text`, and takes no seq itself."""
 
 
 class ImportedReactionInput(Model):
@@ -2782,6 +2795,13 @@ class RegistrationData(Model):
     """The profiles of the users whom the event is about. Only a webhook with `people` gets them."""
     tenant: str | None = None
     """The tenant to which the user belongs, if any."""
+
+
+class Reminder(Model):
+    """A reminder that has not fired yet."""
+
+    seq: int
+    at: int
 
 
 class ReminderData(Model):

@@ -1678,6 +1678,11 @@ data class Exported(
     val key: String? = null,
     /** The `page` of the next request. It is left out on the last page. */
     val next: String? = null,
+    /** The conversation may have further timers. Give this as `timers` in another request. */
+    val timers: String? = null,
+    /** The scheduled messages that wait, in the order in which they are due. */
+    val scheduled: List<Scheduled>? = null,
+    val reminders: List<Reminder>? = null,
 )
 
 /** A batch has up to 100 events of one conversation or user, in their order. */
@@ -2064,6 +2069,15 @@ data class ImportedMessageInput @JvmOverloads constructor(
     @SerialName("poll_ended") var pollEnded: Boolean? = null,
     /** The reply stands only in its thread. */
     var apart: Boolean? = null,
+    /** The picture of its annotation `preview`. */
+    var picture: String? = null,
+    /** A reminder is due so many seconds after `time`. */
+    var remind: Long? = null,
+    /**
+     * The seq of an earlier message that has more reactions and ballots than one batch takes. This entry comes
+     * first in its batch, has only further ones, `sender`, `time` and an empty `text`, and takes no seq itself.
+     */
+    var continues: Long? = null,
 )
 
 /** A reaction from another system. It gets the time of its message. */
@@ -3352,6 +3366,13 @@ data class RegistrationData(
     val people: List<Profile>? = null,
     /** The tenant to which the user belongs, if any. */
     val tenant: String? = null,
+)
+
+/** A reminder that has not fired yet. */
+@Serializable
+data class Reminder(
+    val seq: Long,
+    val at: Long,
 )
 
 /** A message that the user has not read in time. */

@@ -1990,16 +1990,19 @@ abstract class Routes internal constructor(
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
      * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param timers The `timers` of an earlier answer. It asks for a page of scheduled messages and reminders
+     * in place of members.
      */
     @JvmSynthetic
     suspend fun exportConversation(
         conversation: String,
         page: String? = null,
+        timers: String? = null,
     ): Exported = http.call(
         "GET",
         "/v1/conversations/{conversation}/export",
         path = mapOf("conversation" to conversation),
-        query = mapOf("page" to page),
+        query = mapOf("page" to page, "timers" to timers),
     ).let { parse(Exported.serializer(), it) }
 
     /** Shows the settings and the current and past members of a conversation. */
@@ -2007,7 +2010,8 @@ abstract class Routes internal constructor(
     fun exportConversationAsync(
         conversation: String,
         page: String? = null,
-    ): CompletableFuture<Exported> = eagerly { exportConversation(conversation, page) }
+        timers: String? = null,
+    ): CompletableFuture<Exported> = eagerly { exportConversation(conversation, page, timers) }
 
     /**
      * Lists all direct chats.
