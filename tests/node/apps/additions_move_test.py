@@ -99,7 +99,7 @@ class Additions(Transfers):
         self.assert_lines(self.exported()[-4:], lines)
         self.does(self.key, "DELETE users/id:299")
         wait_for(lambda: self.shown()["all"]["tally"]["counts"] == [100, 100, 99])
-        wait_for(lambda: [x["count"] for x in self.shown()["all"]["reactions"]] == [299, 299])
+        wait_for(lambda: self.shown()["all"]["reactions"] == {"a": 299, "b": 299})
 
     def test_the_node_holds_a_continuation_against_its_message(self) -> None:
         batch = {"key": "team", "fingerprint": "1", "head": {"title": "team", "time": at(0)}}
