@@ -6,7 +6,7 @@ import sys
 import markdown
 from sources import ROOT
 
-FOLDER = "web/chat/src/texts"
+FOLDER = "web/*/src/texts"
 
 
 def wording(value: str) -> str:
@@ -16,7 +16,8 @@ def wording(value: str) -> str:
 
 
 def page() -> str:
-    source = "".join(x.read_text(encoding="utf-8") for x in sorted((ROOT / FOLDER).glob("en*.ts")))
+    files = sorted(ROOT.glob(f"{FOLDER}/en*.ts"))
+    source = "".join(x.read_text(encoding="utf-8") for x in files)
     entries = re.findall(r'^  (\w+): (.*?["}]),$', source, re.MULTILINE | re.DOTALL)
     if len(entries) != len(re.findall(r"^  \w+:", source, re.MULTILINE)):
         sys.exit(f"an entry in {FOLDER} does not end its line with a comma")

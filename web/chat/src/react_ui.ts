@@ -33,7 +33,7 @@ interface CommonProps {
   onOpen?: (conversation: Conversation) => void;
   /** Sets up keys for sealed conversations without a dialog. The chat needs the option `sealing`. */
   sealingSecret?: SealingSecret;
-  /** Setting up with `sealingSecret` has failed. */
+  /** Setting up with `sealingSecret` has failed, or the conversation is malformed. */
   onError?: (error: unknown) => void;
 }
 

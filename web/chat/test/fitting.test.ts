@@ -182,11 +182,49 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
     await run('document.documentElement.lang = "en"');
   });
 
+  test("shows edits and recalls in the open lists of threads and of hits", async () => {
+    const path = `conversations/${room}/messages`;
+    const { seq } = await sam.http<{ seq: number }>("POST", path, { text: "bell" });
+    await ada.http("POST", path, { text: "yes", thread: seq });
+    await run("element.parts = {}");
+    await page.locator("header .button-more").click();
+    await page.getByRole("menuitem", { name: "Threads" }).click();
+    await sees(".hit", "bell");
+    await sam.http("PATCH", `${path}/${seq}`, { text: "loud bell" });
+    await sees(".hit", "loud bell");
+    await page.locator("header .button-search").click();
+    await page.locator(".search input").fill("bell");
+    await sees(".search .hit", "loud bell");
+    await sam.http("DELETE", `${path}/${seq}`);
+    await becomes(() => page.locator(".hit").count(), 0);
+    await page.keyboard.press("Escape");
+  });
+
+  test("gets no suggestions in a box without the focus", async () => {
+    await page.locator("textarea").fill("@s");
+    await sees(".suggestions");
+    await page.getByLabel("Coupon").focus();
+    await page.locator("textarea")
+      .evaluate(box => Object.assign(box, { value: "@sa" }).dispatchEvent(new Event("input")));
+    await sees('[data-text="@sa"]');
+    assert.equal(await page.locator(".suggestions").count(), 0);
+  });
+
   test("shows no composer to a user who may not write", async () => {
     await app("PUT", "room-types/news", { roles: [{ name: "member", can: ["react"] }] });
     await app("PATCH", `rooms/${room}`, { type: "news" });
     await sees(".read-only");
     await becomes(() => page.locator("textarea").count(), 0);
+  });
+
+  test("is told the form of a malformed conversation", async () => {
+    await run('element.addEventListener("parley-error", event => document.title = event.detail.message)');
+    for (const value of ["key:bike", "@id:17", "sam"]) {
+      await run(`element.setAttribute("conversation", "${value}")`);
+      assert.match(await page.title(), new RegExp(`must be @name or an id .* not "${value}"`));
+    }
+    await run('element.removeAttribute("conversation")');
+    await sees(".placeholder", "Choose a chat.");
   });
 
   test("draws the empty states and the failures", async () => {

@@ -9,4 +9,5 @@ export { useContacts, useNames, usePresence, useRights, type Names } from "./rea
 export { ChatProvider, useChat, type ChatProviderProps } from "./react/provider.js";
 export { useInvitations, useMembers, usePermissions, useRoom, type Members, type RoomNotices } from "./react/rooms.js";
 export { useDirectory, useSearch, type DirectoryState, type SearchState } from "./react/search.js";
+export { useMessageText, type MessageTextOptions } from "./react/text.js";
 export { useThread, useThreads, type ThreadState } from "./react/threads.js";

@@ -15,7 +15,7 @@ import { suite } from "../../test/suite.js";
 import { jwtOf, startJwtNode, User } from "../../test/users.js";
 import { becomes, timeout } from "../../test/wait.js";
 import { grow } from "../src/growing.js";
-import { connect, textParts, type Said } from "../src/node.js";
+import { connect, fromParts, textParts, type Said } from "../src/node.js";
 import { ChatProvider, useComposer, useMembers, useSearch, useThread } from "../src/react.js";
 import type { Results, Show } from "./support/room_page.js";
 
@@ -41,7 +41,8 @@ const site = await serve({
 const page = await browser.newPage();
 const faults: string[] = [];
 page.on("pageerror", error => faults.push(error.message)).setDefaultTimeout(timeout);
-page.on("console", line => line.type() === "error" && !/Failed to load/.test(line.text()) && faults.push(line.text()));
+page.on("console",
+  line => line.type() === "error" && !/Failed to load|DISCONNECTED/.test(line.text()) && faults.push(line.text()));
 await page.goto(`${site}/?url=${node.url}&room=${room.id}&peer=bob&root=${root}`);
 const gives = (read: () => unknown, expected: unknown) => becomes(() => page.evaluate(read), expected);
 
@@ -58,14 +59,23 @@ suite("the hooks of a room", () => Promise.all([bob.close(), browser.close(), no
   it("get a chat from a provider that shows a failure, tries again, and closes the chat of the last user", async () => {
     await page.evaluate(jwt => {
       let calls = 0;
-      show({ login: () => calls++ ? { jwt } : Promise.reject(new Error("the backend is down")) });
+      show({ login: () => calls++ ? { jwt }
+        : Promise.reject(Object.assign(new Error("no session"), { retryable: false })) });
     }, jwtOf("eve"));
-    await page.getByRole("button", { name: "the backend is down" }).click();
+    await page.getByRole("button", { name: "no session" }).click();
     await gives(() => [results.chat.user, results.members.error?.name], ["eve", "ParleyError"]);
     const first = await page.evaluateHandle(() => results.chat);
     await page.evaluate(() => show({ tokenUrl: "/token?app=1" }));
     await gives(() => [results.chat.user, results.chat.state.name], ["ada", "online"]);
     await becomes(() => first.evaluate(chat => chat.state.code), "closed");
+  });
+
+  it("get a chat without a click after a 503 of the token route", async () => {
+    await page.evaluate(() => show({ tokenUrl: "/token", user: "id:17" }));
+    await page.getByRole("button", { name: "user must be a name" }).waitFor();
+    await page.route("**/token", route => route.fulfill({ status: 503 }), { times: 1 });
+    await page.evaluate(() => show({ tokenUrl: "/token" }));
+    await page.getByText("ada", { exact: true }).waitFor();
   });
 
   it("follow a presence for as long as one of them watches it, and give names", async () => {
@@ -110,13 +120,21 @@ suite("the hooks of a room", () => Promise.all([bob.close(), browser.close(), no
     await gives(() => [results.composer.text, results.composer.files], ["", []]);
   });
 
-  it("end a reply whose message is recalled", async () => {
+  it("follow the message of a reply, and end the reply at a recall", async () => {
     const { seq } = await room.send("oops");
     await gives(() => results.messages.at(-1)?.text, "oops");
     await page.evaluate(() => results.composer.reply(results.messages.at(-1)!));
     await gives(() => results.composer.task?.kind, "reply");
+    await room.edit(seq, "sorry");
+    await gives(() => results.composer.task?.message.text, "sorry");
     await room.recall(seq);
     await gives(() => results.composer.task, undefined);
+  });
+
+  it("word events, recalls and mentions", async () => {
+    await room.send(fromParts([{ text: "@bob", user: "bob" }]));
+    await gives(() => [results.lines[0], ...results.lines.slice(-2)],
+      ["Bob Okafor created the room", "Gone", "@Bob Okafor"]);
   });
 
   it("give a failed upload's caption back, and send a photo without its metadata", async () => {
@@ -170,13 +188,40 @@ suite("the hooks of a room", () => Promise.all([bob.close(), browser.close(), no
     await gives(found, [[], []]);
   });
 
-  it("keep a draft over a reload, and delete it at a logout", async () => {
+  it("keep hits current when their messages are edited, recalled or hidden", async () => {
+    const [first, second, third] = [await room.send("fern 1"), await room.send("fern 2"), await room.send("fern 3")];
+    await becomes(async () => (await room.search("fern")).messages.length, 3);
+    await page.evaluate(() => results.setQuery("fern"));
+    const found = () => [results.here, results.everywhere].map(({ messages }) => messages.map(x => x.text).join());
+    await gives(found, ["fern 3,fern 2,fern 1", "fern 3,fern 2,fern 1"]);
+    await Promise.all([room.edit(first.seq, "fern 4"), room.recall(second.seq)]);
+    await page.evaluate(([id, seq]) => results.chat.conversation(id).hide([seq]), [room.id, third.seq] as const);
+    await gives(found, ["fern 4", "fern 4"]);
+  });
+
+  it("keep the root of a thread from an offline start, and follow it once online", async () => {
+    await page.reload();
+    await page.context().setOffline(true);
+    await page.evaluate(() => show({ tokenUrl: "/token", user: "ada" }));
+    await gives(() => [results.chat.state.name, results.thread.root?.text], ["offline", "roses"]);
+    await page.context().setOffline(false);
+    await gives(() => results.members.loaded, true);
+    await room.edit(root, "red roses");
+    await gives(() => results.thread.root?.text, "red roses");
+  });
+
+  it("keep a draft over a reload, and have nothing left after a logout", async () => {
     await page.evaluate(() => results.composer.setText("unsent"));
     await becomes(() => tablesWith(page, "unsent"), ["drafts"]);
     await page.reload();
     await page.evaluate(() => show({ tokenUrl: "/token", user: "ada" }));
     await gives(() => results.composer.text, "unsent");
-    await page.evaluate(() => results.chat.logout());
+    await page.evaluate(() => results.setQuery("rose"));
+    await gives(() => [results.here.messages.length, results.room.pins.length, results.name], [1, 1, "Bob Okafor"]);
+    await page.evaluate(() => results.composer.reply(results.messages[0]!));
+    await page.evaluate(() => results.chat.logout().then(() => results.chat.close()));
+    await gives(() => JSON.stringify({ ...results, chat: 0 }).match(/rose|Okafor|Garden|Shed|unsent|"eve"/gi), null);
+    await gives(() => [results.composer.mayWrite, results.pins, results.asked], [false, false, []]);
     await becomes(() => tablesWith(page, "unsent"), []);
   });
 

@@ -56,11 +56,12 @@ function Files({ conversation, close, kind }: PanelProps & { kind: Kind }) {
   const { chat, people } = useSession();
   const [{ before, earlier }, setPage] = useState({ before: 0, earlier: [] as Message[] });
   const [gone, setGone] = useState<number[]>([]);
-  useChanges(conversation, (seq, isGone) => isGone && setGone(others => [...others, seq]));
+  useChanges(conversation, (seq, isGone) => isGone && setGone(others => [...others, seq]),
+    () => setPage({ before: 0, earlier: [] }));
   const { value, error } = useLoad(async () => {
     const { messages, next } = await loadPage(chat, conversation, kind, before);
     return { messages: [...earlier, ...messages], next };
-  }, [before]);
+  }, [before, earlier]);
   const items = useUnexpired(value?.messages ?? earlier).filter(message => message.type === "message")
     .filter(({ seq, sender }) => !gone.includes(seq) && (conversation.peer ?? !people.isBlocked(sender)))
     .flatMap(message => filesOf(message).map((file, at) => ({ message, file, key: `${message.seq} ${at}` })))

@@ -24,7 +24,9 @@ function suggest({ people }: Session, composer: Composer, word: string): Suggest
     : <><Icon name="announce" /><bdi>{text}</bdi> <small>{t("mentionAllHint")}</small></>, user]);
 }
 
-export function useCompletion(composer: Composer, insert: (text: string, replaced: number) => void) {
+/** An app's own box may write the same draft, so only a `box` with the focus gets suggestions. */
+export function useCompletion(composer: Composer, box: Element | null,
+  insert: (text: string, replaced: number) => void) {
   const session = useSession();
   const id = useId();
   const beforeCaret = composer.text.slice(0, composer.draft.caret).slice(-80);
@@ -38,7 +40,8 @@ export function useCompletion(composer: Composer, insert: (text: string, replace
       inBackground(loadEmoji());
   }, [word]);
 
-  const options = word && !dismissed ? suggest(session, composer, word) : [];
+  const hasFocus = (box?.getRootNode() as Document | undefined)?.activeElement === box;
+  const options = word && hasFocus && !dismissed ? suggest(session, composer, word) : [];
   const count = options.length;
   if (count === 0)
     return {};

@@ -59,7 +59,7 @@ function Box({ composer, room, thread, editLast, sent }: Props & { composer: Com
   useLayoutEffect(() => {
     if (surface.mayTakeFocus)
       focus(task !== undefined);
-  }, [task]);
+  }, [task && draft.tasksSet]);
 
   const insert = (piece: string, replaced = 0) => insertText(input.current!, piece, replaced);
   const surround = (mark: string) => {
@@ -67,7 +67,7 @@ function Box({ composer, room, thread, editLast, sent }: Props & { composer: Com
     insert(mark + text.slice(start, end) + mark);
     input.current!.setSelectionRange(start + mark.length, end + mark.length);
   };
-  const completion = useCompletion(composer, insert);
+  const completion = useCompletion(composer, input.current, insert);
 
   const send = () => {
     if (!composer.canSend) // An app may have inserted text since this render.

@@ -3,6 +3,7 @@
 import { h } from "preact";
 
 import { followedThreads, type Conversation, type Thread } from "../client.js";
+import { useChanges } from "../message/changes.js";
 import { useUnexpired } from "../message/expiry.js";
 import { useObserved } from "../state/observed.js";
 import { openThread } from "../state/route.js";
@@ -32,7 +33,8 @@ export function ThreadsPanel({ conversation, close }: { conversation: Conversati
 
 export function ThreadRow({ conversation, thread: { root, replies, unread }, title }:
   { conversation: Conversation; thread: Thread; title?: string }) {
-  const { value } = useLoad(() => conversation.load(root), [replies]);
+  const { value, reload } = useLoad(() => conversation.load(root), [replies]);
+  useChanges(conversation, seq => seq === root && reload(), reload);
   const [message] = useUnexpired(value && [value]);
   return message ? (
     <MessageHit message={message} title={title} open={() => { closeOverlays(); openThread(conversation, root); }}>

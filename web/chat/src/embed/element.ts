@@ -1,6 +1,7 @@
 import { h, render } from "preact";
 
 import type { Chat } from "../../../client/src/index.js";
+import { conversationError } from "../../../client/src/internal.js";
 import { redraw } from "../state/redraw.js";
 import { conversationAt, routeOf } from "../state/route.js";
 import type { AppTexts } from "../texts/contract.js";
@@ -29,6 +30,9 @@ export class ParleyChatElement extends Base {
   #given: Chat | undefined;
   /** The chat that the element has connected itself, and must close. */
   #own: Chat | undefined;
+  #closeOwn: (() => void) | undefined;
+  /** The fault of the attribute `conversation`, until it is reported. */
+  #malformed: Error | undefined;
   #secret: SealingSecret | undefined;
   #texts: AppTexts | undefined;
   #failure = "";
@@ -139,6 +143,8 @@ export class ParleyChatElement extends Base {
     this.#surface.layout = layout === "both" || layout === "list" || layout === "chat" ? layout
       : conversation ? "chat" : "both";
     this.#path = conversation ? `#chat/${conversation}` : "";
+    this.#malformed = conversation ? conversationError(routeOf(this.#path).target || conversation) : undefined;
+    queueMicrotask(() => this.#reportMalformed());
     redraw();
   }
 
@@ -154,8 +160,8 @@ export class ParleyChatElement extends Base {
   /** Ends what the element had, and begins anew if it is in a page. Attributes that change together count once. */
   #connect(): void {
     const login = ++this.#login;
-    void this.#own?.close();
-    this.#own = undefined;
+    this.#closeOwn?.();
+    this.#own = this.#closeOwn = undefined;
     this.#failure = "";
     this.#surface.layers = [];
     queueMicrotask(() => {
@@ -163,25 +169,34 @@ export class ParleyChatElement extends Base {
         return;
       this.#render();
       if (this.#attached && !this.#given && this.hasAttribute("token-url"))
-        void this.#logIn(login);
+        this.#logIn();
     });
   }
 
-  async #logIn(login: number): Promise<void> {
+  #logIn(): void {
     const url = (this.getAttribute("url") ?? new URL(import.meta.url).origin).replace(/\/$/, "");
-    try {
-      const chat = await logIn(url, this.getAttribute("token-url")!, this.getAttribute("user"));
-      if (login !== this.#login)
-        return void chat.close();
-      this.#own = chat;
-      this.#emit("parley-ready", chat);
-    } catch (error) {
-      if (login !== this.#login)
-        return;
-      this.#failure = error instanceof Error ? error.message : String(error);
-      this.#emit("parley-error", error);
-    }
-    this.#render();
+    this.#closeOwn = logIn(url, this.getAttribute("token-url")!, this.getAttribute("user"), {
+      opened: chat => {
+        this.#own = chat;
+        this.#emit("parley-ready", chat);
+        this.#render();
+      },
+      failed: error => {
+        this.#failure = error.message;
+        this.#emit("parley-error", error);
+        this.#render();
+      },
+    });
+  }
+
+  /** Waits for a chat, because the page has added its listeners by then. */
+  #reportMalformed(): void {
+    const error = this.#malformed;
+    if (!error || !this.chat)
+      return;
+    this.#malformed = undefined;
+    console.error(`parley-chat: ${error.message}`);
+    this.#emit("parley-error", error);
   }
 
   #render(): void {
@@ -191,6 +206,7 @@ export class ParleyChatElement extends Base {
       secretFailed: (error: unknown) => this.#emit("parley-error", error),
     };
     render(this.#attached && h(Root, props), this.#shadow);
+    this.#reportMalformed();
   }
 
   #emit(name: string, detail: unknown): void {

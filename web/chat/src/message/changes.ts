@@ -1,17 +1,15 @@
 import { useEffect } from "preact/hooks";
 
-import type { Conversation } from "../client.js";
+import { onChange, onOnline, type Conversation } from "../client.js";
 import { useSession } from "../state/session.js";
 
-/** Reports the edits and deletions of a conversation, for messages that are in no view. It keeps its first listener. */
-export function useChanges(conversation: Conversation, changed: (seq: number, isGone: boolean) => void): void {
+/**
+ * Reports the edits and deletions of a conversation, for messages that are in no view. `missed` is called after a
+ * reconnect. It keeps its first listeners.
+ */
+export function useChanges(conversation: Conversation, changed: (seq: number, isGone: boolean) => void,
+  missed?: () => void): void {
   const { chat } = useSession();
-  useEffect(() => conversation.on("revision", ({ target, change }) => {
-    if (change === "edit" || change === "recall")
-      changed(target, change === "recall");
-  }), []);
-  useEffect(() => chat.on("push", ({ member, value }) => {
-    if (member === "hidden" && value.conversation === conversation.id)
-      value.seqs.forEach(seq => changed(seq, true));
-  }), []);
+  useEffect(() => onChange(chat, conversation, ({ seq, isGone }) => changed(seq, isGone)), []);
+  useEffect(() => missed && onOnline(chat, missed), []);
 }

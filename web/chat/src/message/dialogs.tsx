@@ -12,6 +12,7 @@ import { Dialog } from "../ui/dialog.js";
 import { ErrorLine } from "../ui/form.js";
 import { useLoad } from "../ui/hooks.js";
 import { openOverlay } from "../ui/overlays.js";
+import { useChanges } from "./changes.js";
 import { useUnexpired } from "./expiry.js";
 import type { MessageProps } from "./props.js";
 import { RichText } from "./rich_text.js";
@@ -22,7 +23,8 @@ export function openVersions(props: MessageProps): void {
 
 function Versions({ conversation, message: { seq, edited } }: MessageProps) {
   const { people: { nameOf } } = useSession();
-  const { value: messages, error } = useLoad(() => conversation.versions(seq));
+  const { value: messages, error, reload } = useLoad(() => conversation.versions(seq));
+  useChanges(conversation, changed => changed === seq && reload(), reload);
   const shown = useUnexpired(messages);
   return (
     <Dialog title={t("versions")}>

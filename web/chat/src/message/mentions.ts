@@ -1,7 +1,6 @@
 // Markdown with mentions. A mention passes the lexer as a placeholder, so no character of a name is taken for a mark.
 
-import { textParts, type Content, type TextPart } from "../client.js";
-import { isDerived } from "../people/names.js";
+import { shownText, textParts, type Content, type TextPart } from "../client.js";
 import { flatten, oneLine, parse, type Token } from "./markdown.js";
 
 export type NameOf = (user: string) => string;
@@ -42,15 +41,6 @@ export function parseParts(given: TextPart[], length = Infinity): Parsed {
     raw.split(new RegExp(String.raw`@m(\d+)${end}`)).map((text, at) => at % 2 ? parts[Number(text)]! : { text });
   return { tokens, cut, parts };
 }
-
-/** Returns a mention with the user's current name. While that is unknown, a readable name stays as written. */
-export function shownText({ text, user }: TextPart, nameOf: NameOf): string {
-  const name = user && nameOf(user);
-  return name && name !== user ? `@${name}` : user && isDerived(text.slice(1)) ? "@…" : text;
-}
-
-export const withNames = (x: Text, nameOf: NameOf): string =>
-  textParts(x).map(part => shownText(part, nameOf)).join("");
 
 /** Returns the beginning of a text as one line, without its marks, and with current names. */
 export function previewOf(x: Text, nameOf: NameOf, length: number): string {

@@ -1,7 +1,7 @@
 import { Fragment, h, type ComponentChildren } from "preact";
 import { useMemo, useState } from "preact/hooks";
 
-import { textParts, type Content } from "../client.js";
+import { shownText, textParts, type Content } from "../client.js";
 import { routeOf } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { direction, t } from "../texts/index.js";
@@ -11,7 +11,7 @@ import { useSurface } from "../ui/surface.js";
 import { cutAtAddresses } from "./bare_links.js";
 import { targetOf } from "./links.js";
 import type { List, Token, Tokens } from "./markdown.js";
-import { parseParts, shownText } from "./mentions.js";
+import { parseParts } from "./mentions.js";
 
 /** A longer text is folded. */
 const [maxLines, maxCharacters] = [60, 5000];

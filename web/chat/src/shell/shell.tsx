@@ -32,7 +32,8 @@ export function Shell({ top, alert, startChat }: { top?: ComponentChildren; aler
       {layout !== "list" && (open ? <OpenChat key={`${open.id} ${resets}`} conversation={open} />
         : <Placeholder>
           {screen ? <Join key={address.path()} id={target} code={code} />
-            : <Empty reason="chooseChat" text={t("chooseChat")} />}
+            : address.path().startsWith("#chat/") ? <Failure reason="conversation" text={t("noSuchChat")} />
+              : <Empty reason="chooseChat" text={t(startChat ? "chooseOrStartChat" : "chooseChat")} />}
         </Placeholder>)}
       <Announcer open={open} alert={alert} />
       <Overlays />

@@ -33,7 +33,8 @@ export const ar: Partial<Texts> = {
 
   // The list
   chats: "المحادثات",
-  chooseChat: "اختر محادثة أو ابدأ واحدة جديدة.",
+  chooseChat: "اختر محادثة.",
+  chooseOrStartChat: "اختر محادثة أو ابدأ واحدة جديدة.",
   noChats: "لا توجد محادثات بعد",
   noSuchChat: "هذه المحادثة غير موجودة أو لست مشاركًا فيها.",
   deletedAccount: "حساب محذوف",

@@ -33,7 +33,8 @@ export const de: Partial<Texts> = {
 
   // The list
   chats: "Chats",
-  chooseChat: "Wähle einen Chat oder beginne einen neuen.",
+  chooseChat: "Wähle einen Chat.",
+  chooseOrStartChat: "Wähle einen Chat oder beginne einen neuen.",
   noChats: "Noch keine Chats",
   noSuchChat: "Diesen Chat gibt es nicht, oder du gehörst nicht dazu.",
   deletedAccount: "Gelöschtes Konto",

@@ -1,15 +1,17 @@
 // English, the source of all translations. {0}, {1} and {2} stand for values.
 
+import { enLines, type Plural } from "../../../client/src/internal.js";
 import type { enAdditions } from "./en_additions.js";
 import type { enEncryption } from "./en_encryption.js";
 import type { enPage } from "./en_page.js";
 import type { enRoom } from "./en_room.js";
 
 export const en = {
+  ...enLines,
+
   // Everywhere
   actions: "Actions",
   actionsFor: "Actions for {0}",
-  authorAndText: "{0}: {1}",
   authorInRoom: "{0} in {1}",
   back: "Back to chats",
   cancel: "Cancel",
@@ -36,7 +38,8 @@ export const en = {
 
   // The list
   chats: "Chats",
-  chooseChat: "Choose a chat, or start a new one.",
+  chooseChat: "Choose a chat.",
+  chooseOrStartChat: "Choose a chat, or start a new one.",
   noChats: "No chats yet",
   noSuchChat: "This chat does not exist, or you are not in it.",
   deletedAccount: "Deleted account",
@@ -136,9 +139,6 @@ export const en = {
   // A message
   reply: "Reply",
   react: "React…",
-  reacted: "Reacted with {0}",
-  revision_unreact: "Removed a reaction",
-  revision_recall: "Deleted a message",
   edit: "Edit",
   edited: "edited",
   interrupted: "interrupted",
@@ -147,7 +147,6 @@ export const en = {
   copyText: "Copy text",
   copyCode: "Copy code",
   forward: "Forward",
-  forwarded: "Forwarded",
   forwardedFrom: "Forwarded from {0}",
   readers: "Read by",
   reactors: "Reactions",
@@ -157,17 +156,11 @@ export const en = {
   hideWarning: "The message is removed from all your devices. Others still see it.",
   recall: "Delete for everybody",
   recallWarning: "The message is removed for everybody in this chat.",
-  recalled: "Message deleted",
   earlierMessage: "An earlier message",
-  unknownMessage: "This message cannot be shown here.",
-  location: "Location",
   openInMapApp: "Open in a map app",
   openOnSite: "Open on {0}",
   copyCoordinates: "Copy coordinates",
   download: "Download ({0})",
-  photoCount: { one: "{0} photo", other: "{0} photos" },
-  fileCount: { one: "{0} file", other: "{0} files" },
-  voiceNote: "Voice message",
   play: "Play",
   pause: "Pause",
   previous: "Previous picture",
@@ -190,7 +183,6 @@ export const en = {
   state_read: "read",
 
   // Writing
-  message: "Message",
   send: "Send",
   editing: "Editing",
   replyingTo: "Replying to {0}",
@@ -240,9 +232,6 @@ export const en = {
   memberCount: { one: "{0} member", other: "{0} members" },
   invite: "Invite",
   invited: "Invited",
-  role_member: "member",
-  role_admin: "admin",
-  role_owner: "owner",
   ban: "Ban",
   banned: "Banned",
   forEver: "For ever",
@@ -252,67 +241,8 @@ export const en = {
   links: "Links",
   manage: "Manage",
   quiet: "Only admins can write",
-  off: "Off",
-  inviters_member: "All members",
-  inviters_admin: "Admins",
-  inviters_owner: "The owner",
   access: "Who can join",
-  access_closed: "Invite-only",
-  access_by_request: "By request",
-  access_open: "Anyone with the link",
   shareHistory: "Newcomers can read earlier messages",
-  lastMessages: { one: "{0} message", other: "{0} messages" },
-  noLimit: "No limit",
-
-  // Events: {0} acted, {1} are the people concerned, {2} is the new value
-  event_created: "{0} created the room",
-  event_added: "{0} added {1}",
-  event_joined: "{0} joined",
-  event_left: "{0} left",
-  event_removed: "{0} removed {1}",
-  event_banned: "{0} banned {1}",
-  event_unbanned: "{0} unbanned {1}",
-  event_asked: "{0} asked to join",
-  event_refused: "{0} declined the request of {1}",
-  event_appointed: "{0} made {1} {2}",
-  event_muted: "{0} muted {1}",
-  event_unmuted: "{0} unmuted {1}",
-  event_quieted: "{0} allowed only admins to write",
-  event_unquieted: "{0} allowed everybody to write",
-  event_renamed: "{0} renamed the room to “{2}”",
-  event_announced: "{0} announced: {2}",
-  event_unannounced: "{0} removed the announcement",
-  event_access_changed: "{0} changed who can join: {2}",
-  event_keep_changed: "{0} changed how long messages are kept: {2}",
-  event_sealed: "{0} turned on end-to-end encryption",
-  event_sealable_changed: "{0} changed whether members can turn on encryption",
-  event_dissolved: "{0} dissolved the room",
-  event_offered: "{0} offered the room to {1}",
-  event_unoffered: "{0} withdrew the offer of the room",
-  event_claimed: "{0} took over the room",
-  event_inviters_changed: "{0} changed who can invite: {2}",
-  event_slow_changed: "{0} changed slow mode: {2}",
-  event_newcomers_changed: "{0} changed how long newcomers wait: {2}",
-  event_mention_all_changed: "{0} changed who can mention everybody: {2}",
-  event_disappearing_changed: "{0} changed when new messages disappear: {2}",
-  event_pinned: "{0} pinned a message",
-  event_unpinned: "{0} unpinned a message",
-  event_invited: "{0} invited {1}",
-  event_recalled: "{0} removed a message or reaction of {1}",
-  event_link_made: "{0} made a link",
-  event_link_revoked: "{0} revoked a link of {1}",
-  event_history_shared: "{0} allowed newcomers to read what is written from here on",
-  event_past_shared: "{0} allowed all members to read all earlier messages",
-  event_history_closed: "{0} stopped sharing earlier messages with newcomers",
-  event_managed: "{0} now manages the room, which has no owner",
-  event_data_changed: "{0} updated the room’s details",
-  event_tags_changed: "{0} changed the room’s tags",
-  event_directory_changed: "{0} changed where the room is listed",
-  event_type_changed: "{0} changed the room’s type",
-  event_picture_changed: "{0} changed the room’s picture",
-  event_other: "{0} changed the room",
-  operator: "The operator",
-  others: { one: "{0} other", other: "{0} others" },
 
   // Contacts
   contacts: "Contacts",
@@ -371,15 +301,6 @@ export const en = {
   change_device_added: "{0} added a device",
   change_device_removed: "{0} removed a device",
   change_identity_changed: "The fingerprint of {0} has changed",
-  plain: "Not encrypted",
-  untrusted: "Unconfirmed sender",
-  unreadable_no_module: "Encrypted message. Reload the page to read it.",
-  unreadable_not_set_up: "Encrypted message",
-  unreadable_no_key: "This device has no key for this message.",
-  unreadable_outside: "This device has no key for this message.",
-  unreadable_invalid: "This message is damaged or forged.",
-  unreadable_duplicate: "A repeat of an earlier message",
-  unreadable_store_failed: "Encrypted message. The browser cannot store keys.",
   forwardsOnlySealed: "Messages of an encrypted chat can be forwarded only to encrypted chats.",
   discloses_message: "This chat is encrypted. Your report lets the moderators read this message and the five before "
     + "it, with their edits and files. The rest stays encrypted.",
@@ -502,8 +423,6 @@ export const en = {
   error_unsupported: "This server does not offer that.",
   error_wrong_credentials: "Wrong name or password.",
 };
-
-type Plural = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string };
 
 export type TextKey = keyof typeof en;
 /** A translation has the texts of all English files. */

@@ -33,7 +33,8 @@ export const es: Partial<Texts> = {
 
   // The list
   chats: "Chats",
-  chooseChat: "Elige un chat o empieza uno nuevo.",
+  chooseChat: "Elige un chat.",
+  chooseOrStartChat: "Elige un chat o empieza uno nuevo.",
   noChats: "Aún no hay chats",
   noSuchChat: "Este chat no existe o no participas en él.",
   deletedAccount: "Cuenta eliminada",

@@ -1,5 +1,6 @@
 // Times, sizes and lists in the user's language. Times are microseconds since 1970.
 
+import { durationIn, inUnits, listIn } from "../../../client/src/internal.js";
 import type { Access } from "../client.js";
 import { locale, t, type TextKey } from "./index.js";
 
@@ -40,22 +41,17 @@ export function shortTime(time: number): string {
   return formatDate(time, { day: "numeric", month: "short", year: yearIfOld(time) });
 }
 
-/** In the largest unit that fits. */
-function inUnits(value: number, units: Record<string, number>, unitDisplay: "short" | "long"): string {
-  const [unit, size] = Object.entries(units).find(([, size]) => value >= size || size === 1)!;
-  return (value / size).toLocaleString(locale(), { style: "unit", unit, unitDisplay, maximumFractionDigits: 1 });
-}
-
 /** The size of a sealed file is that of its ciphertext, which has 16 more bytes for each piece of 64 KiB. */
 export const sizeOfFile = ({ size, key }: { size: number; key?: string }): string =>
   fileSize(key ? Math.max(0, size - 16 * Math.ceil(size / 65_552)) : size);
 
 export function fileSize(bytes: number): string {
-  return inUnits(bytes, { gigabyte: 1e9, megabyte: 1e6, kilobyte: 1e3, byte: 1 }, bytes < 1e3 ? "long" : "short");
+  return inUnits(locale(), bytes, { gigabyte: 1e9, megabyte: 1e6, kilobyte: 1e3, byte: 1 },
+    bytes < 1e3 ? "long" : "short");
 }
 
 export function duration(seconds: number): string {
-  return inUnits(seconds, { day: 86_400, hour: 3600, minute: 60, second: 1 }, "long");
+  return durationIn(locale(), seconds);
 }
 
 /** For a list of choices: what 0 means, the usual times, and the current one, which another client may have set. */
@@ -74,7 +70,7 @@ export function accessOptions(): [Access, string][] {
 }
 
 export function listOf(items: string[]): string {
-  return new Intl.ListFormat(locale()).format(items);
+  return listIn(locale(), items);
 }
 
 export function numeral(value: number): string {

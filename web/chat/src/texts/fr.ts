@@ -33,7 +33,8 @@ export const fr: Partial<Texts> = {
 
   // The list
   chats: "Discussions",
-  chooseChat: "Choisissez une discussion ou commencez-en une.",
+  chooseChat: "Choisissez une discussion.",
+  chooseOrStartChat: "Choisissez une discussion ou commencez-en une.",
   noChats: "Aucune discussion",
   noSuchChat: "Cette discussion n’existe pas, ou vous n’en faites pas partie.",
   deletedAccount: "Compte supprimé",

@@ -1,5 +1,6 @@
 // Looks texts up in the user's language (docs/build/texts.md).
 
+import { filled, formOf } from "../../../client/src/internal.js";
 import { chooseLocale, loadCatalogs, type Catalog } from "./catalogs.js";
 import type { AppTexts } from "./contract.js";
 import { en, type TextKey, type Texts } from "./en.js";
@@ -60,11 +61,8 @@ export function direction(): "ltr" | "rtl" {
 /** Puts the values in the places {0}, {1} and so on. The first value selects the plural form. */
 export function t(key: TextKey, ...values: (string | number)[]): string {
   const { tag, texts } = current.catalogs.find(({ texts }) => key in texts)!;
-  const entry = texts[key]!;
-  const text = typeof entry === "string" ? entry
-    : entry[new Intl.PluralRules(tag).select(Number(values[0]))] ?? entry.other;
-  return (locale() === pseudoLocale ? pseudo(text) : text)
-    .replace(/\{(\d)\}/g, (place, at: number) => values[at]?.toLocaleString(locale()) ?? place);
+  const text = formOf(texts[key]!, Number(values[0]), tag);
+  return filled(locale() === pseudoLocale ? pseudo(text) : text, values, locale());
 }
 
 /** Adds the English texts of a part that loads on demand. Only the `t` that it returns takes their keys. */

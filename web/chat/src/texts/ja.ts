@@ -33,7 +33,8 @@ export const ja: Partial<Texts> = {
 
   // The list
   chats: "チャット",
-  chooseChat: "チャットを選ぶか、新しく始めてください。",
+  chooseChat: "チャットを選んでください。",
+  chooseOrStartChat: "チャットを選ぶか、新しく始めてください。",
   noChats: "チャットはまだありません",
   noSuchChat: "このチャットは存在しないか、参加していません。",
   deletedAccount: "削除されたアカウント",

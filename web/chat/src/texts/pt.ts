@@ -33,7 +33,8 @@ export const pt: Partial<Texts> = {
 
   // The list
   chats: "Conversas",
-  chooseChat: "Escolha uma conversa ou comece outra.",
+  chooseChat: "Escolha uma conversa.",
+  chooseOrStartChat: "Escolha uma conversa ou comece outra.",
   noChats: "Ainda não há conversas",
   noSuchChat: "Esta conversa não existe ou você não participa dela.",
   deletedAccount: "Conta excluída",

@@ -44,7 +44,8 @@ export const zh: Texts = {
 
   // The list
   chats: "聊天",
-  chooseChat: "选择一个聊天，或发起新聊天。",
+  chooseChat: "选择一个聊天。",
+  chooseOrStartChat: "选择一个聊天，或发起新聊天。",
   noChats: "还没有聊天",
   noSuchChat: "该聊天不存在，或你不在其中。",
   deletedAccount: "已注销的账号",

@@ -93,6 +93,7 @@ export class LiveList {
         this.#known.add(conversation);
         this.#changed();
       }),
+      this.#chat.on("state", ({ code }) => code === "logged_out" && this.#forget()),
       this.#chat.on("reset", () => this.#changed()),
       this.#chat.on("state", ({ name }) => name === "online" && (this.#loaded || this.#error) && this.#reload()),
     ];
@@ -105,6 +106,12 @@ export class LiveList {
     clearTimeout(this.#retry);
     clearTimeout(this.#recount);
     this.#recount = undefined;
+  }
+
+  #forget(): void {
+    this.#known.clear();
+    this.#next = undefined;
+    this.#changed();
   }
 
   #reload(): void {
@@ -124,6 +131,8 @@ export class LiveList {
 
   async #load(limit: number, page?: string): Promise<void> {
     const rows = await this.#chat.list({ ...this.#options, limit, page });
+    if (this.#chat.state.code === "logged_out")
+      return;
     rows.forEach(row => this.#known.add(row));
     if (this.#options.title)
       rows.forEach(row => this.#foundTitles.add(row.title));

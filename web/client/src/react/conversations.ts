@@ -2,10 +2,10 @@ import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 
 
 import type { GrowingText } from "../growing.js";
 import type { Conversation, Shown, State, View, ViewOptions } from "../index.js";
-import { Activity } from "../internal.js";
+import { Activity, conversationError } from "../internal.js";
 import { LiveList, type ListState, type LiveListOptions } from "../list.js";
 import { useChat } from "./provider.js";
-import { none, useChatState, useSnapshot } from "./stores.js";
+import { none, useChatState, useSnapshot, useUntilLogout } from "./stores.js";
 
 /** Returns the state of the connection. */
 export function useConnection(): State {
@@ -37,12 +37,17 @@ const noMessages: Messages = { messages: [], loaded: false, older: () => Promise
 
 /** Returns the last messages of a conversation, and keeps them current. */
 export function useMessages(conversation: Conversation | undefined, options: ViewOptions = {}): Messages {
-  const subject = useMemo(() => ({ conversation, options }), [conversation, JSON.stringify(options)]);
+  const open = useUntilLogout(conversation);
+  const subject = useMemo(() => ({ conversation: open, options }), [open, JSON.stringify(options)]);
   const [shown, setShown] = useState<[subject: object, Messages]>();
   useEffect(() => {
     const { conversation, options } = subject;
     if (!conversation)
       return;
+    const { info, peer, id } = conversation;
+    const malformed = !info && conversationError(peer ? `@${peer}` : id);
+    if (malformed)
+      console.error(`parley-chat: ${malformed.message}`);
     const view = conversation.view(options); // It sends requests, so a render must not make it.
     const older = () => view.older();
     let [loaded, mounted] = [false, true];
@@ -63,15 +68,15 @@ export function useMessages(conversation: Conversation | undefined, options: Vie
 
 /** Returns the names of the members who are writing. A name goes with its message, or after 6 seconds. */
 export function useTyping(conversation: Conversation | undefined): readonly string[] {
-  const chat = useChat();
-  const activity = useMemo(() => conversation && new Activity(chat, conversation, false), [chat, conversation]);
+  const chat = useUntilLogout(useChat());
+  const activity = useMemo(() => chat && conversation && new Activity(chat, conversation, false), [chat, conversation]);
   return useSnapshot(activity, () => activity?.typing ?? none);
 }
 
 /** Returns the `text` of each member's last signal, for as long as `useTyping` would have the name. */
 export function useSignals(conversation: Conversation | undefined): readonly { user: string; text: string }[] {
-  const chat = useChat();
-  const activity = useMemo(() => conversation && new Activity(chat, conversation), [chat, conversation]);
+  const chat = useUntilLogout(useChat());
+  const activity = useMemo(() => chat && conversation && new Activity(chat, conversation), [chat, conversation]);
   return useSnapshot(activity, () => activity?.signals ?? none);
 }
 

@@ -1,7 +1,7 @@
 import { useEffect } from "react";
 
 import type { Contact, Conversation, Presence, Profile } from "../index.js";
-import type { Right } from "../internal.js";
+import { isLoggedOut, type Right } from "../internal.js";
 import { normalize } from "../wire/ids.js";
 import { useChatState, useSnapshot } from "./stores.js";
 
@@ -17,7 +17,8 @@ export interface Names {
 export function useNames(): Names {
   const { chat, people } = useChatState();
   return useSnapshot<Names>(people, () => ({
-    nameOf: user => people.nameOf(user), titleOf: row => people.titleOf(row), profileOf: user => people.profile(user),
+    nameOf: user => people.nameOf(user), profileOf: user => people.profile(user),
+    titleOf: row => isLoggedOut(chat) ? "" : people.titleOf(row),
   }), [chat.profiles.size]);
 }
 

@@ -49,21 +49,14 @@ function SigningIn({ url, tokenUrl, user, fallback, children, ...options }: Sign
   useEffect(() => void (attempt.options = options));
   const [outcome, setOutcome] = useState<{ attempt: object; chat?: Chat; error?: Error }>();
   useEffect(() => {
-    let isCurrent = true;
     const login: Login = tokenUrl ? loginAt(tokenUrl) : about => attempt.options.login!(about);
-    // StrictMode ends its first effect at once, so that one asks for no token.
-    const opened = Promise.resolve().then(() => isCurrent ? openChat(url, { ...options, login }, user) : undefined);
-    opened.then(chat => isCurrent && setOutcome({ attempt, chat }), (cause: unknown) => {
-      if (!isCurrent)
-        return;
-      const error = cause instanceof Error ? cause : new Error(String(cause), { cause });
-      setOutcome({ attempt, error });
-      (attempt.options.onError ?? console.error)(error);
+    return openChat(url, { ...options, login }, user, {
+      opened: chat => setOutcome({ attempt, chat }),
+      failed: error => {
+        setOutcome({ attempt, error });
+        (attempt.options.onError ?? console.error)(error);
+      },
     });
-    return () => {
-      isCurrent = false;
-      void opened.then(chat => chat?.close(), () => undefined);
-    };
   }, [attempt]);
 
   const { chat, error } = outcome?.attempt === attempt ? outcome : {};

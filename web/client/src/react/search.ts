@@ -42,7 +42,7 @@ export function useDirectory(text: string): DirectoryState {
     return () => clearTimeout(timer);
   }, [text]);
   const find = () => Promise.all([searcher.people(chat, settled), searcher.rooms(chat, settled)]);
-  const found = useMemo(() => new Loaded(chat, find), [chat, settled]);
+  const found = useMemo(() => new Loaded(chat, find), [chat, searcher, settled]);
   return useSnapshot(found, () => {
     const { value, error } = found;
     const [people, rooms] = value ?? [none, none];

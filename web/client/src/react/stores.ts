@@ -1,8 +1,8 @@
 // Connects the stores of ../state to React.
 
-import { useEffect, useMemo, useState, useSyncExternalStore } from "react";
+import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from "react";
 
-import { fromTime, nextExpiry, stateOf, unexpired, type ChatState, type Observable } from "../internal.js";
+import { fromTime, isLoggedOut, nextExpiry, stateOf, unexpired, type ChatState, type Observable } from "../internal.js";
 import { ignore } from "../util/basics.js";
 import { useChat } from "./provider.js";
 
@@ -10,7 +10,17 @@ export const none: readonly never[] = [];
 
 const subscribeToNothing = () => ignore;
 
-export const useChatState = (): ChatState => stateOf(useChat());
+/** A logout replaces the state, and with it all stores that were made for it. */
+export function useChatState(): ChatState {
+  const chat = useChat();
+  const subscribe = useCallback((listener: () => void) => chat.on("state", listener), [chat]);
+  return useSyncExternalStore(subscribe, () => stateOf(chat), () => stateOf(chat));
+}
+
+/** Returns undefined after a logout. */
+export function useUntilLogout<Value>(value: Value): Value | undefined {
+  return isLoggedOut(useChatState().chat) ? undefined : value;
+}
 
 /** Returns a new result of `read` when the store or an input has changed, so components can memoize on it. */
 export function useSnapshot<Value>(store: Observable | undefined, read: () => Value, inputs: unknown[] = []): Value {

@@ -2,8 +2,7 @@ import { useMemo } from "react";
 
 import type { Conversation, Shown, Thread } from "../index.js";
 import { followedThreads, OpenThread } from "../internal.js";
-import { useChat } from "./provider.js";
-import { none, useSnapshot } from "./stores.js";
+import { none, useChatState, useSnapshot } from "./stores.js";
 
 export interface ThreadState {
   root: Shown | undefined;
@@ -21,8 +20,8 @@ export interface ThreadState {
 
 /** Returns the thread of the message with this seq. */
 export function useThread(conversation: Conversation, seq: number): ThreadState {
-  const chat = useChat();
-  const thread = useMemo(() => new OpenThread(chat, conversation, seq), [chat, conversation, seq]);
+  const state = useChatState();
+  const thread = useMemo(() => new OpenThread(state.chat, conversation, seq), [state, conversation, seq]);
   return useSnapshot(thread, () => {
     const { root, replies, hasOlder, older, following, follow, lastUnread, markRead } = thread;
     return { root, replies, hasOlder, older, following, follow, lastUnread, markRead };
@@ -32,7 +31,7 @@ export function useThread(conversation: Conversation, seq: number): ThreadState 
 /** Returns the threads that the user follows, newest root first. */
 export function useThreads(conversation: Conversation | undefined):
   { threads: readonly Thread[]; loaded: boolean; error: Error | undefined } {
-  const chat = useChat();
-  const store = useMemo(() => conversation && followedThreads(chat, conversation), [chat, conversation]);
+  const state = useChatState();
+  const store = useMemo(() => conversation && followedThreads(state.chat, conversation), [state, conversation]);
   return useSnapshot(store, () => ({ threads: store?.value ?? none, loaded: !!store?.value, error: store?.error }));
 }

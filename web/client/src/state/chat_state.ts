@@ -6,6 +6,7 @@ import { ChatList } from "./chat_list.js";
 import { Draft } from "./draft.js";
 import { Drafts } from "./drafts.js";
 import { Loaded } from "./loaded.js";
+import { isLoggedOut } from "./login.js";
 import { limitsAt, type NodeLimits } from "./node_limits.js";
 import { People } from "./people.js";
 import type { Right } from "./permissions.js";
@@ -41,11 +42,13 @@ export class ChatState {
       draft.edits.clear();
       draft.setTask(undefined);
     }));
-    chat.on("state", ({ code }) => {
-      if (code !== "logged_out")
+    chat.on("state", () => {
+      if (!isLoggedOut(chat))
         return;
       this.uploads.cancelAll();
       this.drafts.delete();
+      chat.profiles.clear();
+      states.delete(chat);
     });
   }
 
@@ -56,11 +59,11 @@ export class ChatState {
 
   /** Whether the user has a right outside of rooms. It is true until a node has reported otherwise. */
   may(right: Right): boolean {
-    return this.chat.can?.includes(right) ?? true;
+    return !isLoggedOut(this.chat) && (this.chat.can?.includes(right) ?? true);
   }
 
   draft(key: string): Draft {
-    return getOrAdd(this.#unfinished, key, () => new Draft());
+    return getOrAdd(this.#unfinished, key, () => new Draft(this.chat, key));
   }
 
   /** Screens that have no view of their own share a room. */
@@ -77,9 +80,9 @@ export class ChatState {
 
 const states = new WeakMap<Chat, ChatState>();
 
-/** Unless it is `persistent`, drafts stay in memory. */
+/** Unless it is `persistent`, drafts stay in memory. After a logout it returns a new state, which stays empty. */
 export function stateOf(chat: Chat, persistent = inPage() && !chat.temporary): ChatState {
   if (!states.has(chat))
-    states.set(chat, new ChatState(chat, persistent));
+    states.set(chat, new ChatState(chat, persistent && !isLoggedOut(chat)));
   return states.get(chat)!;
 }

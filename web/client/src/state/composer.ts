@@ -1,9 +1,11 @@
 // Writing without a screen: the text with its mentions and files, replies and edits, and sending.
 
 import type { Attachment, Content, Said, Shown } from "../index.js";
+import { tombstone } from "../wire/messages.js";
 import { inBackground } from "./background.js";
 import type { ChatState } from "./chat_state.js";
 import { draftKey, type Draft } from "./draft.js";
+import { fromTime, nextExpiry } from "./expiry.js";
 import {
   afterChange, chosenIn, mentionsIn, suggestMentions, withMention, type Chosen, type MentionRules, type Suggestion,
 } from "./mentions.js";
@@ -31,7 +33,7 @@ export class Composer extends Observable {
   readonly key: string;
   readonly draft: Draft;
   #typedAt = 0;
-  #quoteWatches: Stop[] = [];
+  #stopExpiry: Stop | undefined;
 
   constructor(private readonly state: ChatState, readonly room: Room, private readonly options: ComposerOptions) {
     super();
@@ -192,14 +194,14 @@ export class Composer extends Observable {
   protected override start(): Stop[] {
     const { drafts, uploads, limits, people } = this.state;
     const update = () => {
-      this.#watchQuote();
+      this.#watchExpiry();
       this.changed();
     };
     void drafts.load();
-    this.#watchQuote();
+    this.#watchExpiry();
     return [
       ...[this.draft, this.room, drafts, uploads, limits, people].map(each => each.subscribe(update)),
-      () => this.#quoteWatches.forEach(stop => stop()),
+      () => this.#stopExpiry?.(),
       () => this.draft.caret = 0,
     ];
   }
@@ -242,12 +244,10 @@ export class Composer extends Observable {
     }
   }
 
-  /** A reply ends when a view shows that its message is gone. */
-  #watchQuote(): void {
-    const { draft, draft: { task } } = this;
-    this.#quoteWatches.forEach(stop => stop());
-    this.#quoteWatches = task?.kind !== "reply" ? [] : this.room.conversation.views().map(view =>
-      view.on("change", messages => messages.some(item => item.type === "tombstone" && item.seq === task.message.seq)
-        && draft.setTask(undefined)));
+  #watchExpiry(): void {
+    const { draft, draft: { task }, room: { chat } } = this;
+    this.#stopExpiry?.();
+    this.#stopExpiry = task
+      && fromTime(chat, nextExpiry([task.message]), () => draft.renew(tombstone(task.message, "recalled")));
   }
 }

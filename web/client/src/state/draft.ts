@@ -1,4 +1,6 @@
-import type { Conversation, Said, Shown } from "../index.js";
+import type { Chat, Conversation, Message, Said, Shown } from "../index.js";
+import { inBackground } from "./background.js";
+import { onChange, onOnline } from "./changes.js";
 import type { Chosen } from "./mentions.js";
 import { Observable } from "./observable.js";
 
@@ -13,6 +15,8 @@ export const draftKey = ({ id }: Conversation, thread?: number): string => threa
 /** The unfinished work in a conversation or a thread, beside its stored text. It outlasts its composers. */
 export class Draft extends Observable {
   task: Task | undefined;
+  /** Rises with `setTask`, and not when the message of the task changes. */
+  tasksSet = 0;
   /** The members whom the user has picked for the text. */
   chosen: Chosen = { text: "", mentions: [] };
   /** The edits that are neither saved nor cancelled, by the key of their message. */
@@ -23,9 +27,36 @@ export class Draft extends Observable {
   original = false;
   alsoInRoom = false;
 
+  constructor(chat: Chat, key: string) {
+    super();
+    const conversation = chat.conversation(key.split("/")[0]!);
+    onChange(chat, conversation,
+      ({ seq, apply }) => this.task?.message.seq === seq && this.renew(apply(this.task.message)));
+    onOnline(chat, () => this.task?.message.seq
+      && inBackground(conversation.load(this.task.message.seq).then(now => now && this.renew(now))));
+  }
+
   readonly set = (changes: Partial<Pick<Draft, "task" | "caret" | "original" | "alsoInRoom">>): void => {
     Object.assign(this, changes).changed();
   };
 
-  readonly setTask = (task: Task | undefined): void => this.set({ task, caret: 0 });
+  readonly setTask = (task: Task | undefined): void => {
+    ++this.tasksSet;
+    this.set({ task, caret: 0 });
+  };
+
+  /** Takes a later form of the task's message. If that is gone the task ends, but an edit keeps the user's changes. */
+  renew(now: Message): void {
+    if (!now.seq || now.seq !== this.task?.message.seq)
+      return;
+    const { kind, message } = this.task;
+    if (now.type === "message") {
+      if ((now.edited ?? 0) > (message.edited ?? 0))
+        this.set({ task: { kind, message: { ...now, key: message.key } } });
+    } else if (kind === "reply" || !this.edits.has(now.seq)) {
+      this.setTask(undefined);
+    } else if (message.text) {
+      this.set({ task: { kind, message: { ...message, text: "", mention_spans: [], summary: undefined } } });
+    }
+  }
 }

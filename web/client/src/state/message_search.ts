@@ -1,5 +1,6 @@
 import type { Conversation, FoundPage, Message } from "../index.js";
-import { delay, ignore } from "../util/basics.js";
+import { delay, getOrAdd, ignore } from "../util/basics.js";
+import { onChange, onOnline, type Change } from "./changes.js";
 import type { ChatState } from "./chat_state.js";
 import { Observable, type Stop } from "./observable.js";
 
@@ -26,6 +27,9 @@ export class MessageSearch extends Observable {
   error: Error | undefined;
   #left: Page[] = [];
   #searches = 0;
+  #text = "";
+  /** By id, for the conversations that have had hits. */
+  readonly #watches = new Map<string, Stop>();
 
   constructor(private readonly state: ChatState, private readonly conversation?: Conversation) {
     super();
@@ -36,14 +40,16 @@ export class MessageSearch extends Observable {
   }
 
   /** Begins after a pause, unless another text comes first. */
-  async find(text: string, pauseMs = typingPauseMs): Promise<void> {
+  async find(text: string, pauseMs = typingPauseMs, wanted = hitsPerRound): Promise<void> {
+    this.#text = text;
     const search = ++this.#searches;
     const hasWord = this.searching = /[\p{L}\p{N}]/u.test(text);
     this.error = undefined;
     this.changed();
     if (hasWord)
       await delay(pauseMs);
-    await this.#searchOn(search, [], hasWord && search === this.#searches ? await this.#firstPages(text) : []);
+    const pages = hasWord && search === this.#searches ? await this.#firstPages(text) : [];
+    await this.#searchOn(search, pages, wanted);
   }
 
   readonly more = (): void => {
@@ -51,11 +57,26 @@ export class MessageSearch extends Observable {
       return;
     this.searching = true;
     this.changed();
-    void this.#searchOn(this.#searches, this.hits, this.#left);
+    void this.#searchOn(this.#searches, this.#left, this.hits.length + hitsPerRound);
   };
 
   protected override start(): Stop[] {
-    return [() => ++this.#searches];
+    return [
+      onOnline(this.state.chat, () => void this.find(this.#text, 0, Math.max(this.hits.length, hitsPerRound))),
+      () => ++this.#searches,
+      () => this.#watches.forEach(stop => stop()),
+      () => this.#watches.clear(),
+    ];
+  }
+
+  #watch(id: string): void {
+    const { chat } = this.state;
+    getOrAdd(this.#watches, id, () => onChange(chat, chat.conversation(id), change => this.#revise(id, change)));
+  }
+
+  #revise(id: string, { seq, isGone, apply }: Change): void {
+    this.hits = this.hits.flatMap(hit => hit.conversation !== id || hit.seq !== seq ? hit : isGone ? [] : apply(hit));
+    this.changed();
   }
 
   /** Sealed conversations, and all on an older node, are searched one by one. */
@@ -79,11 +100,12 @@ export class MessageSearch extends Observable {
     return pages;
   }
 
-  async #searchOn(search: number, before: Message[], left: Page[]): Promise<void> {
-    for (let hits = before, goesOn = true; goesOn && search === this.#searches;) {
+  async #searchOn(search: number, left: Page[], wanted: number): Promise<void> {
+    for (let goesOn = true; goesOn && search === this.#searches;) {
       const pages = await Promise.allSettled(left.splice(0, chatsAtOnce).map(page => page()));
       if (search !== this.#searches)
         return;
+      let hits = left === this.#left ? this.hits : []; // The first answer replaces the hits of the search before.
       for (const page of pages)
         if (page.status === "rejected") {
           this.error = page.reason as Error;
@@ -92,8 +114,9 @@ export class MessageSearch extends Observable {
           left.push(...page.value.next ? [page.value.next] : []);
         }
       this.hits = hits.sort((a, b) => b.time - a.time);
+      hits.forEach(hit => this.#watch(hit.conversation));
       this.#left = left;
-      goesOn = this.searching = left.length > 0 && hits.length < before.length + hitsPerRound;
+      goesOn = this.searching = left.length > 0 && hits.length < wanted;
       this.changed();
     }
   }

@@ -1,6 +1,8 @@
 import type { Chat, Conversation, Member, MembersPage, Message, ParleyError, Role, RoomInfo, View } from "../index.js";
 import { isMuted } from "../list.js";
 import { every, ifRetryable, inBackground, onNewHead, throttle } from "./background.js";
+import { onChange } from "./changes.js";
+import { isLoggedOut } from "./login.js";
 import { Observable, type Stop } from "./observable.js";
 import { isDirectPermission, usualRank, type Permission } from "./permissions.js";
 
@@ -64,6 +66,8 @@ export class Room extends Observable {
   /** Whether the user may do that here now. Until a node has reported that, and with older nodes, the role decides. */
   may(permission: Permission): boolean {
     const { details, conversation: { can, peer, info } } = this;
+    if (isLoggedOut(this.chat))
+      return false;
     if (peer && !can?.[0]) // The user's next message begins the chat, or opens it again.
       return isDirectPermission(permission) && (!!info || (this.chat.can?.includes("begin_chats") ?? true));
     if (permission === "recall_own" && info?.last_seq)
@@ -173,6 +177,7 @@ export class Room extends Observable {
       view.subscribe(() => this.#lookAt(view)),
       conversation.on("change", () => this.#lookAt(view)),
       onNewHead(conversation, () => this.#onNewRecord()),
+      onChange(chat, conversation, ({ seq }) => this.pins.some(pin => pin.seq === seq) && this.#loadPinsSoon()),
       conversation.on("members", this.#loadSoon),
       conversation.on("can", this.changed),
       chat.on("can", this.changed),

@@ -1,7 +1,9 @@
 import type { Chat, Conversation, Shown, Thread, View } from "../index.js";
 import { ignore } from "../util/basics.js";
 import { inBackground, onNewHead, throttle } from "./background.js";
+import { onOnline } from "./changes.js";
 import { Loaded } from "./loaded.js";
+import { isLoggedOut } from "./login.js";
 import { Observable, type Stop } from "./observable.js";
 
 const reloadEveryMs = 500;
@@ -17,18 +19,13 @@ export const followedThreads = (chat: Chat, conversation: Conversation): Loaded<
 export class OpenThread extends Observable {
   /** The view of the replies. */
   view: View | undefined;
-  /** A view of the root alone keeps its edits and reactions current. */
-  #rootView: View | undefined;
+  root: Shown | undefined;
   readonly #followed: Loaded<Thread[]>;
 
   constructor(private readonly chat: Chat, private readonly conversation: Conversation,
     private readonly seq: number) {
     super();
     this.#followed = followedThreads(chat, conversation);
-  }
-
-  get root(): Shown | undefined {
-    return this.#rootView?.get().find(item => item.seq === this.seq);
   }
 
   get replies(): readonly Shown[] {
@@ -60,15 +57,31 @@ export class OpenThread extends Observable {
   };
 
   protected override start(): Stop[] {
-    const { conversation, seq } = this;
+    const { chat, conversation, seq } = this;
+    if (isLoggedOut(chat)) // A view would read the cache before that is deleted.
+      return [];
     const replies = this.view = conversation.view({ thread: seq, with: ["people"] });
-    const root = this.#rootView = conversation.view({ last: 1 });
-    const findRoot = () => void root.jump(seq).then(() => root.narrow(seq, seq), ignore);
-    findRoot();
     return [
-      this.chat.on("state", ({ name }) => name === "online" && !this.root && findRoot()),
-      ...[replies, root, this.#followed].map(each => each.subscribe(this.changed)),
-      () => [replies, root].forEach(view => conversation.leave(view)),
+      ...this.#followRoot(),
+      ...[replies, this.#followed].map(each => each.subscribe(this.changed)),
+      () => conversation.leave(replies),
+    ];
+  }
+
+  /** A view of the root alone keeps it current. A load may move that view, and the root stays until it is back. */
+  #followRoot(): Stop[] {
+    const { chat, conversation, seq } = this;
+    const view = conversation.view({ last: 1 });
+    const inView = () => view.get().find(item => item.seq === seq);
+    let isFollowed = true;
+    const show = () => isFollowed && Object.assign(this, { root: inView() }).changed();
+    const find = () => void view.jump(seq).then(() => view.narrow(seq, seq), ignore).then(show);
+    find();
+    return [
+      onOnline(chat, find),
+      view.subscribe(() => inView() ? show() : this.root && find()),
+      () => isFollowed = false,
+      () => conversation.leave(view),
     ];
   }
 

@@ -24,6 +24,8 @@ function useAll() {
     members: hooks.useMembers(conversation),
     room: hooks.useRoom(conversation),
     messages: hooks.useMessages(conversation).messages.filter(x => x.type === "message"),
+    lines: hooks.useMessages(conversation).messages.map(hooks.useMessageText({ texts: { recalled: "Gone" } })),
+    list: hooks.useConversations().conversations,
     growing: hooks.useGrowing(conversation),
     signals: hooks.useSignals(conversation),
     threads: hooks.useThreads(conversation).threads,
