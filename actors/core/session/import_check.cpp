@@ -13,7 +13,6 @@
 #include "schema/limits/rooms.hpp"
 
 #include <map>
-#include <ranges>
 #include <set>
 
 namespace parley::core {
@@ -167,8 +166,9 @@ complaint check_outline(const wire::import_batch& x) {
     return {ec::malformed, "a direct chat has neither 'pinned' nor 'mention_all'"};
   if (!x.messages.empty() && (!x.members.empty() || !x.bans.empty() || !x.scheduled.empty()))
     return {ec::malformed, "members, bans and 'scheduled' come in batches behind the messages"};
-  if (std::ranges::any_of(x.messages | std::views::drop(1), &wire::imported_message::continues))
-    return {ec::malformed, "only the first message of a batch 'continues' another"};
+  for (size_t i = 1; i < x.messages.size(); ++i)
+    if (x.messages[i].continues != 0)
+      return {ec::malformed, "only the first message of a batch 'continues' another"};
   auto records = x.messages.size() + x.members.size() + x.bans.size();
   for (auto& message : x.messages)
     records += message.reactions.size() + message.ballots.size();

@@ -129,13 +129,15 @@ class Additions(Transfers):
         self.move()
         self.assertEqual([x["remind"] for x in self.exported() if "remind" in x], [900])
         waiting = self.does(self.ada, f"GET scheduled?conversation={self.room}")["scheduled"]
-        self.assertEqual([[x["message"][y] for y in ("text", "thread", "mentions")] for x in waiting],
+        fields = "text", "thread", "mentions"
+        self.assertEqual([[x["message"][y] for y in fields] for x in waiting],
                          [[x, 2, [self.user("bob").name]] for x in "kjihgfedcb"])
 
     def test_imported_timers_fire_and_a_second_import_repeats_none(self) -> None:
         receiver = self.hook("--events", "timer.*")
         lines = [room("team"), message(1, "id:ada", "root", remind=60), member("id:ada"),
-                 member("id:bob", read=False), scheduled("id:ada", "hers"), scheduled("shop", "its")]
+                 member("id:bob", read=False),
+                 scheduled("id:ada", "hers"), scheduled("shop", "its")]
         self.imports(lines)
         wait_for(lambda: len(self.shown()) == 3)
         self.assertEqual(receiver.next_of_type("timer.unread")["user"], self.user("bob").name)

@@ -1,6 +1,5 @@
 // Released libraries, which know none of the additions, in a room that uses them.
 
-import assert from "node:assert/strict";
 import { it } from "node:test";
 
 import { lacksRelease, loadLastRelease, loadRelease } from "../../test/release.js";

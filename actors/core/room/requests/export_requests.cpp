@@ -45,7 +45,7 @@ void export_requests::show(const waiting_request& x, const std::vector<user_id>&
                            const rows& found) {
   auto& now = *room_.conversation;
   auto page = empty_page();
-  if (room_.timer() != 0 && room_.rules.format >= record::format_with_additions)
+  if (room_.rules.format >= record::format_with_additions)
     page.timers = {first_timers.data(), first_timers.size()};
   std::optional<record::picture> picture;
   if (found.results.size() > users.size() && !found.results.back().empty())
