@@ -140,6 +140,8 @@ suite("files", fixture.stop, () => {
     await ada.page.context().setOffline(true);
     await ada.page.unrouteAll();
     await ada.page.context().setOffline(false);
+    if (inFirefox) // Playwright's setOffline does nothing there.
+      await ada.page.evaluate(() => dispatchEvent(new Event("online")));
     await becomes(() => widthOf(ada, ".picture img"), 900);
   });
 

@@ -48,7 +48,7 @@ export class Visitor {
     const { page, faults } = visitor;
     // Firefox reports a WebSocket that fails as an error of the page, and gives the focus to one window only.
     page.on("pageerror", ({ message, stack }) =>
-      /establish a connection/.test(message) || faults.push(stack ?? message));
+      /establish a connection|connection to ws.* was interrupted/.test(message) || faults.push(stack ?? message));
     if (inFirefox)
       await context.addInitScript(() => void (document.hasFocus = () => true));
     if (delayMs > 0)

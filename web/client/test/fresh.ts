@@ -3,7 +3,8 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { it } from "node:test";
@@ -19,7 +20,6 @@ const nativeTools = ["metro@0.82.5", "@react-native/metro-babel-transformer@0.80
   "@babel/runtime@7.28.4", "react@19.3.1"];
 
 const top = mkdtempSync(join(tmpdir(), "parley-fresh-"));
-const node = await new Node().start();
 
 function run(cwd: string, command: string, ...words: string[]): string {
   const { status, stdout, stderr, error } = spawnSync(command, words, { cwd, encoding: "utf8" });
@@ -44,11 +44,13 @@ const tarball = join(top, run(top, "npm", "pack", "--silent", join(clone, "web/c
 const tools = projectWith("tools", ...checkers);
 const tool = (name: string) => join(tools, "node_modules/.bin", name);
 
-suite("a fresh installation", () => node.remove().then(() => rmSync(top, { recursive: true })), () => {
+suite("a fresh installation", () => rm(top, { recursive: true }), () => {
   for (const [way, source] of [["pack", tarball], ["git", `git+${pathToFileURL(clone).href}`]] as const)
     it(`from ${way} sends a message, and has complete types`, async () => {
       const project = projectWith(way, source);
-      await runFirstExample(node, project);
+      // An installation blocks this process, which would miss that an earlier node closes its idle connections.
+      const node = await new Node().start();
+      await runFirstExample(node, project).finally(() => node.remove());
 
       const installed = join(project, "node_modules/parley-chat");
       const { exports } = JSON.parse(readFileSync(join(installed, "package.json"), "utf8")) as
