@@ -1,8 +1,9 @@
 #!/bin/sh
-# Makes the Debian packages and the tarball for this release of Debian, in build-packages/.
+# Makes the Debian packages, the tarball, the wheel and the npm package of the server for this
+# release of Debian, in build-packages/.
 set -eu
 cd "$(dirname "$0")/.."
-tools/install-packages build-essential debhelper git lintian patchelf
+tools/install-packages build-essential debhelper git lintian patchelf python3-wheel
 
 # dpkg-buildpackage writes into its source tree and beside it, so it gets a copy.
 out=$PWD/build-packages
@@ -20,4 +21,5 @@ sed -i "1s/)/+$when~deb$(cut -d . -f 1 /etc/debian_version))/" "$out/source/debi
 (cd "$out/source" && dpkg-buildpackage --build=binary --no-sign --no-pre-clean)
 lintian --allow-root --fail-on error "$out"/parleyd_*.deb "$out"/*-clients_*.deb "$out"/lib*.deb
 packaging/tarball.sh "$out"
-ls "$out"/*.deb "$out"/*.tar.gz
+[ "$(dpkg --print-architecture)" != amd64 ] || packaging/server/pack.sh "$out"
+find "$out" -maxdepth 1 -name '*.deb' -o -name '*gz' -o -name '*.whl' | sort
