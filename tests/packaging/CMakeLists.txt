@@ -1,4 +1,4 @@
-# What needs root and a bare system is in system.sh.
+# packaging/release.sh runs the tests that need root and a bare system.
 if(PARLEY_SANITIZE)
   return() # Other projects could not link the library.
 endif()

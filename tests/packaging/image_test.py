@@ -7,6 +7,7 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from typing import Any
 
 IMAGE = sys.argv.pop(1)
 USER = 10001
@@ -33,13 +34,22 @@ class ImageTest(unittest.TestCase):
         os.chown(volume, owner, owner)
         spec = json.loads(self.spec)
         spec["root"]["readonly"] = True
-        spec["process"] |= {"terminal": False, "capabilities": {}}
         spec["process"]["env"] += environment
         data = next(x for x in spec["mounts"] if x["destination"] == "/var/lib/parley")
         data |= {"type": "bind", "source": volume, "options": ["bind"]}
+        return self.run_container(spec, subprocess.DEVNULL)
+
+    def start_dev(self, stdin: int, *options: str) -> subprocess.Popen[str]:
+        """With the image's own /tmp, as `docker run` has it."""
+        spec = json.loads(self.spec)
+        spec["process"]["args"] += ["--dev", "--listen", "0.0.0.0:7710", *options]
+        return self.run_container(spec, stdin)
+
+    def run_container(self, spec: dict[str, Any], stdin: int) -> subprocess.Popen[str]:
+        spec["process"] |= {"terminal": False, "capabilities": {}}
         (self.bundle / "config.json").write_text(json.dumps(spec))
         node = self.enterContext(subprocess.Popen(
-            [*self.runtime, "run", "--bundle", self.bundle, "it"], stdin=subprocess.DEVNULL,
+            [*self.runtime, "run", "--bundle", self.bundle, "it"], stdin=stdin,
             stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
         self.addCleanup(subprocess.call, [*self.runtime, "delete", "--force", "it"])
         return node
@@ -57,6 +67,23 @@ class ImageTest(unittest.TestCase):
         self.assertIn("0 connected", self.inside("parleyctl", "status"))
         output_of(*self.runtime, "kill", "it", "TERM")
         self.assertEqual(node.wait(10), 0)
+
+    def test_dev_shows_its_chat_and_is_healthy_and_leaves_the_volume_alone(self) -> None:
+        node = self.start_dev(subprocess.DEVNULL)
+        if not any("cleo" in line for line in node.stdout):
+            self.fail(node.stderr.read())
+        self.assertEqual(self.inside("parleyctl", "health"), "healthy\n")
+        self.assertEqual(self.inside("ls", "-A", "/var/lib/parley"), "")
+        output_of(*self.runtime, "kill", "it", "TERM")
+        self.assertEqual(node.wait(30), 0)
+
+    def test_a_fixture_keeps_its_data_in_tmp_and_ends_with_its_input(self) -> None:
+        node = self.start_dev(subprocess.PIPE, "--fixture", "--http-listen", "0.0.0.0:7712")
+        ready = json.loads(node.stdout.readline() or self.fail(node.stderr.read()))
+        self.assertRegex(ready["data_dir"], "^/tmp/")
+        node.stdin.close()
+        self.assertEqual(node.wait(30), 0)
+        self.assertFalse((self.bundle / f"rootfs{ready['data_dir']}").exists())
 
     def test_it_has_the_name_that_containerd_looks_for(self) -> None:
         index = json.loads(output_of("tar", "-xOf", IMAGE, "index.json"))

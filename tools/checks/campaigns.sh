@@ -6,6 +6,7 @@
 #   FIRST=20261220 tools/checks/campaigns.sh     the seeds of that day
 #   tools/checks/campaigns.sh fuzzers            one group; also nodes, clusters, processes, sdks,
 #                                                firefox, delays, operating, mls
+#   sudo tools/checks/campaigns.sh release       the packages; it runs only when it is named
 set -eu
 cd "$(dirname "$0")/../.."
 export PARLEY_FIRST_SEED="${FIRST:-$(date +%Y%m%d)}"
@@ -125,6 +126,7 @@ fuzzers() {
 case ${1-} in
   nodes | clusters | processes | sdks | firefox | delays | fuzzers | mls) "$1" ;;
   operating) tools/checks/operating.sh ;;
+  release) packaging/release.sh ;;
   '') echo clusters processes nodes sdks firefox delays fuzzers operating mls |
     xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
   *) echo "there are no campaigns called $1" >&2 && exit 2 ;;

@@ -1,20 +1,20 @@
 #!/bin/sh
 # Runs the linters and type checkers of all languages but C++, or of the kinds that are named:
 #
-#   tools/checks/scripts.sh [python|shell|openapi|typescript|python_sdk|kotlin]...
+#   tools/checks/scripts.sh [python|shell|openapi|typescript|python_sdk|kotlin|workflows]...
 #
 # What they ask for is in tools/setup.cfg, the tsconfig.json files and web/eslint.config.js.
 set -eu
 cd "$(dirname "$0")/../.."
 status=0
 
-[ $# -gt 0 ] || set -- python shell openapi typescript python_sdk kotlin
+[ $# -gt 0 ] || set -- python shell openapi typescript python_sdk kotlin workflows
 for kind; do
   case $kind in
     python)
       flake8 --config tools/setup.cfg || status=1
       mypy --config-file tools/setup.cfg --no-error-summary packaging tools web/examples/slack \
-        web/examples/webhooks || status=1
+        web/examples/webhooks tests/lint tests/packaging/server_test.py || status=1
       ;;
     shell)
       shellcheck packaging/debian/*.config packaging/debian/*.post* || status=1
@@ -29,6 +29,7 @@ for kind; do
       ;;
     python_sdk) tools/sdk/check.sh python || status=1 ;;
     kotlin) tools/sdk/check.sh kotlin || status=1 ;;
+    workflows) tools/checks/actionlint.sh || status=1 ;;
     *) echo "there are no linters called $kind" >&2 && exit 2 ;;
   esac
 done

@@ -1,0 +1,28 @@
+# Builds and checks a release, and publishes nothing: docs/internals/releasing.md.
+name: Release
+
+on:
+  workflow_dispatch:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+jobs:
+  release:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    container:
+      image: buildpack-deps:bookworm-scm # Debian 12 with git.
+      options: --privileged # The checks start containers of their own.
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: packaging/release.sh
+        env:
+          # The runner's user owns the checkout, and the container runs as root.
+          GIT_CONFIG_COUNT: 1
+          GIT_CONFIG_KEY_0: safe.directory
+          GIT_CONFIG_VALUE_0: "*"
