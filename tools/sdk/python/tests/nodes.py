@@ -27,7 +27,8 @@ class Node:
         self._start(options)
         self.url = f"http://{self._address}"
         scopes = [f"--scope={x}"
-                  for x in ("send", "rooms", "read", "users", "act", "configure", "moderate")]
+                  for x in ("send", "rooms", "read", "users", "act", "configure", "moderate",
+                            "import")]
         self.key: str = self.parleyctl("key", "add", "shop", "test", *scopes)["key"]
         self.backend = Backend(self.url, self.key)
 

@@ -1,10 +1,11 @@
 """Writes what Slack shows of a message as one text: its words, blocks, attachments and files."""
-import collections
+
 import re
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-Object = dict[str, Any]
+from ._fitting import LeftOut
+from ._shapes import Object
 
 # The fields in which Block Kit keeps words or further blocks, in the order in which it shows them.
 CONTENT = ("title", "label", "text", "description", "fields", "elements", "rows", "element",
@@ -45,7 +46,7 @@ def with_spans(marked: str) -> tuple[str, list[Object]]:
     """Returns a text of the Writer as people read it, and the places of its mentions in bytes."""
     first, *rest = MENTION.split(marked)
     text, spans = first.encode(errors="replace"), []
-    for user, name, behind in zip(rest[::3], rest[1::3], rest[2::3]):
+    for user, name, behind in zip(rest[::3], rest[1::3], rest[2::3], strict=True):
         shown = f"@{name}".encode(errors="replace")
         spans.append({"user": f"id:{user}", "offset": len(text), "length": len(shown)})
         text += shown + behind.encode(errors="replace")
@@ -58,8 +59,7 @@ def files_of(message: Object) -> list[Object]:
 
 
 class Writer:
-    def __init__(self, users: dict[str, str], channels: dict[str, str],
-                 left_out: collections.Counter[str]) -> None:
+    def __init__(self, users: dict[str, str], channels: dict[str, str], left_out: LeftOut) -> None:
         """`users` and `channels` have names by ids."""
         self.users = users
         self.channels = channels

@@ -1,0 +1,71 @@
+"""Finds the JSON files among files, folders and archives."""
+
+import contextlib
+import gzip
+import io
+import json
+import zipfile
+import zlib
+from collections.abc import Iterable, Iterator
+from pathlib import Path, PurePath
+from typing import IO, cast
+
+from ._fitting import LeftOut
+from ._json_walk import Entry, JsonWalk
+from ._shapes import ExportError
+
+# zipfile raises a RuntimeError for encrypted files and unknown methods of compression.
+READ_ERRORS = (OSError, EOFError, UnicodeError, RuntimeError, zipfile.BadZipFile, zlib.error)
+_SUFFIXES = (".json", ".jsonl", ".ndjson", ".gz", ".zip")
+_Objects = Iterator[tuple[str, Iterator[Entry]]]
+
+
+@contextlib.contextmanager
+def reading(name: object) -> Iterator[None]:
+    try:
+        yield
+    except READ_ERRORS as wrong:
+        raise ExportError(f"{name} cannot be read: {wrong}") from None
+
+
+def objects_in(paths: Iterable[Path], left_out: LeftOut) -> _Objects:
+    """Yields what `JsonWalk.objects` yields, for all files."""
+    for path in paths:
+        files = [path]
+        if path.is_dir():
+            names = (str(x.relative_to(path)) for x in path.rglob("*") if not x.is_dir())
+            files = [path / x for x in _exports_among(names, str(path), left_out)]
+        for file in files:
+            with reading(file), file.open("rb") as content:
+                yield from _objects(content, str(file), left_out)
+
+
+def _exports_among(names: Iterable[str], folder: str, left_out: LeftOut) -> list[str]:
+    shown = sorted(x for x in names if not PurePath(x).name.startswith("."))
+    exports = [x for x in shown if x.lower().endswith(_SUFFIXES)]
+    if not exports:
+        raise ExportError(f"{folder} has no JSON file; ask for the export as JSON, not as CSV")
+    left_out[f"files in {folder} that are not JSON"] += len(shown) - len(exports)
+    return exports
+
+
+def _objects(content: IO[bytes], name: str, left_out: LeftOut) -> _Objects:
+    start = cast(io.BufferedReader, content).peek(4)[:4]
+    if start.startswith(b"PK"):
+        with zipfile.ZipFile(content) as archive:
+            names = (x.filename for x in archive.infolist() if not x.is_dir())
+            for inner in _exports_among(names, name, left_out):
+                with reading(f"{name}/{inner}"), archive.open(inner) as file:
+                    yield from _objects(file, f"{name}/{inner}", left_out)
+    elif start.startswith(b"\x1f\x8b"):
+        with gzip.open(content) as unpacked:
+            yield from _objects(cast(IO[bytes], unpacked), name, left_out)
+    else:
+        with io.TextIOWrapper(content, json.detect_encoding(start)) as text:
+            for place, entries in JsonWalk(text, name).objects():
+                yield place, _named(entries, name)
+
+
+def _named(entries: Iterator[Entry], name: str) -> Iterator[Entry]:
+    with reading(name):
+        yield from entries
