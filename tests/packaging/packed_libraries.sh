@@ -30,6 +30,7 @@ url=http://$(echo "$line" | grep -o '127\.0\.0\.1:[0-9]*')
 /usr/bin/python3 -m venv venv
 venv/bin/pip install --quiet --disable-pip-version-check "$release"/parley_chat-*-py3-none-any.whl
 sends Python 1 venv/bin/python "$sdk/fresh/send.py"
+venv/bin/parley-convert --help >/dev/null
 
 npm install --prefix . --offline --no-audit --no-fund "$release"/parley-chat-*.tgz
 sends JavaScript 2 node --input-type=module --eval '

@@ -16,6 +16,7 @@ cuts=1000    # Of the libraries' connections.
 kills=20     # Of the leading node, while a webhook is told.
 schedules=200 # Of sealed conversations, on a model of the node.
 groups=20    # That the implementations of MLS share.
+exports=200  # Mutated ones, for each converter.
 seconds=60   # Of each fuzzer.
 
 campaign() { # HOW-MANY TEST ARGUMENTS...
@@ -96,6 +97,8 @@ sdks() {
   libraries=javascript,native,python,kotlin
   tools/sdk/python/install.sh
   tools/sdk/kotlin/install.sh
+  echo "campaign: $exports mutated exports for each converter, from seed $PARLEY_FIRST_SEED on"
+  PARLEY_SEEDS=$exports tools/sdk/python/test.sh tests/test_convert_input.py -k mutated
   echo "campaign: the tests of the library for Kotlin"
   tools/sdk/kotlin/test.sh
   echo "campaign: all scenarios for $libraries,cpp"
