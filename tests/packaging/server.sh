@@ -21,9 +21,11 @@ inside() { # COMMAND OPTIONS-OF-NSPAWN...
     setpriv --reuid nobody --regid nogroup --clear-groups timeout 900 sh -c "$command" </dev/null
 }
 
-echo '== Both packages work without a network, certificates or time zones'
-inside 'python3 server_test.py /mnt' \
-  --private-network --tmpfs /etc/ssl --tmpfs /usr/lib/ssl --tmpfs /usr/share/zoneinfo
+set -- --private-network --tmpfs /usr/share/zoneinfo
+# The pip of Debian 13 does not start without certificates.
+[ "$suite" != bookworm ] || set -- "$@" --tmpfs /etc/ssl --tmpfs /usr/lib/ssl
+echo '== Both packages work with nothing else'
+inside 'python3 server_test.py /mnt' "$@"
 
 # The quickstart downloads other packages, so it finds and trusts registries as this system does.
 authorities=/etc/ssl/certs/ca-certificates.crt
