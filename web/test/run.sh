@@ -4,6 +4,7 @@
 #   web/test/run.sh client/test/parts.test.ts [OPTIONS OF NODE]
 set -eu
 cd "$(dirname "$0")/.."
+PATH=$(realpath -m "${PARLEY_BIN:-../build/bin}"):$PATH # The fixtures find parleyd there.
 source=$1
 shift
 program=node_modules/.tests/${source%.ts}.mjs # From there it finds the packages.

@@ -2,8 +2,11 @@
 
 import { createHmac, randomBytes } from "node:crypto";
 import { rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 
 import type { Message } from "../client/src/index.js";
+import { startNode, type DevNode } from "../client/src/testing.js";
 import { Node } from "./node.js";
 
 const secret = randomBytes(32).toString("hex");
@@ -19,6 +22,15 @@ export function startJwtNode(...options: string[]): Promise<Node> {
   return node.start();
 }
 
+export const fixtureKeyFile = join(tmpdir(), `parley-jwt-${randomBytes(8).toString("hex")}.key`);
+
+/** The examples run on the fixture that apps use. */
+export function startJwtFixture(): Promise<DevNode> {
+  writeFileSync(fixtureKeyFile, secret, { mode: 0o600 });
+  process.once("exit", () => rmSync(fixtureKeyFile, { force: true }));
+  return startNode({ options: ["--user-rate", "0", "--jwt-algorithm", "HS256", "--jwt-key", fixtureKeyFile] });
+}
+
 export function jwtOf(sub: string): string {
   const claims = [{ alg: "HS256", typ: "JWT" }, { sub, exp: Math.floor(Date.now() / 1000) + 86_400 }]
     .map(part => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
@@ -29,12 +41,12 @@ export class User {
   readonly jwt: string;
   #token = "";
 
-  private constructor(readonly node: Node, readonly name: string) {
+  private constructor(readonly node: { url: string }, readonly name: string) {
     this.jwt = jwtOf(name);
   }
 
   /** With a password, for a node without JSON Web Tokens. */
-  static async create(node: Node, name = `user${++users}`, password?: string): Promise<User> {
+  static async create(node: { url: string }, name = `user${++users}`, password?: string): Promise<User> {
     const user = new User(node, name);
     if (password)
       await user.http("POST", "users", { name, password });

@@ -4,4 +4,5 @@ set -eu
 cd "$(dirname "$0")"
 root=$(realpath ../../..)
 export PARLEY_BIN="${PARLEY_BIN:-$root/build/bin}" PYTHONPATH="$PWD/src:$root/tools/bench"
+PATH=$PARLEY_BIN:$PATH # The fixtures find parleyd there.
 exec "$root/build/sdk/venv/bin/python" -m pytest --quiet "$@"

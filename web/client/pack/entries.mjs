@@ -37,6 +37,7 @@ export const entries = {
   },
   "./sealed": { source: "client/src/sealed.ts" },
   "./store": { source: "client/src/store.ts", node: "client/src/store_node.ts", types: "client/src/store_node.ts" },
+  "./testing": { source: "client/src/testing.ts", options: { platform: "node" } },
 };
 
 /** Returns the name of a module's files in dist/, without an extension. */

@@ -3,7 +3,9 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync,
+} from "node:fs";
 import { connect, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -11,7 +13,7 @@ import { pipeline } from "node:stream";
 import { it } from "node:test";
 import { createServer } from "node:tls";
 
-import { Node } from "../../test/node.js";
+import { Node, program } from "../../test/node.js";
 import { bundle } from "../../test/site.js";
 import { defer, suite } from "../../test/suite.js";
 import { User } from "../../test/users.js";
@@ -108,6 +110,16 @@ suite("the package", () => node.remove().then(() => rmSync(cwd, { recursive: tru
   });
 
   it("runs the README's first example, which misses nothing while it is down", () => runFirstExample(node, cwd));
+
+  it("runs the manual's test with the server of the package parley-server", () => {
+    const page = readFileSync("../docs/build/testing.md", "utf8"), server = join(cwd, "node_modules/parley-server");
+    writeFileSync(join(cwd, "parley-setup.toml"), /```toml\n([^]*?)```/.exec(page)![1]!);
+    writeFileSync(join(cwd, "test.mjs"), /```js\n([^]*?)```/.exec(page)![1]!);
+    mkdirSync(server);
+    writeFileSync(join(server, "package.json"), "{}");
+    symlinkSync(resolve(program(".")), join(server, "bin"));
+    assert.match(run("env", `PATH=${cwd}`, process.execPath, "test.mjs"), /pass 1/);
+  });
 
   it("gives all entries one ParleyError, in ESM and in CommonJS", () => {
     const check = `new backend.Backend("${node.url}").listRooms()

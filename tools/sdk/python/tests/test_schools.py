@@ -1,5 +1,6 @@
 """The example of docs/build/tenants.md does what the guide says."""
 
+import json
 import os
 import re
 import runpy
@@ -12,9 +13,9 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from nodes import Node
 
 from parley_chat import Backend, RefusedError
+from parley_chat.testing import DevNode, start_node
 
 EXAMPLE = Path(__file__).resolve().parents[1] / "examples/schools.py"
 GUIDE = EXAMPLE.parents[4] / "docs/build/tenants.md"
@@ -24,9 +25,11 @@ example = SimpleNamespace(**runpy.run_path(str(EXAMPLE)))
 class Schools:
     """The example has set them up, with the key that the guide makes."""
 
-    def __init__(self, node: Node, stack: ExitStack) -> None:
+    def __init__(self, node: DevNode, stack: ExitStack) -> None:
         command, = re.findall(r"\$ parleyctl (key add vendor .*)", GUIDE.read_text())
-        key = node.parleyctl(*command.split())["key"]
+        key = json.loads(subprocess.check_output(
+            ["parleyctl", "--node", node.admin_address, "--key-file", f"{node.data_dir}/admin.key",
+             "--timeout", "120", "--json", *command.split()]))["key"]
         for _ in range(2):  # A second run changes nothing.
             subprocess.run([sys.executable, EXAMPLE, node.url], check=True,
                            env={**os.environ, "PARLEY_KEY": key})
@@ -41,10 +44,8 @@ class Schools:
 
 
 @pytest.fixture(scope="module")
-def schools(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Schools]:
-    node = Node(tmp_path_factory.mktemp("schools"))
-    with ExitStack() as stack:
-        stack.callback(node.kill)
+def schools() -> Iterator[Schools]:
+    with start_node() as node, ExitStack() as stack:
         yield Schools(node, stack)
 
 

@@ -23,8 +23,9 @@ export class Client {
     defer(() => this.chat.close());
   }
 
-  static async online(node: Node, options?: Partial<Options>, user?: User): Promise<Client> {
-    const client = new Client(user ?? await User.create(node), await new Proxy(node.port).start(), options);
+  static async online(node: { url: string }, options?: Partial<Options>, user?: User): Promise<Client> {
+    const port = Number(new URL(node.url).port);
+    const client = new Client(user ?? await User.create(node), await new Proxy(port).start(), options);
     await client.is("online");
     return client;
   }

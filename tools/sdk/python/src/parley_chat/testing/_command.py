@@ -1,0 +1,52 @@
+"""Finds the server, and makes the command line of a test's node."""
+
+import importlib
+import os
+import re
+import socket
+from collections.abc import Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+
+class Command(NamedTuple):
+    words: list[str]
+    published: dict[str, str]
+    """The addresses of the ports that it publishes. They replace those that the node prints."""
+
+
+def _installed_server() -> str:
+    try:
+        return str(importlib.import_module("parley_server").program("parleyd"))
+    except ModuleNotFoundError:
+        return "parleyd"
+
+
+def _words_of(line: str) -> list[str]:
+    """Unlike shlex it keeps backslashes, as the fixtures of the other languages do."""
+    return [re.sub(r""""([^"]*)"|'([^']*)'""", r"\1\2", word)
+            for word in re.findall(r"""(?:"[^"]*"|'[^']*'|\S)+""", line)]
+
+
+def _two_free_ports() -> tuple[int, int]:
+    address = ("127.0.0.1", 0)
+    with socket.create_server(address) as first, socket.create_server(address) as second:
+        return first.getsockname()[1], second.getsockname()[1]
+
+
+def command_for(setup: Path | None, options: Sequence[str], command: Sequence[str]) -> Command:
+    if setup and not setup.exists():
+        raise FileNotFoundError(f"the setup file {setup} does not exist")
+    given = ([str(x) for x in command] or _words_of(os.environ.get("PARLEYD_COMMAND", ""))
+             or [_installed_server()])
+    port, operator_port = _two_free_ports()
+    values = {"{port}": port, "{operator_port}": operator_port,
+              "{setup_dir}": setup.parent if setup else Path.cwd()}
+    used = {name for name in values if any(name in word for word in given)}
+    words = [re.sub(r"\{\w+\}", lambda x: str(values.get(x[0], x[0])), word) for word in given]
+    words += ["--dev", "--fixture"]
+    if setup:
+        words += ["--setup", setup.name if "{setup_dir}" in used else str(setup)]
+    fields = {"{port}": "url", "{operator_port}": "operator_url"}
+    return Command([*words, *map(str, options)],
+                   {fields[x]: f"http://127.0.0.1:{values[x]}" for x in used & fields.keys()})
