@@ -8,15 +8,15 @@ import { it } from "node:test";
 
 import type { BrowserContextOptions, Page } from "playwright-core";
 
+import { startNode, type DevNode } from "../client/src/testing.js";
 import { openBrowser } from "../test/browser.js";
-import { Node } from "../test/node.js";
 import { bundle, serve } from "../test/site.js";
 import { defer, suite } from "../test/suite.js";
-import { keyFile, startJwtNode, User } from "../test/users.js";
+import { fixtureKeyFile, startJwtFixture, User } from "../test/users.js";
 import { becomes, timeout, until } from "../test/wait.js";
 
 const password = "correct horse";
-const [node, browser] = await Promise.all([new Node().start(), openBrowser()]);
+const [node, browser] = await Promise.all([startNode(), openBrowser()]);
 const [ada, bob] = [await User.create(node, "ada", password), await User.create(node, "bob", password)];
 
 const read = (path: string) => readFileSync(`examples/${path}`, "utf8");
@@ -36,9 +36,9 @@ async function write(page: Page, text: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-async function jwtNode(): Promise<Node> {
-  const started = await startJwtNode();
-  defer(() => started.remove());
+async function jwtNode(): Promise<DevNode> {
+  const started = await startJwtFixture();
+  defer(() => started.close());
   return started;
 }
 
@@ -48,7 +48,7 @@ const scripts = {
   vue: () => bundle("examples/vue/main.ts", "--alias:vue=vue/dist/vue.esm-browser.js"),
 };
 
-suite("examples", () => Promise.all([browser.close(), node.remove()]), () => {
+suite("examples", () => Promise.all([browser.close(), node.close()]), () => {
   for (const [name, script] of Object.entries(scripts))
     it(`${name} chats over one connection`, async () => {
       const here = (text: string) => text.replaceAll("http://127.0.0.1:7710", node.url);
@@ -66,7 +66,7 @@ suite("examples", () => Promise.all([browser.close(), node.remove()]), () => {
 
   it("own_users lets the app's users chat", async () => {
     const node = await jwtNode();
-    const app = spawn(process.execPath, ["examples/own_users/server.mjs", keyFile(node), node.url, "0"]);
+    const app = spawn(process.execPath, ["examples/own_users/server.mjs", fixtureKeyFile, node.url, "0"]);
     defer(() => app.kill());
     const url = String(await once(app.stdout, "data")).trim();
     assert.equal((await fetch(`${url.replace("localhost", "127.0.0.1")}/chat-token`)).status, 401);

@@ -1,7 +1,7 @@
 // `npm run gallery` in web/ runs this. docs/build/fitting.md has its pictures.
 
-import { start } from "./start.js";
+import { openGallery } from "./gallery.js";
 
-const { url, stop } = await start();
+const { url, stop } = await openGallery();
 process.once("SIGINT", () => void stop());
 console.log(`The gallery is at ${url}`);

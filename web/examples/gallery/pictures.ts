@@ -6,12 +6,12 @@ import { writeFileSync } from "node:fs";
 
 import { openBrowser } from "../../test/browser.js";
 import { scenes } from "./pages.js";
-import { start } from "./start.js";
+import { openGallery } from "./gallery.js";
 
 const { OUT = "../docs/build", SCHEMES = "light,dark" } = process.env;
 const [onDesktop, onPhone] = SCHEMES.split(",") as ("light" | "dark")[];
 const [desktopWidth, phoneWidth, height] = [960, 360, 620];
-const [gallery, browser] = await Promise.all([start(), openBrowser()]);
+const [gallery, browser] = await Promise.all([openGallery(), openBrowser()]);
 
 async function picture(scene: string, isPhone: boolean): Promise<string> {
   const page = await browser.newPage({

@@ -5,14 +5,14 @@ import { it } from "node:test";
 
 import { Client } from "../../../client/test/support/clients.js";
 import { defer, suite } from "../../../test/suite.js";
-import { startJwtNode, type User } from "../../../test/users.js";
+import { startJwtFixture, type User } from "../../../test/users.js";
 import { becomes, until } from "../../../test/wait.js";
 import { parleyctl } from "../../webhooks/test/support.js";
 import { mediaRoom, toWake, type Created } from "../backend.js";
 import { Calls } from "../calls.js";
 import { ringTime, signal, type Call } from "../signals.js";
 
-const node = await startJwtNode();
+const node = await startJwtFixture();
 
 class Phone {
   /** Milliseconds that its clock is ahead. */
@@ -54,7 +54,7 @@ class Phone {
 const pair = () => Promise.all([Phone.online(), Phone.online()]);
 const allShow = (phones: Phone[], ...states: Call["state"][]) => Promise.all(phones.map(x => x.shows(...states)));
 
-suite("calls", () => node.remove(), () => {
+suite("calls", () => node.close(), () => {
   it("a call rings, is accepted and ends, on both sides", async () => {
     const [ada, bob] = await pair();
     const call = await ada.ring(bob, true);

@@ -5,9 +5,9 @@ import { violations } from "../../../chat/test/embedding.js";
 import { openBrowser } from "../../../test/browser.js";
 import { suite } from "../../../test/suite.js";
 import { timeout } from "../../../test/wait.js";
-import { start } from "../start.js";
+import { openGallery } from "../gallery.js";
 
-const [gallery, browser] = await Promise.all([start(), openBrowser()]);
+const [gallery, browser] = await Promise.all([openGallery(), openBrowser()]);
 const page = await browser.newPage({ reducedMotion: "reduce" });
 const errors: string[] = [];
 page.on("pageerror", ({ message }) => errors.push(message)).setDefaultTimeout(timeout);

@@ -11,11 +11,12 @@ import type { Page } from "playwright-core";
 import { openBrowser } from "../../../test/browser.js";
 import { defer, suite } from "../../../test/suite.js";
 import { becomes, timeout, until } from "../../../test/wait.js";
-import { start } from "../start.js";
+import { parleyctl } from "../../webhooks/test/support.js";
+import { openShop } from "../shop.js";
 
 /** The test plays the model. */
 const calls: { given: unknown[]; words: PassThrough }[] = [];
-const [browser, shop] = await Promise.all([openBrowser(), start((...given) => {
+const [browser, shop] = await Promise.all([openBrowser(), openShop((...given) => {
   const words = new PassThrough({ objectMode: true });
   calls.push({ given, words });
   return words;
@@ -95,7 +96,7 @@ suite("the shop", () => Promise.all([browser.close(), shop.stop()]), () => {
     second.write(" begins");
 
     // The events come again, as after a crash of the worker.
-    await shop.node.parleyctl("webhook", "replay", `${shop.feed}`, "--since", "1h");
+    await parleyctl(shop.node, "webhook", "replay", `${shop.feed}`, "--since", "1h");
     (await asked("When?")).end("On Friday.");
     (await asked("Why so late?")).end("Because.");
     await write(ada, "Thanks.");
@@ -136,7 +137,8 @@ suite("the shop", () => Promise.all([browser.close(), shop.stop()]), () => {
 
   it("is what the guide quotes", () => {
     const plain = (text: string) => text.replace(/^ +/gm, "");
-    const quotes = [...readFileSync("../docs/build/apps.md", "utf8").matchAll(/```ts\n\/\/ (\S+)\n([^]*?)```/g)];
+    const guide = readFileSync("../docs/build/apps.md", "utf8");
+    const quotes = [...guide.matchAll(/```(?:ts\n\/\/|toml\n#) (\S+)\n([^]*?)```/g)];
     assert.ok(quotes.length > 0);
     for (const [, file, code] of quotes)
       assert.ok(plain(readFileSync(`examples/shop/${file}`, "utf8")).includes(plain(code!)), code);

@@ -8,7 +8,7 @@ import { it } from "node:test";
 
 import { takePort } from "../../../test/ports.js";
 import { defer, suite } from "../../../test/suite.js";
-import { startJwtNode, User } from "../../../test/users.js";
+import { startJwtFixture, User } from "../../../test/users.js";
 import { becomes, eventually } from "../../../test/wait.js";
 import { addWebhook, batch, newSecret, parleyctl, post, sign, startReceiver } from "./support.js";
 import type { Event, Signed } from "./support.js";
@@ -92,8 +92,8 @@ suite("webhook receivers", () => undefined, () => {
   }
 
   it("both print the events of a real node", async () => {
-    const node = await startJwtNode();
-    defer(() => node.remove());
+    const node = await startJwtFixture();
+    defer(() => node.close());
     const [ada, bob] = await Promise.all([User.create(node), User.create(node)]);
     const printed: string[][] = [];
     for (const { file, interpreter } of receivers) {

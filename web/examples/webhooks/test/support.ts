@@ -7,7 +7,8 @@ import { connect } from "node:net";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
 
-import { program, type Node } from "../../../test/node.js";
+import type { DevNode } from "../../../client/src/testing.js";
+import { program } from "../../../test/node.js";
 import { defer } from "../../../test/suite.js";
 import { until } from "../../../test/wait.js";
 
@@ -63,11 +64,11 @@ export async function startReceiver([command, ...options]: string[], port: numbe
   return lines;
 }
 
-export async function parleyctl<T>({ admin, dataDir }: Node, ...command: string[]): Promise<T> {
+export async function parleyctl<T>({ adminAddress, dataDir }: DevNode, ...command: string[]): Promise<T> {
   const { stdout } = await promisify(execFile)(program("parleyctl"),
-    ["--node", admin, "--key-file", `${dataDir}/admin.key`, "--timeout", "120", "--json", ...command]);
+    ["--node", adminAddress, "--key-file", `${dataDir}/admin.key`, "--timeout", "120", "--json", ...command]);
   return JSON.parse(stdout || "{}") as T;
 }
 
-export const addWebhook = (node: Node, port: number, ...options: string[]): Promise<{ id: number; secret: string }> =>
-  parleyctl(node, "webhook", "add", `http://127.0.0.1:${port}/`, ...options);
+export const addWebhook = (node: DevNode, port: number, ...options: string[]) =>
+  parleyctl<{ id: number; secret: string }>(node, "webhook", "add", `http://127.0.0.1:${port}/`, ...options);

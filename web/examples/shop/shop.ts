@@ -1,11 +1,13 @@
-// Starts all parts on this machine, with new data: an identity provider, a node, the shop and its assistant.
+// Joins the parts of the shop: a private node, an identity provider, the backend and the assistant.
 
+import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { promisify } from "node:util";
 
-import { Node } from "../../test/node.js";
+import { startNode } from "../../client/src/testing.js";
 import { audience, Provider } from "../../test/provider.js";
 import { bundle } from "../../test/site.js";
 import { assist, type Model } from "./assistant.js";
@@ -15,21 +17,19 @@ import { SignIn } from "./sign_in.js";
 
 const workers = 4;
 
-export async function start(model: Model) {
+export async function openShop(model: Model) {
   const server = createServer();
   await once(server.listen(0, "127.0.0.1"), "listening");
   const url = `http://localhost:${(server.address() as AddressInfo).port}`;
   const callback = `${url}/callback`;
   const provider = await new Provider(callback).start();
 
-  const node = await new Node(["--confine", "--web-origin", url]).start();
-  const shop = new Parley(node.url, await node.addKey("shop", "users", "act", "rooms", "send"));
-  const assistant = new Parley(node.url, await node.addKey("assistant", "read", "send"));
-  const added = await node.parleyctl("--json", "webhook", "add", "--pull", "--events", "message.created",
-    "--tag", "assistant", "--with", "people,room", "--own-key", "assistant/test");
-  const { id: feed } = JSON.parse(added) as { id: number };
-  await node.parleyctl("import", "examples/shop/history.jsonl",
-    "--connect", `127.0.0.1:${node.port}`, "--service-token", `${node.dataDir}/service.token`);
+  const node = await startNode({ setup: "examples/shop/parley-setup.toml", options: ["--confine"] });
+  const shop = new Parley(node.url, node.keys["shop/backend"]!);
+  const assistant = new Parley(node.url, node.keys["assistant/worker"]!);
+  const feed = node.feeds.assistant!.id;
+  await promisify(execFile)("parleyctl", ["import", "examples/shop/history.jsonl", "--connect", new URL(node.url).host],
+    { env: { ...process.env, PARLEY_API_KEY: node.apiKey } });
 
   const page = { html: readFileSync("examples/shop/index.html", "utf8"), script: bundle("examples/shop/page.ts") };
   const signIn = new SignIn({ provider: provider.url, id: audience, secret: "secret", callback });
@@ -42,7 +42,7 @@ export async function start(model: Model) {
     running.abort();
     server.close().closeAllConnections();
     provider.close();
-    await node.remove();
+    await node.close();
   }
 
   return { url, node, feed, stop };

@@ -1,4 +1,4 @@
-// Starts a node with sample data, the assistant, and the gallery's server. All listen on this machine only.
+// Joins the parts of the gallery: a private node with sample data, the assistant, and the server of the pages.
 
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -7,7 +7,7 @@ import { setTimeout as pause } from "node:timers/promises";
 
 import { grow } from "../../client/src/growing.js";
 import { connect, type Credentials } from "../../client/src/node.js";
-import { Node } from "../../test/node.js";
+import { startNode } from "../../client/src/testing.js";
 import { Parley } from "../shop/parley.js";
 import { pages } from "./pages.js";
 import { addSample } from "./sample.js";
@@ -18,9 +18,9 @@ async function* answer(): AsyncIterable<string> {
     yield await pause(70, word);
 }
 
-export async function start() {
-  const node = await new Node().start();
-  const app = new Parley(node.url, await node.addKey("gallery", "users", "act", "rooms", "send"));
+export async function openGallery() {
+  const node = await startNode({ setup: "examples/gallery/parley-setup.toml" });
+  const app = new Parley(node.url, node.keys["gallery/backend"]!);
   const files = pages(node.url, await addSample(app));
   const tokenOf = (user: string, device?: string | null) =>
     app.call<Credentials>("POST", `users/@${user}/tokens`, { device });
@@ -46,7 +46,7 @@ export async function start() {
   async function stop(): Promise<void> {
     server.close().closeAllConnections();
     await assistant.close();
-    await node.remove();
+    await node.close();
   }
 
   return { url: `http://localhost:${(server.address() as AddressInfo).port}`, stop };
