@@ -82,8 +82,7 @@ suite("the fixture", () => Promise.all([parley.close(), other.close(), rm(folder
     const at = new Date(+await north.advance(0) + 3_600_000).toISOString();
     await north.backend.scheduleMessage(await north.addRoom("order-17", ["bob"]), { at, text: "Shipped" });
     assert.deepEqual(await north.pushes(), []);
-    await north.advance(3601);
-    await north.advance(3);
+    await north.advance(3610);
     assert.equal((await north.pushes({ user: "bob" })).length, 1);
     assert.match((await north.waitForPush({ user: "bob", room: "order-17" })).text, /Shipped/);
     assert.deepEqual(await parley.pushes({ user: "bob" }), []);

@@ -27,6 +27,7 @@ export interface Push {
   title: string;
   text: string;
   silent: boolean;
+  sound: string;
 }
 
 interface Page<Item> {

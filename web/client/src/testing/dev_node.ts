@@ -175,7 +175,8 @@ export class DevNode {
       throw new Error(`the setup file has no webhook ${webhook}`);
     const matches = await this.#matcher(filter);
     return new Map(requests.filter(x => !webhook || x.webhook === this.webhooks[webhook]!.id)
-      .flatMap(x => (JSON.parse(x.body) as { data: EventOf<T>[] }).data)
+      .map(x => JSON.parse(x.body) as { type: string; data: EventOf<T>[] })
+      .flatMap(x => x.type === "batch" ? x.data : []) // The others are questions to the before-send hook.
       .filter(x => (!type || x.type === type) && matches(x.data))
       .map(x => [`${webhook} ${x.id}`, x]));
   }

@@ -38,6 +38,7 @@ class Push(Model):
     title: str
     text: str
     silent: bool
+    sound: str
 
 
 _Item = TypeVar("_Item", bound=Model)

@@ -2,6 +2,7 @@
 
 import copy
 import itertools
+import json
 from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from pathlib import Path
@@ -139,6 +140,7 @@ class DevNode:
         matches = self._matcher(user, room)
         return {f"{webhook} {event.id}": event
                 for x in requests if not webhook or x.webhook == self.webhooks[webhook].id
+                if json.loads(x.body)["type"] == "batch"  # The before-send hook gets others.
                 for event in WebhookBatch.model_validate_json(x.body).data
                 if type in (None, event.type) and matches(getattr(event, "data", None))}
 

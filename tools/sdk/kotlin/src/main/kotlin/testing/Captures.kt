@@ -35,6 +35,7 @@ data class Push(
     val title: String,
     val text: String,
     val silent: Boolean,
+    val sound: String,
 )
 
 @Serializable

@@ -6,7 +6,6 @@ import kotlinx.serialization.json.JsonObject
 import kotlinx.serialization.json.JsonPrimitive
 import kotlinx.serialization.json.decodeFromJsonElement
 import kotlinx.serialization.json.encodeToJsonElement
-import kotlinx.serialization.json.jsonArray
 import kotlinx.serialization.json.jsonObject
 import parley.chat.Backend
 import parley.chat.model.IssueTokenBody
@@ -180,7 +179,8 @@ class DevNode private constructor(private val shared: Shared, private val tenant
         val id = webhook?.let { requireNotNull(webhooks[it]) { "the setup file has no webhook $it" }.id }
         val matches = matcher(user, room)
         return requests.filter { id == null || it.webhook == id }
-            .flatMap { parleyJson.parseToJsonElement(it.body).jsonObject.getValue("data").jsonArray }
+            .map { parleyJson.parseToJsonElement(it.body).jsonObject["data"] }
+            .filterIsInstance<JsonArray>().flatten() // The others are questions to the before-send hook.
             .filter { matches(it.jsonObject.getValue("data").jsonObject) }
             .map { parleyJson.decodeFromJsonElement<WebhookEvent>(it) }
             .filter { type == null || it.type == type }
