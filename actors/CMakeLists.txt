@@ -13,11 +13,15 @@ parley_unit(parley_room room core/room/*.cpp core/room/members/*.cpp core/room/t
 parley_unit(parley_room requests core/room/requests/*.cpp core/room/moderation/*.cpp)
 parley_unit(parley_room additions core/room/additions/*.cpp)
 
+parley_library(parley_settings core/settings/*.cpp)
+target_link_libraries(parley_settings PUBLIC parley_schema)
+
 parley_library(parley_inbox)
 parley_unit(parley_inbox inbox core/inbox/*.cpp core/inbox/delivery/*.cpp core/inbox/logins/*.cpp
   core/inbox/tenants/*.cpp)
 parley_unit(parley_inbox people core/inbox/queries/*.cpp core/inbox/erasing/*.cpp core/inbox/nobody/*.cpp
-  core/inbox/people/*.cpp core/inbox/push/*.cpp core/settings/*.cpp)
+  core/inbox/people/*.cpp core/inbox/push/*.cpp)
+target_link_libraries(parley_inbox PUBLIC parley_settings)
 
 parley_library(parley_session core/session/*.cpp EXCEPT "jwt|key_ring")
 parley_library(parley_shard core/shard/*.cpp core/cluster/*.cpp EXCEPT "cluster/replica")

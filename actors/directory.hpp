@@ -28,6 +28,7 @@
 #include "schema/id_text.hpp"
 #include "schema/limits/connections.hpp"
 #include "schema/limits/safety.hpp"
+#include "schema/text/utc.hpp"
 
 #include <algorithm>
 #include <array>
@@ -218,6 +219,9 @@ struct directory : core::session_commons {
   notifier_actor notifier;
   parley::push_meters push_meters;
 
+  /// Takes push notifications in the place of their providers, on a node for development.
+  std::function<void(const push_job&)> capture_push;
+
   /// Fetches link previews. Null: the node makes none.
   std::shared_ptr<preview_client> previews;
   parley::preview_meters preview_meters{};
@@ -337,19 +341,19 @@ inline room_rules rules_of_rooms(const directory& x) {
           .previews = x.previews != nullptr};
 }
 
-/// The time for a step. Virtual under the test coordinator.
+/// Returns the time for a step. The steady time is virtual under the test coordinator.
 template <class Self>
-moment now_of(Self* self) {
+moment now_of(Self* self, time_us skipped = skipped_time) {
   using namespace std::chrono;
-  return {duration_cast<microseconds>(system_clock::now().time_since_epoch()).count(),
+  return {real_clock() + skipped,
           duration_cast<microseconds>(self->clock().now().time_since_epoch())};
 }
 
 /// And what is to be believed of it, where something may end.
 template <class Self>
-moment now_of(Self* self, directory& dir) {
-  auto now = now_of(self);
-  now.leap = dir.clock.leap(now.wall, now.steady);
+moment now_of(Self* self, directory& dir, time_us skipped = skipped_time) {
+  auto now = now_of(self, skipped);
+  now.leap = dir.clock.leap(now.wall - skipped, now.steady);
   return now;
 }
 

@@ -1,10 +1,10 @@
 # The composition root: one node, and the program that runs it.
 parley_library(parley_node)
-parley_unit(parley_node node *.cpp backup/*.cpp http/*.cpp log/*.cpp EXCEPT "/(allocator|main|tls_errors)\\.cpp")
+parley_unit(parley_node node *.cpp backup/*.cpp dev/*.cpp http/*.cpp log/*.cpp EXCEPT "/(allocator|main|tls_errors)\\.cpp")
 parley_unit(parley_node options options/*.cpp)
 target_link_libraries(parley_node
   PUBLIC parley_actors prometheus-cpp::core
-  PRIVATE parley_jwt parley_pages parley_persistence parley_cli)
+  PRIVATE parley_jwt parley_pages parley_persistence parley_cli CURL::libcurl)
 
 # Rows and frames are made by one thread and freed by another: an allocator that
 # is made for that. Sanitizers bring their own.

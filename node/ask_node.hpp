@@ -24,4 +24,11 @@ inline frame ask_node(const admin_endpoint_ptr& endpoint, const admin::request_b
   return result;
 }
 
+/// Gives a command as the node's own operator. Returns no facts if it is refused.
+inline facts command_node(const admin_endpoint_ptr& endpoint, const admin::give_command& what) {
+  auto bytes = ask_node(endpoint, what, {"parleyd", admin::key_kind::full});
+  auto body = admin::decode_reply(bytes).value_or(admin::reply{}).body;
+  return std::holds_alternative<facts>(body) ? std::get<facts>(std::move(body)) : facts{};
+}
+
 } // namespace parley

@@ -16,6 +16,7 @@
 #include "actors/webhooks/http_client.hpp"
 #include "actors/webhooks/screener.hpp"
 #include "node/backup/cluster_backups.hpp"
+#include "node/dev/captures.hpp"
 #include "node/fence_watch.hpp"
 #include "node/first_start.hpp"
 #include "node/log/audit_log.hpp"
@@ -85,8 +86,11 @@ std::string advertised_web(const node_options& options, const std::string& addre
 }
 
 core::web_rules rules_at(const std::string& host, uint16_t port, const node_options& options) {
-  core::web_rules result{
-    host + ":" + std::to_string(port), is_loopback(host), false, options.web_origins, {}};
+  core::web_rules result{host + ":" + std::to_string(port),
+                         is_loopback(host) || options.dev.is_on,
+                         false,
+                         options.web_origins,
+                         {}};
   for (auto& x : options.trusted_proxies)
     result.proxies.push_back(*core::network::parse(x));
   return result;
@@ -105,9 +109,10 @@ void start_previews(directory& dir, const node_options& options) {
     mail.items.push_back({to, std::move(what)});
     caf::anon_send(dir.shard(shard_of(to)), std::move(mail));
   };
-  dir.previews = std::make_shared<preview_client>(rules_allowing(options.preview_networks),
-                                                  options.preview_authorities.string(),
-                                                  dir.preview_meters, mail_to_room);
+  auto rules = rules_allowing(options.preview_networks);
+  rules.public_links = !options.dev.is_on;
+  dir.previews = std::make_shared<preview_client>(
+    std::move(rules), options.preview_authorities.string(), dir.preview_meters, mail_to_room);
 }
 
 } // namespace
@@ -193,7 +198,7 @@ status node::open(node_options options) {
   make_admin_endpoint(options);
   if (auto opened = open_admin_endpoint(options); !opened.ok())
     return opened;
-  if (options.connections > dir_->connections_max)
+  if (options.connections > dir_->connections_max && !options.dev.is_on)
     log::warn("event=few-files may-open={} connections={}", machine_.files, dir_->connections_max);
   return open_http_endpoint(options);
 }
@@ -294,6 +299,8 @@ status node::renew_certificates() {
 }
 
 void node::spawn_all(const node_options& options) {
+  if (options.dev.is_on)
+    captures_ = std::make_shared<captures>();
   if (options.link_previews)
     start_previews(*dir_, options);
   spawn_engine(options);
@@ -336,6 +343,8 @@ void node::spawn_engine(const node_options& options) {
 void node::spawn_webhooks(const node_options& options) {
   http_client::options how{.authorities = options.webhook_authorities.string()};
   how.rules = rules_allowing(options.webhook_networks);
+  if (captures_)
+    how.intercept = [to = captures_](auto& x, auto& send) { return to->take(x, send); };
   dir_->http = std::make_shared<http_client>(std::move(how));
   dir_->screener = engine_->system().spawn(screener, dir_);
   dir_->dispatcher = engine_->system().spawn<caf::detached>(dispatcher, dir_);
@@ -344,6 +353,8 @@ void node::spawn_webhooks(const node_options& options) {
 void node::spawn_notifier(const node_options& options) {
   push_client::options how{.authorities = options.push_authorities.string()};
   how.rules = rules_allowing(options.push_networks);
+  if (captures_)
+    dir_->capture_push = [to = captures_](const push_job& x) { to->take(x); };
   dir_->notifier = engine_->system().spawn<caf::detached>(notifier, dir_, std::move(how));
 }
 
@@ -370,7 +381,7 @@ void node::look_after() {
   if (steady < expire_audit_at_)
     return;
   expire_audit_at_ = steady + limits::audit_expire_every;
-  auto wall = wall_clock();
+  auto wall = real_clock();
   auto trusted = system_clock::time_point{microseconds{wall - dir_->clock.leap(wall, steady)}};
   expire_audit_logs(trusted - audit_for_);
 }
@@ -410,8 +421,12 @@ void node::drain() {
 void node::stop() {
   if (!engine_ || !disk_)
     return;
-  http_.reset();
   stopping_.request_stop();
+  if (captures_) {
+    captures_->webhooks.close();
+    captures_->pushes.close();
+  }
+  http_.reset();
   fence_watch_.reset();
   if (backups_)
     std::exchange(backups_, nullptr)->stop();

@@ -25,6 +25,7 @@
 
 namespace parley {
 
+struct captures;
 class cluster_backups;
 class disk_cipher;
 class fence_watch;
@@ -66,6 +67,10 @@ public:
   /// The port for monitoring; 0 if there is none.
   uint16_t http_port() const noexcept {
     return http_ ? http_->port() : 0;
+  }
+
+  const admin_endpoint_ptr& endpoint() const noexcept {
+    return endpoint_;
   }
 
   size_t connections() const noexcept {
@@ -144,7 +149,7 @@ private:
   std::shared_ptr<const disk_cipher> cipher_; ///< Of both; none: they are plain.
   std::shared_ptr<file_bucket> bucket_;       ///< Null without --files.
   std::string backup_key_;
-  std::stop_source stopping_; ///< Ends the requests to the bucket.
+  std::stop_source stopping_; ///< Ends the requests to the bucket, and a move of the clock.
   std::optional<runtime> engine_;
   directory_ptr dir_ = std::make_shared<directory>();
   cluster_secrets secrets_;
@@ -158,6 +163,7 @@ private:
   std::atomic<time_us> certificate_ends_{0}; ///< That for clients.
   std::filesystem::path data_dir_;
   admin_endpoint_ptr endpoint_ = std::make_shared<admin_endpoint>();
+  std::shared_ptr<captures> captures_; ///< Null without --dev.
   std::shared_ptr<cluster_backups> backups_;
   std::unique_ptr<fence_watch> fence_watch_;
   admin_listener_actor admin_listener_;

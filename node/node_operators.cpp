@@ -3,6 +3,7 @@
 #include "actors/log.hpp"
 #include "actors/storage/archiver.hpp"
 #include "node/backup/cluster_backups.hpp"
+#include "node/dev/dev_routes.hpp"
 #include "node/http/operator_calls.hpp"
 #include "node/listening_socket.hpp"
 #include "node/log/audit_log.hpp"
@@ -117,7 +118,12 @@ status node::open_admin_endpoint(const node_options& options) {
   admin_port_ = bound ? *bound : options.admin_port;
   admin_listener_ =
     engine_->system().middleman().spawn_broker(admin_listener, endpoint_, sockets.front());
-  operators_.emplace(endpoint_);
+  operator_calls::handler dev_routes;
+  if (captures_)
+    dev_routes =
+      [this, clock = std::make_shared<movable_clock>(endpoint_, *disk_, stopping_.get_token())](
+        const operator_call& x) { return answer_dev_call(x, *captures_, *clock); };
+  operators_.emplace(endpoint_, std::move(dev_routes));
   return {};
 }
 
@@ -157,7 +163,7 @@ status node::open_http_endpoint(const node_options& options) {
   if (!options.http)
     return {};
   auto endpoint = std::make_unique<http_endpoint>();
-  auto order = [this, is_safe = is_loopback(options.http_host)
+  auto order = [this, is_safe = options.dev.is_on || is_loopback(options.http_host)
                                 || admin_tls_.enabled()](const operator_calls::call& x) {
     if (!is_safe)
       return core::http_answer::problem(

@@ -1,6 +1,8 @@
 #include "node/program.hpp"
 
 #include "actors/log.hpp"
+#include "node/dev/dev_start.hpp"
+#include "node/dev/scratch_directory.hpp"
 #include "node/log/log.hpp"
 #include "node/node.hpp"
 #include "node/service_manager.hpp"
@@ -76,9 +78,25 @@ void reopen_files(parley::node& node, const node_options& options) {
     log::error("event=certificate-not-renewed text={}", done.text);
 }
 
-/// Until a signal asks the node to stop.
+void print_addresses(const parley::node& node, const node_options& options) {
+  std::printf("parleyd listens for clients on %s:%u%s, data in %s\n", options.host.c_str(),
+              node.port(), options.tls.enabled() ? " with TLS" : "", options.data_dir.c_str());
+  if (node.web_port() != 0)
+    std::printf("parleyd listens for a proxy on http://%s:%u\n", options.web_host.c_str(),
+                node.web_port());
+  if (options.admin)
+    std::printf("parleyd listens for parleyctl on %s:%u, key in %s\n", options.admin_host.c_str(),
+                node.admin_port(), (options.data_dir / "admin.key").c_str());
+  if (node.http_port() != 0)
+    std::printf("parleyd answers monitoring on %s://%s:%u/metrics\n",
+                options.admin_tls.enabled() ? "https" : "http", options.http_host.c_str(),
+                node.http_port());
+  std::fflush(stdout);
+}
+
+/// Until a signal asks the node to stop. A node for development also ends with its terminal.
 void serve(parley::node& node, const node_options& options, const sigset_t& signals) {
-  for (auto signal = 0; signal == 0 || signal == SIGHUP;) {
+  for (auto signal = 0; signal == 0 || (signal == SIGHUP && !options.dev.is_on);) {
     signal = wait_for_signal(signals, 1);
     if (signal == SIGHUP)
       reopen_files(node, options);
@@ -112,24 +130,20 @@ int run_parleyd(int argc, char** argv) {
   sigaddset(&signals, SIGHUP);
   pthread_sigmask(SIG_BLOCK, &signals, nullptr);
   std::signal(SIGPIPE, SIG_IGN);
+  if (options.dev.is_on) {
+    if (auto made = make_scratch_directory(options.data_dir); !made.ok())
+      give_up(made);
+    options.data_dir /= "data";
+  }
   if (auto opened = open_log(options); !opened.ok())
     give_up(opened);
   std::unique_ptr<parley::node> node;
   if (auto started = parley::node::start(options, node); !started.ok())
     give_up(started);
-  std::printf("parleyd listens for clients on %s:%u%s, data in %s\n", options.host.c_str(),
-              node->port(), options.tls.enabled() ? " with TLS" : "", options.data_dir.c_str());
-  if (node->web_port() != 0)
-    std::printf("parleyd listens for a proxy on http://%s:%u\n", options.web_host.c_str(),
-                node->web_port());
-  if (options.admin)
-    std::printf("parleyd listens for parleyctl on %s:%u, key in %s\n", options.admin_host.c_str(),
-                node->admin_port(), (options.data_dir / "admin.key").c_str());
-  if (node->http_port() != 0)
-    std::printf("parleyd answers monitoring on %s://%s:%u/metrics\n",
-                options.admin_tls.enabled() ? "https" : "http", options.http_host.c_str(),
-                node->http_port());
-  std::fflush(stdout);
+  if (!options.dev.is_on)
+    print_addresses(*node, options);
+  else if (auto prepared = prepare_for_developer(*node, options); !prepared.ok())
+    give_up(prepared);
   log::info("event=started port={} data-dir={}", node->port(), options.data_dir.string());
   // DO NOT CHANGE: an upgrade of the package restarts only a node that is "on its own".
   notify_service_manager(options.clustered() ? "READY=1\nSTATUS=in a cluster"
@@ -138,7 +152,7 @@ int run_parleyd(int argc, char** argv) {
   log::info("event=stopping connections={}", node->connections());
   finish_log(); // The next signal lets nobody finish.
   end_at_next_signal(signals, options.log_format == "json");
-  auto drained = drain_in_time(*node);
+  auto drained = options.dev.is_on || drain_in_time(*node);
   node->stop();
   log::info("event=stopped drained={}", drained);
   // Not by way of ~actor_system: CAF 0.17.6 waits there for every detached

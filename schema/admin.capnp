@@ -257,6 +257,10 @@ struct Command {
     resolveName @41 :Text $as("resolve_name") $member("text");
     # To the nobody of shard 0: the `name` for id:ID, or the id for key:KEY. Without a text, to a
     # user: the account's name.
+    showSetup @42 :Void $as("show_setup");
+    # To every shard.
+    explainDelivery @43 :ExplainDelivery $as("explain_delivery");
+    # To a user.
   }
   about @36 :Subject $byHand;
   # Of countErasures.
@@ -267,6 +271,11 @@ struct Command {
     # Leaves out orders to erase that are about others. Nodes of 0.2.0 count all.
     conversation @0 :Client.Id;
     user @1 :Client.Id;
+  }
+
+  struct ExplainDelivery {
+    conversation @0 :Client.Id;
+    seq @1 :UInt64;
   }
 
   struct EraseUnlisted {
@@ -312,7 +321,7 @@ struct Command {
     values @1 :import "webhook.capnp".Webhook;
     sets @2 :UInt16;
     # Which of them a change sets, a bit for each: url, events, rooms, users, kinds, content, ownKey, off, failsOpen,
-    # timeoutMs.
+    # timeoutMs, tags, with, tenant, name, secret.
 
     enum Verb {
       add @0;
@@ -381,6 +390,8 @@ struct Command {
     name @0 :Text;
     scopes @1 :UInt16 $member("allows");
     tenant @2 :Text $sparse;
+    token @3 :Data $sparse;
+    keepsToken @4 :Bool;
   }
 }
 

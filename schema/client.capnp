@@ -649,6 +649,15 @@ enum PushProvider {
   web @2;
 }
 
+enum DeliveryState {
+  # Whether a message has passed a step. A pending step may still come, and of an unknown one the
+  # node has no record.
+  no @0;
+  yes @1;
+  pending @2;
+  unknown @3;
+}
+
 struct QuietHours {
   # The time of each day in which notifications make no sound. An object without fields means that
   # the user has no quiet hours.
@@ -1119,6 +1128,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Marks all conversations and threads of the user as read.
     queryRooms @119 :QueryRooms $answer("activeRooms");
     # Lists rooms by tags, type and member, the most recently active first.
+    delivery @120 :DeliveryRequest $answer("delivery");
+    # Tells how far a message has come on its way to a user, and which rule holds it back.
   }
 
   struct TenantRequest {
@@ -1314,6 +1325,13 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     page @3 :Data $sparse $optional;
     # The `next` of the page before.
     limit @4 :UInt32;
+  }
+
+  struct DeliveryRequest {
+    conversation @0 :Id;
+    seq @1 :UInt64 $required;
+    name @2 :Text $required $form("name");
+    # The name of the user.
   }
 
   struct SetPush {
@@ -2478,6 +2496,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     foundAll @74 :FoundAll;
     unreadThreads @75 :UnreadThreadsPage;
     activeRooms @76 :ActiveRooms;
+    delivery @77 :Delivery;
   }
 
   struct Tenant $json("Tenant") {
@@ -2696,6 +2715,27 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     rooms @0 :List(RoomsPage.Room);
     next @1 :Data $sparse $optional;
     # The `page` of the next request. A page that has it may be short or empty.
+  }
+
+  struct Delivery $json("Delivery") {
+    # The way of one message to one user.
+    stored @0 :DeliveryStep;
+    # Whether the conversation has the message.
+    delivered @1 :DeliveryStep;
+    # Whether a device of the user has acknowledged it.
+    read @2 :DeliveryStep;
+    # Whether the user has read it, whatever receipts the user shows to others.
+    pushed @3 :DeliveryStep;
+    # Whether a provider has accepted a push notification for it.
+  }
+
+  struct DeliveryStep $json("DeliveryStep") {
+    # One step on the way of a message.
+    state @0 :DeliveryState;
+    rule @1 :Text $sparse $optional;
+    # The name of the rule that applies, such as muted. Later releases may add names.
+    reason @2 :Text $sparse $optional;
+    # That rule in an English sentence.
   }
 
   struct Keys $json("KeysPage") {

@@ -58,7 +58,9 @@ struct add_key {
   std::string user; ///< The service; it is made if there is none.
   std::string name;
   scopes allows = scope::none;
-  std::string tenant{}; ///< A new service belongs to it, and so do all of its keys.
+  std::string tenant{};     ///< A new service belongs to it, and so do all of its keys.
+  std::string token{};      ///< Without one, the node makes it.
+  bool keeps_token = false; ///< Only the scopes of an existing key change.
 };
 
 struct remove_key {
@@ -150,7 +152,7 @@ struct change_webhook {
   // What a change sets. DO NOT CHANGE: other nodes see them.
   static constexpr uint16_t url = 1, events = 2, rooms = 4, users = 8, kinds = 16, content = 32,
                             own_key = 64, off = 128, fails_open = 256, timeout = 512, tags = 1024,
-                            with = 2048, tenant = 4096;
+                            with = 2048, tenant = 4096, name = 8192, secret = 16384;
 
   verb what = verb::add;
   webhook values{};
@@ -245,12 +247,24 @@ struct resolve_name {
   std::string text;
 };
 
-using command_body = one_of<std::variant<
-  inspect_state, inspect_message, passivate, lock_account, reset_password, disconnect_devices,
-  dissolve, add_key, remove_key, close_for_good, erase_messages, erase_user, erase_file,
-  count_erasures, list_cases, show_case, decide_case, keep_case, suspend_account, read_case_file,
-  change_webhook, copy_webhooks, show_webhooks, ask_dispatcher, dead_letters, check_key,
-  erase_unlisted, change_push, show_push, test_push, change_operations, resolve_name>>;
+/// To every shard: the fact `settings`, which has the encoded row of webhooks in base64. Secrets
+/// and keys are replaced by their hash_token(), and the operators' own settings are left out.
+struct show_setup {};
+
+/// To a user: the answer to a wire::ask_delivery.
+struct explain_delivery {
+  conversation_id conversation{};
+  seq_t seq = 0;
+};
+
+using command_body =
+  one_of<std::variant<inspect_state, inspect_message, passivate, lock_account, reset_password,
+                      disconnect_devices, dissolve, add_key, remove_key, close_for_good,
+                      erase_messages, erase_user, erase_file, count_erasures, list_cases, show_case,
+                      decide_case, keep_case, suspend_account, read_case_file, change_webhook,
+                      copy_webhooks, show_webhooks, ask_dispatcher, dead_letters, check_key,
+                      erase_unlisted, change_push, show_push, test_push, change_operations,
+                      resolve_name, show_setup, explain_delivery>>;
 extern template struct one_of<command_body::variant>;
 
 struct command {
@@ -269,7 +283,7 @@ inline bool is_of_webhooks(const command_body& x) noexcept {
 
 /// Returns true for a command about the other settings in the row of webhooks.
 inline bool is_of_settings(const command_body& x) noexcept {
-  return is_any<change_push, show_push, change_operations>(x);
+  return is_any<change_push, show_push, change_operations, show_setup>(x);
 }
 
 /// The one that a command names, if any.

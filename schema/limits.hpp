@@ -10,6 +10,7 @@
 #include "schema/limits/cluster.hpp"
 #include "schema/limits/connections.hpp"
 #include "schema/limits/delivery.hpp"
+#include "schema/limits/development.hpp"
 #include "schema/limits/disk.hpp"
 #include "schema/limits/engine.hpp"
 #include "schema/limits/files.hpp"

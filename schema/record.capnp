@@ -844,6 +844,10 @@ struct Alerted {
   lacking @9 :List(Lack) $sparse;
   uncounted @10 :Bool;
   # The user got a first token at `changed`. What is older only counts for the badge.
+  accepted @11 :UInt64;
+  # The seq of the last message whose notification a provider has accepted.
+  failure @12 :Text $sparse;
+  # Why the last attempt for the message that is shown has failed.
 
   enum Kind {
     withdrawal @0;

@@ -101,6 +101,9 @@ inline constexpr uint16_t format_with_changes = 12;
 /// Nodes that cannot read this one lack the feature `additions`.
 inline constexpr uint16_t format_with_additions = 12;
 
+/// Webhooks have names, and operators choose the secrets of webhooks and API keys.
+inline constexpr uint16_t format_with_setup = 12;
+
 enum class role : uint16_t { person, service };
 
 /// How long a device is remembered.

@@ -158,6 +158,8 @@ struct Webhook $rule("settle_filters") {
   # What events have besides: people, room.
   tenant @21 :Text $sparse;
   # A filter: only what belongs to this tenant.
+  name @22 :Text $sparse;
+  # Its name in a setup file.
 }
 
 struct Places $byHand {

@@ -58,6 +58,7 @@ struct webhook {
   std::vector<std::string> tags{}; ///< A filter: rooms with one of these.
   std::vector<std::string> with{}; ///< The extras of its events.
   std::string tenant{};            ///< A filter: only what belongs to this tenant.
+  std::string name{};              ///< Its name in a setup file.
 
   // What follows from the above, once settle() was called.
   event_set wanted = 0;

@@ -1512,6 +1512,12 @@ struct query_rooms {
   uint32_t limit = 0;
 };
 
+struct ask_delivery {
+  conversation_id conversation;
+  seq_t seq = 0;
+  std::string_view name{};
+};
+
 using client_body = one_of<std::variant<
   unknown, hello, register_account, login, logout, change_password, import_account, send, ack, read,
   list_conversations, read_history, create_room, invite, kick, join, leave, list_members, ping,
@@ -1528,7 +1534,7 @@ using client_body = one_of<std::variant<
   add_outsiders, room_type, delete_room_type, rights_profile, delete_profile, ask_rights,
   set_roster, put_words, ask_words, find_cases, get_case, judge_case, annotate, vote, end_poll,
   send_signal, schedule, unschedule, list_scheduled, remind, list_files, search_all, unread_threads,
-  read_all, query_rooms>>;
+  read_all, query_rooms, ask_delivery>>;
 
 struct client_frame {
   uint64_t request = 0;
@@ -2286,6 +2292,22 @@ struct active_rooms {
   std::string_view next{};
 };
 
+enum class delivery_state : uint16_t { no, yes, pending, unknown };
+
+struct delivery_step {
+  delivery_state state = delivery_state::no;
+  std::string_view rule{};
+  std::string_view reason{};
+};
+
+/// The way of one message to one user.
+struct delivery_report {
+  delivery_step stored;
+  delivery_step delivered;
+  delivery_step read;
+  delivery_step pushed;
+};
+
 using server_body = one_of<std::variant<
   unknown, message, sent, done, error, welcome, session, conversations_page, history_page, change,
   members_page, conversation, receipt, closing, ping, pong, versions_page, hidden, typing,
@@ -2296,7 +2318,7 @@ using server_body = one_of<std::variant<
   imported, exported, feed_batches, keys_page, key_log_page, reactions_page, threads_page, thread,
   push_state, vault, tenant, tenants_page, rights, listed_words, cases_page, report_case,
   can_change, tally, signal, scheduled, scheduled_page, found_all, unread_threads_page,
-  active_rooms>>;
+  active_rooms, delivery_report>>;
 
 struct server_frame {
   uint64_t request = 0;

@@ -22,7 +22,7 @@ bool is_for(const admin::addressee& to, const command_body& what) {
   if (is_any<erase_file, count_erasures, list_cases>(what) || is_of_webhooks(what)
       || is_of_settings(what))
     return std::holds_alternative<admin::every_shard>(to);
-  if (is_any<erase_user, suspend_account, check_key, test_push>(what))
+  if (is_any<erase_user, suspend_account, check_key, test_push, explain_delivery>(what))
     return std::holds_alternative<std::string>(to) || std::holds_alternative<user_id>(to);
   if (travels(what))
     return std::holds_alternative<conversation_id>(to);
@@ -122,6 +122,11 @@ bool admin_query_state::admit(admin::give_command& x) {
   if (auto list = std::get_if<list_cases>(&x.what))
     list->limit =
       list->limit == 0 ? limits::cases_listed : std::min(list->limit, limits::cases_listed);
+  if (auto code = dir_->refusal_for(record::format_with_setup);
+      code != ec::none && is_any<show_setup, explain_delivery>(x.what)) {
+    refuse(code, "this needs disk format 12 on all nodes");
+    return false;
+  }
   if (is_any<change_push, show_push, test_push>(x.what))
     return has_push();
   if (auto change = std::get_if<change_operations>(&x.what))

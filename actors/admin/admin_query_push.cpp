@@ -65,7 +65,7 @@ void admin_query_state::show_settings_outcomes(const admin::give_command& x) {
     auto reason = found_.empty() ? nullptr : std::get_if<std::string>(&found_.front().value);
     return refuse(refusal_, reason != nullptr ? std::string_view{*reason} : "");
   }
-  if (std::holds_alternative<show_push>(x.what))
+  if (is_any<show_push, show_setup>(x.what))
     return answer(std::move(found_));
   copy_to_every_shard();
 }

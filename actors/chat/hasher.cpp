@@ -75,7 +75,7 @@ std::optional<bool> check_password(std::string_view password, const std::string&
 void hasher_state::check(const hash_job& x, hashed& answer) const {
   if (!x.bearer.empty()) {
     auto verdict = dir->issuer_keys
-                     ? dir->issuer_keys->check(x.password, x.bearer, now_of(self).wall)
+                     ? dir->issuer_keys->check(x.password, x.bearer, real_clock())
                      : jwt_verdict{ec::wrong_credentials, {}, "this node takes no JSON Web Tokens"};
     if (!verdict.advice.empty())
       log::warn("event=jwt-refused text={}", verdict.advice);

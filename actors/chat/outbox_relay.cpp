@@ -15,7 +15,8 @@ void relay_state::start(shard_id shard, life as, directory_ptr dir) {
 }
 
 void relay_state::handle(relay_event& x) {
-  if (std::holds_alternative<tick>(x) && !alarm_.rings(now_of(self).steady))
+  if (auto rung = std::get_if<tick>(&x);
+      rung != nullptr && !rung->skipped && !alarm_.rings(now_of(self).steady))
     return;
   actions out;
   core_->step(std::move(x), now_of(self), out);

@@ -169,7 +169,7 @@ void shard_state::arm(const Wake& x) {
 }
 
 void shard_state::handle(tick x) {
-  if (!alarm_.rings(now_of(self).steady))
+  if (!x.skipped && !alarm_.rings(now_of(self).steady))
     return;
   core->step(x);
   arm_timer();

@@ -74,7 +74,12 @@ void notifier_state::take(push_jobs& x) {
   push_actions out;
   auto now = now_of(self);
   for (auto& job : x.items)
-    step(std::move(job), now, out);
+    if (dir_->capture_push) {
+      dir_->capture_push(job);
+      out.inboxes.push_back({job.user, push_result{job.number, push_outcome::sent}});
+    } else {
+      step(std::move(job), now, out);
+    }
   carry_out(std::move(out), now);
 }
 

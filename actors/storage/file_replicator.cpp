@@ -10,6 +10,16 @@
 
 namespace parley {
 
+namespace {
+
+/// The times of files are those of the file system, so skipped time does not count.
+template <class Self>
+moment time_for_files(Self* self, directory& dir) {
+  return now_of(self, dir, 0);
+}
+
+} // namespace
+
 void file_replicator_state::start(std::shared_ptr<file_store> files,
                                   std::shared_ptr<const store> rows,
                                   std::shared_ptr<file_bucket> bucket, directory_ptr dir) {
@@ -65,13 +75,13 @@ void file_replicator_state::work(bucket_job& ended) {
     log::error("event=bucket-failed text={}", ended.result.text);
   }
   core::file_replicator_actions out;
-  core_->step(std::move(ended), now_of(self, *dir_), out);
+  core_->step(std::move(ended), time_for_files(self, *dir_), out);
   carry_out(std::move(out));
 }
 
 void file_replicator_state::work(file_job& x) {
   core::file_replicator_actions out;
-  core_->step(std::move(x), now_of(self, *dir_), out);
+  core_->step(std::move(x), time_for_files(self, *dir_), out);
   carry_out(std::move(out));
 }
 
@@ -80,7 +90,7 @@ void file_replicator_state::hear(const peer_message& x) {
   if (!message || x.what.group.value >= shard_count)
     return;
   core::file_replicator_actions out;
-  core_->hear(x.from, *message, {x.what.group.value}, now_of(self, *dir_), out);
+  core_->hear(x.from, *message, {x.what.group.value}, time_for_files(self, *dir_), out);
   carry_out(std::move(out));
 }
 
@@ -93,7 +103,7 @@ void file_replicator_state::erase(const command& x) {
 
 void file_replicator_state::tick_now() {
   core::file_replicator_actions out;
-  auto now = now_of(self, *dir_);
+  auto now = time_for_files(self, *dir_);
   if (std::exchange(clock_leaps_, now.leap != 0) != clock_leaps_)
     log_clock(now);
   core_->tick(now, out);
@@ -113,7 +123,7 @@ void file_replicator_state::log_clock(moment now) {
 void file_replicator_state::check_some() {
   checking_ = false;
   core::file_replicator_actions out;
-  core_->check_some(now_of(self, *dir_), out);
+  core_->check_some(time_for_files(self, *dir_), out);
   carry_out(std::move(out));
 }
 

@@ -35,7 +35,8 @@ struct http_client::pool {
     http_transfer transfer{how};
     worker self{{}, std::move(first)};
     while (auto x = std::exchange(self.next, std::nullopt)) {
-      auto result = transfer.post(x->what);
+      auto send = [&transfer, &x] { return transfer.post(x->what); };
+      auto result = how.intercept ? how.intercept(x->what, send) : send();
       std::unique_lock lock{mutex};
       if (closed)
         return;

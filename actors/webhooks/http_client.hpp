@@ -23,6 +23,10 @@ public:
 
     /// The IP addresses of a host; by default the system is asked.
     std::function<std::vector<std::string>(const std::string&)> resolve{};
+
+    /// Gets each request, and decides whether to `send` it. Only a node for development has one.
+    std::function<http_result(const http_post&, const std::function<http_result()>& send)>
+      intercept{};
   };
 
   explicit http_client(options how);

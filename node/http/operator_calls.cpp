@@ -109,7 +109,8 @@ admin::operator_names names_for(const admin_endpoint_ptr& endpoint, const std::s
 
 } // namespace
 
-operator_calls::operator_calls(admin_endpoint_ptr endpoint) : endpoint_(std::move(endpoint)) {
+operator_calls::operator_calls(admin_endpoint_ptr endpoint, handler dev_routes)
+    : endpoint_(std::move(endpoint)), dev_routes_(std::move(dev_routes)) {
   // nop
 }
 
@@ -184,6 +185,9 @@ core::http_answer operator_calls::answer(const call& x) const {
   auto& by = std::get<caller>(known);
   if (is_of_session && (x.method == "GET" || x.method == "DELETE"))
     return answer_about_session(x, by);
+  if (dev_routes_ && x.path.starts_with("dev/"))
+    return by.who.key == admin::key_kind::full ? dev_routes_(x)
+                                               : problem(ec::forbidden, "this needs admin.key");
   std::optional<admin::request_body> asked;
   try {
     asked = read_operator_call(x, wall_clock(), names_for(endpoint_, x.peer));

@@ -4,6 +4,7 @@
 #include "actors/core/web/http_answer.hpp"
 #include "node/http/operator_routes.hpp"
 
+#include <functional>
 #include <string>
 #include <variant>
 
@@ -15,7 +16,10 @@ class operator_calls {
 public:
   using call = operator_call;
 
-  explicit operator_calls(admin_endpoint_ptr endpoint);
+  using handler = std::function<core::http_answer(const call&)>;
+
+  /// `dev_routes` answers below /v1/dev/. Only a node for development has it.
+  explicit operator_calls(admin_endpoint_ptr endpoint, handler dev_routes = {});
 
   /// From any thread; waits for the answer. Throws wire::bad_json.
   core::http_answer answer(const call& x) const;
@@ -32,6 +36,7 @@ private:
   core::http_answer answer_about_session(const call& x, const caller& by) const;
 
   admin_endpoint_ptr endpoint_;
+  handler dev_routes_;
 };
 
 } // namespace parley

@@ -113,6 +113,12 @@ const std::array people_routes = std::to_array<operator_route>({
   {"POST conversations/*/doze", to_conversation<passivate>},
   {"GET conversations/*/messages/*", read_way},
   {"GET conversations/*/messages/*/*", read_way},
+  {"GET users/*/delivery",
+   [](const route_input& x) -> people_request {
+     return admin::give_command{user_in_path(x),
+                                explain_delivery{conversation_named(x.needed_text("conversation")),
+                                                 x.in.need<uint64_t>("seq")}};
+   }},
   {"POST traces", read_trace},
   {"DELETE traces", [](const route_input&) -> people_request { return admin::stop_following{}; }},
   {"GET sessions/*", to_session<inspect_state>},

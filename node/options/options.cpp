@@ -3,6 +3,7 @@
 #include "actors/core/web/network.hpp"
 #include "actors/core/web/web_rules.hpp"
 #include "actors/log.hpp"
+#include "node/options/options_dev.hpp"
 #include "node/options/options_environment.hpp"
 #include "node/options/options_file.hpp"
 #include "node/options/options_manual.hpp"
@@ -28,6 +29,8 @@ namespace {
 std::string check_network(const std::string& text) {
   return core::network::parse(text) ? "" : text + " is no address, as in 10.0.0.0/8";
 }
+
+constexpr auto any_port = "127.0.0.1:0";
 
 constexpr auto footer = R"(Every option is also a line of the file of options, and a variable of the
 environment: PARLEY_LISTEN for --listen. Those that name a file end in _FILE,
@@ -149,8 +152,13 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   app.footer(footer);
   cli::add_self_description(app, cli::section::administration,
                             {{"config", commented_config}, {"config-manual", config_manual}});
-  // It changes defaults, so it is read before the others.
-  auto of_system = std::find(argv, argv + argc, std::string_view{"--system"}) != argv + argc;
+  // These flags change defaults, so they are read before the others.
+  auto has_flag = [argc, argv](std::string_view x) {
+    return std::find(argv, argv + argc, x) != argv + argc;
+  };
+  auto of_system = has_flag("--system");
+  auto of_developer = has_flag("--dev") || has_flag("--dev=true");
+  add_dev_options(app, out.dev);
   app.add_flag("--system")
     ->description("Is the service of this machine: data in /var/lib/parley, options from "
                   "/etc/parley.toml if that exists, else from /etc/parley/parley.toml")
@@ -438,10 +446,13 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   cli::refuse_octal_numbers(app);
   try {
     // CLI11 2.4 reads a default file only if its callback is forced.
-    if (auto standard = standard_config(of_system); !standard.empty())
+    if (auto standard = of_developer ? "" : standard_config(of_system); !standard.empty())
       config->default_str(standard)->required()->force_callback();
     app.parse(argc, argv);
-    read_environment(app);
+    if (out.dev.is_on)
+      settle_dev_options(app, out);
+    else
+      read_environment(app);
     if (!out.sign_in_url.empty() && !out.issuer.is_given())
       throw CLI::RequiresError{"--sign-in-url", "--jwt-key or --jwt-jwks"};
   } catch (const CLI::Success& done) {
@@ -484,6 +495,13 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
                 << x << "'\n";
       return 2;
     }
+  // A node for development that leaves the usual port for clients leaves the other two as well.
+  if (out.dev.is_fixture && app.count("--listen") == 0)
+    listen = any_port;
+  if (out.dev.is_on && !listen.ends_with(":7710")) {
+    admin_listen = app.count("--admin-listen") != 0 ? admin_listen : any_port;
+    http_listen = http->count() != 0 ? http_listen : any_port;
+  }
   out.disk_reserve_bytes = reserve_mib << 20;
   out.admin = admin_listen != "none";
   auto& tls = out.tls;
@@ -501,7 +519,7 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
                        out.admin_port))
     return 2;
   out.http = http_listen != "none";
-  out.http_chosen = http->count() != 0;
+  out.http_chosen = http->count() != 0 || out.dev.is_on;
   out.cache_chosen = cache->count() != 0;
   if (out.http
       && !read_address("--http-listen", http_listen, operators_anywhere, out.http_host,

@@ -46,9 +46,17 @@ struct client_tls {
   }
 };
 
+/// A node for development (docs/build/dev.md).
+struct dev_options {
+  bool is_on = false;
+  bool is_fixture = false;
+  std::filesystem::path setup; ///< A setup file, if any.
+};
+
 /// What an operator chooses. Every option is a flag, a line of the configuration file and a
 /// variable of the environment; the first of these wins.
 struct node_options {
+  dev_options dev;
   std::filesystem::path data_dir = "parley-data";
   std::string host = "127.0.0.1";
   uint16_t port = 7710;

@@ -57,7 +57,7 @@ std::string_view why_not(key_kind key, const request_body& x) {
   if (key == key_kind::viewer && of_webhooks) // A URL may be a secret, and a listener gets texts.
     return "webhooks need admin.key";
   if (key == key_kind::viewer && given != nullptr
-      && is_any<change_push, show_push, test_push>(given->what))
+      && is_any<change_push, show_push, test_push, show_setup, explain_delivery>(given->what))
     return "push notifications need admin.key";
   if (key == key_kind::viewer && !word_of(x).empty())
     return is_for_moderators(x) ? "cases need moderator.key or admin.key"

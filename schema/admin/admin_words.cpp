@@ -186,6 +186,8 @@ std::string_view look_of(const request_body& x) {
   if (std::holds_alternative<open_dashboard>(x))
     return "dashboard";
   auto given = std::get_if<give_command>(&x);
+  if (given != nullptr && is_any<explain_delivery>(given->what))
+    return "trace";
   if (given == nullptr || !std::holds_alternative<inspect_state>(given->what))
     return {};
   auto is_of_people = []<class T>(const T&) {
@@ -225,6 +227,8 @@ std::string ids_of(const request_body& x) {
   }
   if (auto test = std::get_if<test_push>(&given->what); test != nullptr && test->conversation)
     return in_hex(test->conversation);
+  if (auto asked = std::get_if<explain_delivery>(&given->what))
+    return in_hex(asked->conversation) + "/" + std::to_string(asked->seq);
   std::string result;
   if (auto messages = std::get_if<erase_messages>(&given->what))
     for (auto seq : messages->seqs)

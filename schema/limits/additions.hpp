@@ -1,5 +1,7 @@
 #pragma once
 
+#include "schema/limits/requests.hpp"
+
 #include <chrono>
 #include <cstddef>
 
@@ -45,6 +47,10 @@ inline constexpr unsigned backend_additions_per_second = 200;
 /// the ones that have ended.
 inline constexpr size_t scheduled_per_conversation = 25;
 inline constexpr size_t scheduled_remembered = 1000;
+
+/// The bytes of a sender's scheduled messages in an import. A move may lengthen names and mentions,
+/// so they may fill two pages.
+inline constexpr size_t imported_scheduled_bytes = 2 * page_bytes;
 
 /// The latest time of a scheduled message or a reminder, and how long the outcome of a scheduled
 /// message is kept.

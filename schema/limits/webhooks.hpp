@@ -12,6 +12,10 @@ namespace parley::limits {
 
 using namespace std::chrono_literals;
 
+/// The bytes of a secret that an operator chooses for a webhook, as Standard Webhooks has them.
+inline constexpr size_t webhook_secret_bytes_min = 24;
+inline constexpr size_t webhook_secret_bytes_max = 64;
+
 /// Of a cluster; and of each, so that one fits admin_frame_bytes.
 inline constexpr size_t webhooks = 16;
 inline constexpr size_t webhook_url_bytes = 512;

@@ -101,6 +101,8 @@ struct alerted {
   time_us review_at = 0; ///< When it has to be reviewed; 0: it is up to date.
   std::vector<lack> lacking{};
   bool uncounted = false; ///< The user got a first token at `changed`; older messages only count.
+  seq_t accepted = 0;     ///< The last message whose notification a provider has accepted.
+  std::string failure{};  ///< Why the last attempt for `shown` has failed.
 };
 
 frame encode(const push_user& x);

@@ -3,15 +3,24 @@
 #include "schema/ids.hpp"
 
 #include <array>
+#include <atomic>
 #include <chrono>
 #include <ctime>
 #include <string>
 
 namespace parley {
 
-inline time_us wall_clock() {
+/// The microseconds by which a node for development has moved its clock forward. It is 0 in every
+/// other process.
+inline std::atomic<time_us> skipped_time{0};
+
+inline time_us real_clock() {
   using namespace std::chrono;
   return duration_cast<microseconds>(system_clock::now().time_since_epoch()).count();
+}
+
+inline time_us wall_clock() {
+  return real_clock() + skipped_time;
 }
 
 /// Writes a time in UTC, to the second; `format` is that of strftime(3).

@@ -201,7 +201,7 @@ struct babbler : client_fixture {
   }
 
   wire::client_body body() {
-    switch (below(107)) {
+    switch (below(108)) {
       case 0:
         return wire::hello{chance(95) ? wire::protocol_version : 7, "babbler", name()};
       case 1:
@@ -483,6 +483,8 @@ struct babbler : client_fixture {
         return wire::read_all{};
       case 106:
         return wire::query_rooms{{one_of(texts)}, {}, name()};
+      case 107:
+        return wire::ask_delivery{conversation(), number(), name()};
       case 89:
         return wire::change_members{.room = conversation(),
                                     .members = some_names(),

@@ -301,6 +301,7 @@ const std::vector<probe> probes{
   plain(wire::unread_threads{}),
   plain(wire::read_all{}),
   plain(wire::query_rooms{{"open"}}),
+  {[](auto at) { return wire::ask_delivery{at.room, 1, "kit"}; }},
   {[](auto at) { return wire::add_outsiders{at.room, {"eve"}}; }},
   {[](auto at) { return wire::set_roster{at.room, "room"}; }},
 };

@@ -302,6 +302,7 @@ std::vector<wire::client_frame> client_samples() {
     wire::unread_threads{"a page"},
     wire::read_all{},
     wire::query_rooms{{"open"}, "ticket", "bob", "a page", 9},
+    wire::ask_delivery{room, 7, "bob"},
     wire::quiet_hours{"22:00", "07:00", "Europe/Berlin"},
     wire::change_conversation{.id = room,
                               .what = wire::conversation_change::notify,
@@ -474,6 +475,10 @@ std::vector<wire::server_frame> server_samples() {
     wire::found_all{{}, "a page"},
     wire::unread_threads_page{{{room, 5, 2, 9, 7, 1, true}}, "a page"},
     wire::active_rooms{{{.id = room, .title = "tea", .picture = 7, .active = then}}, "a page"},
+    wire::delivery_report{{wire::delivery_state::yes},
+                          {wire::delivery_state::pending, "offline", "a reason"},
+                          {},
+                          {wire::delivery_state::unknown}},
     wire::key_log_page{
       then, 9, true, {"alice"}, {{then, 1, 8, alice, "a commit", "a Welcome", "a copy"}}, true},
     wire::message{room, 5, 4, 77, alice, "alice", {7}, 77, sample_sealed()},

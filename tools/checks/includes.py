@@ -115,6 +115,11 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"actors/chat/hasher\.cpp", {"sodium"}),  # Argon2id in a pool of its own.
     # Escaping is there.
     (r"actors/log\.hpp|node/log/\w+\.[ch]pp", {"spdlog"}),
+    (r"node/dev/sample\.cpp", {"curl"}),
+    (r"tools/parleyctl/setup/setup_table\.hpp", {"toml"}),
+    # They check a setup file as the node would.
+    (r"tools/parleyctl/setup/plan_\w+\.cpp", {"actors", "actors/core/push", "actors/core/session",
+                                              "actors/core/settings", "actors/core/webhooks"}),
     (r"node/tls_errors\.cpp", {"openssl"}),  # What CAF leaves behind there.
 ]
 
@@ -140,6 +145,7 @@ LIBRARIES = {
     "raft": r"raft(/|\.h$)",
     "prometheus": r"prometheus/",
     "httplib": r"httplib\.h",
+    "toml": r"toml\+\+/",
     "curl": r"curl/",
     "posix": r"(sys|arpa|net|netinet|linux)/|\w+\.h$",
 }

@@ -22,7 +22,7 @@ inline constexpr bool takes_page = is_among<
   wire::list_blocks, wire::export_page, wire::list_chats, wire::pull, wire::ask_keys,
   wire::read_key_log, wire::use_vault, wire::list_reactions, wire::list_threads, wire::list_tenants,
   wire::ask_rights, wire::ask_words, wire::find_cases, wire::get_case, wire::list_scheduled,
-  wire::list_files, wire::search_all, wire::unread_threads, wire::query_rooms>;
+  wire::list_files, wire::search_all, wire::unread_threads, wire::query_rooms, wire::ask_delivery>;
 
 /// `index` is that of a wire::client_body.
 constexpr bool is_paged(size_t index) noexcept {

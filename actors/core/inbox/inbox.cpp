@@ -306,7 +306,7 @@ void inbox::on(const tenant_news& x) {
   });
 }
 
-void inbox::on(const tick&) {
+void inbox::on(const tick& x) {
   if (failed() || !loaded_)
     return;
   heads_.tick();
@@ -314,6 +314,10 @@ void inbox::on(const tick&) {
   tenant_.tick();
   if (state_.devices.empty() && heads_.deadline() == never)
     conversations_.ask_again(); // A request may wait for a head that no room is asked for.
+  if (x.skipped) {
+    contacts_.expect_next();
+    pushes_.forget_rates();
+  }
   contacts_.tick();
   presence_.tick();
   for (auto session : delivery_.resend_late())

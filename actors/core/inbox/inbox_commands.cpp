@@ -3,6 +3,7 @@
 #include "actors/core/base/handlers.hpp"
 #include "actors/core/base/new_password.hpp"
 #include "schema/id_text.hpp"
+#include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/operators.hpp"
 
@@ -149,7 +150,8 @@ fact inbox::describe(const record::api_key& x) {
           x.name,
           {{"scopes", scope::in_words(x.scopes)},
            {"created", fact::moment{x.created}},
-           {"last-used", fact::moment{x.last_used}}}};
+           {"last-used", fact::moment{x.last_used}},
+           {"fingerprint", in_hex(token_name(x.token_hash))}}};
 }
 
 fact inbox::describe(const record::device& x) const {

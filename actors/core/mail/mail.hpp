@@ -237,7 +237,11 @@ constexpr user_id as_confirmer(conversation_id x) noexcept {
 }
 
 /// Time passed; something may be due.
-struct tick {};
+struct tick {
+  /// A node for development has moved its clock forward by this time, which may be 0. The receiver
+  /// compares its timers with the clock at once.
+  std::optional<std::chrono::microseconds> skipped{};
+};
 
 /// What was on its way to or from `shards` may be lost: another node leads them,
 /// or the link to the node that does broke. Who waits for an answer asks again,

@@ -1,12 +1,14 @@
 #include "actors/core/push/signing_key.hpp"
 
 #include "actors/core/push/openssl_parts.hpp"
+#include "schema/limits/push_providers.hpp"
 #include "schema/text/base64.hpp"
 
 #include <openssl/core_names.h>
 #include <openssl/ec.h>
 #include <openssl/evp.h>
 #include <openssl/pem.h>
+#include <openssl/rsa.h>
 
 #include <algorithm>
 #include <array>
@@ -30,6 +32,16 @@ std::string es256_of(std::string_view der) {
   return coordinate_of(ECDSA_SIG_get0_r(read.get())) + coordinate_of(ECDSA_SIG_get0_s(read.get()));
 }
 
+std::string in_pem(const owned<EVP_PKEY, EVP_PKEY_free>& key) {
+  owned<BIO, BIO_free> out{BIO_new(BIO_s_secmem())};
+  if (!key || !out
+      || PEM_write_bio_PrivateKey(out.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr) != 1)
+    return {};
+  std::string result(BIO_ctrl_pending(out.get()), '\0');
+  BIO_read(out.get(), result.data(), static_cast<int>(result.size()));
+  return result;
+}
+
 } // namespace
 
 std::optional<signing_key> signing_key::read(std::string_view pem) {
@@ -47,13 +59,19 @@ std::optional<signing_key> signing_key::read(std::string_view pem) {
 std::string signing_key::generate() {
   errors_cleared at_end;
   owned<EVP_PKEY, EVP_PKEY_free> key{EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256")};
-  owned<BIO, BIO_free> out{BIO_new(BIO_s_secmem())};
-  if (!key || !out
-      || PEM_write_bio_PrivateKey(out.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr) != 1)
-    return {};
-  std::string result(BIO_ctrl_pending(out.get()), '\0');
-  BIO_read(out.get(), result.data(), static_cast<int>(result.size()));
-  return result;
+  return in_pem(key);
+}
+
+std::string signing_key::generate_rsa() {
+  errors_cleared at_end;
+  owned<EVP_PKEY_CTX, EVP_PKEY_CTX_free> context{
+    EVP_PKEY_CTX_new_from_name(nullptr, "RSA", nullptr)};
+  EVP_PKEY* made = nullptr;
+  if (context && EVP_PKEY_keygen_init(context.get()) == 1
+      && EVP_PKEY_CTX_set_rsa_keygen_bits(context.get(), limits::push_rsa_bits) == 1
+      && EVP_PKEY_CTX_set_rsa_keygen_primes(context.get(), 3) == 1)
+    EVP_PKEY_generate(context.get(), &made);
+  return in_pem(owned<EVP_PKEY, EVP_PKEY_free>{made});
 }
 
 bool signing_key::is_p256() const {

@@ -18,6 +18,9 @@ public:
   /// Returns a new key of the curve P-256 in PEM, or an empty text if OpenSSL fails.
   static std::string generate();
 
+  /// The same for RSA. It is a stand-in, with three primes because those are found sooner.
+  static std::string generate_rsa();
+
   bool is_p256() const;
 
   /// 0 for a key that is not RSA.

@@ -331,10 +331,16 @@ void room::on(const file_checked& x) {
     run();
 }
 
-void room::on(const tick&) {
+void room::on(const tick& x) {
   if (failed())
     return;
-  if (state_.now.steady >= places_.deadline())
+  auto has_skipped = x.skipped && loaded_;
+  if (has_skipped) {
+    pace_.skip(*x.skipped);
+    kept_.look_before_requests();
+    tasks_.plan(state_.now.steady);
+  }
+  if (has_skipped || state_.now.steady >= places_.deadline())
     places_.tick(log_);
   sends_.tick();
   if (!growing_.empty())

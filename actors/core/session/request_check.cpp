@@ -339,6 +339,10 @@ struct body_check {
     return normalize_name(x.name) ? ec::none : ec::bad_name;
   }
 
+  complaint operator()(const wire::ask_delivery& x) const {
+    return normalize_name(x.name) ? ec::none : ec::bad_name;
+  }
+
   complaint operator()(const wire::import_batch& x) const {
     return check_import(x);
   }

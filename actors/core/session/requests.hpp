@@ -360,6 +360,8 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::read_all>("readAll", right::user, by::inbox, of_additions()),
   row_for<wire::query_rooms>("queryRooms", right::service, by::named_inbox,
                              of_additions(scope::rooms, true)),
+  row_for<wire::ask_delivery>("delivery", right::service, by::named_inbox,
+                              of_additions(scope::read | scope::users, true)),
 }};
 
 constexpr bool in_order(const decltype(request_table)& table) {

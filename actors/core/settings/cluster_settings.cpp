@@ -4,6 +4,8 @@
 #include "actors/core/settings/push_changes.hpp"
 #include "actors/core/settings/takeover_changes.hpp"
 #include "actors/core/settings/webhook_changes.hpp"
+#include "schema/identity.hpp"
+#include "schema/text/base64.hpp"
 
 #include <memory>
 #include <utility>
@@ -67,6 +69,18 @@ outcome cluster_settings::show(const show_webhooks& x) const {
 
 outcome cluster_settings::show(const show_push&) const {
   return {.facts = describe(current_ ? current_->push : push_settings{})};
+}
+
+outcome cluster_settings::show(const show_setup&) const {
+  auto shown = current_ ? *current_ : webhooks{};
+  shown.operations = {};
+  for (auto& hook : shown.all) {
+    hook.secret = hash_token(hook.secret);
+    hook.old_secret.clear();
+  }
+  for (auto& app : shown.push.apps)
+    app.key = hash_token(app.key);
+  return {.facts = {{"settings", to_base64(encode(shown).bytes())}}};
 }
 
 } // namespace parley::core

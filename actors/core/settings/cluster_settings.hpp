@@ -40,6 +40,7 @@ public:
 
   outcome show(const show_webhooks& x) const;
   outcome show(const show_push& x) const;
+  outcome show(const show_setup& x) const;
 
 private:
   /// Lets `apply` change a copy of the settings, and keeps that unless it returns an error.

@@ -32,7 +32,17 @@ void set_values(const change_webhook& x, webhook& to) {
   set(change_webhook::tags, &webhook::tags);
   set(change_webhook::with, &webhook::with);
   set(change_webhook::tenant, &webhook::tenant);
+  set(change_webhook::name, &webhook::name);
   to.settle();
+}
+
+void replace_secret(webhook& x, std::string secret, time_us now) {
+  x.old_secret = std::exchange(x.secret, std::move(secret));
+  x.old_until = now + std::chrono::microseconds{limits::webhook_old_secret_for}.count();
+}
+
+bool sets_secret(const change_webhook& x) {
+  return (x.sets & change_webhook::secret) != 0;
 }
 
 /// Whether the change is one for this kind of webhook.
@@ -44,11 +54,13 @@ bool suits(const change_webhook& x, const webhook& hook) {
   if (hook.before_send)
     return (x.sets & of_events) == 0 && x.what != verb::replay && hook.url != listener_url;
   return (x.sets & of_questions) == 0
-         && (!hook.pull || (hook.url.empty() && x.what != verb::renew_secret));
+         && (!hook.pull || (hook.url.empty() && x.what != verb::renew_secret && !sets_secret(x)));
 }
 
 bool clashes(const webhook& x, const webhooks& with) {
   return std::ranges::any_of(with.all, [&x](const webhook& other) {
+    if (other.id != x.id && !x.name.empty() && other.name == x.name && other.pull == x.pull)
+      return true;
     return other.id != x.id && other.before_send == x.before_send
            && (x.before_send
                || (other.url == x.url && other.tenant == x.tenant && x.url != listener_url
@@ -62,7 +74,7 @@ webhook& add_to(webhooks& all, const change_webhook& x) {
   added.before_send = x.values.before_send;
   added.timeout_ms = added.before_send ? limits::before_send_within.count() : 0;
   added.pull = x.values.pull;
-  added.secret = added.pull ? "" : make_token();
+  added.secret = added.pull ? "" : sets_secret(x) ? x.values.secret : make_token();
   return added;
 }
 
@@ -90,8 +102,9 @@ ec apply(const change_webhook& x, webhooks& to, time_us now, facts& shown) {
   if (clashes(*hook, to))
     return ec::conflict;
   if (x.what == verb::renew_secret) {
-    hook->old_secret = std::exchange(hook->secret, make_token());
-    hook->old_until = now + std::chrono::microseconds{limits::webhook_old_secret_for}.count();
+    replace_secret(*hook, make_token(), now);
+  } else if (sets_secret(x) && x.values.secret != hook->secret) {
+    replace_secret(*hook, x.values.secret, now);
   } else if (x.what == verb::replay) {
     ++hook->replays;
     hook->replay_since = x.values.replay_since;
@@ -121,6 +134,8 @@ facts describe(const webhook& x) {
     result.emplace_back("pull", true);
   if (!x.tenant.empty())
     result.emplace_back("tenant", x.tenant);
+  if (!x.name.empty())
+    result.emplace_back("name", x.name);
   std::vector<std::string> rooms;
   rooms.reserve(x.rooms.size());
   for (auto id : x.rooms)

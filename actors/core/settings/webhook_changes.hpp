@@ -6,7 +6,8 @@ namespace parley::core {
 
 /// Makes the change, whose values have been checked, and says how the webhook is then; a new
 /// secret is shown this once. `no_request`: there is no such webhook. `conflict`: another one has
-/// this URL, or is asked before sends. `too_many`. `forbidden`: not for this kind of webhook.
+/// this URL or name, or is asked before sends. `too_many`. `forbidden`: not for this kind of
+/// webhook.
 ec apply(const change_webhook& x, webhooks& to, time_us now, facts& shown);
 
 /// For operators: all but its id and its secrets.

@@ -151,10 +151,12 @@ void outbox_relay::step(const committed& event, writer_id fresh, moment now, act
   erase_at_ = now.steady + limits::outbox_repeat_after;
 }
 
-void outbox_relay::on(const tick&) {
+void outbox_relay::on(const tick& x) {
   for (auto& [key, row] : rows_) {
     if (now_.steady >= row.answer_at)
       answer(row, true);
+    if (x.skipped && row.tries == 0 && !row.row.note.users.empty())
+      row.repeat_at = now_.look_at_timer(row.row.note.due);
     if (now_.steady >= row.repeat_at)
       deliver(row);
     if (now_.steady >= row.next_page_at)

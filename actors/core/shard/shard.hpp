@@ -281,8 +281,14 @@ public:
     inboxes_.arm(id, at);
   }
 
-  void step(tick) {
+  void step(tick x) {
     auto now = host_.now();
+    if (x.skipped && route_.leading()) {
+      timers_.expect(0, now);
+      rooms_.for_each([this, &x](conversation_id id, const auto&) { give(id, x); });
+      tell_inboxes(x);
+      host_.send(relay_, relay_event{x});
+    }
     if (now.steady >= drop_at_)
       drop_what_waited();
     if (now.steady >= next_sweep()) {

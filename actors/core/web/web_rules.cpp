@@ -47,6 +47,10 @@ bool same_origin(std::string_view a, std::string_view b) {
                           : equal_words(x.scheme, y.scheme) && equal_words(x.host, y.host);
 }
 
+bool is_host_of(std::string_view url, std::string_view host) {
+  return !url.empty() && equal_words(origin_parts{url}.host, host);
+}
+
 } // namespace
 
 std::string fault_of_origin(std::string_view origin) {
@@ -90,7 +94,8 @@ std::string web_rules::advise_on_proxy(const http_request& x, std::string_view p
 }
 
 std::string web_rules::refuse_host(std::string_view host) const {
-  if (!loopback || !proxies.empty() || is_loopback_name(host))
+  if (!loopback || !proxies.empty() || is_loopback_name(host)
+      || network::parse(host_without_port(host)) || is_host_of(address, host))
     return {};
   return "this node listens on " + listens + " only and is not " + std::string{host};
 }

@@ -16,7 +16,7 @@ namespace parley::core {
 /// Whom a node serves over HTTP and WebSocket.
 struct web_rules {
   std::string listens;              ///< HOST:PORT, as the operator gave it.
-  bool loopback = true;             ///< Whether that can be reached from this machine alone.
+  bool loopback = true;             ///< Whether the node is meant for this machine alone.
   bool tls = false;                 ///< Whether it speaks TLS itself.
   std::vector<std::string> origins; ///< Whose pages may connect besides the node's own; * is all.
   std::vector<network> proxies;     ///< Who is believed when they say for whom they ask.
@@ -46,7 +46,8 @@ struct web_rules {
   std::string advise_on_proxy(const http_request& x, std::string_view peer) const;
 
   /// Why a request for this host is not for this node; empty if it is. A page whose name suddenly
-  /// means 127.0.0.1 would else reach a developer's node.
+  /// means 127.0.0.1 would else reach a developer's node. An address in digits, as from the Android
+  /// emulator, cannot change its meaning.
   /// Behind a proxy a node has the names that the proxy gives it.
   std::string refuse_host(std::string_view host) const;
 

@@ -53,7 +53,8 @@ std::string_view address_rules::why_not(std::string_view address, bool by_key, b
 
 bool address_rules::allows_link(std::string_view address, uint16_t port, bool https) const {
   auto usual = https ? limits::link_https_port : limits::link_http_port;
-  return why_not(address, true, true).empty() && (port == usual || is_in(allowed, address));
+  return why_not(address, true, true).empty()
+         && ((public_links && port == usual) || is_in(allowed, address));
 }
 
 } // namespace parley::core

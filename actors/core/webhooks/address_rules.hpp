@@ -12,6 +12,7 @@ namespace parley::core {
 /// and what the operator allows. Nobody may name link-local addresses and metadata services.
 struct address_rules {
   std::vector<network> allowed{}; ///< For API keys too.
+  bool public_links = true;       ///< Otherwise link previews come only from `allowed`.
 
   /// Why a request may not go to this IP address; empty if it may.
   std::string_view why_not(std::string_view address, bool by_key, bool https) const;

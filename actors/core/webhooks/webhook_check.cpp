@@ -69,6 +69,13 @@ std::string check_change(change_webhook& x) {
     return "a time-out is 1 to " + std::to_string(limits::before_send_within_max.count()) + " ms";
   if (!values.own_key.empty() && !is_key(values.own_key))
     return "an own key is named SERVICE/KEY";
+  if (sets(change_webhook::name) && normalize_name(values.name) != values.name)
+    return "a name is 1 to " + std::to_string(limits::name_bytes) + " of a-z 0-9 . _ -";
+  if (sets(change_webhook::secret)
+      && (values.secret.size() < limits::webhook_secret_bytes_min
+          || values.secret.size() > limits::webhook_secret_bytes_max))
+    return "a secret has " + std::to_string(limits::webhook_secret_bytes_min) + " to "
+           + std::to_string(limits::webhook_secret_bytes_max) + " bytes";
   auto wrong = check_sizes(values);
   return wrong.empty() ? check_filters(values) : wrong;
 }

@@ -81,6 +81,7 @@ class Walk(unittest.TestCase):
         self.go(self.ada, "PATCH /v1/conversations/{conversation}", {"pinned": True}, **chat)
         self.go(self.ada, "PUT /v1/conversations/{conversation}/read", {"seq": sent["seq"]}, **chat)
         self.go(self.ada, f"GET {MESSAGES}/{{seq}}/readers", **message)
+        self.go(self.service, f"GET {MESSAGES}/{{seq}}/delivery/{{name}}", name="@bob", **message)
         self.go(self.bob, "POST /v1/conversations/{conversation}/typing", **chat)
         self.go(self.bob, "POST /v1/conversations/{conversation}/growing", b"well", **chat)
         found = self.go(self.bob, "POST /v1/conversations/{conversation}/search", {"text": "hello"},

@@ -227,6 +227,15 @@ void commands::add_trace(CLI::App& app) {
     ->add_option("MESSAGE", said_.other, "Its number there, or DEVICE/COUNTER as its sender has it")
     ->required()
     ->check(check_message);
+  auto delivery =
+    add_to_user(*trace, "delivery", "Whether a message has reached a user, or why not", [this] {
+      return explain_delivery{conversation_named(out_, said_.other), said_.number};
+    });
+  delivery
+    ->add_option("CONVERSATION", said_.other, "Its id, key:KEY, or USER,USER for a direct chat")
+    ->required()
+    ->check(check_conversation);
+  add_number(*delivery, "SEQ", said_.number, 1, UINT64_MAX, "The number of the message there");
   auto follow = [this](trace_rule rule) {
     rule.every = said_.every;
     rule.until = now() + static_cast<time_us>(said_.followed) * 1'000'000;

@@ -20,9 +20,6 @@ namespace {
 
 using wire::push_provider;
 
-constexpr std::string_view apns_production = "https://api.push.apple.com";
-constexpr std::string_view apns_sandbox = "https://api.sandbox.push.apple.com";
-
 /// The arguments of the command.
 struct push_words {
   std::string command;

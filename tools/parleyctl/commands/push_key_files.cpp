@@ -44,7 +44,14 @@ bool has_pem(const std::string& bytes, const std::string& label) {
 } // namespace
 
 void read_apns_key(const std::string& path, change_push& to) {
-  auto bytes = read_key_file(path, apns_key_source);
+  take_apns_key(path, read_key_file(path, apns_key_source), to);
+}
+
+void read_service_account(const std::string& path, change_push& to) {
+  take_service_account(path, read_key_file(path, fcm_key_source), to);
+}
+
+void take_apns_key(const std::string& path, std::string bytes, change_push& to) {
   if (auto json = nlohmann::json::parse(bytes, nullptr, false); json.contains("private_key"))
     refuse_key_file(path, "is the key of a Google service account: give it to --fcm");
   if (has_pem(bytes, "CERTIFICATE") || path.ends_with(".p12") || path.ends_with(".cer"))
@@ -58,8 +65,7 @@ void read_apns_key(const std::string& path, change_push& to) {
   to.sets |= change_push::key;
 }
 
-void read_service_account(const std::string& path, change_push& to) {
-  auto bytes = read_key_file(path, fcm_key_source);
+void take_service_account(const std::string& path, const std::string& bytes, change_push& to) {
   auto json = nlohmann::json::parse(bytes, nullptr, false);
   if (bytes.starts_with("-----BEGIN") && has_pem(bytes, "PRIVATE KEY"))
     refuse_key_file(path, "is a bare key, as Apple's are: give it to --apns");

@@ -1,6 +1,7 @@
 #include "tools/parleyctl/transfer/transfer_commands.hpp"
 
 #include "tools/parleyctl/arguments.hpp"
+#include "tools/parleyctl/setup/apply_job.hpp"
 #include "tools/parleyctl/transfer/export/export_job.hpp"
 #include "tools/parleyctl/transfer/import/import_job.hpp"
 
@@ -11,10 +12,11 @@ namespace parley::ctl {
 
 namespace {
 
-/// Admin frames are too small for messages, so both commands use the client port.
+constexpr auto tenant_help = "Works in this tenant; by default in that of the API key, or in none";
+
+/// Admin frames are too small for messages, so these commands use the client port.
 CLI::Option* add_client_access(CLI::App& to, transfer::access_options& out, const char* scopes) {
   out.connect.add_to(to);
-  add_tenant(to, out.tenant, "Works in this tenant; by default in that of the API key, or in none");
   add_time(to, "--retry-for", out.retry_for,
            "Gives up when a request has failed for this time, by default 60s");
   return to
@@ -26,6 +28,31 @@ CLI::Option* add_client_access(CLI::App& to, transfer::access_options& out, cons
       std::error_code ignored;
       return std::filesystem::exists(name, ignored) ? "" : "there is no such file";
     });
+}
+
+void add_access_with_token(CLI::App& to, transfer::access_options& out, const char* scopes) {
+  auto key = add_client_access(to, out, scopes);
+  to.add_option("--service-token", out.service_token_file,
+                "In place of an API key; by default the one beside --key-file")
+    ->type_name("FILE")
+    ->excludes(key);
+}
+
+void add_apply(CLI::App& to, options& out) {
+  auto given = std::make_shared<setup::apply_options>();
+  auto command =
+    to.add_subcommand("apply", "Makes keys, webhooks and other settings equal to a file");
+  command->fallthrough()->callback([given, &out] {
+    out.job = [given](const options& how) { return setup::run_apply(how, *given); };
+  });
+  command->add_option("FILE", given->file, "A setup file, such as parley-setup.toml")->required();
+  command->add_flag("--check", given->only_check, "Shows the difference, and changes nothing");
+  command->add_flag("--prune", given->prune, "Deletes what the file lacks, except tenants");
+  command->add_flag("--prune-tenants", given->prune_tenants,
+                    "Deletes the tenants that the file lacks, with their users and messages");
+  command->add_flag("--yes", out.yes, "Does not ask first at a terminal");
+  command->add_flag("--stand-ins", given->stand_ins)->group(""); // For parleyd --dev.
+  add_access_with_token(*command, given->access, "configure and moderate");
 }
 
 void add_import(CLI::App& to, options& out) {
@@ -42,12 +69,8 @@ void add_import(CLI::App& to, options& out) {
     ->type_name("DIR")
     ->check(CLI::ExistingDirectory);
   command->add_flag("--check", given->only_check, "Only checks, and writes nothing");
-  auto key = add_client_access(*command, given->access, "import, users and act");
-  command
-    ->add_option("--service-token", given->access.service_token_file,
-                 "In place of an API key; by default the one beside --key-file")
-    ->type_name("FILE")
-    ->excludes(key);
+  add_tenant(*command, given->access.tenant, tenant_help);
+  add_access_with_token(*command, given->access, "import, users and act");
 }
 
 void add_export(CLI::App& to, options& out) {
@@ -59,12 +82,14 @@ void add_export(CLI::App& to, options& out) {
   });
   command->add_option("--files", given->files, "Saves the files of messages there")
     ->type_name("DIR");
+  add_tenant(*command, given->access.tenant, tenant_help);
   add_client_access(*command, given->access, "users, rooms and read");
 }
 
 } // namespace
 
 void add_transfer_commands(CLI::App& to, options& out) {
+  add_apply(to, out);
   add_import(to, out);
   add_export(to, out);
 }

@@ -190,6 +190,7 @@ export const pagedRequests = [
   "chats",
   "contacts",
   "conversations",
+  "delivery",
   "devices",
   "export_page",
   "files",

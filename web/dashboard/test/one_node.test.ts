@@ -112,6 +112,9 @@ suite("the dashboard of one node", end, () => {
     await operator.page.getByLabel("Message").fill(String(seq));
     await operator.page.keyboard.press("Enter");
     await operator.row("Way", "durable").waitFor();
+    await operator.page.getByLabel("Recipient").fill("eve");
+    await operator.page.keyboard.press("Enter");
+    await operator.row("Delivery", "no_token").waitFor();
     await operator.act("Stop following");
   });
 

@@ -32,6 +32,8 @@ public:
   void decide(const waiting_request& x, const wire::list_scheduled& body);
   void decide(const waiting_request& x, const wire::read_all& body);
   void decide(const waiting_request& x, const wire::query_rooms& body);
+  void decide(const waiting_request& x, const wire::ask_delivery& body);
+  void execute(uint64_t ticket, const explain_delivery& x);
 
   /// All heads are known.
   void go_on();

@@ -1,4 +1,5 @@
 #include "actors/core/inbox/delivery/conversation_requests.hpp"
+#include "actors/core/inbox/queries/delivery_query.hpp"
 #include "actors/core/inbox/queries/room_query.hpp"
 #include "actors/core/inbox/queries/wide_probes.hpp"
 #include "schema/limits/additions.hpp"
@@ -66,6 +67,14 @@ void conversation_requests::decide(const waiting_request& x, const wire::read_al
       probe_conversations(state_, io_, x, {});
     });
   });
+}
+
+void conversation_requests::decide(const waiting_request& x, const wire::ask_delivery& body) {
+  delivery_query{state_, io_, people_, pushes_}.decide(x, body);
+}
+
+void conversation_requests::execute(uint64_t ticket, const explain_delivery& x) {
+  delivery_query{state_, io_, people_, pushes_}.execute(ticket, x);
 }
 
 } // namespace parley::core

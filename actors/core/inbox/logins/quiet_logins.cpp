@@ -5,6 +5,7 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/logins.hpp"
+#include "schema/rights.hpp"
 #include "schema/tenants.hpp"
 
 #include <algorithm>
@@ -170,8 +171,10 @@ void quiet_logins::execute(uint64_t ticket, const add_key& x) {
   auto refuse = [&](ec code) { state_.out->outcomes.push_back({ticket, code}); };
   if (state_.failed())
     return refuse(state_.failure);
-  if (!state_.account && x.user.empty())
+  if (!state_.account && (x.user.empty() || x.keeps_token))
     return refuse(ec::unknown_user);
+  if (!x.token.empty() && x.token.size() != limits::token_bytes)
+    return refuse(ec::malformed);
   if (!x.tenant.empty() && state_.format < record::format_with_policy)
     return refuse(ec::unsupported);
   if (!x.tenant.empty() && !is_tenant_name(x.tenant))
@@ -187,10 +190,18 @@ void quiet_logins::execute(uint64_t ticket, const add_key& x) {
     return refuse(ec::name_taken);
   if (account.tenant != x.tenant)
     return refuse(ec::conflict);
+  if (x.keeps_token) {
+    auto known = find_named(account.keys, x.name);
+    if (known == nullptr)
+      return refuse(ec::no_request);
+    known->scopes = x.allows;
+    return io_.commit(state_.account_row(),
+                      [this, ticket] { state_.out->outcomes.push_back({ticket, ec::none}); });
+  }
   std::erase_if(account.keys, [&x](const record::api_key& key) { return key.name == x.name; });
   if (account.keys.size() >= limits::keys_per_service)
     return refuse(ec::too_many_devices);
-  auto token = make_token();
+  auto token = x.token.empty() ? make_token() : x.token;
   account.keys.push_back({x.name, hash_token(token), x.allows, state_.now.trusted()});
   io_.commit(state_.account_row(), [this, ticket, token, name = account.name] {
     state_.out->outcomes.push_back(

@@ -56,6 +56,10 @@ void settings_commands::execute(uint64_t ticket, const show_push& x) {
   commit(ticket, {}, settings_.show(x));
 }
 
+void settings_commands::execute(uint64_t ticket, const show_setup& x) {
+  commit(ticket, {}, settings_.show(x));
+}
+
 void settings_commands::execute(uint64_t ticket, const copy_webhooks& x) {
   if (version_of(settings_.current()) >= x.version)
     return commit(ticket, {}, {});

@@ -38,6 +38,7 @@ public:
 
   void execute(uint64_t ticket, const show_webhooks& x);
   void execute(uint64_t ticket, const show_push& x);
+  void execute(uint64_t ticket, const show_setup& x);
   void execute(uint64_t ticket, const copy_webhooks& x);
 
   /// Calls `then` once the inbox's settings say whether this webhook exists. A copy that is older

@@ -41,6 +41,9 @@ public:
     return std::any_of(book_.begin(), book_.end(), [&is](const auto& x) { return is(x.second); });
   }
 
+  /// Sets the deadline by the request that ends first.
+  void expect_next();
+
   /// Ends requests that nobody answered in time.
   void tick();
   std::chrono::microseconds deadline() const noexcept {
@@ -50,7 +53,6 @@ public:
 private:
   void load(const std::vector<row>& found);
   void write(effect change, std::vector<user_id> who, std::function<void()> then);
-  void expect_next();
 
   inbox_state& state_;
   inbox_io& io_;

@@ -114,9 +114,9 @@ void alert_reviews::explain(uint64_t ticket, conversation_id id) {
       return state_.out->outcomes.push_back({ticket, found.code});
     conversation_excerpt seen{found};
     auto& box = state_.list.at(id).box;
-    auto why =
-      alert_rules{state_, people_, box, seen, seen.members > limits::notified_members}.why_not(
-        seen.head);
+    auto why = alert_rules{state_, people_, box, seen, seen.members > limits::notified_members}
+                 .why_not(seen.head)
+                 .reason;
     if (seen.head.seq <= box.read_seq && seen.head.sender != state_.id && box.left == 0)
       why = "the user has read it";
     else if (why.empty())

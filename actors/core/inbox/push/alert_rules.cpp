@@ -84,16 +84,17 @@ conversation_excerpt::conversation_excerpt(const rows& found)
   for (auto& x : found.results[of_head])
     head = message_in_row(x).value_or(head);
   for (auto& x : found.results[of_room])
-    if (auto room = record::decode<record::conversation>(x.value.bytes()))
-      first = room->first;
+    room = record::decode<record::conversation>(x.value.bytes());
   for (auto& x : found.results[of_user])
-    if (auto member = record::decode<record::member>(x.value.bytes())) {
-      is_member = member->left == 0;
-      read = member->truly.read;
-      for (auto& y : found.results[of_threads])
-        if (auto own = record::decode<record::follower>(y.value.bytes()); own && own->following)
-          followed[~keys::seq_at_end(y.key.bytes())] = std::max(own->read, member->threads_read);
-    }
+    member = record::decode<record::member>(x.value.bytes());
+  first = room ? room->first : 0;
+  if (member) {
+    is_member = member->left == 0;
+    read = member->truly.read;
+    for (auto& x : found.results[of_threads])
+      if (auto own = record::decode<record::follower>(x.value.bytes()); own && own->following)
+        followed[~keys::seq_at_end(x.key.bytes())] = std::max(own->read, member->threads_read);
+  }
   for (auto part : {of_recent, of_shown, of_ring, of_own})
     for (auto& x : found.results[part])
       if (auto message = message_in_row(x))
@@ -102,8 +103,8 @@ conversation_excerpt::conversation_excerpt(const rows& found)
     hidden.insert(keys::seq_at_end(x.key.bytes()));
   if (found.results.size() > of_members)
     for (auto& x : found.results[of_members])
-      if (auto member = record::decode<record::member>(x.value.bytes()))
-        members += member->left == 0 ? 1 : 0;
+      if (auto one = record::decode<record::member>(x.value.bytes()))
+        members += one->left == 0 ? 1 : 0;
 }
 
 const wire::message* conversation_excerpt::find(seq_t seq) const {
@@ -135,16 +136,17 @@ uint64_t alert_rules::unread() const {
   return box_.left == 0 ? seen_.head.ordinal - std::min(seen_.head.ordinal, settled) : 0;
 }
 
-/// Returns the rule by which no message of the conversation notifies, or an empty text.
-std::string_view alert_rules::why_none() const {
+/// Returns the rule by which no message of the conversation notifies, or an empty one.
+alert_rule alert_rules::why_none() const {
   if (box_.left != 0)
-    return "the user has left the conversation, or a block or a setting keeps it away";
+    return {"left", "the user has left the conversation, or a block or a setting keeps it away"};
   if (box_.is_muted(state_.now.trusted()))
-    return "the user has muted the conversation";
+    return {"muted", "the user has muted the conversation"};
   if (seen_.head.ordinal < box_.settings.hidden_below)
-    return "the user has hidden the conversation";
-  return box_.settings.notify == wire::notify_level::none ? "the user has set 'notify' to none"
-                                                          : "";
+    return {"hidden_conversation", "the user has hidden the conversation"};
+  if (box_.settings.notify == wire::notify_level::none)
+    return {"notify_none", "the user has set 'notify' to none"};
+  return {};
 }
 
 /// A reply that stands only in its thread has no rows for its mentions.
@@ -158,30 +160,33 @@ bool alert_rules::mentions_user(const wire::message& x) const {
          && people_.is_among(x.sender, state_.privacy().mention);
 }
 
-std::string_view alert_rules::why_not(const wire::message& x) const {
+alert_rule alert_rules::why_not(const wire::message& x) const {
   auto content = std::get_if<wire::content>(&x.body);
   if (auto why = why_none(); !why.empty())
     return why;
   if (content == nullptr || x.seq < seen_.first)
-    return "it is an event or a change, or the message is gone";
+    return {"no_content", "it is an event or a change, or the message is gone"};
   if (x.sender == state_.id)
-    return "the user has written it";
+    return {"own", "the user has written it"};
   if (!is_in_stay(box_, x.seq) || people_.has_blocked(x.sender))
-    return "the user has blocked its sender, or was no member then";
+    return {"blocked", "the user has blocked its sender, or was no member then"};
   if (seen_.hidden.contains(x.seq))
-    return "the user has hidden it";
+    return {"hidden", "the user has hidden it"};
   if (content->alert() == wire::alert::none)
-    return "its 'alert' is none";
+    return {"silent", "its 'alert' is none"};
   if (after(x.time, limits::push_life) <= state_.now.trusted())
-    return "it is older than a day";
+    return {"too_old", "it is older than a day"};
   if (auto thread = seen_.followed.find(content->thread());
       x.apart && (thread == seen_.followed.end() ? !mentions_user(x) : thread->second >= x.seq))
-    return "it stands only in a thread, which the user has read or does not follow";
-  if (counts_only_mentions() && !mentions_user(x))
-    return crowded_
-             ? "it has no mention that the user allows, and in so large a room only those by name notify"
-             : "it has no mention that the user allows, and the user has set 'notify' to mentions";
-  return {};
+    return {"thread", "it stands only in a thread, which the user has read or does not follow"};
+  if (!counts_only_mentions() || mentions_user(x))
+    return {};
+  if (crowded_)
+    return {
+      "large_room",
+      "it has no mention that the user allows, and in so large a room only those by name notify"};
+  return {"notify_mentions",
+          "it has no mention that the user allows, and the user has set 'notify' to mentions"};
 }
 
 uint32_t alert_rules::share() const {
@@ -245,6 +250,8 @@ std::optional<record::need> alert_rules::review(record::alerted& x,
     result = record::need::sound;
     x.mention_sounded = kind == alert_kind::mention ? now : x.mention_sounded;
   }
+  if (seq != x.shown)
+    x.failure.clear();
   x.share = share();
   x.kind = kind;
   x.shown = seq;

@@ -30,9 +30,11 @@ public:
   /// Returns null if it was not read.
   const wire::message* find(seq_t seq) const;
 
-  seq_t first = 0;        ///< Retention has deleted what is before it.
-  wire::message head;     ///< Its seq is 0 if there is none.
-  bool is_member = false; ///< As the room has it, of which the inbox learns later.
+  std::optional<record::conversation> room;
+  std::optional<record::member> member; ///< The user.
+  seq_t first = 0;                      ///< Retention has deleted what is before it.
+  wire::message head;                   ///< Its seq is 0 if there is none.
+  bool is_member = false;               ///< As the room has it, of which the inbox learns later.
   seq_t read = 0; ///< As the room has it. It is ahead of the inbox if the user wrote while offline.
   std::map<seq_t, wire::message> messages;
   std::set<seq_t> hidden;
@@ -44,6 +46,16 @@ public:
   size_t members = 0;                       ///< Counted only for a first token.
 };
 
+/// A rule by which a message does not notify. Backends see its name: DO NOT CHANGE one.
+struct alert_rule {
+  std::string_view name{};
+  std::string_view reason{};
+
+  bool empty() const noexcept {
+    return name.empty();
+  }
+};
+
 /// Decides which message of a conversation a user's devices show, and what it adds to the badge.
 class alert_rules {
 public:
@@ -53,8 +65,8 @@ public:
   /// Brings `x` up to date. Returns what devices have to be sent for that, if anything.
   std::optional<record::need> review(record::alerted& x, const noted_messages& notes) const;
 
-  /// Returns the rule by which a message does not notify, or an empty text. It may have been read.
-  std::string_view why_not(const wire::message& x) const;
+  /// Returns the rule by which a message does not notify, or an empty one. It may have been read.
+  alert_rule why_not(const wire::message& x) const;
 
 private:
   bool mentions_user(const wire::message& x) const;
@@ -63,7 +75,7 @@ private:
     seq_t seq = 0;
   };
 
-  std::string_view why_none() const;
+  alert_rule why_none() const;
   bool counts_only_mentions() const;
   uint64_t unread() const;
   uint32_t share() const;

@@ -86,6 +86,11 @@ std::chrono::microseconds alert_sender::deadline() const {
   return std::min(pace_.deadline(state_.now.steady), fcm_pace_.deadline(state_.now.steady));
 }
 
+void alert_sender::forget_rates() {
+  pace_ = device_pace{push_rate};
+  fcm_pace_ = device_pace{fcm_rate};
+}
+
 /// Each device gets a ring first, then what needs a sound, and of equals the oldest.
 void alert_sender::go_on() {
   pace_.forget_rested(state_.now.steady);
@@ -223,7 +228,7 @@ void alert_sender::send(attempt x, const wire::message* shown, std::string_view 
               tokens_.app_named(token->app)->text);
   pace_.count(x.device, state_.now.steady);
   x.to_apns = tokens_.app_named(token->app)->provider == wire::push_provider::apns;
-  auto request = std::exchange(job, {});
+  auto request = std::exchange(job, {.seq = content != nullptr ? job.seq : 0});
   send(x.device, std::move(request), [this, x](const push_result& result) { end(x, result); });
 }
 
@@ -276,6 +281,10 @@ void alert_sender::end(const attempt& x, const push_result& result) {
   auto lack = std::ranges::find(now->lacking, x.device, &record::lack::device);
   if (lack == now->lacking.end())
     return;
+  if (x.job.seq != 0 && result.outcome == push_outcome::sent)
+    now->accepted = std::max(now->accepted, x.job.seq);
+  else if (x.job.seq != 0 && x.job.seq == now->shown && !result.reason.empty())
+    now->failure = result.reason;
   auto is_done = result.outcome == push_outcome::sent || result.outcome == push_outcome::refused;
   auto has_expired = expiry_of(push_kind::message, now->changed) <= state_.now.trusted();
   if ((is_done && !again) || has_expired)

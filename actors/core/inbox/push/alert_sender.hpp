@@ -34,6 +34,9 @@ public:
   /// Returns when the rate of a device allows more.
   std::chrono::microseconds deadline() const;
 
+  /// Gives each device its whole burst again.
+  void forget_rates();
+
 private:
   struct attempt {
     conversation_id conversation;

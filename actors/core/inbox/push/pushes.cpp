@@ -2,6 +2,7 @@
 
 #include "actors/core/inbox/push/alert_reviews.hpp"
 #include "actors/core/inbox/push/alert_sender.hpp"
+#include "actors/core/inbox/push/push_step.hpp"
 #include "schema/limits/push.hpp"
 
 #include <algorithm>
@@ -112,6 +113,26 @@ void pushes::before_return(conversation_id id) {
 void pushes::before_change_of_all() {
   for (auto id : parts_ ? parts_->book.ids() : std::vector<conversation_id>{})
     expect_review(id);
+}
+
+wire::delivery_step pushes::explain(const conversation_excerpt& seen, const wire::message& x) {
+  auto& box = state_.list.at(x.conversation).box;
+  auto known = made().book.find(x.conversation);
+  static const record::alerted none;
+  return push_step(
+    {.message = x,
+     .alert = known != nullptr ? *known : none,
+     .rule =
+       alert_rules{state_, people_, box, seen, seen.members > limits::notified_members}.why_not(x),
+     .why_no_device = made().tokens.why_no_device(),
+     .had_token = state_.account->has_push,
+     .is_read = x.seq <= std::max(box.read_seq, seen.read),
+     .now = state_.now.trusted()});
+}
+
+void pushes::forget_rates() {
+  if (parts_)
+    parts_->sender.forget_rates();
 }
 
 void pushes::release_tokens() {

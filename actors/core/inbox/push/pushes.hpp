@@ -7,6 +7,7 @@
 
 namespace parley::core {
 
+class conversation_excerpt;
 class cursor_writer;
 class known_devices;
 class presence;
@@ -64,6 +65,13 @@ public:
 
   /// Returns the conversations whose unread messages the badge may count.
   std::vector<conversation_id> in_badge() const;
+
+  /// Returns whether a message in the user's list was pushed, as far as that is still known. The
+  /// result lasts until the next step.
+  wire::delivery_step explain(const conversation_excerpt& seen, const wire::message& x);
+
+  /// Gives each device its whole burst again, when the clock was moved.
+  void forget_rates();
 
   /// Erases the tokens of a closed account, also in the books of their owners.
   void release_tokens();

@@ -47,7 +47,9 @@ bool tenant_member::is_foreign(const origin& from) const noexcept {
 void tenant_member::turn_away(const waiting_request& x,
                               std::function<void(const waiting_request&)> decide) {
   auto entry = guest_entry_between(*x.from, state_.id, *state_.account);
-  if (!entry || !wire::is_any<wire::ask_profile, wire::get_avatar, wire::query_rooms>(x.what.body))
+  if (!entry
+      || !wire::is_any<wire::ask_profile, wire::get_avatar, wire::query_rooms, wire::ask_delivery>(
+        x.what.body))
     return pass_on(x);
   auto look = [this, x, decide = std::move(decide)](const rows& found) {
     if (found.code == ec::none && !found.results[0].empty())

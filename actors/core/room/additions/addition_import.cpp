@@ -44,7 +44,6 @@ void import_additions(room_state& room, room_log& log, seq_t seq, const wire::im
   }
 }
 
-/// A move may lengthen names and mentions, so the messages may have twice the usual bytes.
 complaint check_imported_scheduled(const room_state& room,
                                    std::span<const wire::imported_message> xs) {
   constexpr std::chrono::microseconds ahead = limits::timer_ahead_max;
@@ -55,8 +54,8 @@ complaint check_imported_scheduled(const room_state& room,
               "the 'time' of a scheduled message is after 1970, and at most a year ahead"};
     bytes += as_scheduled(room.id, {}, x).size_bytes();
   }
-  if (bytes > 2 * limits::page_bytes)
-    return over(2 * limits::page_bytes, "bytes in the scheduled messages of a sender");
+  if (bytes > limits::imported_scheduled_bytes)
+    return over(limits::imported_scheduled_bytes, "bytes in the scheduled messages of a sender");
   return ec::none;
 }
 

@@ -51,4 +51,10 @@ bool room_pace::lets_mention_all(const waiting_request& x) {
   return true;
 }
 
+void room_pace::skip(std::chrono::microseconds time) {
+  for (auto& [user, at] : sent_at_)
+    at -= time;
+  next_mention_all_ -= time;
+}
+
 } // namespace parley::core

@@ -27,6 +27,9 @@ public:
   /// too.
   bool lets_mention_all(const waiting_request& x);
 
+  /// Shortens all waits by `time`.
+  void skip(std::chrono::microseconds time);
+
   /// Until then the room has to remember who wrote.
   std::chrono::microseconds needed_until() const noexcept {
     return needed_until_;

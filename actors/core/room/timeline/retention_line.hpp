@@ -27,6 +27,12 @@ public:
   /// Looks whether something has expired.
   void look();
 
+  /// The same, and has_looked() is false until the result is there.
+  void look_before_requests() {
+    looked_ = false;
+    look();
+  }
+
   /// Whether that is known since the room woke: no request is decided before.
   bool has_looked() const noexcept {
     return looked_;

@@ -30,6 +30,9 @@ public:
       plan(room_.now.steady);
   }
 
+  /// Sets the deadline by the first task.
+  void plan(std::chrono::microseconds not_before);
+
   /// Returns true if tasks have become due, so that step() is to be called.
   bool look();
 
@@ -49,7 +52,6 @@ public:
 private:
   void follow_up(const timer_rows::task& x);
   void ask_for(timer_rows::task x, wire::client_body what);
-  void plan(std::chrono::microseconds not_before);
   void do_due_tasks(const std::vector<seq_t>& expired);
 
   room_state& room_;

@@ -1,5 +1,6 @@
 #include "tools/parleyctl/transfer/export/export_additions.hpp"
 
+#include "schema/codec.hpp"
 #include "schema/limits/additions.hpp"
 #include "schema/text/base64.hpp"
 
@@ -26,6 +27,14 @@ void put_added_content(export_line& out, const wire::content_extra& x) {
 }
 
 } // namespace
+
+wire::message message_in(const frame& record) {
+  auto decoded = wire::decode_server(record);
+  auto message = decoded ? std::get_if<wire::message>(&decoded->body) : nullptr;
+  if (message == nullptr)
+    throw command_failed{failed, "the node sent a record that is no message"};
+  return std::move(*message);
+}
 
 void put_additions(export_line& out, const wire::revised& now) {
   if (now.content.extra)
@@ -71,6 +80,13 @@ std::string picture_of(node_session& node, conversation_id id, seq_t seq) try {
   return {};
 }
 
+void exported_timers::drop_sent(const wire::message& x) {
+  if (!x.device)
+    std::erase_if(scheduled, [&x](const auto& y) {
+      return y.first == scheduled_name{x.sender, x.counter} && message_in(y.second).time <= x.time;
+    });
+}
+
 uint64_t exported_timers::seconds_to_reminder(const wire::message& x) const {
   using std::chrono::seconds;
   auto at = reminders.find(x.seq);
@@ -84,12 +100,12 @@ uint64_t exported_timers::seconds_to_reminder(const wire::message& x) const {
 /// A timer that is tried again moves back in the order, so two pages may have it.
 exported_timers timers_of(node_session& node, conversation_id id) {
   exported_timers result;
-  std::set<uint64_t> seen;
+  std::set<exported_timers::scheduled_name> seen;
   for (auto page = node.ask<wire::exported>(wire::export_page{id}); !page.timers.empty();) {
     page = node.ask<wire::exported>(wire::export_page{id, {}, page.timers});
     for (auto& x : page.scheduled)
-      if (seen.insert(x.id).second)
-        result.scheduled.emplace_back(x.message);
+      if (auto [name, is_new] = seen.emplace(message_in(frame{x.message}).sender, x.id); is_new)
+        result.scheduled.emplace_back(*name, frame{x.message});
     for (auto& x : page.reminders)
       result.reminders[x.seq] = x.at;
   }

@@ -9,6 +9,9 @@
 
 namespace parley::ctl::transfer {
 
+/// Returns the message of a record, into which it points. Throws command_failed.
+wire::message message_in(const frame& record);
+
 /// Puts all of them but `apart`, `ballots`, `picture` and `remind`.
 void put_additions(export_line& out, const wire::revised& now);
 
@@ -24,8 +27,14 @@ std::string picture_of(node_session& node, conversation_id id, seq_t seq);
 
 /// The timers of a conversation that have not fired.
 struct exported_timers {
-  std::vector<frame> scheduled; ///< Records, in the order in which they are due.
+  /// The sender and the id, which a message that has been sent has as its counter.
+  using scheduled_name = std::pair<user_id, uint64_t>;
+
+  std::vector<std::pair<scheduled_name, frame>> scheduled; ///< In the order in which they are due.
   std::map<seq_t, time_us> reminders;
+
+  /// Drops the scheduled message that has become `x` since the timers were read, if any.
+  void drop_sent(const wire::message& x);
 
   /// Returns 0 if the message has no reminder.
   uint64_t seconds_to_reminder(const wire::message& x) const;

@@ -18,14 +18,6 @@ namespace parley::ctl::transfer {
 
 namespace {
 
-wire::message message_in(const frame& record) {
-  auto decoded = wire::decode_server(record);
-  auto message = decoded ? std::get_if<wire::message>(&decoded->body) : nullptr;
-  if (message == nullptr)
-    throw command_failed{failed, "the node sent a record that is no message"};
-  return std::move(*message);
-}
-
 /// Calls `take` with each record that the request selects.
 void read_records(node_session& node, wire::read_history request,
                   const std::function<void(const wire::message&)>& take) {
@@ -104,6 +96,7 @@ public:
       if (std::exchange(is_first, false) && x.seq > 1)
         put_roots_before(x);
       take(x);
+      timers_.drop_sent(x);
     });
     put_scheduled();
     return std::move(out_);
@@ -204,7 +197,7 @@ private:
 
   void put_scheduled() {
     std::map<std::string, std::string> by_sender;
-    for (auto& record : timers_.scheduled) {
+    for (auto& [name, record] : timers_.scheduled) {
       auto x = message_in(record);
       auto now = state_of(x);
       auto sender = accounts_.marked(x.sender_name);

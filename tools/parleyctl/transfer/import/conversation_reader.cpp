@@ -143,6 +143,11 @@ message_line conversation_reader::read_scheduled(wire::fields& in) {
   if (std::exchange(scheduling_, result.sender) != result.sender && count > 1)
     throw wire::bad_json{scheduled_come_last};
   check_limit("a sender", count, limits::scheduled_per_conversation, "scheduled messages");
+  wire::message stored{{}, 0, 0, result.time, {}, result.sender, {}, 0, result.for_batch().content};
+  scheduled_bytes_ =
+    (count > 1 ? scheduled_bytes_ : 0) + wire::encode_answer(0, stored).size_bytes();
+  check_limit("a sender", scheduled_bytes_, limits::imported_scheduled_bytes,
+              "bytes of scheduled messages");
   mix({.scheduled = {result.for_batch()}});
   return result;
 }

@@ -82,6 +82,7 @@ private:
   std::map<seq_t, size_t> thread_sizes_;
   std::map<std::string, size_t> scheduled_; ///< The number of scheduled messages of each sender.
   std::string scheduling_;                  ///< The sender of the last one.
+  size_t scheduled_bytes_ = 0;              ///< Those of that sender so far.
   size_t pins_ = 0;
   size_t members_ = 0;
   size_t bans_ = 0;

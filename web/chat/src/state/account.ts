@@ -17,6 +17,8 @@ import { storage } from "./storage.js";
 /** After these refusals the stored token is of no use. */
 const needsSignIn = ["revoked", "logged_out", "locked", "login_first", "token_expired", "wrong_credentials"];
 
+const localTokenLink = /^(?:localhost|127\.0\.0\.1)#token\/([^~]+)~(\w+)\/?(.*)/;
+
 class Account {
   readonly server = serverAt(location.origin);
   session: Session | undefined;
@@ -75,20 +77,24 @@ class Account {
       this.#begin(open({ user }));
   }
 
-  /** The operator's app sends people back to #jwt/TOKEN. Anybody can send such a link, so it ends no session. */
+  /**
+   * The operator's app sends people back to #jwt/TOKEN, and `parleyd --dev` prints #token/NAME~TOKEN/PATH, which works
+   * only on this machine. Anybody can send such a link, so it ends no session.
+   */
   async #takeToken(): Promise<void> {
     const jwt = /^#jwt\/(.*)/.exec(location.hash)?.[1];
-    if (jwt === undefined)
+    const [, name, token = "", path] = localTokenLink.exec(location.hostname + location.hash) ?? [];
+    if (jwt === undefined && !name)
       return;
-    navigate(storage.get("returnTo"), true);
+    navigate(name ? `#${path}` : storage.get("returnTo"), true);
     storage.set("returnTo", "");
     this.checksToken = true;
     this.#resume(); // Another tab may have signed in.
     await this.session?.chat.settled(); // A refused token ends the session.
     try {
-      const user = await userOfJwt(jwt);
+      const user = name ?? await userOfJwt(jwt!);
       if (!this.session)
-        await this.signIn(user, { jwt });
+        await this.signIn(user, name ? { name, token } : { jwt: jwt! });
       else if (user !== this.session.chat.user)
         toast(t("otherAccount"));
     } catch (error) {

@@ -357,6 +357,15 @@ export class Backend extends Transport {
     });
   }
 
+  /** Tells whether a message has reached a user, and which rule holds it back. */
+  async getDelivery(
+    conversation: string, seq: number, name: string, options?: CallOptions,
+  ): Promise<api.Delivery> {
+    return this.call({
+      method: "GET", path: path`/v1/conversations/${conversation}/messages/${seq}/delivery/${name}`, options,
+    });
+  }
+
   /** Reacts to a message. */
   async addReaction(
     conversation: string, seq: number, options: KeyedOptions & api.AddReactionQuery,

@@ -75,7 +75,7 @@ export interface ClientFrame {
   signal?: ClientFrame_SendSignal; schedule?: ClientFrame_Schedule; unschedule?: ClientFrame_Unschedule;
   list_scheduled?: ClientFrame_ScheduledRequest; remind?: ClientFrame_Remind; files?: ClientFrame_FilesRequest;
   search_all?: ClientFrame_SearchAll; unread_threads?: ClientFrame_UnreadThreads; read_all?: null;
-  query_rooms?: ClientFrame_QueryRooms;
+  query_rooms?: ClientFrame_QueryRooms; delivery?: ClientFrame_DeliveryRequest;
 }
 export const ClientFrame: Struct<ClientFrame> =
   struct(2, 1, 4, () => [
@@ -132,6 +132,7 @@ export const ClientFrame: Struct<ClientFrame> =
     ["remind", ClientFrame_Remind, 0, 113], ["files", ClientFrame_FilesRequest, 0, 114],
     ["search_all", ClientFrame_SearchAll, 0, 115], ["unread_threads", ClientFrame_UnreadThreads, 0, 116],
     ["read_all", "Void", 0, 117], ["query_rooms", ClientFrame_QueryRooms, 0, 118],
+    ["delivery", ClientFrame_DeliveryRequest, 0, 119],
   ], {
     request_id: { member: "request", json: "id" }, none: { json: "" }, login: { shape: "Resume" },
     read: { member: "to" }, join: { member: "room" }, leave: { member: "room" }, typing: { member: "conversation" },
@@ -404,6 +405,16 @@ export const ClientFrame_DecideCase: Struct<ClientFrame_DecideCase> =
     ["tell", "Text", 1],
   ], {
     seq: { required: true }, decision: { required: true }, tell: { optional: true },
+  });
+
+export interface ClientFrame_DeliveryRequest {
+  conversation: Id; seq: bigint; name: string;
+}
+export const ClientFrame_DeliveryRequest: Struct<ClientFrame_DeliveryRequest> =
+  struct(1, 2, 0, () => [
+    ["conversation", Id, 0], ["seq", "BigUint64", 0], ["name", "Text", 1],
+  ], {
+    seq: { required: true }, name: { required: true, form: "name" },
   });
 
 export interface ClientFrame_DirectoryRequest {
@@ -1442,6 +1453,12 @@ export const Cursor: Struct<Cursor> =
     seq: { required: true },
   });
 
+export type DeliveryState =
+  typeof DeliveryState.names[number] | "unknown";
+export const DeliveryState = { names: [
+  "no", "yes", "pending", "unknown",
+] } as const;
+
 export type DeviceKind =
   typeof DeviceKind.names[number] | "unknown";
 export const DeviceKind = { names: [
@@ -1704,7 +1721,7 @@ export interface ServerFrame {
   cases?: ServerFrame_CasesPage; report_case?: ServerFrame_Case; can?: ServerFrame_Can; tally?: Tally;
   signal?: ServerFrame_Signal; scheduled?: ServerFrame_Scheduled; scheduled_page?: ServerFrame_ScheduledPage;
   found_all?: ServerFrame_FoundAll; unread_threads?: ServerFrame_UnreadThreadsPage;
-  active_rooms?: ServerFrame_ActiveRooms;
+  active_rooms?: ServerFrame_ActiveRooms; delivery?: ServerFrame_Delivery;
 }
 export const ServerFrame: Struct<ServerFrame> =
   struct(2, 1, 4, () => [
@@ -1742,6 +1759,7 @@ export const ServerFrame: Struct<ServerFrame> =
     ["signal", ServerFrame_Signal, 0, 70], ["scheduled", ServerFrame_Scheduled, 0, 71],
     ["scheduled_page", ServerFrame_ScheduledPage, 0, 72], ["found_all", ServerFrame_FoundAll, 0, 73],
     ["unread_threads", ServerFrame_UnreadThreadsPage, 0, 74], ["active_rooms", ServerFrame_ActiveRooms, 0, 75],
+    ["delivery", ServerFrame_Delivery, 0, 76],
   ], {
     request_id: { member: "request", json: "id", optional: true }, none: { json: "" },
     closing: { member: "why", shape: "Elsewhere" }, live: { member: "what" }, proof: { member: "bytes" },
@@ -1941,6 +1959,26 @@ export const ServerFrame_ConversationsPage: Struct<ServerFrame_ConversationsPage
     $: { shape: "NextPage" }, more: { json: "" }, people: { optional: true }, badge: { optional: true },
     cursor: { optional: true }, removed: { optional: true }, more_changes: { optional: true },
     too_old: { optional: true },
+  });
+
+export interface ServerFrame_Delivery {
+  stored: ServerFrame_DeliveryStep; delivered: ServerFrame_DeliveryStep; read: ServerFrame_DeliveryStep;
+  pushed: ServerFrame_DeliveryStep;
+}
+export const ServerFrame_Delivery: Struct<ServerFrame_Delivery> =
+  struct(0, 4, 0, () => [
+    ["stored", ServerFrame_DeliveryStep, 0], ["delivered", ServerFrame_DeliveryStep, 1],
+    ["read", ServerFrame_DeliveryStep, 2], ["pushed", ServerFrame_DeliveryStep, 3],
+  ]);
+
+export interface ServerFrame_DeliveryStep {
+  state: DeliveryState; rule: string; reason: string;
+}
+export const ServerFrame_DeliveryStep: Struct<ServerFrame_DeliveryStep> =
+  struct(1, 2, 0, () => [
+    ["state", DeliveryState, 0], ["rule", "Text", 0], ["reason", "Text", 1],
+  ], {
+    rule: { optional: true }, reason: { optional: true },
   });
 
 export interface ServerFrame_Device {

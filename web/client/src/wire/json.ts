@@ -770,6 +770,8 @@ export type ClientFrame = {
   read_all?: ReadAllRequest;
   /** Lists rooms by tags, type and member, the most recently active first. */
   query_rooms?: QueryRoomsRequest;
+  /** Tells how far a message has come on its way to a user, and which rule holds it back. */
+  delivery?: DeliveryRequest;
 };
 
 /** The id that the sender gave a message. */
@@ -1316,6 +1318,41 @@ export type DeletionData = {
   tenant?: string;
   /** The app's id of the user. */
   id?: string;
+};
+
+/** The way of one message to one user. */
+export type Delivery = {
+  /** Whether the conversation has the message. */
+  stored: DeliveryStep;
+  /** Whether a device of the user has acknowledged it. */
+  delivered: DeliveryStep;
+  /** Whether the user has read it, whatever receipts the user shows to others. */
+  read: DeliveryStep;
+  /** Whether a provider has accepted a push notification for it. */
+  pushed: DeliveryStep;
+};
+
+/** Tells how far a message has come on its way to a user, and which rule holds it back. */
+export type DeliveryRequest = {
+  conversation: ConversationInput;
+  seq: number;
+  /** The name of the user. */
+  name: string;
+};
+
+/**
+ * Whether a message has passed a step. A pending step may still come, and of an unknown one the node has no record.
+ */
+export type DeliveryState =
+  | "no" | "yes" | "pending" | "unknown";
+
+/** One step on the way of a message. */
+export type DeliveryStep = {
+  state: DeliveryState;
+  /** The name of the rule that applies, such as muted. Later releases may add names. */
+  rule?: string;
+  /** That rule in an English sentence. */
+  reason?: string;
 };
 
 /** A device of the user. */
@@ -4684,6 +4721,7 @@ export type ServerFrame = {
   found_all?: FoundAll;
   unread_threads?: UnreadThreadsPage;
   active_rooms?: ActiveRooms;
+  delivery?: Delivery;
 };
 
 /** The device is now logged in. */
@@ -5553,6 +5591,7 @@ export type Answers = {
   unread_threads: UnreadThreadsPage;
   read_all: Done;
   query_rooms: ActiveRooms;
+  delivery: Delivery;
 };
 
 export const eventKinds: readonly EventKind[] = [

@@ -317,6 +317,7 @@ async function additions(backend: Caller, ada: Caller, bob: Caller): Promise<voi
   await ada.askUntil("search_all", { text: "lunch", sender: "ada" }, /@home/);
   await bob.ask("signal", { conversation, kind: "thinking", data: { step: 1 } });
   await ada.pushed("signal");
+  await backend.ask("delivery", { conversation, seq: 9999, name: "bob" });
   await backend.ask("remind", ...each({ conversation, seq }, { seconds: 9000 }, { seconds: 0 }));
   await backend.ask("change_room", { room, picture: "" });
   await backend.askUntil("query_rooms", { tags: ["x"], type }, /Café/);

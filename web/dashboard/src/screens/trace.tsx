@@ -10,7 +10,8 @@ import { Heading, Query, Section, Show, UserLink } from "../ui/parts.js";
 import { Table } from "../ui/table.js";
 
 interface Step { at: number; passed: string; user: string; device: string; node?: number }
-interface Way { way: Step[]; not_received_by?: string[] }
+interface Way { seq: number; way: Step[]; not_received_by?: string[] }
+interface DeliveryStep { step: string; state: string; rule: string; reason: string }
 
 const following = "All nodes record the way of its new messages for ten minutes.";
 
@@ -24,7 +25,7 @@ export function FollowRoom({ id }: { id: string }) {
     run={() => call("POST traces?at=all", { conversation: id })} />;
 }
 
-export function Trace({ query: { conversation, message } }: Route) {
+export function Trace({ query: { conversation, message, user } }: Route) {
   return <>
     <Heading title="The way of a message">
       {conversation && <FollowRoom id={conversation} />}
@@ -33,23 +34,41 @@ export function Trace({ query: { conversation, message } }: Route) {
     </Heading>
     <Query button="Show" fields={[
       ["conversation", "Conversation", "An id, or ada,bob"], ["message", "Message", "Its seq, or DEVICE/COUNTER"],
+      ["user", "Recipient", "Optional: a name, or id:ID"],
     ]} />
-    {conversation && message ? <Message conversation={conversation} message={message} />
+    {conversation && message ? <Message conversation={conversation} message={message} user={user} />
       : <p class="dim">Any message shows who has it. A message that was followed also shows where its time went.</p>}
   </>;
 }
 
-function Message({ conversation, message }: { conversation: string; message: string }) {
+function Message({ conversation, message, user }: { conversation: string; message: string; user?: string }) {
   const path = url`conversations/${conversation}/messages/` + message.split("/").map(encodeURIComponent).join("/");
   return (
     <Show of={useAnswer<Way>(path)}>{found => <>
+      {user && <Delivery conversation={conversation} seq={found.seq} user={user.replace(/^@/, "")} />}
       <FactsView facts={found} without={["way", "not_received_by", "client_id"]} />
       {!!found.not_received_by?.length && <p class="notice">
         Not received by {found.not_received_by.map(name => <Fragment key={name}><UserLink name={name} /> </Fragment>)}
-        <br />A user's page shows whether a device is online, and what it has not acknowledged.
+        <br />Enter a recipient to see what holds the message back.
       </p>}
       <Section title="Way"><TimeLine steps={found.way} /></Section>
     </>}</Show>
+  );
+}
+
+function Delivery({ conversation, seq, user }: { conversation: string; seq: number; user: string }) {
+  const path = url`users/@${user}/delivery?conversation=${conversation}&seq=${seq}`;
+  return (
+    <Section title={`Delivery to ${user}`}>
+      <Show of={useAnswer<{ steps: DeliveryStep[] }>(path)}>{({ steps }) =>
+        <Table label="Delivery" rows={steps} empty="" columns={[
+          { title: "Step", cell: x => x.step },
+          { title: "State", cell: x => x.state },
+          { title: "Rule", cell: x => x.rule },
+          { title: "Reason", cell: x => x.reason },
+        ]} />}
+      </Show>
+    </Section>
   );
 }
 

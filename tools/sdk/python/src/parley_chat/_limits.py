@@ -76,6 +76,7 @@ PAGED_REQUESTS = {
     "chats",
     "contacts",
     "conversations",
+    "delivery",
     "devices",
     "export_page",
     "files",

@@ -1078,6 +1078,30 @@ class Routes(Transport):
         answer: models.ReadersPage = parse(models.ReadersPage, raw)
         return answer
 
+    def get_delivery(
+        self,
+        conversation: str,
+        seq: int,
+        name: str,
+    ) -> models.Delivery:
+        """Tells whether a message has reached a user, and which rule holds it back.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/conversations/{conversation}/messages/{seq}/delivery/{name}",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+                "name": name,
+            },
+        ))
+        answer: models.Delivery = parse(models.Delivery, raw)
+        return answer
+
     def add_reaction(
         self,
         conversation: str,
@@ -4595,6 +4619,30 @@ class AsyncRoutes(AsyncTransport):
             },
         ))
         answer: models.ReadersPage = parse(models.ReadersPage, raw)
+        return answer
+
+    async def get_delivery(
+        self,
+        conversation: str,
+        seq: int,
+        name: str,
+    ) -> models.Delivery:
+        """Tells whether a message has reached a user, and which rule holds it back.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/conversations/{conversation}/messages/{seq}/delivery/{name}",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+                "name": name,
+            },
+        ))
+        answer: models.Delivery = parse(models.Delivery, raw)
         return answer
 
     async def add_reaction(

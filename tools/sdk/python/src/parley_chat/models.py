@@ -69,6 +69,13 @@ ConversationList: TypeAlias = str | Literal[
 """The conversations that a list has, and their order."""
 
 
+DeliveryState: TypeAlias = str | Literal[
+    "no", "yes", "pending", "unknown"
+]
+"""Whether a message has passed a step. A pending step may still come, and of an unknown one the
+node has no record."""
+
+
 DeviceKind: TypeAlias = str | Literal[
     "other", "mobile", "desktop", "web", "bot"
 ]
@@ -981,6 +988,29 @@ class DeletionData(Model):
     """The tenant to which the user belongs, if any."""
     id: str | None = None
     """The app's id of the user."""
+
+
+class Delivery(Model):
+    """The way of one message to one user."""
+
+    stored: DeliveryStep
+    """Whether the conversation has the message."""
+    delivered: DeliveryStep
+    """Whether a device of the user has acknowledged it."""
+    read: DeliveryStep
+    """Whether the user has read it, whatever receipts the user shows to others."""
+    pushed: DeliveryStep
+    """Whether a provider has accepted a push notification for it."""
+
+
+class DeliveryStep(Model):
+    """One step on the way of a message."""
+
+    state: DeliveryState
+    rule: str | None = None
+    """The name of the rule that applies, such as muted. Later releases may add names."""
+    reason: str | None = None
+    """That rule in an English sentence."""
 
 
 class Device(Model):
@@ -3728,6 +3758,7 @@ class ServerFrame(Model):
     found_all: FoundAll | None = None
     unread_threads: UnreadThreadsPage | None = None
     active_rooms: ActiveRooms | None = None
+    delivery: Delivery | None = None
 
 
 class Session(Model):

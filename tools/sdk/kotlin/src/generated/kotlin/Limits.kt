@@ -108,6 +108,7 @@ internal val PAGED_REQUESTS = setOf(
     "chats",
     "contacts",
     "conversations",
+    "delivery",
     "devices",
     "export_page",
     "files",

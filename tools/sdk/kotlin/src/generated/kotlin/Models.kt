@@ -148,6 +148,18 @@ object ConversationList {
 }
 
 /**
+ * Whether a message has passed a step. A pending step may still come, and of an unknown one the node has no
+ * record.
+ * Later releases may add values.
+ */
+object DeliveryState {
+    const val NO = "no"
+    const val YES = "yes"
+    const val PENDING = "pending"
+    const val UNKNOWN = "unknown"
+}
+
+/**
  * The kind of a device. The operator decides how many devices of one kind may be online.
  * Later releases may add values.
  */
@@ -1436,6 +1448,30 @@ data class DeletionData(
     val id: String? = null,
     /** The tenant to which the user belongs, if any. */
     val tenant: String? = null,
+)
+
+/** The way of one message to one user. */
+@Serializable
+data class Delivery(
+    /** Whether the conversation has the message. */
+    val stored: DeliveryStep,
+    /** Whether a device of the user has acknowledged it. */
+    val delivered: DeliveryStep,
+    /** Whether the user has read it, whatever receipts the user shows to others. */
+    val read: DeliveryStep,
+    /** Whether a provider has accepted a push notification for it. */
+    val pushed: DeliveryStep,
+)
+
+/** One step on the way of a message. */
+@Serializable
+data class DeliveryStep(
+    /** See [DeliveryState]. */
+    val state: String,
+    /** The name of the rule that applies, such as muted. Later releases may add names. */
+    val rule: String? = null,
+    /** That rule in an English sentence. */
+    val reason: String? = null,
 )
 
 /** A device of the user. */
@@ -4396,6 +4432,7 @@ data class ServerFrame(
     @SerialName("found_all") val foundAll: FoundAll? = null,
     @SerialName("unread_threads") val unreadThreads: UnreadThreadsPage? = null,
     @SerialName("active_rooms") val activeRooms: ActiveRooms? = null,
+    val delivery: Delivery? = null,
 )
 
 /** The device is now logged in. */

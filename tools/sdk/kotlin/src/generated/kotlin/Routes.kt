@@ -29,6 +29,7 @@ import parley.chat.model.Conversation
 import parley.chat.model.ConversationsPage
 import parley.chat.model.CreateRoomBody
 import parley.chat.model.DecideCaseBody
+import parley.chat.model.Delivery
 import parley.chat.model.DeviceList
 import parley.chat.model.EditMessageBody
 import parley.chat.model.EnterByLinkBody
@@ -867,6 +868,31 @@ abstract class Routes internal constructor(
         page: String? = null,
         limit: Long? = null,
     ): CompletableFuture<ReadersPage> = eagerly { listReaders(conversation, seq, page, limit) }
+
+    /**
+     * Tells whether a message has reached a user, and which rule holds it back.
+     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
+     * write key:KEY or id:ID.
+     * @param seq The seq of a message, which is its number in the conversation.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
+     */
+    @JvmSynthetic
+    suspend fun getDelivery(
+        conversation: String,
+        seq: Long,
+        name: String,
+    ): Delivery = http.call(
+        "GET",
+        "/v1/conversations/{conversation}/messages/{seq}/delivery/{name}",
+        path = mapOf("conversation" to conversation, "seq" to seq, "name" to name),
+    ).let { parse(Delivery.serializer(), it) }
+
+    /** Tells whether a message has reached a user, and which rule holds it back. */
+    fun getDeliveryAsync(
+        conversation: String,
+        seq: Long,
+        name: String,
+    ): CompletableFuture<Delivery> = eagerly { getDelivery(conversation, seq, name) }
 
     /**
      * Reacts to a message.

@@ -1,0 +1,182 @@
+#include "tools/parleyctl/setup/plan.hpp"
+
+#include "actors/core/session/policy_check.hpp"
+#include "actors/core/settings/rights_changes.hpp"
+#include "schema/limits/policy.hpp"
+#include "tools/parleyctl/transfer/line_words.hpp"
+#include "tools/parleyctl/transfer/session_pool.hpp"
+
+#include <map>
+
+namespace parley::ctl::setup {
+
+// Tenants, room types, profiles of rights and word lists, which are set at the client port.
+
+namespace {
+
+/// Asks over a connection of its own.
+template <class Answer>
+transfer::answer<Answer> ask_as_backend(const plan& of, const wire::client_body& what,
+                                        std::string_view tenant = {}) {
+  auto access = transfer::read_access(of.given.access, of.how, true);
+  access.tenant = tenant;
+  return transfer::session_pool{std::move(access)}.one().ask<Answer>(what);
+}
+
+void refuse_complaint(const table& in, const core::complaint& x, std::string_view field = {}) {
+  if (x != ec::none)
+    in.refuse(x.text.empty() ? std::string{text_of(x.code)} : x.text, field);
+}
+
+// -- word lists -----------------------------------------------------------------------------------
+
+std::string read_word_lines(table& words, std::string_view action) {
+  if (words.has_table(action))
+    return words.outside(action, false)->text;
+  std::string result;
+  for (auto entry : words.texts(action))
+    result.append(result.empty() ? "" : "\n").append(entry);
+  return result;
+}
+
+/// The lists belong to the tenant, or else to the room type. A new tenant cannot be asked for them.
+void plan_words(table& owner, std::string_view tenant, std::string_view type, bool is_new_tenant,
+                plan& out) {
+  auto words = owner.inner("words");
+  for (uint8_t i = 0; i < wire::word_actions; ++i) {
+    auto action = transfer::word_action_names[i];
+    wire::ask_words which{static_cast<wire::word_action>(i), type};
+    auto wanted = read_word_lines(words, action);
+    refuse_complaint(words, core::check_policy(wire::put_words{which, wanted}), action);
+    auto now = is_new_tenant
+                 ? ""
+                 : std::string{ask_as_backend<wire::listed_words>(out, which, tenant).lines};
+    if (now == wanted)
+      continue;
+    auto name = std::string{action} + (type.empty() ? " of tenant " : " of room type ")
+                + std::string{owner.name()};
+    auto put = [&out, which, wanted, tenant] {
+      ask_as_backend<wire::done>(out, wire::put_words{which, wanted}, tenant);
+    };
+    if (words.has(action))
+      out.steps.push_back({now.empty() ? "add" : "change", "word list", name, {}, put});
+    else
+      out.add_extra("word list", name, put);
+  }
+  words.end();
+}
+
+// -- tenants --------------------------------------------------------------------------------------
+
+using tenant_states = std::map<std::string, wire::tenant_state, std::less<>>;
+
+tenant_states tenants_at_node(const plan& of) {
+  tenant_states result;
+  for (wire::list_tenants request;;) {
+    auto page = ask_as_backend<wire::tenants_page>(of, request);
+    for (auto& x : page.tenants)
+      result.emplace(x.name, x.state);
+    if (!page.next)
+      return result;
+    request.after = page.next;
+  }
+}
+
+void plan_tenant(table& in, const tenant_states& known, plan& out) {
+  refuse_complaint(in, core::check_tenant_name(in.name()));
+  auto suspended = in.flag("suspended");
+  auto now = known.find(in.name());
+  auto put = [&out, request = wire::put_tenant{in.name(), suspended.value_or(false)}] {
+    ask_as_backend<wire::tenant>(out, request);
+  };
+  if (now == known.end())
+    out.steps.push_back({"add", "tenant", std::string{in.name()}, {}, put});
+  else if (now->second == wire::tenant_state::deleting)
+    in.refuse("this tenant is being deleted; apply the file when that has ended");
+  else if (suspended && *suspended != (now->second == wire::tenant_state::suspended))
+    out.steps.push_back({"change", "tenant", now->first, {"suspended"}, put});
+  plan_words(in, in.name(), {}, now == known.end(), out);
+  in.end();
+}
+
+void plan_tenants(std::vector<table> wanted, plan& out) {
+  if (wanted.empty() && !out.given.prune_tenants)
+    return;
+  auto known = tenants_at_node(out);
+  for (auto& in : wanted)
+    plan_tenant(in, known, out);
+  for (auto& [name, state] : known)
+    if (out.given.prune_tenants && state != wire::tenant_state::deleting && !has_name(wanted, name))
+      out.steps.push_back({"delete", "tenant", name, {}, [&out, tenant = name] {
+                             ask_as_backend<wire::tenant>(out, wire::delete_tenant{{tenant}});
+                           }});
+}
+
+// -- room types and profiles of rights ------------------------------------------------------------
+
+/// `known` is a copy, because deletions change the settings.
+template <class Deletion, class Entry>
+void plan_extra_rights(const char* kind, std::vector<Entry> known, const std::vector<table>& wanted,
+                       plan& out) {
+  for (auto& x : known)
+    if (!has_name(wanted, x.name) && out.add_extra(kind, x.name, [&out, name = x.name] {
+          ask_as_backend<wire::done>(out, Deletion{name});
+        }))
+      std::ignore = core::apply(Deletion{x.name}, out.settings.rights);
+}
+
+template <class Request>
+void plan_rights(const char* kind, const table& in, const Request& x, bool exists, plan& out) {
+  refuse_complaint(in, core::check_policy(x));
+  auto code = core::apply(x, out.settings.rights);
+  if (code == ec::too_many)
+    in.refuse("a deployment has at most " + std::to_string(limits::room_types) + " room types and "
+              + std::to_string(limits::rights_profiles) + " profiles of rights");
+  if (code != ec::unchanged)
+    out.steps.push_back({exists ? "change" : "add", kind, std::string{in.name()}, {}, [&out, x] {
+                           ask_as_backend<wire::done>(out, x);
+                         }});
+}
+
+void plan_room_type(table& in, plan& out) {
+  wire::room_type x{in.name(),
+                    {},
+                    in.flag("hide_member_events").value_or(false),
+                    in.flag("threads_apart").value_or(false)};
+  refuse_complaint(in, core::check_policy(x));
+  for (auto& role : in.list("roles")) {
+    x.roles.push_back({role.text("name"), role.texts("can"), role.number("rank")});
+    role.end();
+    role.refuse_if(role.has("can") ? "" : "a role needs 'can', the list of its permissions");
+    refuse_complaint(role, core::check_policy(x));
+  }
+  plan_rights("room type", in, x, find_named(out.settings.rights.room_types, x.type) != nullptr,
+              out);
+  plan_words(in, {}, x.type, false, out);
+  in.end();
+}
+
+void plan_profile(table& in, plan& out) {
+  wire::rights_profile x{in.name(), in.texts("allow"), in.texts("deny")};
+  in.end();
+  plan_rights("rights profile", in, x,
+              find_named(out.settings.rights.profiles, x.profile) != nullptr, out);
+}
+
+} // namespace
+
+void plan_policy(table& file, plan& out) {
+  auto types = file.named("room_types");
+  auto profiles = file.named("rights_profiles");
+  plan_extra_rights<wire::delete_room_type>("room type", out.settings.rights.room_types, types,
+                                            out);
+  plan_extra_rights<wire::delete_profile>("rights profile", out.settings.rights.profiles, profiles,
+                                          out);
+  for (auto& in : types)
+    plan_room_type(in, out);
+  for (auto& in : profiles)
+    plan_profile(in, out);
+  plan_tenants(file.named("tenants"), out);
+}
+
+} // namespace parley::ctl::setup
