@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createConnection } from "node:net";
 import { test } from "node:test";
@@ -7,7 +8,7 @@ import { databasesOf, tablesWith } from "../../test/browser.js";
 import { addBackend } from "../../test/backend.js";
 import { defer, suite } from "../../test/suite.js";
 import { jwtOf, startJwtNode, User } from "../../test/users.js";
-import { becomes } from "../../test/wait.js";
+import { becomes, until } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
 import { Gate } from "./gate.js";
 import { paintPicture } from "./media.js";
@@ -223,5 +224,18 @@ suite("the account", fixture.stop, () => {
     await ada.revokeDevices();
     await followLink();
     await visitor.sees(".sidebar", "@eve");
+  });
+
+  test("the link that parleyd --dev prints opens the lobby as Ada", async () => {
+    const node = spawn("parleyd", ["--dev", "--listen", "127.0.0.1:0"], { stdio: ["ignore", "pipe", "inherit"] });
+    defer(() => node.kill());
+    let printed = "";
+    node.stdout.on("data", (text: Buffer) => printed += String(text));
+    const link = () => /Chat as Ada:\s+(\S+)\n/.exec(printed)?.[1];
+    await until(() => link() !== undefined);
+    const ada = await fixture.visit({}, link());
+    await ada.sees(".message", "Welcome to the lobby!");
+    await ada.sees(".sidebar", "Ada");
+    assert.match(new URL(ada.page.url()).hash, /^#chat\//);
   });
 });
