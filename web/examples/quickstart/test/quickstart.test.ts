@@ -21,6 +21,8 @@ import { eventually, timeout } from "../../../test/wait.js";
 const folder = "examples/quickstart";
 const files = readdirSync(folder).filter(name => /^\w.*\./.test(name));
 const read = (name: string) => readFileSync(join(folder, name), "utf8");
+// Without a target of Node, esbuild turns "node:test" into "test".
+const bundled = (name: string) => bundle(join(folder, name), "--platform=node", "--target=node18");
 const browser = await openBrowser();
 
 const ways = {
@@ -35,7 +37,7 @@ function copyFor(url: string, port: number): string {
   const copy = mkdtempSync(join(tmpdir(), "parley-quickstart-"));
   defer(() => rm(copy, { recursive: true }));
   for (const name of files)
-    writeFileSync(join(copy, name), (name.endsWith(".mjs") ? bundle(join(folder, name), "--platform=node") : read(name))
+    writeFileSync(join(copy, name), (name.endsWith(".mjs") ? bundled(name) : read(name))
       .replace("http://127.0.0.1:7710", url).replace(/(listen\(|", )(3000|3e3)\b/, (_, before) => `${before}${port}`));
   return copy;
 }
