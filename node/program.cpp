@@ -150,8 +150,9 @@ int run_parleyd(int argc, char** argv) {
                                              : "READY=1\nSTATUS=on its own");
   serve(*node, options, signals);
   log::info("event=stopping connections={}", node->connections());
-  finish_log(); // The next signal lets nobody finish.
-  end_at_next_signal(signals, options.log_format == "json");
+  finish_log();           // The next signal lets nobody finish.
+  if (!options.dev.is_on) // Launchers such as npm repeat a signal, and the data has yet to go.
+    end_at_next_signal(signals, options.log_format == "json");
   auto drained = options.dev.is_on || drain_in_time(*node);
   node->stop();
   log::info("event=stopped drained={}", drained);

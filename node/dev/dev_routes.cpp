@@ -5,6 +5,8 @@
 #include "schema/limits/development.hpp"
 #include "schema/text/utc.hpp"
 
+#include <charconv>
+
 namespace parley {
 
 namespace {
@@ -16,8 +18,11 @@ core::http_answer with_json_text(std::string text) {
 
 core::http_answer show_captured(capture_log& from, wire::fields& in) {
   auto after = in.get<uint64_t>("after");
-  std::chrono::duration<double> wait{in.get<double>("wait")};
-  if (!(wait.count() >= 0 && wait <= limits::capture_wait_max))
+  auto text = in.get<std::string_view>("wait", "0");
+  auto seconds = -1.0;
+  auto end = std::from_chars(text.data(), text.data() + text.size(), seconds).ptr;
+  std::chrono::duration<double> wait{seconds};
+  if (end != text.data() + text.size() || !(seconds >= 0 && wait <= limits::capture_wait_max))
     in.refuse("wait", "0 to " + std::to_string(limits::capture_wait_max.count()) + " seconds");
   in.end();
   return with_json_text(from.page(after, std::chrono::ceil<std::chrono::microseconds>(wait)));

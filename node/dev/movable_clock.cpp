@@ -42,10 +42,12 @@ status movable_clock::settle(time_us& next) {
     if (auto read = find_next(now, next); !read.ok())
       return read;
     auto was_busy = next <= now || !due_rooms_.empty();
-    if (next <= now)
+    if (next <= now || (!was_busy && has_waiting_events()))
       tick_all(0);
-    else if (!has_busy_room() && !was_busy && !has_waiting_events())
+    else if (!was_busy)
       return {};
+    else
+      drop_finished_rooms();
     if (std::chrono::steady_clock::now() >= until)
       return {ec::internal, std::string{was_busy ? "timers" : "webhooks"} + " that were due at "
                               + in_utc(now) + " have not finished in time"};
@@ -82,23 +84,37 @@ status movable_clock::find_next(time_us now, time_us& out) {
   return result;
 }
 
-bool movable_clock::has_busy_room() {
+void movable_clock::drop_finished_rooms() {
   std::erase_if(due_rooms_, [this](conversation_id id) {
     auto room = facts_json(command_node(endpoint_, {id, inspect_state{}}));
     return room.empty()
            || (room["waiting_requests"] == 0 && room["appends_on_their_way"] == 0
                && room["reads_on_their_way"] == 0);
   });
-  return !due_rooms_.empty();
 }
 
 /// Events of feeds, and of webhooks that are off or fail, wait for the app.
 bool movable_clock::has_waiting_events() const {
   auto all = facts_json(command_node(endpoint_, {admin::every_shard{}, show_webhooks{}}));
+  std::set<uint64_t> working;
   for (auto& x : all["webhooks"])
-    if (x["state"] == "on" && !x.contains("pull") && x["waiting"] != 0)
+    if (x["state"] == "on" && !x.contains("pull"))
+      working.insert(x["id"].get<uint64_t>());
+  auto found = false;
+  auto take_places = [&working, &found](std::string_view, std::string_view value) {
+    for (auto& x : decode_places(value).value_or(std::vector<webhook_place>{}))
+      found = found || working.contains(x.webhook.value);
+    return !found;
+  };
+  auto take_event = [&working, &found](std::string_view key, std::string_view) {
+    found = found || working.contains(keys::event_of(key).webhook.value);
+    return !found;
+  };
+  for (uint8_t i = 0; i < shard_count && !found && !working.empty(); ++i)
+    if (!disk_.scan(keys::webhook_places(shard_id{i}), take_places).ok()
+        || !disk_.scan(keys::person_events(shard_id{i}), take_event).ok())
       return true;
-  return false;
+  return found;
 }
 
 } // namespace parley

@@ -30,7 +30,7 @@ private:
   void tick_all(time_us skipped) const;
   status settle(time_us& next);
   status find_next(time_us now, time_us& out);
-  bool has_busy_room();
+  void drop_finished_rooms();
   bool has_waiting_events() const;
 
   admin_endpoint_ptr endpoint_;

@@ -335,8 +335,9 @@ void webhook_places::write_soon() {
   write_at_ = std::min(write_at_, room_.now.steady + limits::webhook_place_written_after);
 }
 
+/// A tick before the time of the write, as when the clock was moved, writes as well.
 void webhook_places::tick(room_log& log) {
-  if (room_.now.steady >= write_at_)
+  if (write_at_ != never)
     log.append_apart([this, &log] { put(log.rows()); });
   if (room_.now.steady >= lease_ends_at_)
     announce_all(log);

@@ -150,6 +150,7 @@ class Additions(Transfers):
         for words, lines in [("come last", [hers, member("id:ada")]),
                              ("stand together", [hers, scheduled("id:bob", "b"), hers]),
                              ("at most 25", [hers] * 26),
+                             ("bytes of scheduled", [{**hers, "text": "x" * 16000}] * 9),
                              ("a year ahead", [{**hers, "time": at(3e9)}]),
                              ("fields of a send", [{**hers, "pinned": True}])]:
             self.assertIn(words, self.imports([room("team"), *lines], "--check", status=1).stderr)

@@ -117,6 +117,11 @@ class Apply(Requests):
         self.refused("wrong_credentials", self.key, "GET users")
         self.assertEqual(self.apply("", "--prune", "--prune-tenants"), ["delete tenant north"])
 
+    def test_a_tenant_that_only_a_key_names_is_added_and_not_deleted(self):
+        text = 'keys."a/b" = { scopes = ["read"], tenant = "north" }'
+        self.assertEqual(self.apply(text), ["add tenant north", "add key a/b"])
+        self.assertEqual(self.apply(text, "--prune-tenants"), [])
+
     def test_a_wrong_line_is_named_before_anything_changes(self):
         self.node.register("ada")
         hook, key = '[webhooks.x]\nurl = "https://x.invalid"\n', '[keys."a/b"]\nscopes = ["send"]\n'

@@ -119,7 +119,8 @@ class Captures(Development):
         self.assertGreater(page["dropped"], 0)
         self.assertEqual([x["number"] for x in page["items"]],
                          [*range(page["dropped"] + 1, page["last"] + 1)])
-        self.assertEqual(self.operate(f"GET dev/webhooks?after={page['last']}")["items"], [])
+        rest = self.operate(f"GET dev/webhooks?after={page['last']}&wait=0.01")
+        self.assertEqual(rest["items"], [])
 
 
 if __name__ == "__main__":

@@ -61,6 +61,10 @@ class Delivery(PushApp):
         self.does(self.ada.token, f"DELETE conversations/{room}/messages/{seq}")
         self.assertEqual(self.way(room, seq), ["yes recalled", *["no not_member"] * 3])
         self.assertEqual(self.way(room, 99), ["no not_stored"] * 4)
+        seq = self.send(self.ada.token, room, "late")
+        self.does(self.ada.token, f"DELETE rooms/{room}/members/@{self.bob.name}")
+        self.does(self.ada.token, f"POST rooms/{room}/members", {"members": [self.bob.name]})
+        self.reaches((room, seq), "pushed", "unknown earlier_stay")
         self.chat(self.ada, self.bob, "before")
         self.does(self.bob.token, f"POST contacts/@{self.ada.name}/block")
         self.assertEqual(self.way(*self.chat(self.ada, self.bob, "a")),

@@ -7,6 +7,7 @@
 #include "tools/parleyctl/transfer/session_pool.hpp"
 
 #include <map>
+#include <set>
 
 namespace parley::ctl::setup {
 
@@ -99,12 +100,29 @@ void plan_tenant(table& in, const tenant_states& known, plan& out) {
   in.end();
 }
 
-void plan_tenants(std::vector<table> wanted, plan& out) {
-  if (wanted.empty() && !out.given.prune_tenants)
+/// Returns the tenants that only keys, webhooks and feeds name.
+std::set<std::string_view> implied_tenants(table& file, const std::vector<table>& listed) {
+  std::set<std::string_view> result;
+  for (auto section : {"keys", "webhooks", "feeds"})
+    for (auto& in : file.named(section))
+      if (auto name = in.text("tenant"); !name.empty() && !has_name(listed, name))
+        result.insert(name);
+  return result;
+}
+
+void plan_tenants(table& file, plan& out) {
+  auto wanted = file.named("tenants");
+  auto implied = implied_tenants(file, wanted);
+  if (wanted.empty() && implied.empty() && !out.given.prune_tenants)
     return;
   auto known = tenants_at_node(out);
   for (auto& in : wanted)
     plan_tenant(in, known, out);
+  for (auto name : implied)
+    if (known.erase(std::string{name}) == 0)
+      out.steps.push_back({"add", "tenant", std::string{name}, {}, [&out, name] {
+                             ask_as_backend<wire::tenant>(out, wire::put_tenant{name});
+                           }});
   for (auto& [name, state] : known)
     if (out.given.prune_tenants && state != wire::tenant_state::deleting && !has_name(wanted, name))
       out.steps.push_back({"delete", "tenant", name, {}, [&out, tenant = name] {
@@ -176,7 +194,7 @@ void plan_policy(table& file, plan& out) {
     plan_room_type(in, out);
   for (auto& in : profiles)
     plan_profile(in, out);
-  plan_tenants(file.named("tenants"), out);
+  plan_tenants(file, out);
 }
 
 } // namespace parley::ctl::setup

@@ -112,6 +112,8 @@ delivery_query::why_not_for_user(const conversation_excerpt& seen, const wire::m
              "the conversation is not in the user's list"}};
   if (x.seq <= listed->second.box.imported)
     return {{unknown, "imported", "the message was imported, and devices find it in the history"}};
+  if (x.seq < listed->second.box.joined) // A new stay moves the cursors to its start.
+    return {{unknown, "earlier_stay", "the user has left and come back since"}};
   return std::nullopt;
 }
 
@@ -119,8 +121,6 @@ wire::delivery_step delivery_query::delivered(const conversation_excerpt& seen,
                                               const wire::message& x) const {
   using enum wire::delivery_state;
   auto& listed = state_.list.at(x.conversation);
-  if (x.seq < listed.box.joined) // A new stay moves the cursors to its start.
-    return {unknown, "earlier_stay", "the user has left and come back since"};
   if (x.sender == state_.id
       || x.seq <= std::max({listed.delivered, listed.box.read_seq, seen.member->truly.delivered}))
     return {yes};
@@ -139,8 +139,6 @@ wire::delivery_step delivery_query::read(const conversation_excerpt& seen,
                                          const wire::message& x) const {
   using enum wire::delivery_state;
   auto& box = state_.list.at(x.conversation).box;
-  if (x.seq < box.joined)
-    return delivered(seen, x);
   auto cursor = std::max(box.read_seq, seen.read);
   if (auto content = std::get_if<wire::content>(&x.body); content != nullptr && x.apart) {
     auto thread = seen.followed.find(content->thread());

@@ -80,13 +80,6 @@ std::string picture_of(node_session& node, conversation_id id, seq_t seq) try {
   return {};
 }
 
-void exported_timers::drop_sent(const wire::message& x) {
-  if (!x.device)
-    std::erase_if(scheduled, [&x](const auto& y) {
-      return y.first == scheduled_name{x.sender, x.counter} && message_in(y.second).time <= x.time;
-    });
-}
-
 uint64_t exported_timers::seconds_to_reminder(const wire::message& x) const {
   using std::chrono::seconds;
   auto at = reminders.find(x.seq);

@@ -27,14 +27,11 @@ std::string picture_of(node_session& node, conversation_id id, seq_t seq);
 
 /// The timers of a conversation that have not fired.
 struct exported_timers {
-  /// The sender and the id, which a message that has been sent has as its counter.
+  /// The sender and the id.
   using scheduled_name = std::pair<user_id, uint64_t>;
 
   std::vector<std::pair<scheduled_name, frame>> scheduled; ///< In the order in which they are due.
   std::map<seq_t, time_us> reminders;
-
-  /// Drops the scheduled message that has become `x` since the timers were read, if any.
-  void drop_sent(const wire::message& x);
 
   /// Returns 0 if the message has no reminder.
   uint64_t seconds_to_reminder(const wire::message& x) const;

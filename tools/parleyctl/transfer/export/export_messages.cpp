@@ -91,13 +91,14 @@ public:
   exported_messages run() && {
     read_records(node_, {.conversation = id_, .pinned = true},
                  [this](const wire::message& x) { pinned_.insert(x.seq); });
-    auto is_first = true;
-    read_records(node_, {id_, 1}, [&](const wire::message& x) {
-      if (std::exchange(is_first, false) && x.seq > 1)
-        put_roots_before(x);
-      take(x);
-      timers_.drop_sent(x);
-    });
+    seq_t last = 0;
+    do {
+      read_records(node_, {id_, last + 1}, [&](const wire::message& x) {
+        if (std::exchange(last, x.seq) == 0 && x.seq > 1)
+          put_roots_before(x);
+        take(x);
+      });
+    } while (drop_ended_scheduled());
     put_scheduled();
     return std::move(out_);
   }
@@ -193,6 +194,17 @@ private:
     out_.lines.append(text_of_line(line));
     if (now.edited != 0)
       out_.edits.push_back({out_.seqs.size(), now.edited});
+  }
+
+  /// Returns true if a scheduled message no longer waits. The history may then have it by now.
+  bool drop_ended_scheduled() {
+    if (timers_.scheduled.empty())
+      return false;
+    auto now = timers_of(node_, id_).scheduled;
+    std::map<exported_timers::scheduled_name, frame> waiting{now.begin(), now.end()};
+    return std::erase_if(timers_.scheduled,
+                         [&waiting](auto& x) { return !waiting.contains(x.first); })
+           != 0;
   }
 
   void put_scheduled() {
