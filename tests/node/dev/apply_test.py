@@ -129,8 +129,8 @@ class Apply(Requests):
                 ("Error while parsing", "[oops"), ("no 'webhook'", "[webhook.x]"),
                 ("no event", hook + 'events = ["nothing"]'), ("no 'event'", hook + "event = []"),
                 ("a list", hook + 'events = "message.*"'), ("env =", hook + 'secret = "whsec_"'),
-                ("not set", hook + 'secret.env = "UNSET"'), ("open or", "[webhooks]\nx = "
-                 '{ url = "https://x.invalid", before_send = true }'),
+                ("not set", hook + 'secret.env = "UNSET"'),
+                ("open or", '[webhooks]\nx = { url = "https://x.invalid", before_send = true }'),
                 ("http://", '[webhooks.x]\nurl = "x.invalid"'),
                 ("this URL", '[webhooks]\nx.url.env = "ORDERS_URL"'),
                 ("no API key", key + 'secret.env = "SHOP_KEY"'), ("SERVICE/KEY", "[keys.a]"),

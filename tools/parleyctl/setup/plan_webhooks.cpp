@@ -211,7 +211,8 @@ void plan_webhooks(table& file, plan& out) {
   find_known(wanted, out.settings);
   plan_extra_webhooks(wanted, out);
   // A change may free the URL of an addition.
-  std::ranges::stable_partition(wanted, [](auto& x) { return static_cast<bool>(x.known); });
+  std::stable_partition(wanted.begin(), wanted.end(),
+                        [](auto& x) { return static_cast<bool>(x.known); });
   for (auto& x : wanted)
     plan_webhook(x, out);
 }
