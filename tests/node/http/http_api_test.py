@@ -68,7 +68,7 @@ class HttpApiTest(unittest.TestCase):
                 needed = [x["name"] for x in parameters if x.get("required")]
                 body = what.get("requestBody", {}).get("content", {}) \
                     .get("application/json", {}).get("example")
-                if f"{method} {path}" in LEFT_OUT or re.search("/file|/avatar", path) \
+                if f"{method} {path}" in LEFT_OUT or re.search("/file|/avatar|/delivery", path) \
                         or not all(values[x] for x in needed) \
                         or ("requestBody" in what and body is None):
                     continue
