@@ -24,6 +24,8 @@ export const libraries: Record<string, () => string[]> = {
   native: () => inNode("native"),
   python: () => ["../tools/sdk/python/adapter.sh"],
   kotlin: () => ["../tools/sdk/kotlin/adapter.sh"],
+  dart: () => ["../tools/sdk/dart/adapter.sh"],
+  swift: () => ["../tools/sdk/swift/adapter.sh"],
   cpp: () => [program("client-adapter")],
 };
 

@@ -9,6 +9,10 @@ export const features = {
   stall: "lets a slow consumer lag",
   surrogates: "repairs lone surrogates",
   can: "follows permissions",
+  cache: "starts offline from a cache",
+  outbox: "one outbox for files, edits and read marks",
+  windows: "views page, with threads and receipts",
+  life: "follows network and push",
 };
 
 export type Feature = keyof typeof features;
@@ -25,23 +29,67 @@ export interface Row {
   reactions?: Record<string, number>;
 }
 
+/** A message of a view. Its `seq` is 0 while it is in the outbox. */
+export interface WindowRow extends Row {
+  key: string;
+  /** The sender's display name, once the library has it. */
+  name?: string;
+  /** The name of its first file. */
+  file?: string;
+  replies?: number;
+  receipt?: "sent" | "delivered" | "read";
+  /** The code with which the node has refused it. */
+  refused?: string;
+}
+
+/** The state of a view. */
+export interface Window {
+  /** Oldest first, with events and tombstones. A thread has only its replies. */
+  messages: WindowRow[];
+  at_end: boolean;
+  /** The texts of the pinned messages, oldest first. */
+  pins: string[];
+  /** The names of the users who are typing. */
+  typing: string[];
+  can?: readonly string[];
+  sealed: boolean;
+}
+
+export interface ListRow {
+  conversation: string;
+  title?: string;
+  unread: number;
+  mentions: number;
+  last?: Row;
+}
+
 /** The fields of each command, and those of its `ok`. */
 export interface Commands {
   open: [{ url: string; user: string; jwt: string; store: string }, object];
-  send: [{ to: string; text: string }, Place];
+  send: [{ to: string; text: string; thread?: number }, Place];
   request: [{ name: string; fields: object }, object];
   logout: [object, object];
   close: [object, object];
   refused: [{ to: string }, { messages: { text?: string; code: string }[] }];
   discard: [{ to: string }, object];
   view: [{ to: string }, { messages: Row[] }];
-  list: [object, { conversations: { conversation: string; unread: number; mentions: number; last?: Row }[] }];
+  list: [object, { conversations: ListRow[] }];
   can: [{ to?: string }, { can?: readonly string[] }];
   grow: [{ to: string }, Place];
   piece: [{ text?: string }, object];
   growing: [{ to: string }, { texts: string[] }];
   background: [{ on: boolean }, object];
   stall: [{ on: boolean }, object];
+  window: [{ to: string; thread?: number; at?: number }, Window];
+  move: [{ to: string; thread?: number; where: "older" | "newer" | "end" | number }, object];
+  send_file: [{ to: string; path: string; text?: string }, Place];
+  edit: [{ to: string; seq: number; text: string }, object];
+  react: [{ to: string; seq: number; reaction: string }, object];
+  read: [{ to: string; seq: number }, object];
+  cancel: [{ to: string; key: string }, { cancelled: boolean }];
+  network: [object, object];
+  push_token: [{ app: string; token: string }, object];
+  notification: [{ payload: object }, Partial<Place>];
 }
 
 export interface Delivery extends Place {
@@ -58,5 +106,6 @@ export interface Line {
   error?: { code: string; text: string };
   state?: { name: string; code?: string };
   message?: Delivery;
+  window?: Window;
   store_failed?: { text: string };
 }

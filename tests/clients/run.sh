@@ -7,7 +7,7 @@
 set -eu
 run=$(dirname "$0")/../../web/test/run.sh
 suite=../tests/clients # From web/, where the packages are.
-export PARLEY_LIBRARIES="${1:?name a library: javascript, native, python, kotlin or cpp}"
+export PARLEY_LIBRARIES="${1:?name a library: javascript, native, python, kotlin, dart, swift or cpp}"
 shift
 case $PARLEY_LIBRARIES,$* in
   features,) exec "$run" $suite/write_features.ts ;;
