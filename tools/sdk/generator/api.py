@@ -1,5 +1,6 @@
 """Reads the OpenAPI document into the few forms that the libraries have."""
 
+import copy
 import json
 import re
 from dataclasses import dataclass
@@ -12,6 +13,11 @@ BYTES: Schema = {"type": "string", "format": "binary"}
 TEXT: Schema = {"type": "string", "contentMediaType": "text/plain"}
 # A client has these for all of its calls, so the transport adds them.
 TRANSPORT_HEADERS = {"Parley-As", "Parley-Tenant"}
+# Apps send none of these requests. An engine sends the first ones itself, and the others need MLS.
+NOT_FOR_APPS = {"hello", "pong", "ack", "logout", "send", "revise", "grow",
+                "commit", "keys", "set_keys", "vault"}
+# The engines need these types beside those of frames.
+OF_ENGINES = ["SendMessageBody", "Upload", "Problem"]
 
 
 class UnsupportedError(Exception):
@@ -58,6 +64,15 @@ class Route:
     may_be_empty: bool
 
 
+@dataclass(frozen=True)
+class Request:
+    """A request on the stream."""
+
+    name: str
+    record: Record  # It may have no fields.
+    answers: list[Field]  # The fields of ServerFrame of which the answer has one.
+
+
 def name_of(schema: Schema) -> str:
     """Returns the name of the type that a reference points to, or "" for any other schema."""
     return str(schema.get("$ref", "")).rpartition("/")[2]
@@ -79,8 +94,10 @@ class Api:
         self.routes = [self._route(method, path, operation)
                        for path, methods in document["paths"].items() if path.startswith("/v1/")
                        for method, operation in methods.items()]
-        roots = [document["paths"], document["webhooks"], document["x-websocket"]["server"],
-                 self._components["responses"]]
+        self._select([document["paths"], document["webhooks"], document["x-websocket"]["server"],
+                      self._components["responses"]])
+
+    def _select(self, roots: object) -> None:
         used = {name: self._schemas[name] for name in sorted(self._used_by(roots))}
         self.enums = {name: x for name, x in used.items() if "enum" in x}
         self.records = {name: Record(name, x.get("description", ""), fields_of(x))
@@ -129,6 +146,35 @@ class Api:
                      sorted(parameters, key=lambda x: not x.required),
                      _content_of(operation.get("requestBody", {})), answers,
                      any("content" not in x for x in successes))
+
+
+class DeviceApi(Api):
+    """The requests that an app sends on the stream, and only the types that a device uses.
+
+    `records` lacks the records of `requests`.
+    """
+
+    def __init__(self, document: Schema) -> None:
+        super().__init__(copy.deepcopy(document))
+        offered = self._schemas["ClientFrame"]["properties"]
+        senders = {name: x.get("x-parley-sender") for name, x in offered.items()}
+        names = [x for x in sorted(offered.keys() - NOT_FOR_APPS)
+                 if senders[x] in ("anyone", "logged in", "in the conversation")]
+
+        def answers_to(requests: list[str]) -> set[str]:
+            return {x for name in requests for x in offered[name].get("x-parley-answers", [])}
+
+        frame = self._schemas["ServerFrame"]
+        for name in answers_to(list(offered)) - answers_to([*names, "hello", "login", "grow"]):
+            del frame["properties"][name]
+        schemas = {x: self._schemas[name_of(offered[x])] for x in names}
+        self.routes = []
+        self.requests = [
+            Request(name, Record(name_of(offered[name]), offered[name]["description"],
+                                 fields_of(schema)),
+                    [x for x in fields_of(frame) if x.name in answers_to([name])])
+            for name, schema in schemas.items()]
+        self._select([schemas, [f"#/components/schemas/{x}" for x in ["ServerFrame", *OF_ENGINES]]])
 
 
 def _answer_of(response: Schema) -> Schema | None:

@@ -59,6 +59,26 @@ def kotlin() -> str:
             + f"\n/** {PAGED} */\ninternal val PAGED_REQUESTS = setOf(\n{paged_lines(4)})\n")
 
 
+def dart() -> str:
+    def declare(x: Limit) -> list[str]:
+        return ["", *line_comment(x.comment), f"const {camel_case(x.name)} = {number(single(x))};"]
+
+    return (f"// {ORIGIN}\n// The numbers of the library. Times are milliseconds.\n"
+            + sections("kotlin", "//", declare).replace("\n\n\n", "\n\n")
+            + f"\n/// {PAGED}\nconst pagedRequests = {{\n{paged_lines(2)}}};\n".replace('"', "'"))
+
+
+def swift() -> str:
+    def declare(x: Limit) -> list[str]:
+        return [*line_comment(x.comment),
+                f"package static let {camel_case(x.name)} = {digits(number(single(x)))}"]
+
+    members = (sections("kotlin", "//", declare) + f"\n/// {PAGED}\n"
+               f"package static let pagedRequests: Set<String> = [\n{paged_lines(4)}]\n")
+    return (f"// {ORIGIN}\n\n/// The numbers of the library. Times are milliseconds.\n"
+            f"package enum Limits {{{textwrap.indent(members, '    ')}}}\n")
+
+
 def paged_lines(indent: int) -> str:
     return "".join(f'{" " * indent}"{x}",\n' for x in paged_requests())
 
@@ -112,3 +132,7 @@ def camel_case(name: str) -> str:
 
 def doc_comment(text: str) -> list[str]:
     return [f"/** {text} */"] if text else []
+
+
+def line_comment(text: str) -> list[str]:
+    return [f"/// {x}" for x in textwrap.wrap(text, 108)]
