@@ -68,12 +68,17 @@ export class FrameProxy {
   url = "";
   /** Refuses new connections. */
   down = false;
+  /** Takes new connections and never answers, like a network without a route. */
+  silent = false;
   /** The share of frames that wait up to 30 ms. */
   delayed = 0;
   /** Every frame that has reached the proxy. */
   readonly log: Frame[] = [];
   /** The times at which a WebSocket was asked for. */
   readonly attempts: number[] = [];
+  /** The method and path of each HTTP request. */
+  readonly requests: string[] = [];
+  #heldUploads: (() => void)[] | undefined;
   readonly #links: Link[] = [];
   readonly #interceptors = new Set<{ kind: Kind; take: (frame: never) => boolean }>();
   readonly #upgrader = new WebSocketServer({ noServer: true });
@@ -143,6 +148,16 @@ export class FrameProxy {
     return { frames, count: wanted => atLeast(wanted, kind, () => frames), drop, release };
   }
 
+  /** Keeps the requests of uploads from the node until `release`. */
+  holdUploads(): { begun(): Promise<unknown>; release(): void } {
+    const held = this.#heldUploads = [] as (() => void)[];
+    const release = () => {
+      this.#heldUploads = undefined;
+      held.forEach(relay => relay());
+    };
+    return { begun: () => atLeast(1, "upload", () => held), release };
+  }
+
   /** Sends one WebSocket message to the client. */
   insert(message: object): void {
     this.socket.send(JSON.stringify(message));
@@ -190,8 +205,12 @@ export class FrameProxy {
     if (this.down)
       return void response.destroy();
     const { method, url: path, headers } = incoming;
+    if (this.#heldUploads && path!.startsWith("/v1/files"))
+      return void this.#heldUploads.push(() => this.#relay(incoming, response));
+    this.requests.push(`${method} ${path}`);
     const outgoing = request({ host: "127.0.0.1", port: this.port, method, path, headers, agent: false },
       answer => pipeline(answer, response.writeHead(answer.statusCode!, answer.headers), ignore));
+    response.once("close", () => outgoing.destroy());
     incoming.pipe(outgoing.on("error", () => response.destroy()));
   }
 
@@ -199,6 +218,8 @@ export class FrameProxy {
     this.attempts.push(performance.now());
     if (this.down)
       return void socket.destroy();
+    if (this.silent)
+      return void socket.on("error", ignore).on("end", () => socket.destroy()).resume();
     const node = this.#dial().once("close", () => socket.end());
     socket.on("error", ignore).once("close", () => node.close());
     node.once("open", () => this.down ? node.terminate() : this.#upgrader.handleUpgrade(incoming, socket, head,

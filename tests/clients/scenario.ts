@@ -67,6 +67,20 @@ export async function write(user: User, to: string | { name: string }, ...texts:
   return place!;
 }
 
+/** Returns the numbers from `first` to `last` as texts. */
+export const numbered = (first: number, last: number): string[] =>
+  Array.from({ length: last - first + 1 }, (_, i) => `${first + i}`);
+
+/** Gives each message with this text a time at which it disappears, in pushes, in history and in the list. */
+export function expire({ proxy }: Stage, text: string, inMs: number): void {
+  const change = (x?: { time: number; text?: string }) => x?.text === text
+    && Object.assign(x, { expires: x.time + inMs * 1000 });
+  proxy.rewrite("< message", change);
+  proxy.rewrite("< history", page => page.messages.forEach(change));
+  proxy.rewrite("< conversation", row => change(row.last));
+  proxy.rewrite("< conversations", page => page.conversations.forEach(row => change(row.last)));
+}
+
 export async function createRoom(owner: User, members: { name: string }[], options?: object): Promise<string> {
   const body = { title: "a room", members: members.map(x => x.name), ...options };
   return (await owner.http<{ room: string }>("POST", "rooms", body)).room;

@@ -34,7 +34,9 @@ class Player {
     for (let attempt = 1; ; ++attempt) {
       const numbered = `${text}.${attempt}`;
       this.written.get(to)!.push(numbered);
-      if (await this.client.begin(to, numbered).queued)
+      const hasFile = this.client.has("outbox") && Math.random() < 0.1;
+      const call = hasFile ? this.client.beginFile(to, "a.txt", numbered, numbered) : this.client.begin(to, numbered);
+      if (await call.queued)
         return;
       this.inDoubt.add(numbered);
       assert.ok(attempt < 10, `${this.client.name} does not queue ${text}`);

@@ -1,14 +1,10 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync, writeFileSync } from "node:fs";
 
 import { becomes, until } from "../../../web/test/wait.js";
-import type { Client } from "../client.js";
+import { filesIn, type Client } from "../client.js";
 import { write, type Scenario, type Stage } from "../scenario.js";
-
-const filesIn = (folder: string): string[] => readdirSync(folder, { withFileTypes: true })
-  .flatMap(x => x.isDirectory() ? filesIn(join(folder, x.name)) : x.isFile() ? join(folder, x.name) : []);
 
 const wordsOf = ({ proxy }: Client) => proxy.frames("> login").filter(x => x.value.jwt).map(x => x.value.device);
 

@@ -2,17 +2,9 @@ import assert from "node:assert/strict";
 
 import { becomes } from "../../../web/test/wait.js";
 import type { Client } from "../client.js";
-import { write, type Scenario, type Stage } from "../scenario.js";
+import { expire, write, type Scenario } from "../scenario.js";
 
 const textsIn = async (ada: Client, to: string) => (await ada.view(to)).flatMap(x => x.text || []);
-
-/** Gives each message with this text a time at which it disappears, in pushes and in history. */
-function expire({ proxy }: Stage, text: string, inMs: number): void {
-  const change = (x: { time: number; text?: string }) => x.text === text
-    && Object.assign(x, { expires: x.time + inMs * 1000 });
-  proxy.rewrite("< message", change);
-  proxy.rewrite("< history", page => page.messages.forEach(change));
-}
 
 export const views: Scenario[] = [{
   rule: "V1", claim: "a view shows edits, recalls and reactions in their targets", needs: "views",

@@ -1,0 +1,238 @@
+import assert from "node:assert/strict";
+
+import { becomes, until } from "../../../web/test/wait.js";
+import { addressOf, allStored, textsOf, type Client } from "../client.js";
+import type { Window } from "../protocol.js";
+import { createRoom, expire, numbered, write, type Scenario, type Stage } from "../scenario.js";
+
+const lastTexts = async (ada: Client) => (await ada.list()).map(x => x.last?.text || undefined);
+const lastName = ({ messages }: Window) => messages.at(-1)?.name;
+
+/** Makes a room with the messages "stays" and "needle". Both are pinned, and ada has seen that. */
+async function roomWithPins({ ada, bob }: Stage) {
+  const room = await createRoom(bob, [ada]);
+  const { seq } = await write(bob, room, "stays", "needle");
+  await ada.shows(room, "stays", "needle");
+  for (const pinned of [seq - 1, seq])
+    await bob.http("PUT", `rooms/${room}/pins/${pinned}`);
+  await ada.sees(room, x => x.pins, ["stays", "needle"]);
+  return { room, needle: `conversations/${room}/messages/${seq}` };
+}
+
+/** Runs `action`, and waits until the library has the answer to its first request for the list after that. */
+async function catchesUp({ ada, proxy }: Stage, action: () => unknown): Promise<void> {
+  const { link } = proxy.log.at(-1)!;
+  await action();
+  await proxy.seen("< conversations", 1, x => x.link > link && x.value.cursor);
+  for (let frames = 0; frames < proxy.log.length;) { // It may go on to read what has changed.
+    frames = proxy.log.length + 2;
+    await ada.roundTrip();
+  }
+}
+
+export const cache: Scenario[] = [{
+  rule: "K1", claim: "a start on a dead network shows list, messages, pins, names, receipts and permissions",
+  needs: "cache",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    await bob.http("PATCH", "me", { display_name: "Bob B." });
+    const { room } = await roomWithPins(stage);
+    const { seq } = await ada.send(room, "own");
+    await bob.http("PUT", `conversations/${room}/read`, { seq });
+    await write(bob, ada, "never opened");
+    const seesAll = async () => {
+      await becomes(async () => (await ada.list()).map(x => [x.title, x.unread, x.last?.text]),
+        [["Bob B.", 1, "never opened"], ["a room", 0, "own"]]);
+      await ada.sees(room, x => [textsOf(x), x.pins, x.messages.find(y => y.text === "stays")?.name,
+        x.messages.at(-1)?.receipt, x.can?.includes("write")],
+      [["stays", "needle", "own"], ["stays", "needle"], "Bob B.", "read", true]);
+    };
+    await seesAll();
+    await ada.gets("stays", "needle", "never opened");
+    proxy.silent = true;
+    await ada.reopen();
+    await seesAll();
+    await ada.shows(addressOf(bob), "never opened");
+  },
+}, {
+  rule: "K1", claim: "a new device caches the history that a view has shown", needs: "cache",
+  async run({ ada, bob, another }) {
+    const { conversation } = await write(bob, ada, "old", "older than the device");
+    const phone = await another();
+    await phone.open();
+    await phone.shows(conversation, "old", "older than the device");
+    await becomes(() => lastTexts(phone), ["older than the device"]);
+    await phone.reopenOffline();
+    await phone.shows(conversation, "old", "older than the device");
+    await becomes(() => lastTexts(phone), ["older than the device"]);
+  },
+}, {
+  rule: "K2", claim: "the cache has the end of a long conversation, and not its beginning", needs: "cache",
+  async run({ ada, bob }) {
+    const { conversation: to } = await write(bob, ada, ...numbered(1, 230));
+    await ada.gets(...numbered(1, 230));
+    await ada.reopenOffline();
+    await ada.sees(to, x => textsOf(x).at(-1), "230");
+    for (let page = 0; page < 12; ++page)
+      await ada.call("move", { to, where: "older" });
+    await ada.shows(to, ...numbered(31, 230));
+  },
+}, {
+  rule: "K3", claim: "a message that another device has hidden meanwhile leaves the cache, and the others stay",
+  needs: "cache",
+  async run(stage) {
+    const { ada } = stage;
+    const { room, needle } = await roomWithPins(stage);
+    assert.deepEqual(await ada.closeAndFind("needle"), ["needle"]);
+    await ada.user.http("DELETE", `${needle}?for=me`);
+    await catchesUp(stage, () => ada.open());
+    await stage.proxy.seen("< history", 2, x => x.link > 1); // The last page, and the pins.
+    await ada.roundTrip();
+    assert.deepEqual(await ada.closeAndFind("needle"), []);
+    await ada.reopenOffline();
+    await ada.sees(room, x => [textsOf(x), x.pins], [["stays"], ["stays"]]);
+  },
+}, {
+  rule: "K3", claim: "the words and the name of a user who was erased meanwhile leave the cache", needs: "cache",
+  ownNode: true,
+  async run(stage) {
+    const { ada, bob, node } = stage;
+    await bob.http("PATCH", "me", { display_name: "Bob Gone" });
+    const room = await createRoom(ada.user, [bob]);
+    await write(bob, room, "needle");
+    await ada.sees(room, x => [textsOf(x), lastName(x)], [["needle"], "Bob Gone"]);
+    await ada.call("close", {});
+    await node.parleyctl("erase", "user", bob.name, "--yes");
+    await catchesUp(stage, () => ada.open());
+    assert.deepEqual(await ada.closeAndFind("needle", "Bob Gone"), []);
+  },
+}, {
+  rule: "K3", claim: "no messages stay of a room that the user has left meanwhile", needs: "cache",
+  async run(stage) {
+    const { ada } = stage;
+    const { room } = await roomWithPins(stage);
+    await ada.call("close", {});
+    await ada.user.http("DELETE", `rooms/${room}/members/me`);
+    await catchesUp(stage, () => ada.open());
+    await ada.shows(room, "stays", "needle");
+    assert.deepEqual(await ada.closeAndFind("needle"), []);
+  },
+}, {
+  rule: "K3", claim: "a start without changes asks once, and reads no history", needs: "cache",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    for (const text of numbered(1, 3))
+      await write(bob, await createRoom(bob, [ada]), text);
+    await until(() => ada.received[2]);
+    await catchesUp(stage, () => ada.reopen());
+    await catchesUp(stage, () => ada.reopen());
+    const { link, value } = proxy.frames("> conversations").at(-1)!;
+    assert.ok(value.changed_since);
+    assert.deepEqual(proxy.log.filter(x => x.link === link && /^> (conversations|history|members)$/.test(x.kind))
+      .map(x => x.kind), ["> conversations"]);
+    assert.deepEqual(proxy.requests, []);
+  },
+}, {
+  rule: "K4", claim: "a recall erases a message and its edit from view, pins and disk", needs: "cache",
+  async run(stage) {
+    const { ada, bob } = stage;
+    const { room, needle } = await roomWithPins(stage);
+    await bob.http("PATCH", needle, { text: "edited needle" });
+    await ada.sees(room, x => x.pins, ["stays", "edited needle"]);
+    await bob.http("DELETE", needle);
+    await ada.sees(room, x => [textsOf(x), x.pins], [["stays"], ["stays"]]);
+    assert.deepEqual(await ada.closeAndFind("stays", "needle"), ["stays"]);
+  },
+}, {
+  rule: "K4", claim: "a cached message disappears without a network", needs: "cache",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    expire(stage, "needle", 1000);
+    const { conversation } = await write(bob, ada, "stays", "needle");
+    await proxy.seen("> ack", 1, x => x.value.cursors!.some(y => y.seq === 2));
+    await until(async () => (await ada.list())[0]);
+    await ada.reopenOffline();
+    await ada.shows(conversation, "stays");
+    await until(async () => !(await lastTexts(ada)).includes("needle"));
+    await ada.reopen();
+    await ada.shows(conversation, "stays");
+    assert.deepEqual(await ada.closeAndFind("stays", "needle"), ["stays"]);
+  },
+}, {
+  rule: "K5", claim: "a cached profile is renewed when it is shown", needs: "cache",
+  async run({ ada, bob }) {
+    await bob.http("PATCH", "me", { display_name: "Before" });
+    const { conversation } = await write(bob, ada, "hello");
+    await ada.sees(conversation, lastName, "Before");
+    await ada.reopenOffline();
+    await bob.http("PATCH", "me", { display_name: "After" });
+    await ada.sees(conversation, lastName, "Before");
+    await ada.goOnline();
+    await ada.sees(conversation, lastName, "After");
+    await ada.reopenOffline();
+    await ada.sees(conversation, lastName, "After");
+  },
+}, {
+  rule: "K6", claim: "a cursor that is too old drops the cache and keeps the outbox", needs: "cache",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    await roomWithPins(stage);
+    await catchesUp(stage, () => ada.reopen());
+    await ada.reopenOffline();
+    const waiting = await ada.queue(bob, "waiting");
+    proxy.rewrite("< conversations", page => Object.assign(page, { too_old: true, conversations: [] }));
+    await catchesUp(stage, () => ada.goOnline());
+    await allStored(waiting);
+    assert.deepEqual(await ada.closeAndFind("needle", "a room"), []);
+  },
+}, {
+  rule: "K6", claim: "a restore drops the cache, and a file that was uploaded before it arrives", needs: "cache",
+  ownNode: true,
+  async run(stage) {
+    const { ada, proxy, bob, node } = stage;
+    await node.backUp();
+    await roomWithPins(stage);
+    const sends = proxy.hold("> send");
+    const file = await ada.queueFile(addressOf(bob), "plan.txt");
+    await sends.count(1);
+    await ada.goOffline();
+    sends.drop();
+    await node.restore();
+    await catchesUp(stage, () => ada.goOnline());
+    assert.equal((await file.done).seq, 1);
+    assert.deepEqual(await ada.closeAndFind("needle", "a room"), []);
+  },
+}, {
+  rule: "K7", claim: "a logout leaves nothing of cache and outbox on the disk", needs: "cache",
+  async run(stage) {
+    const { ada } = stage;
+    const { room } = await roomWithPins(stage);
+    await ada.goOffline();
+    await ada.queueFile(room, "needle.txt");
+    await ada.call("logout", {});
+    assert.deepEqual(await ada.closeAndFind("needle", "a room"), []);
+  },
+}, {
+  rule: "K7", claim: "a device that is revoked drops its cache", needs: "cache",
+  async run(stage) {
+    const { ada } = stage;
+    await roomWithPins(stage);
+    await ada.user.revokeDevices();
+    await becomes(() => ada.state?.name, "refused");
+    assert.deepEqual(await ada.closeAndFind("needle", "a room"), []);
+  },
+}, {
+  rule: "K7", claim: "a device that was revoked while it was away drops its cache, and keeps its outbox",
+  needs: "cache",
+  async run(stage) {
+    const { ada, proxy } = stage;
+    const { room } = await roomWithPins(stage);
+    await ada.reopenOffline();
+    await ada.queue(room, "still unsent");
+    await ada.user.revokeDevices();
+    proxy.rewrite("> login", login => login.jwt &&= "not.the.owner");
+    proxy.down = false;
+    await becomes(() => ada.state?.name, "refused");
+    assert.deepEqual(await ada.closeAndFind("needle", "a room", "still unsent"), ["still unsent"]);
+  },
+}];

@@ -1,0 +1,193 @@
+import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+
+import type { Said } from "../../../web/client/src/index.js";
+import { becomes } from "../../../web/test/wait.js";
+import { allStored, type Client } from "../client.js";
+import type { Window } from "../protocol.js";
+import { createRoom, refusal, write, type Scenario, type Stage } from "../scenario.js";
+
+/** Makes a direct chat with ada's message "own" at seq 1, and bob's "theirs" at 2. Her window shows both. */
+async function chatOfTwo({ ada, bob }: Stage): Promise<string> {
+  const { conversation } = await ada.send(bob, "own");
+  await write(bob, ada, "theirs");
+  await ada.shows(conversation, "own", "theirs");
+  return conversation;
+}
+
+/** Returns the text, the file's name or the reaction of each record behind those of `chatOfTwo`. */
+const storedIn = async ({ bob }: Stage, to: string) => (await bob.history(to)).slice(2)
+  .map(x => x.text || (x as Said).file?.name || (x as { reaction?: string }).reaction);
+
+const unreadOnNode = async ({ user }: Client) =>
+  (await user.http<{ unread: number }>("GET", "conversations")).unread;
+
+const contentOf = ({ messages }: Window) => messages.map(x => [x.text || x.file, x.reactions?.yes ?? 0]);
+
+export const outbox: Scenario[] = [{
+  rule: "O1", claim: "a file, a text, an edit and a reaction survive a kill, and leave in their order", needs: "outbox",
+  async run(stage) {
+    const { ada, proxy, bob, node } = stage;
+    const [to, bytes] = [await chatOfTwo(stage), randomBytes(1_200_000)];
+    await ada.goOffline();
+    await Promise.all([ada.queueFile(to, "offer.pdf", bytes), ada.queue(to, "Do you agree?"),
+      ada.enqueue("edit", { to, seq: 1, text: "edited" }), ada.enqueue("react", { to, seq: 2, reaction: "yes" })]);
+    await ada.kill();
+    proxy.down = false;
+    await ada.open();
+    await becomes(() => storedIn(stage, to), ["offer.pdf", "Do you agree?", "edited", "yes"]);
+    const response = await fetch(node.url + ((await bob.history(to))[2] as Said).file!.url!);
+    assert.ok(bytes.equals(Buffer.from(await response.arrayBuffer())));
+  },
+}, {
+  rule: "O1", claim: "no byte of a file leaves for a room that was sealed unknown to the device", needs: "outbox",
+  nodeOptions: ["--sealed"],
+  async run({ ada, proxy, bob }) {
+    await ada.goOffline();
+    const file = await ada.queueFile(await createRoom(bob, [ada], { sealed: true }), "secret.txt");
+    proxy.down = false;
+    await assert.rejects(file.done, { code: /^(sealed_only|no_keys)$/ });
+    assert.deepEqual(proxy.requests, []);
+  },
+}, {
+  rule: "O2", claim: "a read mark shows at once, survives a kill, and reaches the node", needs: "outbox",
+  async run(stage) {
+    const { ada } = stage;
+    const unread = async () => (await ada.list()).map(x => x.unread);
+    const to = await chatOfTwo(stage);
+    await becomes(unread, [1]);
+    await ada.goOffline();
+    await ada.enqueue("read", { to, seq: 2 });
+    await becomes(unread, [0]);
+    await ada.kill();
+    await ada.open();
+    await becomes(unread, [0]);
+    assert.equal(await unreadOnNode(ada), 1);
+    await ada.goOnline();
+    await becomes(() => unreadOnNode(ada), 0);
+  },
+}, {
+  rule: "O2", claim: "a view shows the outbox at once, and after a restart", needs: "outbox",
+  async run(stage) {
+    const { ada } = stage;
+    const to = await chatOfTwo(stage);
+    await ada.goOffline();
+    await ada.queueFile(to, "plan.txt");
+    await ada.queue(to, "text");
+    await ada.enqueue("edit", { to, seq: 1, text: "edited" });
+    await ada.enqueue("react", { to, seq: 2, reaction: "yes" });
+    const expected = [["edited", 0], ["theirs", 1], ["plan.txt", 0], ["text", 0]];
+    await ada.sees(to, contentOf, expected);
+    await ada.reopen();
+    await ada.sees(to, contentOf, expected);
+  },
+}, {
+  rule: "O3", claim: "an upload holds back its conversation, but no other and no read mark", needs: "outbox",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    const [to, uploads] = [await chatOfTwo(stage), proxy.holdUploads()];
+    const calls = [await ada.queueFile(to, "slow.txt"), ...await ada.queue(to, "behind it")];
+    await uploads.begun();
+    await ada.send(await createRoom(bob, [ada]), "elsewhere");
+    await ada.enqueue("read", { to, seq: 2 });
+    await becomes(() => unreadOnNode(ada), 0);
+    assert.deepEqual(await storedIn(stage, to), []);
+    uploads.release();
+    await allStored(calls);
+    assert.deepEqual(await storedIn(stage, to), ["slow.txt", "behind it"]);
+    assert.deepEqual(await ada.closeAndFind("the bytes of slow.txt"), []);
+  },
+}, {
+  rule: "O4", claim: "a cancelled upload lets the next message go, and leaves no copy", needs: "outbox",
+  async run(stage) {
+    const { ada, proxy } = stage;
+    const [to, uploads] = [await chatOfTwo(stage), proxy.holdUploads()];
+    const [file, later] = [await ada.queueFile(to, "slow.txt"), await ada.queue(to, "behind it")];
+    await uploads.begun();
+    await ada.shows(to, "own", "theirs", "slow.txt", "behind it");
+    const { key } = (await ada.call("window", { to })).messages[2]!;
+    assert.deepEqual(await ada.call("cancel", { to, key }), { cancelled: true });
+    await assert.rejects(file.done, { code: "cancelled" });
+    await allStored(later);
+    await ada.shows(to, "own", "theirs", "behind it");
+    assert.deepEqual(await storedIn(stage, to), ["behind it"]);
+    assert.deepEqual(await ada.closeAndFind("the bytes of slow.txt"), []);
+  },
+}, {
+  rule: "O4", claim: "without a network, only a message that has not left can be cancelled", needs: "outbox",
+  async run(stage) {
+    const { ada, proxy } = stage;
+    const [to, sends] = [await chatOfTwo(stage), proxy.hold("> send")];
+    await ada.queue(to, "has left");
+    await sends.count(1);
+    await ada.goOffline();
+    sends.drop();
+    await ada.queue(to, "has not");
+    await ada.shows(to, "own", "theirs", "has left", "has not");
+    for (const { key, text } of (await ada.call("window", { to })).messages.slice(2))
+      assert.deepEqual(await ada.call("cancel", { to, key }), { cancelled: text === "has not" });
+    proxy.down = false;
+    await ada.reopen();
+    await ada.send(to, "last");
+    assert.deepEqual(await storedIn(stage, to), ["has left", "last"]);
+  },
+}, {
+  rule: "O5", claim: "every state has an own message once and under one key, also when its answer is lost",
+  needs: "outbox",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    const to = await chatOfTwo(stage);
+    await ada.send(to, "plain");
+    await (await ada.queueFile(to, "plan.txt")).done;
+    proxy.takeNext("< sent", () => proxy.cut());
+    await ada.send(to, "repeated");
+    const pushes = proxy.hold("< message");
+    await write(bob, to, "late");
+    await ada.send(to, "behind a gap");
+    pushes.release();
+    await ada.shows(to, "own", "theirs", "plain", "plan.txt", "repeated", "late", "behind a gap");
+    await ada.sees(to, x => x.messages.map(y => y.seq), [1, 2, 3, 4, 5, 6, 7]);
+    for (const text of ["plain", "plan.txt", "repeated", "behind a gap"]) {
+      const keys = ada.lines.flatMap(x => x.window ?? [])
+        .map(x => x.messages.filter(y => (y.text || y.file) === text).map(y => y.key).join(" and "));
+      assert.deepEqual([...new Set(keys.slice(keys.findIndex(Boolean)))], [keys.at(-1)], text);
+    }
+  },
+}, {
+  rule: "O5", claim: "an own edit and an own reaction do not blink", needs: "outbox",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    const to = await chatOfTwo(stage);
+    await ada.call("edit", { to, seq: 1, text: "edited" });
+    proxy.takeNext("< sent", () => proxy.cut());
+    await ada.call("react", { to, seq: 2, reaction: "yes" });
+    await write(bob, to, "last");
+    await ada.sees(to, contentOf, [["edited", 0], ["theirs", 1], ["last", 0]]);
+    const states = ada.lines.flatMap(x => x.window?.messages[1] ? contentOf(x.window).slice(0, 2).join(" ") : []);
+    assert.deepEqual(states.filter((x, i) => x !== states[i - 1]), [...new Set(states)]);
+    assert.ok(states.every(x => !x.includes("theirs,2")));
+  },
+}, {
+  rule: "O6", claim: "a refused file and a refused edit stay until they are discarded", needs: "outbox",
+  async run(stage) {
+    const { ada, proxy } = stage;
+    const to = await chatOfTwo(stage);
+    const codes = async () => (await ada.call("refused", { to })).messages.map(x => x.code);
+    await ada.goOffline();
+    await ada.queueFile(to, "plan.txt");
+    await ada.enqueue("edit", { to, seq: 1, text: "edited" });
+    await ada.reopen();
+    for (const [kind, code] of [["> send", "muted"], ["> revise", "forbidden"]] as const)
+      proxy.takeNext(kind, frame => frame.answer("error", refusal(code)));
+    proxy.down = false;
+    await becomes(codes, ["muted", "forbidden"]);
+    await ada.reopenOffline();
+    await becomes(codes, ["muted", "forbidden"]);
+    await ada.shows(to, "own", "theirs", "plan.txt");
+    await ada.sees(to, x => x.messages[2]?.refused, "muted");
+    await ada.call("discard", { to });
+    await becomes(codes, []);
+    await ada.shows(to, "own", "theirs");
+    assert.deepEqual(await ada.closeAndFind("the bytes of plan.txt"), []);
+  },
+}];
