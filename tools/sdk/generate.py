@@ -1,20 +1,20 @@
 #!/usr/bin/env python3
-"""Writes the types and the HTTP calls of the Python and Kotlin libraries, and the limits of those
-and of the JavaScript library."""
+"""Writes the types and the HTTP calls of the libraries in tools/sdk, and the limits of those and of
+the JavaScript library."""
 
 import argparse
 import json
 import sys
 from pathlib import Path
 
-from generator import kotlin, limit_files, python, released_order
-from generator.api import Api, UnsupportedError
+from generator import kotlin, limit_files, python, released_order, swift
+from generator.api import Api, DeviceApi, UnsupportedError
 
 ROOT = Path(__file__).resolve().parents[2]
 DOCUMENT = "docs/reference/openapi.json"
 
 
-def outputs(api: Api) -> dict[str, str]:
+def outputs(api: Api, device: DeviceApi) -> dict[str, str]:
     return {
         "tools/sdk/python/src/parley_chat/models.py": python.models(api),
         "tools/sdk/python/src/parley_chat/_routes.py": python.routes(api),
@@ -22,6 +22,9 @@ def outputs(api: Api) -> dict[str, str]:
         "tools/sdk/kotlin/src/generated/kotlin/Routes.kt": kotlin.routes(api),
         "tools/sdk/python/src/parley_chat/_limits.py": limit_files.python(),
         "tools/sdk/kotlin/src/generated/kotlin/Limits.kt": limit_files.kotlin(),
+        "tools/sdk/swift/Sources/ParleyModels/Generated/Models.swift": swift.models(device),
+        "tools/sdk/swift/Sources/ParleyModels/Generated/Requests.swift": swift.requests(device),
+        "tools/sdk/swift/Sources/ParleyModels/Generated/Limits.swift": limit_files.swift(),
         "web/client/src/limits.ts": limit_files.javascript(),
     }
 
@@ -34,7 +37,8 @@ def main() -> int:
                         help="keep the present order of Kotlin's parameters in later releases")
     args = parser.parse_args()
     try:
-        texts = outputs(Api(json.loads((ROOT / DOCUMENT).read_bytes())))
+        document = json.loads((ROOT / DOCUMENT).read_bytes())
+        texts = outputs(Api(document), DeviceApi(document))
     except UnsupportedError as error:
         sys.exit(f"{DOCUMENT}: {error}")
     if args.record_order:
