@@ -110,6 +110,17 @@ class Captures(Development):
         self.assertEqual((far["status"], fields["webhook-signature"]), (200, f"v1,{digest}"))
         self.assertLessEqual(int(fields["webhook-timestamp"]), time.time())
 
+    def test_a_suspended_tenant_gets_no_pushes_until_it_is_let_in_again(self):
+        self.begin()
+        north = {"Parley_Tenant": "north"}
+        eve = self.does(self.key, "POST users/id:eve/sessions", {}, **north)
+        self.does(f"{eve['name']}~{eve['token']}", "PUT me/push", {"app": "ios", "token": "ab" * 32})
+        for suspended, text in (True, "held back"), (False, "pushed"):
+            self.does(self.key, "PUT tenants/north", {"suspended": suspended})
+            self.does(self.key, "POST conversations/id:eve/messages", {"text": text}, **north)
+            self.advance(60)
+        self.assertEqual([x["text"] for x in self.pushed()], ["pushed"])
+
     def test_the_oldest_are_dropped_and_counted(self):
         self.begin(setup="".join(f'webhooks.{x}.url = "https://{x}.invalid"\n' for x in "abcdefgh"))
         for _ in range(150):

@@ -172,6 +172,8 @@ std::string_view push_tokens::why_unused(const record::push_token& x) const {
     return "the app was removed";
   if (app->off)
     return "the app is off";
+  if (state_.tenant_policy.state() == wire::tenant_state::suspended)
+    return "the tenant is suspended";
   return state_.is_locked() ? "the account is locked" : "";
 }
 

@@ -6,6 +6,16 @@
 
 namespace parley::core {
 
+namespace {
+
+bool may_notify(const inbox_event& x) {
+  auto given = std::get_if<command>(&x);
+  return given != nullptr ? std::holds_alternative<test_push>(*given->what)
+                          : std::holds_alternative<missed_messages>(x);
+}
+
+} // namespace
+
 void enter_tenant(inbox_state& state, inbox_io& io, std::string_view tenant) {
   state.account->tenant = tenant;
   if (tenant.empty() || state.tenant_policy.state())
@@ -22,7 +32,7 @@ void enter_tenant(inbox_state& state, inbox_io& io, std::string_view tenant) {
 bool tenant_member::ready(const inbox_event& x, const std::function<void()>& then) {
   auto asked = std::get_if<requests>(&x);
   if (asked == nullptr && !std::holds_alternative<pulse>(x)
-      && !std::holds_alternative<tenant_news>(x))
+      && !std::holds_alternative<tenant_news>(x) && !may_notify(x))
     return true;
   auto may_make =
     !state_.account && asked != nullptr && state_.id != nobody_in(shard_of(state_.id));
