@@ -7,7 +7,6 @@
 #include "tools/parleyctl/transfer/session_pool.hpp"
 
 #include <map>
-#include <set>
 
 namespace parley::ctl::setup {
 
@@ -83,8 +82,16 @@ tenant_states tenants_at_node(const plan& of) {
   }
 }
 
+void refuse_if_deleting(const table& in, std::string_view tenant, const tenant_states& known) {
+  if (auto now = known.find(tenant);
+      now != known.end() && now->second == wire::tenant_state::deleting)
+    in.refuse("the tenant '" + now->first
+              + "' is being deleted; apply the file when that has ended");
+}
+
 void plan_tenant(table& in, const tenant_states& known, plan& out) {
   refuse_complaint(in, core::check_tenant_name(in.name()));
+  refuse_if_deleting(in, in.name(), known);
   auto suspended = in.flag("suspended");
   auto now = known.find(in.name());
   auto put = [&out, request = wire::put_tenant{in.name(), suspended.value_or(false)}] {
@@ -92,21 +99,19 @@ void plan_tenant(table& in, const tenant_states& known, plan& out) {
   };
   if (now == known.end())
     out.steps.push_back({"add", "tenant", std::string{in.name()}, {}, put});
-  else if (now->second == wire::tenant_state::deleting)
-    in.refuse("this tenant is being deleted; apply the file when that has ended");
   else if (suspended && *suspended != (now->second == wire::tenant_state::suspended))
     out.steps.push_back({"change", "tenant", now->first, {"suspended"}, put});
   plan_words(in, in.name(), {}, now == known.end(), out);
   in.end();
 }
 
-/// Returns the tenants that only keys, webhooks and feeds name.
-std::set<std::string_view> implied_tenants(table& file, const std::vector<table>& listed) {
-  std::set<std::string_view> result;
+/// Returns the tenants that only keys, webhooks and feeds name, each with the first of those.
+std::map<std::string_view, table> implied_tenants(table& file, const std::vector<table>& listed) {
+  std::map<std::string_view, table> result;
   for (auto section : {"keys", "webhooks", "feeds"})
     for (auto& in : file.named(section))
       if (auto name = in.text("tenant"); !name.empty() && !has_name(listed, name))
-        result.insert(name);
+        result.emplace(name, in);
   return result;
 }
 
@@ -118,11 +123,13 @@ void plan_tenants(table& file, plan& out) {
   auto known = tenants_at_node(out);
   for (auto& in : wanted)
     plan_tenant(in, known, out);
-  for (auto name : implied)
+  for (auto& [name, in] : implied) {
+    refuse_if_deleting(in, name, known);
     if (known.erase(std::string{name}) == 0)
-      out.steps.push_back({"add", "tenant", std::string{name}, {}, [&out, name] {
-                             ask_as_backend<wire::tenant>(out, wire::put_tenant{name});
+      out.steps.push_back({"add", "tenant", std::string{name}, {}, [&out, tenant = name] {
+                             ask_as_backend<wire::tenant>(out, wire::put_tenant{tenant});
                            }});
+  }
   for (auto& [name, state] : known)
     if (out.given.prune_tenants && state != wire::tenant_state::deleting && !has_name(wanted, name))
       out.steps.push_back({"delete", "tenant", name, {}, [&out, tenant = name] {
