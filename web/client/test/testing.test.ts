@@ -73,6 +73,7 @@ suite("the fixture", () => Promise.all([parley.close(), other.close(), rm(folder
   it("refuses a filter that can match nothing", async () => {
     await assert.rejects(parley.pushes({ user: "adda" }), { code: "unknown_user" });
     await assert.rejects(parley.events(undefined, { webhook: "order" }), /has no webhook order/);
+    await assert.rejects(parley.events("message.sent" as never), /no event has the type message.sent/);
   });
 
   it("captures the push of a scheduled message when the clock has moved, in a tenant", async () => {

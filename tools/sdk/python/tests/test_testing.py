@@ -53,6 +53,8 @@ def test_only_a_wait_accepts_an_unknown_id(parley: DevNode) -> None:
         parley.pushes(user="adda")
     with pytest.raises(ValueError, match="has no webhook order"):
         parley.events(webhook="order")
+    with pytest.raises(ValueError, match=r"no event has the type message\.sent"):
+        parley.events("message.sent")
 
 
 def test_the_clock_fires_a_tenants_timer_and_signatures_still_hold(parley: DevNode) -> None:

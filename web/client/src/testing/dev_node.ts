@@ -41,10 +41,17 @@ interface Shared {
   pushes: Captures<Push>;
   /** Users' names by tenant and id. A closed account can no longer be looked up. */
   names: Map<string, string>;
+  eventTypes?: Promise<string[]>;
 }
 
 const tokenSeconds = 86_400;
 const fieldsWithUsers = ["sender", "user", "to", "other", "contact", "members"];
+
+async function eventTypesAt(url: string): Promise<string[]> {
+  const document = await (await fetch(`${url}/v1/openapi.json`)).json() as
+    { components: { schemas: { WebhookEvent: { discriminator: { mapping: object } } } } };
+  return Object.keys(document.components.schemas.WebhookEvent.discriminator.mapping);
+}
 
 class TenantBackend extends Backend {
   constructor(url: string, key: string, private readonly tenant?: string) {
@@ -173,6 +180,8 @@ export class DevNode {
     const { webhook } = filter;
     if (webhook && !this.webhooks[webhook])
       throw new Error(`the setup file has no webhook ${webhook}`);
+    if (type && !(await (this.#shared.eventTypes ??= eventTypesAt(this.url))).includes(type))
+      throw new Error(`no event has the type ${type}`);
     const matches = await this.#matcher(filter);
     return new Map(requests.filter(x => !webhook || x.webhook === this.webhooks[webhook]!.id)
       .map(x => JSON.parse(x.body) as { type: string; data: EventOf<T>[] })

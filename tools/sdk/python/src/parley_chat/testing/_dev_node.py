@@ -6,7 +6,7 @@ import json
 from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from pathlib import Path
-from typing import Self
+from typing import Self, get_args
 
 from .._backend import Backend
 from ..models import ShortToken, WebhookBatch, WebhookEvent
@@ -15,6 +15,7 @@ from ._command import command_for
 from ._server import Server, start_server
 
 _TOKEN_SECONDS = 86_400
+_EVENT_TYPES = {get_args(x)[1].tag for x in get_args(get_args(WebhookEvent)[0])}
 _FIELDS_WITH_A_USER = ("sender", "user", "to", "other", "contact")
 
 
@@ -137,6 +138,8 @@ class DevNode:
                        room: str | None, webhook: str | None) -> dict[str, WebhookEvent]:
         if webhook and webhook not in self.webhooks:
             raise ValueError(f"the setup file has no webhook {webhook}")
+        if type and type not in _EVENT_TYPES:
+            raise ValueError(f"no event has the type {type}")
         matches = self._matcher(user, room)
         return {f"{webhook} {event.id}": event
                 for x in requests if not webhook or x.webhook == self.webhooks[webhook].id
