@@ -13,7 +13,7 @@ import axe from "axe-core";
 import { openBrowser } from "../../test/browser.js";
 import { takePort } from "../../test/ports.js";
 import { defer, suite } from "../../test/suite.js";
-import { jwtOf, startJwtNode } from "../../test/users.js";
+import { jwtOf, startJwtFixture } from "../../test/users.js";
 import { becomes, eventually, timeout } from "../../test/wait.js";
 import { connect, type Said } from "../src/node.js";
 
@@ -29,15 +29,14 @@ writeFileSync(join(cwd, "app/tags.tsx"), `export const bubble = <parley-bubble o
 npm("install", "--no-audit", "--no-fund", "--ignore-scripts", `./${npm("pack", "--silent", resolve("client"))}`);
 const built = npm("run", "build");
 
-const [node, browser, port] = await Promise.all([startJwtNode(), openBrowser(), takePort()]);
+const [node, browser, port] = await Promise.all([startJwtFixture(), openBrowser(), takePort()]);
 const site = `http://127.0.0.1:${port}`;
-const key = await node.addKey("shop", "users", "act");
 const server = spawn("node_modules/.bin/next", ["start", "--hostname", "127.0.0.1", "--port", String(port)], {
   cwd, stdio: ["ignore", "ignore", "inherit"],
-  env: { ...process.env, NEXT_TELEMETRY_DISABLED: "1", PARLEY_URL: node.url, PARLEY_KEY: key },
+  env: { ...process.env, NEXT_TELEMETRY_DISABLED: "1", PARLEY_URL: node.url, PARLEY_KEY: node.apiKey },
 });
 
-suite("the Next.js app", () => Promise.all([browser.close(), node.remove()]).finally(() => server.kill()), () => {
+suite("the Next.js app", () => Promise.all([browser.close(), node.close()]).finally(() => server.kill()), () => {
   it("builds without a warning, and its server renders the page with the fallback", async () => {
     assert.match(built, /Compiled successfully/);
     assert.match(await (await eventually(() => fetch(site))).text(), /<h1>Hilfe<\/h1><p>Der Chat wird geladen/);

@@ -1,20 +1,24 @@
 import os
 import subprocess
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from nodes import Node, run
+from nodes import run
 
 from parley_chat import Password, connect
+from parley_chat.testing import DevNode, start_node
 
 LIBRARY = Path(__file__).resolve().parents[1]
 
 
-@pytest.fixture(scope="module", autouse=True)
-def _accounts(node: Node) -> None:
-    for name in ("ada", "helper"):
-        node.backend.register(name=name, password="correct horse")
+@pytest.fixture(scope="module")
+def node() -> Iterator[DevNode]:
+    with start_node() as started:
+        for name in ("ada", "helper"):
+            started.backend.register(name=name, password="correct horse")
+        yield started
 
 
 @pytest.mark.parametrize("name", ["bot.py", "shop.py"])
@@ -22,7 +26,7 @@ def test_the_readme_shows_the_example_as_it_is(name: str) -> None:
     assert (LIBRARY / "examples" / name).read_text() in (LIBRARY / "README.md").read_text()
 
 
-def test_the_bot_answers(node: Node, tmp_path: Path) -> None:
+def test_the_bot_answers(node: DevNode, tmp_path: Path) -> None:
     def start() -> subprocess.Popen[bytes]:
         return subprocess.Popen([sys.executable, LIBRARY / "examples/bot.py", node.url],
                                 cwd=tmp_path, env={**os.environ, "PASSWORD": "correct horse"})
@@ -41,8 +45,8 @@ def test_the_bot_answers(node: Node, tmp_path: Path) -> None:
     run(scene())
 
 
-def test_the_shop_writes(node: Node) -> None:
+def test_the_shop_writes(node: DevNode) -> None:
     seq = subprocess.check_output([sys.executable, LIBRARY / "examples/shop.py", node.url],
-                                  env={**os.environ, "PARLEY_KEY": node.key})
-    last = node.backend.acting_for("ada").list_messages("@shop").messages[-1]
+                                  env={**os.environ, "PARLEY_KEY": node.api_key})
+    last = node.backend.acting_for("ada").list_messages("@dev").messages[-1]
     assert (last.seq, getattr(last, "text", None)) == (int(seq), "Paid")

@@ -5,12 +5,11 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import type { Node } from "../../../test/node.js";
 import { defer } from "../../../test/suite.js";
 import { User } from "../../../test/users.js";
 import { becomes } from "../../../test/wait.js";
 
-export async function runFirstExample(node: Node, cwd: string): Promise<void> {
+export async function runFirstExample(node: { url: string }, cwd: string): Promise<void> {
   const password = "correct horse";
   writeFileSync(join(cwd, "first.mjs"), /```js\n([^]*?)```/.exec(readFileSync("client/README.md", "utf8"))![1]!);
   const [bot, peer] = [await User.create(node, undefined, password), await User.create(node, undefined, password)];
