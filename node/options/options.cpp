@@ -35,7 +35,7 @@ constexpr auto any_port = "127.0.0.1:0";
 constexpr auto footer = R"(Every option is also a line of the file of options, and a variable of the
 environment: PARLEY_LISTEN for --listen. Those that name a file end in _FILE,
 as in PARLEY_TLS_KEY_FILE. Flags win over the file, and the file over the
-environment.)";
+environment. --dev, --setup and --fixture are only flags.)";
 
 /// The file of options unless --config names one; empty if there is none.
 std::string standard_config(bool of_system) {

@@ -28,20 +28,24 @@ class ImageTest(unittest.TestCase):
         output_of("umoci", "unpack", "--image", f"{place}/layout:it", cls.bundle)
         cls.spec = (cls.bundle / "config.json").read_text()
 
-    def start(self, owner: int, *environment: str) -> subprocess.Popen[str]:
-        """Without capabilities, and with nothing to write to but an empty volume."""
+    def spec_with_volume(self, owner: int) -> dict[str, Any]:
         volume = self.enterContext(tempfile.TemporaryDirectory())
         os.chown(volume, owner, owner)
-        spec = json.loads(self.spec)
-        spec["root"]["readonly"] = True
-        spec["process"]["env"] += environment
+        spec: dict[str, Any] = json.loads(self.spec)
         data = next(x for x in spec["mounts"] if x["destination"] == "/var/lib/parley")
         data |= {"type": "bind", "source": volume, "options": ["bind"]}
+        return spec
+
+    def start(self, owner: int, *environment: str) -> subprocess.Popen[str]:
+        """Without capabilities, and with nothing to write to but an empty volume."""
+        spec = self.spec_with_volume(owner)
+        spec["root"]["readonly"] = True
+        spec["process"]["env"] += environment
         return self.run_container(spec, subprocess.DEVNULL)
 
     def start_dev(self, stdin: int, *options: str) -> subprocess.Popen[str]:
         """With the image's own /tmp, as `docker run` has it."""
-        spec = json.loads(self.spec)
+        spec = self.spec_with_volume(USER)
         spec["process"]["args"] += ["--dev", "--listen", "0.0.0.0:7710", *options]
         return self.run_container(spec, stdin)
 

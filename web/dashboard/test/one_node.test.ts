@@ -115,6 +115,7 @@ suite("the dashboard of one node", end, () => {
     await operator.page.getByLabel("Recipient").fill("eve");
     await operator.page.keyboard.press("Enter");
     await operator.row("Delivery", "no_token").waitFor();
+    await operator.picture("delivery");
     await operator.act("Stop following");
   });
 

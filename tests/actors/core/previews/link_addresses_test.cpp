@@ -16,6 +16,13 @@ BOOST_AUTO_TEST_CASE(a_public_address_has_only_the_port_of_its_scheme) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(the_rules_for_development_admit_no_public_link) {
+  core::address_rules rules;
+  BOOST_TEST(rules.allows_link("93.184.216.34", 443, true));
+  rules.public_links = false;
+  BOOST_TEST(!rules.allows_link("93.184.216.34", 443, true));
+}
+
 BOOST_AUTO_TEST_CASE(a_private_address_must_be_allowed) {
   core::address_rules rules{{*core::network::parse("10.1.0.0/16")}};
   BOOST_TEST(rules.allows_link("10.1.2.3", 8080, false));
