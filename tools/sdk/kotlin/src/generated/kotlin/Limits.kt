@@ -42,6 +42,12 @@ internal const val LATE_ARRIVAL = 15_000L
 /** The clocks of two nodes may differ by this much. */
 internal const val CLOCK_SKEW = 60_000L
 
+/** A part of an upload is a multiple of 64, for SHA-256. */
+internal const val PART_BYTES = 1_048_576
+
+/** The node's last place for an upload is left to the user's other devices. */
+internal const val MAX_UPLOADS = 3
+
 // -- receiving ------------------------------------------------------------------------------------
 
 /** So many cursors fit into a login. */
@@ -70,10 +76,23 @@ internal const val LAST_ACK_TIMEOUT = 1000L
 /** Timers stop while the machine sleeps, so expiry is checked this often. */
 internal const val EXPIRY_TICK = 1000L
 
+/** Larger rooms have neither receipts nor typing. */
+internal const val MAX_MEMBERS_WITH_RECEIPTS = 32
+
 // -- views and lists ------------------------------------------------------------------------------
 
 /** A view or a list that stays behind asks the node no more often. */
 internal const val REFRESH_PAUSE = 200L
+
+/** A node passes `typing` on every 2 s at most. */
+internal const val TYPING_LASTS = 6000L
+
+internal const val TYPING_PAUSE = 2000L
+
+/** A longer window drops its far end. */
+internal const val MAX_WINDOW_MESSAGES = 1000
+
+internal const val PROFILES_PER_REQUEST = 64
 
 // -- the backend client ---------------------------------------------------------------------------
 
@@ -95,6 +114,17 @@ internal const val GROWING_FORGOTTEN_AFTER = 10_000L
 internal const val GROWING_ASK_AGAIN_AFTER = 1000L
 
 // -- tabs and the store ---------------------------------------------------------------------------
+
+internal const val MAX_CACHED_MESSAGES = 200
+
+/** The cache reads so many records of a conversation at first. */
+internal const val CACHED_PAGE = 50
+
+/** Characters of all cached messages. A chat has its whole store in memory. */
+internal const val DEFAULT_CACHE_SIZE = 4_000_000
+
+/** Further profiles stay only while they are shown. */
+internal const val MAX_CACHED_PROFILES = 2000
 
 /** A journal may outgrow twice its snapshot by so many bytes. */
 internal const val JOURNAL_SLACK = 262_144

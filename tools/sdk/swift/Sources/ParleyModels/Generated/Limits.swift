@@ -28,6 +28,10 @@ package enum Limits {
     package static let lateArrival = 15_000
     /// The clocks of two nodes may differ by this much.
     package static let clockSkew = 60_000
+    /// A part of an upload is a multiple of 64, for SHA-256.
+    package static let partBytes = 1_048_576
+    /// The node's last place for an upload is left to the user's other devices.
+    package static let maxUploads = 3
 
     // -- receiving ------------------------------------------------------------------------------------
 
@@ -48,11 +52,19 @@ package enum Limits {
     package static let lastAckTimeout = 1000
     /// Timers stop while the machine sleeps, so expiry is checked this often.
     package static let expiryTick = 1000
+    /// Larger rooms have neither receipts nor typing.
+    package static let maxMembersWithReceipts = 32
 
     // -- views and lists ------------------------------------------------------------------------------
 
     /// A view or a list that stays behind asks the node no more often.
     package static let refreshPause = 200
+    /// A node passes `typing` on every 2 s at most.
+    package static let typingLasts = 6000
+    package static let typingPause = 2000
+    /// A longer window drops its far end.
+    package static let maxWindowMessages = 1000
+    package static let profilesPerRequest = 64
 
     // -- the backend client ---------------------------------------------------------------------------
 
@@ -71,6 +83,13 @@ package enum Limits {
 
     // -- tabs and the store ---------------------------------------------------------------------------
 
+    package static let maxCachedMessages = 200
+    /// The cache reads so many records of a conversation at first.
+    package static let cachedPage = 50
+    /// Characters of all cached messages. A chat has its whole store in memory.
+    package static let defaultCacheSize = 4_000_000
+    /// Further profiles stay only while they are shown.
+    package static let maxCachedProfiles = 2000
     /// A journal may outgrow twice its snapshot by so many bytes.
     package static let journalSlack = 262_144
 
