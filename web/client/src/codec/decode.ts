@@ -1,6 +1,7 @@
 // Reads a frame into plain objects. Every pointer is checked against its segment, and the work is linear in the
 // frame's size. A union member of a later schema is left out, and such an enumerant is "unknown".
 
+import { fromUtf8 } from "../util/utf8.js";
 import { segmentBounds } from "./framing.js";
 import {
   fail, isGroup, isScalar, isStruct, numberType, pointerKind, sizeCode, viewOf, widthOf,
@@ -10,8 +11,6 @@ import {
 const maxDepth = 16;
 /** Many pointers may share a target, so a small frame could stand for a huge value. */
 const maxAmplification = 4;
-
-const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
 
 /** What a pointer points to. `size` is the pointer's upper half. */
 interface Target {
@@ -168,5 +167,5 @@ function scalar(type: Scalar, view: DataView, at: number, defaultValue?: bigint)
 }
 
 function toText(bytes: Uint8Array): string {
-  return bytes.at(-1) === 0 ? utf8.decode(bytes.subarray(0, -1)) : fail("text without a final NUL");
+  return bytes.at(-1) === 0 ? fromUtf8(bytes.subarray(0, -1)) : fail("text without a final NUL");
 }

@@ -5,6 +5,7 @@
 //   key     = ExpandWithLabel(Extract(salt, output), "parley passkey", user id + credential id, 32)
 //   wrapped = salt + AEAD(key, zero nonce, recovery key)
 
+import { fromUtf8 } from "../util/utf8.js";
 import { join, need, randomBytes, split, type Bytes } from "./mls/bytes.js";
 import { decrypt, encrypt, expandWithLabel, extract } from "./mls/primitives.js";
 import type { Answer } from "./webauthn.js";
@@ -44,7 +45,7 @@ const isEntry = (x: Partial<Entry> | null): x is Entry =>
 /** Leaves out what is no entry. An entry keeps the fields that a later release has added. */
 export function decodeEntries(content: Bytes): Entry[] {
   try {
-    return (JSON.parse(new TextDecoder().decode(content)) as Partial<Entry>[]).filter(isEntry);
+    return (JSON.parse(fromUtf8(content)) as Partial<Entry>[]).filter(isEntry);
   } catch {
     return [];
   }

@@ -1,6 +1,7 @@
 // Mentions and their places in a text. The node's twin is schema/client/mentions.cpp.
 
 import { contentLimits } from "../limits.js";
+import { fromUtf8 } from "../util/utf8.js";
 import type { Content, MentionSpan } from "./types.js";
 
 /** A piece of a text. With `user` it is a mention: the @ and the name as it was written. */
@@ -12,7 +13,6 @@ export interface TextPart {
 type Text = Pick<Content, "text" | "mention_spans">;
 
 const bytesOf = (text = "") => new TextEncoder().encode(text);
-const textOf = (bytes: Uint8Array) => new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
 const derivedMention = /(@u-[a-z2-7]{26})(?![a-z\d])/;
 const atSign = 0x40;
 
@@ -37,10 +37,10 @@ export function fittingSpans({ text, mention_spans = [] }: Text): MentionSpan[] 
 export function textParts(x: Text): TextPart[] {
   const bytes = bytesOf(x.text);
   let from = 0;
-  const before = (end?: number) => textOf(bytes.subarray(from, end)).split(derivedMention)
+  const before = (end?: number) => fromUtf8(bytes.subarray(from, end)).split(derivedMention)
     .map((text, i, all) => i % 2 && !all[i - 1]!.endsWith("/") ? { text, user: text.slice(1) } : { text });
   const parts = fittingSpans(x).flatMap(({ user, offset, length }) =>
-    [...before(offset), { text: textOf(bytes.subarray(offset, from = offset + length)), user }]);
+    [...before(offset), { text: fromUtf8(bytes.subarray(offset, from = offset + length)), user }]);
   return [...parts, ...before()].filter(part => part.text);
 }
 

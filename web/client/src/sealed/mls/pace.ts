@@ -6,18 +6,24 @@ const sliceMs = 8;
 let sliceEnd = 0;
 let nextSlice: Promise<void> | undefined;
 
-/** Waits for a message and not for a timer, because browsers slow the timers of hidden tabs. */
+/** Browsers slow the timers of hidden tabs, so they get a message. React Native has only timers. */
+function inNextTask(action: () => void): void {
+  if (typeof MessageChannel !== "function")
+    return void setTimeout(action);
+  const { port1, port2 } = new MessageChannel();
+  port1.onmessage = () => {
+    port1.close();
+    action();
+  };
+  port2.postMessage(0);
+}
+
 function awaitNextSlice(): Promise<void> {
-  return nextSlice ??= new Promise(resolve => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      port1.close();
-      nextSlice = undefined;
-      sliceEnd = performance.now() + sliceMs;
-      resolve();
-    };
-    port2.postMessage(0);
-  });
+  return nextSlice ??= new Promise(resolve => inNextTask(() => {
+    nextSlice = undefined;
+    sliceEnd = performance.now() + sliceMs;
+    resolve();
+  }));
 }
 
 /** The same function, but each call waits for a slice with time left. Calls that start together share the slices. */
