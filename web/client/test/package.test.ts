@@ -13,13 +13,14 @@ import { pipeline } from "node:stream";
 import { it } from "node:test";
 import { createServer } from "node:tls";
 
-import { Node, program } from "../../test/node.js";
+import { program } from "../../test/node.js";
 import { bundle } from "../../test/site.js";
 import { defer, suite } from "../../test/suite.js";
 import { User } from "../../test/users.js";
 import { becomes, timeout, until } from "../../test/wait.js";
 import { entries } from "../pack/entries.mjs";
 import { connect as connectChat } from "../src/node.js";
+import { startNode } from "../src/testing.js";
 import * as sealed from "../src/sealed.js";
 import { runFirstExample } from "./support/first_example.js";
 
@@ -30,7 +31,8 @@ const npm = (...words: string[]) => run("npm", ...words, "--silent", "--offline"
 
 writeFileSync(join(cwd, "package.json"), "{}");
 npm("install", "--no-audit", `./${npm("pack", resolve("client")).trim()}`);
-const node = await new Node(["--sealed"]).start();
+const node = await startNode({ options: ["--sealed"] });
+const port = Number(new URL(node.url).port);
 const ada = await User.create(node, "ada", password);
 
 async function startTlsProxy(): Promise<string> {
@@ -38,12 +40,12 @@ async function startTlsProxy(): Promise<string> {
     "-subj", "/CN=test", "-addext", "subjectAltName=IP:127.0.0.1");
   const [key, cert] = ["key.pem", "cert.pem"].map(name => readFileSync(join(cwd, name)));
   const server = createServer({ key, cert },
-    client => pipeline(client, connect(node.port, "127.0.0.1"), client, () => undefined));
+    client => pipeline(client, connect(port, "127.0.0.1"), client, () => undefined));
   await once(server.listen(0, "127.0.0.1").unref(), "listening");
   return `127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-suite("the package", () => node.remove().then(() => rmSync(cwd, { recursive: true })), () => {
+suite("the package", () => node.close().then(() => rmSync(cwd, { recursive: true })), () => {
   it("is at most 27,600 bytes, minified and compressed", t => {
     const { length } = execFileSync("gzip", ["-9"], { input: bundle("client/src/index.ts", "--minify") });
     t.diagnostic(`${length} bytes`);
@@ -151,7 +153,7 @@ suite("the package", () => node.remove().then(() => rmSync(cwd, { recursive: tru
       import { Sealing } from "parley-chat/sealed";
       const sealing = () => import("parley-chat/sealed");
       const ways =
-        [["${node.url}", {}], ["${node.url}", { socket: capnp }], ["parley://127.0.0.1:${node.port}", {}]] as const;
+        [["${node.url}", {}], ["${node.url}", { socket: capnp }], ["parley://127.0.0.1:${port}", {}]] as const;
       for (const [url, options] of ways) {
         const chat = connect(url, { user: "ada", login: () => ({ password: "${password}" }), sealing, ...options });
         new Sealing(chat).on("change", () => undefined);
