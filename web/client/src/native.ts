@@ -3,6 +3,9 @@
 import type { Chat } from "./index.js";
 import { ignore } from "./util/basics.js";
 
+export { placeOf, type PushPlace } from "./push/place.js";
+export { setPushToken } from "./push/token.js";
+
 /** The part of React Native's `AppState` that the library uses. */
 export interface AppState {
   currentState: string | null;
@@ -33,6 +36,25 @@ export function followAppState(chat: Chat, appState: AppState): () => void {
     subscription.remove();
     stop();
   };
+}
+
+/** The part of `@react-native-community/netinfo` that the library uses. */
+export interface NetInfo {
+  addEventListener(listener: (state: {
+    type: string; isConnected: boolean | null; isInternetReachable?: boolean | null; details?: object | null;
+  }) => void): () => void;
+}
+
+/** Connects without a pause, or tests the connection, when the network changes. Returns a function that ends this. */
+export function followNetInfo(chat: Chat, netInfo: NetInfo): () => void {
+  let known: string | undefined;
+  return netInfo.addEventListener(({ type, isConnected, isInternetReachable, details }) => {
+    // NetInfo also reports each change of the signal's strength.
+    const network = [type, isConnected, isInternetReachable, (details as { ipAddress?: string })?.ipAddress].join();
+    if (network !== known && chat.state.name !== "refused")
+      chat.reconnect();
+    known = network;
+  });
 }
 
 export interface FileSource {
