@@ -2,3 +2,4 @@
 
 export { asyncStorageStore, type AsyncStorage } from "./journal/async_storage.js";
 export type { JournalStore } from "./journal/journal.js";
+export { sqliteStore, type SqliteDatabase, type SqliteOptions } from "./journal/sqlite.js";

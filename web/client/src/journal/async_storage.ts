@@ -4,7 +4,7 @@
 //   NAME 7     a part of the journal's text, in which each record ends with a line break
 
 import { maxStoredPart } from "../limits.js";
-import { openJournal, storeFailed, type JournalStore, type Medium } from "./journal.js";
+import { openJournal, storeFailed, type Journal, type JournalStore, type Medium } from "./journal.js";
 
 /** The part of `@react-native-async-storage/async-storage` that the store uses. */
 export interface AsyncStorage {
@@ -82,7 +82,9 @@ class JournalItems implements Medium {
  * Opens the store of this name, or a new one. Give each user a name of their own. It rejects with `store_failed` if
  * the store is damaged or open already. A write that fails ends the chat with that code.
  */
-export async function asyncStorageStore(storage: AsyncStorage, name: string): Promise<JournalStore> {
+export const asyncStorageStore: (storage: AsyncStorage, name: string) => Promise<JournalStore> = journalIn;
+
+export async function journalIn(storage: AsyncStorage, name: string): Promise<Journal> {
   const key = `parley ${encodeURIComponent(name)}`;
   if (inUse.has(key))
     throw storeFailed(key, "opened", "this app has it open already");

@@ -1,8 +1,8 @@
 // A journal in a file: a heading, then a line with a checksum for each record. Each write is synced.
 
 import { createHash } from "node:crypto";
-import { open, readFile, rename, type FileHandle } from "node:fs/promises";
-import { dirname, resolve } from "node:path";
+import { mkdir, open, readFile, rename, rm, type FileHandle } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
 
 import { lock } from "./file_lock.js";
 import { openJournal, storeFailed, type JournalStore, type Medium } from "./journal.js";
@@ -19,11 +19,29 @@ async function syncFolder(path: string): Promise<void> {
   await folder.sync().finally(() => folder.close());
 }
 
+/** Keeps each part in a file of its own. */
+const partsIn = (folder: string): Medium["parts"] => ({
+  read: async key => [await readFile(join(folder, encodeURIComponent(key)))],
+  async save(key = "", bytes) {
+    const path = join(folder, encodeURIComponent(key));
+    if (!bytes)
+      return rm(path, { force: true, recursive: true });
+    if (await mkdir(folder, { recursive: true, mode: 0o700 }))
+      await syncFolder(dirname(folder));
+    const file = await open(path, "w", 0o600);
+    await file.writeFile(bytes).then(() => file.datasync()).finally(() => file.close());
+    await syncFolder(folder);
+  },
+});
+
 class JournalFile implements Medium {
+  readonly parts: Medium["parts"];
   /** Set by `replace`, which comes before any `append`. So nothing is appended to a line that a crash has cut. */
   #file: FileHandle | undefined;
 
-  constructor(readonly name: string, private readonly unlock: () => Promise<void>) {}
+  constructor(readonly name: string, private readonly unlock: () => Promise<void>) {
+    this.parts = partsIn(`${name}.parts`);
+  }
 
   async load(): Promise<string[]> {
     const text = await readFile(this.name, "utf8").catch((error: NodeJS.ErrnoException) => {
@@ -66,10 +84,11 @@ class JournalFile implements Medium {
 
 /**
  * Opens the store in this file, or a new one. It rejects with `store_failed` if the file is damaged, or if another
- * program has it open. A write that fails ends the chat with that code.
+ * program has it open. A write that fails ends the chat with that code. With `cache`, the file also keeps messages,
+ * pins, permissions and profiles, for a start without a connection.
  */
-export async function fileStore(path: string): Promise<JournalStore> {
+export async function fileStore(path: string, options?: { cache?: boolean }): Promise<JournalStore> {
   const name = resolve(path);
   const unlock = await lock(name).catch((cause: unknown) => Promise.reject(storeFailed(name, "opened", cause)));
-  return openJournal(new JournalFile(name, unlock));
+  return openJournal(new JournalFile(name, unlock), options?.cache);
 }

@@ -2,6 +2,7 @@
 
 import { memory, ParleyError, type Change, type Store, type Table } from "../index.js";
 import { minJournalLength } from "../limits.js";
+import { cacheTables, optionalTables } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 
 /** Holds a list of records. Each call changes it completely or not at all, also in a crash. */
@@ -14,6 +15,11 @@ export interface Medium {
   /** Replaces all records by this one. */
   replace(record: string): Promise<void>;
   release(): Promise<void>;
+  /** Keeps the table `parts` outside the journal. */
+  parts?: {
+    read(key: string): Promise<Uint8Array[]>;
+    save(key?: string, bytes?: Uint8Array): Promise<void>;
+  };
 }
 
 export interface JournalStore extends Store {
@@ -21,14 +27,14 @@ export interface JournalStore extends Store {
   close(): Promise<void>;
 }
 
-/** The message cache can be read from the node again, and no other program shares the terms. */
-const unsaved: Table[] = ["messages", "size", "terms"];
-
 /** Returns the error with which a store ends its chat. */
 export const storeFailed = (name: string, action: string, cause: unknown): ParleyError => new ParleyError(
   "store_failed", `the store ${name} cannot be ${action}: ${cause instanceof Error ? cause.message : String(cause)}`);
 
-class Journal implements JournalStore {
+export class Journal implements JournalStore {
+  readonly optionalTables: Table[];
+  /** These stay in memory. No other program shares the terms. */
+  readonly #unsaved: Table[];
   readonly #medium: Medium;
   readonly #rows = memory();
   /** The rows that the medium has, by table and key. */
@@ -40,19 +46,27 @@ class Journal implements JournalStore {
   #failure: ParleyError | undefined;
   #closed: Promise<void> | undefined;
 
-  constructor(medium: Medium) {
+  constructor(medium: Medium, keepsCache: boolean) {
     this.#medium = medium;
+    this.#unsaved = ["terms", ...keepsCache ? [] : cacheTables, ...medium.parts ? [] : ["parts"] as const];
+    this.optionalTables = optionalTables.filter(table => !this.#unsaved.includes(table));
+  }
+
+  /** The changes that fill an empty store with the saved rows. */
+  get content(): Change[] {
+    return [...this.#saved.values()];
   }
 
   async load(): Promise<void> {
     for (const record of await this.#medium.load()) {
-      const changes = JSON.parse(record) as Change[];
+      const changes = this.#lasting(JSON.parse(record) as Change[]);
       this.#note(changes);
       await this.#rows.save(changes);
     }
   }
 
-  read: Store["read"] = (table, prefix) => this.#inTurn(() => this.#rows.read(table, prefix));
+  read: Store["read"] = (table, prefix) => this.#inTurn(() => table === "parts" && prefix && this.#medium.parts
+    ? this.#medium.parts.read(prefix) as Promise<never[]> : this.#rows.read(table, prefix));
 
   save(changes: Change[], fence?: string): Promise<boolean> {
     return this.#inTurn(async () => {
@@ -60,7 +74,11 @@ class Journal implements JournalStore {
         throw this.#failure;
       if (!await this.#rows.save([], fence))
         return false;
-      await this.#write(changes.filter(([table]) => !unsaved.includes(table))).catch((cause: unknown) => {
+      for (const [table, key, value] of changes)
+        if (table === "parts")
+          await this.#medium.parts?.save(key, value);
+      changes = changes.filter(([table]) => table !== "parts");
+      await this.#write(this.#lasting(changes)).catch((cause: unknown) => {
         throw this.#failure = storeFailed(this.#medium.name, "written", cause);
       });
       return this.#rows.save(changes);
@@ -68,10 +86,16 @@ class Journal implements JournalStore {
   }
 
   close(): Promise<void> {
-    return this.#closed ??= this.#inTurn(() => {
+    return this.#closed ??= this.#inTurn(async () => {
+      if (this.#room && !this.#failure && !this.#unsaved.includes("messages")) // Erased messages leave the medium.
+        await this.#compact().catch(ignore);
       this.#failure = storeFailed(this.#medium.name, "written", "it is closed");
       return this.#medium.release();
     });
+  }
+
+  #lasting(changes: Change[]): Change[] {
+    return changes.filter(([table]) => !this.#unsaved.includes(table));
   }
 
   #inTurn<T>(job: () => Promise<T>): Promise<T> {
@@ -84,9 +108,13 @@ class Journal implements JournalStore {
       return;
     this.#note(changes);
     const record = JSON.stringify(changes.map(change => change.filter(part => part !== undefined)));
-    if ((this.#room -= record.length) >= 0 && changes.every(([, key]) => key))
+    if ((this.#room -= record.length) > 0 && changes.every(([, key]) => key))
       return this.#medium.append(record);
-    const all = JSON.stringify([...this.#saved.values()]);
+    await this.#compact();
+  }
+
+  async #compact(): Promise<void> {
+    const all = JSON.stringify(this.content);
     this.#room = Math.max(all.length, minJournalLength);
     await this.#medium.replace(all);
   }
@@ -105,8 +133,8 @@ class Journal implements JournalStore {
 }
 
 /** Rejects with `store_failed`, and changes nothing, if the medium cannot be read or is damaged. */
-export async function openJournal(medium: Medium): Promise<JournalStore> {
-  const journal = new Journal(medium);
+export async function openJournal(medium: Medium, keepsCache = false): Promise<Journal> {
+  const journal = new Journal(medium, keepsCache);
   await journal.load().catch(async (cause: unknown) => {
     await medium.release().catch(ignore);
     throw storeFailed(medium.name, "read", cause);

@@ -3,7 +3,9 @@
 import type { State } from "../device/state.js";
 import { randomId } from "../util/basics.js";
 import type { ErrorCode, Problem } from "../wire/errors.js";
-import type { Content, ConversationInfo, Message, Revision, SealedBody, Stored } from "../wire/types.js";
+import type {
+  Content, ConversationInfo, FileRef, MembersPage, Message, Profile, Revision, SealedBody, Stored,
+} from "../wire/types.js";
 
 export interface Identity {
   /** A login with the same word is the same device. */
@@ -71,6 +73,25 @@ export interface Entry {
   named?: string[];
 }
 
+/** The files of an entry of the outbox. Their bytes are in `parts`. */
+export interface Copy {
+  /** The key of the entry. */
+  key: string;
+  /** They have no hashes yet. */
+  files: FileRef[];
+  /** All parts are stored. */
+  whole?: boolean;
+}
+
+/** The node's last answers about a conversation that a view has shown. */
+export interface Details {
+  can?: string[];
+  /** The rules, and the first members with their receipts. */
+  page?: MembersPage;
+  announcement?: string;
+  threadsApart?: boolean;
+}
+
 export interface Rows {
   identity: Identity;
   /** `Incoming` explains the numbers. Earlier releases stored no times. */
@@ -88,6 +109,14 @@ export interface Rows {
   size: number;
   /** Each tab that takes the lead adds the next number. */
   terms: number;
+  /** The entries whose files the node lacks. Earlier releases would send them as they are, and do not read this. */
+  uploads: Entry;
+  copies: Copy;
+  /** The only values that are not JSON. They are read one at a time, and saved without rows of other tables. */
+  parts: Uint8Array;
+  pins: Message;
+  details: Details;
+  people: [profile: Profile, storedAt: number];
 }
 
 export type Table = keyof Rows;
@@ -97,6 +126,12 @@ export const userTables: Table[] = ["identity", "cursors", "outbox", "results", 
 
 /** The tables that only the option `sealing` needs. */
 export const sealingTables: Table[] = ["sealed_outbox", "keys"];
+
+/** The tables that a store has only if it names them. */
+export const optionalTables: Table[] = ["uploads", "copies", "parts", "pins", "details", "people"];
+
+/** The tables beside the list whose rows the node can give again. */
+export const cacheTables: Table[] = ["messages", "size", "pins", "details", "people"];
 
 export const tableOf = (entry: Entry): "outbox" | "sealed_outbox" => entry.guarded ? "sealed_outbox" : "outbox";
 
@@ -114,6 +149,8 @@ export const clearing = (tables: Table[]): Change[] => tables.map(table => [tabl
  * ends the chat. After any other error it goes on in memory.
  */
 export interface Store {
+  /** The optional tables that it keeps: `uploads`, `copies`, `parts`, `pins`, `details` and `people`. */
+  readonly optionalTables?: readonly Table[];
   /** The values whose keys begin with `prefix`, in any order. */
   read<T extends Table>(table: T, prefix?: string): Promise<Rows[T][]>;
   /** Makes all changes or none. If `terms` has the key `fence`, it makes none and returns false. */
