@@ -215,6 +215,7 @@ SECTIONS = {
         Limit("default_cache_size", 4_000_000, KT,
               "Characters of all cached messages. A chat has its whole store in memory."),
         Limit("max_cached_profiles", 2000, KT, "Further profiles stay only while they are shown."),
+        Limit("max_cached_people", 5000, JS),
         Limit("max_cached_bytes", 50_000_000, JS),
         Limit("bytes_after_pruning", 40_000_000, JS,
               "Pruning the cache reads all rows, so it makes room for a while."),

@@ -171,6 +171,7 @@ export const requestTimeout = 30_000;
 /** A suspended tab stays fenced for this many changes of the leader. */
 export const keptTerms = 1000;
 export const maxCachedMessages = 200;
+export const maxCachedPeople = 5000;
 export const maxCachedBytes = 50_000_000;
 /** Pruning the cache reads all rows, so it makes room for a while. */
 export const bytesAfterPruning = 40_000_000;
