@@ -115,7 +115,8 @@ class Apply(Requests):
             "delete room type support", "delete rights profile guest", "delete webhook orders",
             "delete feed assistant", "delete push app ios", "delete key shop/backend"])
         self.refused("wrong_credentials", self.key, "GET users")
-        self.assertEqual(self.apply("", "--prune", "--prune-tenants"), ["delete tenant north"])
+        self.assertEqual(self.apply("[tenants.south]", "--prune"), ["add tenant south"])
+        self.assertEqual(self.apply("[tenants.south]", "--prune-tenants"), ["delete tenant north"])
 
     def test_a_tenant_that_only_a_key_names_is_added_and_not_deleted(self):
         text = 'keys."a/b" = { scopes = ["read"], tenant = "north" }'
