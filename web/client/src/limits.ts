@@ -40,6 +40,8 @@ export const lateArrival = 15_000;
 export const clockSkew = 60_000_000;
 /** A part of an upload is a multiple of 64, for SHA-256. */
 export const partBytes = 1_048_576;
+/** The node's last place for an upload is left to the user's other devices. */
+export const maxUploads = 3;
 /** Some seconds of attempts to upload. Beyond them the platform, a policy or a proxy blocks the request. */
 export const maxUnanswered = 7;
 /** The device may be about to renew a refused token. */
@@ -171,7 +173,8 @@ export const requestTimeout = 30_000;
 /** A suspended tab stays fenced for this many changes of the leader. */
 export const keptTerms = 1000;
 export const maxCachedMessages = 200;
-export const maxCachedPeople = 5000;
+/** Further profiles stay only while they are shown. */
+export const maxCachedProfiles = 2000;
 export const maxCachedBytes = 50_000_000;
 /** Pruning the cache reads all rows, so it makes room for a while. */
 export const bytesAfterPruning = 40_000_000;
