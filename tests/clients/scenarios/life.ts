@@ -5,7 +5,7 @@ import { refusal, write, type Scenario, type Stage } from "../scenario.js";
 
 /** Ends the connection with a pause of an hour. */
 async function pause({ ada, proxy }: Stage): Promise<void> {
-  proxy.insert({ closing: refusal("shutting_down", 3_600_000) });
+  proxy.insert({ closing: { ...refusal("shutting_down", 3_600_000), elsewhere: [] } });
   proxy.socket.close();
   await until(() => ada.state?.name === "offline");
 }
