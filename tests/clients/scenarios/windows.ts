@@ -58,6 +58,17 @@ export const windows: Scenario[] = [{
     await spans(empty, to, 5);
   },
 }, {
+  rule: "W1", claim: "a view gets a message that the head of its page has named already", needs: "windows",
+  async run({ ada, bob, another }) {
+    const { conversation: to } = await write(bob, ada, "in the page");
+    const phone = await another();
+    phone.proxy.rewrite("< history", page => page.messages[0] && ++page.head);
+    await phone.open();
+    await phone.shows(to, "in the page");
+    await write(bob, to, "behind it", "last");
+    await phone.shows(to, "in the page", "behind it", "last");
+  },
+}, {
   rule: "W2", claim: "a thread has its replies and those of the outbox, and its root counts them", needs: "windows",
   async run({ ada, bob }) {
     const to = await createRoom(bob, [ada]);
