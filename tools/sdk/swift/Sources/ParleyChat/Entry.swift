@@ -1,0 +1,86 @@
+/// A message or a revision that the node has not stored.
+public struct Unsent: Codable, Hashable, Sendable {
+    public let key: Int
+    public let conversation: String
+    /// The name of the request: `send` or `revise`.
+    public let request: String
+    public internal(set) var fields: JSON
+    /// The node has refused it while no call was waiting. It stays until `Chat.discard`.
+    public internal(set) var refusal: Refusal?
+
+    public var text: String? { fields.field("text") }
+}
+
+/// The result of an entry of the outbox.
+@ChatActor
+public struct Outcome<Value: Sendable> {
+    let promise: Promise<Value>
+    var onRefusalSeen: @ChatActor () -> Void = {}
+
+    /// Waits until the node has stored the entry. A refused entry leaves the outbox when this throws its refusal.
+    public var value: Value {
+        get async throws {
+            do {
+                return try await promise.value()
+            } catch let error as ParleyError {
+                onRefusalSeen()
+                throw error
+            }
+        }
+    }
+}
+
+/// An entry of the outbox. A counter holds only for the device under whose id the entry has left.
+final class Entry: Codable {
+    var unsent: Unsent
+    var device = ""
+    var counter = 0
+    var tried = 0
+    let written: Int
+    /// The names of the copies of its first attachments.
+    let copies: [String]
+    /// The cache has its record, so windows no longer show the entry.
+    var isFolded = false
+    var sent: Sent?
+
+    private enum CodingKeys: CodingKey { case unsent, device, counter, tried, written, copies, isFolded, sent }
+
+    var outcome: Promise<Sent>?
+    /// Copies or uploads the files.
+    var work: Task<Void, Never>?
+    var isCopying = false
+    var isRemoved = false
+    var failures = 0
+    var uploadedOn: Connection?
+    var progress = 0.0
+
+    init(_ unsent: Unsent, written: Int, copies: [String]) {
+        (self.unsent, self.written, self.copies) = (unsent, written, copies)
+    }
+
+    var key: Int { unsent.key }
+    var conversation: String { unsent.conversation }
+    var clientId: ClientId { ClientId(json: ["device": device, "counter": String(counter)]) }
+    var isPlain: Bool { hasPlainContent(unsent.request, unsent.fields) }
+    var isRefused: Bool { unsent.refusal != nil }
+    var row: String { Key.outbox + String(key) }
+
+    var attachments: [FileInput] {
+        get { unsent.fields.field("attachments") }
+        set { unsent.fields["attachments"] = newValue.json }
+    }
+
+    /// Returns the record that the node will probably make of the entry.
+    func draft(_ user: String, _ userId: String) -> Message {
+        var record = unsent.fields.with([
+            "type": unsent.request == "send" ? "message" : "revision", "conversation": conversation, "seq": sent?.seq,
+            "time": sent?.time ?? written, "expires": sent?.expires, "sender": user, "sender_id": userId,
+            "client_id": sent == nil ? nil : clientId,
+        ])
+        // One attachment without a text is stored as `file`.
+        if attachments.count == 1 && unsent.text ?? "" == "" {
+            record = record.with(["file": attachments[0], "attachments": nil])
+        }
+        return Message(json: record)
+    }
+}

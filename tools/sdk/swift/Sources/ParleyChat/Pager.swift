@@ -1,0 +1,104 @@
+/// Keeps the range of a window. It takes pages from the cache if it can, and otherwise from the node.
+@ChatActor
+final class Pager: Live {
+    private(set) var timeline = Timeline(from: 1, head: 0)
+
+    private let session: Session
+    private let conversation: CachedConversation
+    private let pageSize: Int
+    private let thread: Int?
+    private var anchor: Int?  // The window moves here once the cache has come so far.
+    private var wantsOlder = 0
+    private var wantsNewer = 0
+    private var doubted = 0  // The records up to here must be read again.
+    private var limit = 0  // It grows while pages have little to show.
+    private var wasAtEnd = true
+
+    init(_ session: Session, _ conversation: CachedConversation, pageSize: Int, thread: Int?) {
+        (self.session, self.conversation, self.thread) = (session, conversation, thread)
+        self.pageSize = min(pageSize, .max / 2)
+    }
+
+    private var capacity: Int { max(Limits.maxWindowMessages, 2 * pageSize) }
+    private var tail: Timeline { conversation.tail }
+
+    var isAtEnd: Bool { timeline.head >= tail.head }
+    var isLoading: Bool { wantsOlder > 0 || wantsNewer > 0 || conversation.isBehind && timeline.records.isEmpty }
+
+    var isStale: Bool {
+        fill()
+        return conversation.isStale || wantsOlder > 0 || wantsNewer > 0 || doubted > 0
+    }
+
+    /// Moves to a message, or with nil to the end.
+    func jump(_ seq: Int?) {
+        let at = min(seq ?? .max, tail.head)
+        anchor = seq == at ? nil : seq
+        if anchor != nil { conversation.check() }
+        timeline = Timeline(from: at + 1, head: at, thread: thread)
+        wantsNewer = min(pageSize / 2, tail.head - at)
+        wantsOlder = pageSize - wantsNewer
+        (doubted, limit) = (0, 0)
+    }
+
+    func older() { (wantsOlder, anchor, limit) = (pageSize, nil, 0) }
+
+    func newer() { (wantsNewer, limit) = (pageSize, 0) }
+
+    func restart() { jump(anchor) }
+
+    /// The cache has jumped over records that nobody has read.
+    func skip() {
+        if wasAtEnd { restart() } else { doubt() }
+    }
+
+    func doubt() {
+        if timeline.records.isEmpty && isAtEnd { restart() } else { doubted = timeline.head }
+    }
+
+    /// Takes what the cache has of the wanted pages.
+    func fill() {
+        if let anchor, anchor <= tail.head { jump(anchor) }
+        if !conversation.isBehind { anchor = nil }  // No message has that seq.
+        take(tail)
+        timeline.expire(at: session.now())
+    }
+
+    func receive(_ frame: ServerFrame) {}
+
+    func refresh() async throws {
+        if conversation.isStale { return try await conversation.refresh() }
+        limit = min(max(pageSize, 2 * limit), Limits.page)
+        if wantsOlder > 0 {
+            take(try await read(from: 1, to: timeline.from - 1, back: true))
+        } else if wantsNewer > 0 {
+            take(try await read(from: timeline.head + 1, to: tail.head, back: false))
+        } else {
+            try await readAgain()
+        }
+    }
+
+    private func read(from: Int, to: Int, back: Bool) async throws -> Timeline? {
+        try await conversation.read(from: from, to: to, back: back, limit: limit, thread: thread)
+    }
+
+    private func take(_ source: Timeline?) {
+        guard let source else { return }
+        let older = timeline.takeOlder(source, wantsOlder)
+        let newer = timeline.takeNewer(source, wantsNewer)
+        wantsOlder = timeline.isAtStart ? 0 : wantsOlder - older
+        wantsNewer = isAtEnd ? 0 : wantsNewer - newer
+        if older > 0 { timeline.keepFirst(capacity) } else { timeline.keepLast(capacity) }
+        wasAtEnd = isAtEnd
+    }
+
+    private func readAgain() async throws {
+        let before = timeline
+        let page = thread == nil && tail.covers(doubted) ? tail : try await read(from: 1, to: doubted, back: true)
+        guard let page, timeline === before else { return }
+        let first = timeline.records.first?.seq ?? timeline.from
+        if page.from <= first { timeline.from = page.records(before: first).last.map { $0.seq + 1 } ?? page.from }
+        timeline.renew(page)
+        doubted = page.from <= first ? 0 : page.from - 1
+    }
+}

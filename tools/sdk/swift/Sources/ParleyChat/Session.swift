@@ -1,0 +1,287 @@
+import Foundation
+
+/// The incarnation before the first restore, and that of an older node.
+private let original = "0000000000000000"
+
+struct Identity: Codable {
+    let user: String
+    /// Logins repeat it, so that they get the same device.
+    var word = randomWord()
+    var token = ""
+    /// The application has given the token, which may be a short one.
+    var isLent = false
+    var deployment = ""
+    var incarnation = original
+    /// The ids that this device has had, the present one first.
+    var devices: [String] = []
+    var counter = 0
+    /// The time of the first login.
+    var since = 0
+    /// The device was logged out, and has not yet asked for what it missed.
+    var isBehind = false
+
+    /// The key for HTTP.
+    var key: String { "\(user)~\(token)" }
+
+    func hasWritten(_ record: Message) -> Bool { record.clientId.map { devices.contains($0.device) } ?? false }
+}
+
+/// A part that takes in every frame.
+@ChatActor
+protocol Listener: AnyObject, Sendable {
+    func receive(_ frame: ServerFrame)
+}
+
+/// Keeps a device logged in (docs/build/clients.md, "Coming back").
+@ChatActor
+final class Session {
+    var me: Identity
+    private(set) lazy var ownId = hex(userId(me.user))
+    var listeners: [any Listener] = []
+    var resume: () -> [JSON] = { [] }
+    var onLoggedOut: () -> Void = {}
+    /// Fires after each frame, and whenever else something that is shown or must be asked may have changed.
+    let changed = Signal()
+    let states = Broadcast<ChatState>()
+    private(set) var state = ChatState.connecting {
+        didSet { if state != oldValue { states.send(state) } }
+    }
+    private(set) var online: Connection?
+    /// The node of the last attempt.
+    private(set) var address: Address
+    private(set) var isAway = false
+    /// The cache was dropped with the token, and no login has followed.
+    private(set) var isLoggedOut = false
+    /// The last attempt to connect has failed, or its connection has ended.
+    private(set) var isUnreachable = false
+
+    private let home: Address
+    private let options: ChatOptions
+    private let rows: Rows
+    private let login: ChatLogin
+    private let loggedIn = Signal()
+    private let woken = Signal()
+    private var features: [String] = []
+    private var connection: Connection?
+    private var credentials: Credentials?  // Kept until a node has accepted them.
+    private var nodes: [Address] = []
+    private var untried: [Address] = []
+    private var failures = 0
+    private var skipsBackoff = false
+    private var expectsLateLogin = true
+    private var clockOffset = Int(Date().timeIntervalSince1970 * 1_000_000) - steadyTime() * 1000
+
+    init(_ home: Address, _ user: String, _ options: ChatOptions, _ rows: Rows, _ login: @escaping ChatLogin) throws {
+        (self.home, self.address, self.options, self.rows, self.login) = (home, home, options, rows, login)
+        me = rows.get(Key.identity) ?? Identity(user: user)
+        if me.user != user { throw ParleyError.store("the store belongs to \(me.user), not to \(user)") }
+    }
+
+    /// Returns microseconds by the node's clock.
+    func now() -> Int { steadyTime() * 1000 + clockOffset }
+
+    func hasPassed(_ time: Int?) -> Bool { time.map { $0 <= now() } ?? false }
+
+    func offers(_ feature: String) -> Bool { features.contains(feature) }
+
+    func save() { rows.put(Key.identity, me) }
+
+    func remove(_ listener: any Listener) { listeners.removeAll { $0 === listener } }
+
+    /// Tells a listener whether this is the `welcome` of another deployment or incarnation.
+    func isReset(_ frame: ServerFrame) -> Bool {
+        guard let welcome = frame.welcome, !me.deployment.isEmpty else { return false }
+        return welcome.deployment != me.deployment || welcome.incarnation ?? original != me.incarnation
+    }
+
+    @discardableResult
+    func awaitOnline() async throws -> Connection {
+        while true {
+            if let online { return online }
+            try await loggedIn.wait()
+        }
+    }
+
+    /// Returns the key for HTTP. Only a new login shows whether a refused token has ended.
+    func key(refused: String? = nil) async throws -> String {
+        if refused == me.key {
+            online?.drop()
+            try await loggedIn.wait()
+        }
+        try await loggedIn.wait { !me.token.isEmpty }
+        return me.key
+    }
+
+    @discardableResult
+    func request(_ name: String, _ fields: JSON) async throws -> ServerFrame {
+        try await awaitOnline().request(name, fields)
+    }
+
+    /// Returns nil if the node refuses for good, as for a conversation that does not exist.
+    func ask(_ name: String, _ fields: JSON) async throws -> ServerFrame? {
+        do {
+            return try await request(name, fields)
+        } catch let error as ParleyError where error.isFinalRefusal {
+            return nil
+        }
+    }
+
+    func history(_ conversation: String, _ fields: JSON) async throws -> HistoryPage? {
+        try await ask("history", fields.with(["conversation": conversation]))?.history
+    }
+
+    func setAway(_ away: Bool) {
+        let isLaunch = !isAway && online == nil && !isUnreachable
+        isAway = away
+        if !away && !isLaunch { wake() }
+    }
+
+    /// Ends a pause, or tests the connection.
+    func wake() {
+        failures = 0
+        woken.fire()
+        connection?.doubt()
+    }
+
+    func keepOnline() async throws {
+        while true {
+            state = .connecting
+            save()
+            try await rows.commit()
+            do {
+                try await connect()
+            } catch let error as ParleyError {
+                guard mayRetry(error) else {
+                    try await rows.commit()
+                    throw ParleyError(.closed, error.code, error.text)
+                }
+                goOffline(.offline(error))
+                if !skipsBackoff {
+                    failures += 1
+                    try await woken.wait(error.retryAfterMs + backoff(failures - 1))
+                }
+                skipsBackoff = false
+            }
+        }
+    }
+
+    func noteLogout() {
+        isLoggedOut = true
+        onLoggedOut()
+    }
+
+    func end(_ last: ChatState) {
+        connection?.drop()
+        listeners = []
+        goOffline(last)
+        states.finish()
+    }
+
+    private func goOffline(_ next: ChatState) {
+        online = nil
+        state = next
+        isUnreachable = true
+        changed.fire()
+    }
+
+    private func connect() async throws {
+        if me.token.isEmpty && credentials == nil { credentials = try await askForCredentials() }
+        if untried.isEmpty { untried = [home] + nodes }
+        address = untried.removeFirst()
+        let url = address.stream
+        let opened = Connection(options.openSocket?(url) ?? URLSessionSocket(url: url, session: options.urlSession))
+        connection = opened
+        try await opened.serve(onFrame: { try self.receive($0) }, logIn: { await self.logIn(opened) })
+    }
+
+    private func askForCredentials() async throws -> Credentials {
+        do {
+            return try await awaitApp { [login, word = me.word] in try await login(word) }
+        } catch {
+            try Task.checkCancellation()
+            throw error as? ParleyError ?? .network("login has thrown \(error)")
+        }
+    }
+
+    /// `receive` ends the connection at a refusal.
+    private func logIn(_ opened: Connection) async {
+        do {
+            try await opened.request("hello", ["agent": "parley-chat-swift", "user": me.user, "features": ["rich"]])
+            let given = credentials ?? .token(me.token)
+            let fields: JSON = [
+                "name": me.user, "kind": options.kind, "label": options.label,
+                "password": given.password, "jwt": given.jwt, "token": given.token,
+            ]
+            try await opened.request(
+                "login", fields.with(given.token == nil ? ["device": me.word] : ["resume": resume()]))
+            if isAway { await tellPresence() }
+        } catch {
+            opened.drop()
+        }
+    }
+
+    /// The next login repeats it, so it may fail.
+    func tellPresence() async {
+        _ = try? await online?.request("set_presence", ["state": isAway ? "away" : "active"])
+    }
+
+    private func receive(_ frame: ServerFrame) throws {
+        if let closing = frame.closing {
+            learn(closing.elsewhere)
+            skipsBackoff = !closing.elsewhere.isEmpty && online != nil
+        }
+        if frame.closing != nil || online == nil, let refusal = ParleyError(frame) { throw refusal }
+        if let accepted = frame.session, online == nil { accept(accepted) }
+        for listener in listeners { listener.receive(frame) }
+        changed.fire()
+        guard let welcome = frame.welcome else { return }
+        learn(welcome.nodes)
+        features = welcome.features
+        if isReset(frame) && me.since != 0 { me.isBehind = true }
+        me.deployment = welcome.deployment
+        me.incarnation = welcome.incarnation ?? original
+    }
+
+    private func accept(_ accepted: ParleyModels.Session) {
+        clockOffset = accepted.time - steadyTime() * 1000
+        if let credentials {
+            me.isLent = credentials.token != nil
+            me.token = credentials.token ?? accepted.token ?? ""
+        }
+        me.devices = [accepted.device] + me.devices.filter { $0 != accepted.device }.prefix(15)
+        if me.since == 0 {
+            me.since = accepted.time
+        } else if me.isLent || credentials != nil {
+            me.isBehind = true
+        }
+        save()
+        credentials = nil
+        failures = 0
+        online = connection
+        (isUnreachable, isLoggedOut) = (false, false)
+        loggedIn.fire()
+        state = .online
+    }
+
+    private func learn(_ others: [String]) {
+        if !others.isEmpty { nodes = others.compactMap(Address.init).filter { $0 != home } }
+        untried = nodes
+    }
+
+    private func mayRetry(_ error: ParleyError) -> Bool {
+        let (wasOnline, wasLent, wasExpected) = (online != nil, credentials?.token != nil, expectsLateLogin)
+        online = nil
+        if credentials?.password == nil { credentials = nil }  // A token may expire while the node is away.
+        expectsLateLogin = error.code != .replaced
+        if error.code == .replaced { return wasExpected }
+        if [.revoked, .wrongCredentials, .tokenExpired].contains(error.code) && !me.token.isEmpty {
+            if error.code != .tokenExpired { noteLogout() }
+            me.token = ""
+            save()
+            skipsBackoff = true
+            return error.code != .revoked
+        }
+        if wasOnline { return error.code != .displaced && error.code != .locked }
+        return error.isRetryable || error.code == .tokenExpired && wasLent
+    }
+}

@@ -1,0 +1,108 @@
+import Foundation
+import ParleyChat
+
+/// Uses one chat as an app does. Its answers come from the streams that a screen would show.
+@ChatActor
+final class App {
+    let chat: Chat
+    private var tasks: [Task<Void, any Error>] = []
+    private var windows: [String: ChatWindow] = [:]
+    private var followed: Set<String> = []
+    private var latest: [String: JSON] = [:]
+    private var pieces: AsyncStream<String>.Continuation?
+    private var isStalled = false
+
+    init(_ chat: Chat) {
+        self.chat = chat
+        follow(chat.states) { if let line = $0.line { write(["state": line]) } }
+        tasks.append(Task { try await chat.forEachRecord { try await self.handle($0) } })
+    }
+
+    func close() async {
+        await chat.close()
+        for task in tasks { task.cancel() }
+        for task in tasks { _ = await task.result }
+    }
+
+    func carryOut(_ name: String, _ x: JSON, _ onQueued: @ChatActor () -> Void) async throws -> JSON {
+        let (to, seq) = (x.text("to"), x.number("seq") ?? 0)
+        let content = SendMessageBody(text: String?(json: x["text"]), thread: x.number("thread"))
+        let key = "\(name) \(chat.idOf(to))"
+        func queued<T>(_ outcome: Outcome<T>) async throws -> T {
+            onQueued()
+            return try await outcome.value
+        }
+        switch name {
+        case "send": return try await queued(chat.enqueue(content, to: to)).json
+        case "send_file":
+            let file = OutgoingFile(URL(fileURLWithPath: x.text("path")))
+            return try await queued(chat.enqueue(content, files: [file], to: to)).json
+        case "edit": return try await queued(chat.enqueueEdit(seq, in: to, to: content)).json
+        case "react": return try await queued(chat.enqueueReaction(x.text("reaction"), to: seq, in: to)).json
+        case "read": try await queued(chat.markRead(seq, in: to))
+        case "cancel":
+            let row = try window(x).state.rows.first { $0.id == x.text("key") }
+            return ["cancelled": try await chat.cancel(row?.unsent?.key ?? 0)]
+        case "refused":
+            return ["messages": await refused(to).map { ["text": $0.text, "code": $0.refusal?.code] as JSON }]
+        case "discard": for entry in await refused(to) { chat.discard(entry.key) }
+        case "request":
+            let frame = try await chat.request(x.text("name"), x["fields"])
+            return [String: JSON](json: frame.json).first { $0.key != "id" }?.value ?? [:]
+        case "view":
+            return try await present(key, chat.window(to).states) {
+                ["messages": $0.rows.filter { $0.unsent == nil }.map(\.line)]
+            }
+        case "list": return try await present(key, chat.conversations) { ["conversations": $0.map(\.line)] }
+        case "can": return try await present(key, chat.can(in: to.isEmpty ? nil : to)) { ["can": $0] }
+        case "growing": return try await present(key, chat.growing(in: to)) { ["texts": $0.map(\.text)] }
+        case "window": return try window(x).state.line
+        case "move" where x["where"] == "older": try await window(x).older()
+        case "move" where x["where"] == "newer": try await window(x).newer()
+        case "move": try await window(x).jump(to: x["where"] == "end" ? nil : x.number("where"))
+        case "grow": return try await chat.grow(AsyncStream { pieces = $0 }, to: to).json
+        case "piece": if let text = content.text { pieces?.yield(text) } else { pieces?.finish() }
+        case "background": chat.setAway(x["on"] == true)
+        case "stall": isStalled = x["on"] == true
+        case "network": chat.networkChanged()
+        case "push_token": chat.setPushToken(SetPushRequest(app: x.text("app"), token: x.text("token")))
+        case "notification":
+            let userInfo = try JSONSerialization.jsonObject(with: JSONEncoder().encode(x["payload"]))
+            let place = chat.placeOf(userInfo as? [String: Any] ?? [:])
+            return ["conversation": place?.conversation, "seq": place?.seq]
+        default: throw ParleyError(.refused, .unsupported, "the adapter has no command \(name)")
+        }
+        return [:]
+    }
+
+    private func handle(_ record: Message) async throws {
+        while isStalled { try await Task.sleep(for: .milliseconds(5)) }
+        if let message = record.content { write(["message": message]) }
+    }
+
+    private func follow<T: Sendable>(_ stream: AsyncStream<T>, take: @escaping @ChatActor (T) -> Void) {
+        tasks.append(Task(priority: .userInitiated) { for await value in stream { take(value) } })
+    }
+
+    private func present<T: Sendable>(
+        _ key: String, _ stream: @autoclosure () throws -> AsyncStream<T>, line: @escaping @Sendable (T) -> JSON
+    ) async throws -> JSON {
+        if followed.insert(key).inserted { follow(try stream()) { self.latest[key] = line($0) } }
+        while latest[key] == nil && chat.state != .closed { try await Task.sleep(for: .milliseconds(1)) }
+        return latest[key] ?? [:]
+    }
+
+    private func window(_ x: JSON) throws -> ChatWindow {
+        let key = "\(chat.idOf(x.text("to"))) \(x["thread"])"
+        if let window = windows[key] { return window }
+        let window = try chat.window(x.text("to"), pageSize: 20, thread: x.number("thread"), at: x.number("at"))
+        windows[key] = window
+        follow(window.states) { write(["window": $0.line]) }
+        return window
+    }
+
+    private func refused(_ to: String) async -> [Unsent] {
+        for await all in chat.unsent { return all.filter { $0.conversation == chat.idOf(to) && $0.refusal != nil } }
+        return []
+    }
+}
