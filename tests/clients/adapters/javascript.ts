@@ -4,4 +4,4 @@ import { connect } from "../../../web/client/src/node.js";
 import { fileStore } from "../../../web/client/src/store_node.js";
 import { serve } from "./serve.js";
 
-await serve({ name: "JavaScript", connect, openStore: fileStore });
+await serve({ name: "JavaScript", connect, openStore: path => fileStore(path, { cache: true }) });

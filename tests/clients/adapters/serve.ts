@@ -1,15 +1,19 @@
 // The adapter of the JavaScript library, for any platform.
 
 import { EventEmitter, on } from "node:events";
+import { createReadStream, statSync } from "node:fs";
+import { basename } from "node:path";
 import { createInterface } from "node:readline";
 
 import { grow, Growing } from "../../../web/client/src/growing.js";
 import type { Chat, Conversation, Options, ParleyError, View } from "../../../web/client/src/index.js";
+import { stateOf } from "../../../web/client/src/internal.js";
 import { LiveList } from "../../../web/client/src/list.js";
-import { followAppState } from "../../../web/client/src/native.js";
+import { fileFrom, followAppState, followNetInfo, placeOf, setPushToken } from "../../../web/client/src/native.js";
 import type { JournalStore } from "../../../web/client/src/store.js";
 import { getOrAdd, ignore } from "../../../web/client/src/util/basics.js";
 import type { Commands, Feature, Line } from "../protocol.js";
+import { Screen } from "./screen.js";
 
 export interface Platform {
   name: string;
@@ -32,6 +36,12 @@ async function* piecesOf(events: AsyncIterable<(string | undefined)[]>): AsyncIt
   }
 }
 
+const fileAt = (path: string) => fileFrom({
+  name: basename(path), type: "", size: statSync(path).size,
+  read: async (start, length) =>
+    Buffer.concat(await createReadStream(path, { start, end: start + length - 1 }).toArray() as Buffer[]),
+});
+
 /** Returns the commands of an open chat, and the function that closes it. */
 async function open(platform: Platform, fields: Commands["open"][0]): Promise<[Handlers, () => Promise<void>]> {
   const store = await platform.openStore(fields.store);
@@ -40,8 +50,14 @@ async function open(platform: Platform, fields: Commands["open"][0]): Promise<[H
   const growing = new Growing(chat);
   const find = (to: string) => to.startsWith("@") ? chat.with(to) : chat.conversation(to);
   const rowsOf = (to: string) => getOrAdd(views, find(to), () => find(to).view()).get();
-  const refusedIn = (to: string) => rowsOf(to).flatMap(({ text, waiting }) =>
-    waiting?.refused ? { text, code: waiting.refused.code, key: waiting.key } : []);
+  const screens = new Map<string, Screen>();
+  const screenOf = ({ to, thread, at }: Commands["window"][0]) => getOrAdd(screens, `${find(to).id} ${thread}`,
+    () => new Screen(chat, find(to), { thread, at }, window => say({ window })));
+  const queue = <T>(id: number, stored: Promise<T>) => {
+    stored.catch(ignore);
+    return chat.saved().then(() => say({ id, queued: true })).then(() => stored);
+  };
+  let networks = 0;
   const stops = [
     chat.on("state", ({ name, code }) => say({ state: { name, code } })),
     chat.on("message", ({ conversation, seq, sender, text }) => say({ message: { conversation, seq, sender, text } })),
@@ -52,26 +68,46 @@ async function open(platform: Platform, fields: Commands["open"][0]): Promise<[H
         return { remove: () => app.off(event, listener) };
       },
     }),
+    followNetInfo(chat, {
+      addEventListener(listener) {
+        app.on("network", listener);
+        return () => app.off("network", listener);
+      },
+    }),
     () => growing.close(),
+    () => screens.forEach(screen => screen.close()),
   ];
   const handlers: Handlers = {
-    send({ to, text }, id) {
-      const stored = find(to).send(text);
-      // The chat calls `save` in a microtask, and a store takes its calls in order.
-      const saved = new Promise(setImmediate).then(() => store.save([]));
-      return saved.then(() => say({ id, queued: true })).then(() => stored);
+    send: ({ to, text, thread }, id) => queue(id, find(to).send({ text, thread })),
+    send_file: ({ to, path, text }, id) => queue(id, find(to).sendFile(fileAt(path), { text })),
+    edit: ({ to, seq, text }, id) => queue(id, find(to).edit(seq, text)),
+    react: ({ to, seq, reaction }, id) => queue(id, find(to).react(seq, reaction)),
+    read: ({ to, seq }, id) => queue(id, find(to).read(seq)),
+    cancel: async ({ key }) => ({ cancelled: await chat.cancel(key) }),
+    window: fields => screenOf(fields).state(),
+    async move({ where, ...fields }) {
+      const { view } = screenOf(fields);
+      await (where === "older" || where === "newer" ? view[where]() : view.jump(where === "end" ? undefined : where));
+    },
+    network: () => void app.emit("network", { type: ++networks % 2 ? "cellular" : "wifi", isConnected: true }),
+    push_token: target => void stops.push(setPushToken(chat, target)),
+    notification({ payload }) {
+      const place = placeOf(chat, payload);
+      return { conversation: place?.conversation.id, seq: place?.seq };
     },
     request: ({ name, fields }) => chat.request<object>(name, fields),
     logout: () => chat.logout(),
-    refused: ({ to }) => ({ messages: refusedIn(to) }),
-    discard: ({ to }) => refusedIn(to).forEach(({ key }) => chat.drop(key)),
+    refused: ({ to }) => ({ messages: find(to).refused.map(x => ({ text: x.fields.text, code: x.refused!.code })) }),
+    discard: ({ to }) => find(to).refused.forEach(({ key }) => chat.drop(key)),
     view: ({ to }) => ({ messages: [...rowsOf(to)] }),
     list() {
       stops.push(list.subscribe(ignore));
       const { conversations } = list.get();
       return {
-        conversations: conversations.map(({ id, unread, last, info }) =>
-          ({ conversation: id, unread, mentions: info!.mentions, last })),
+        conversations: conversations.map(row => ({
+          conversation: row.id, title: stateOf(chat).people.titleOf(row), unread: row.unread,
+          mentions: row.info!.mentions, last: row.last,
+        })),
       };
     },
     async can({ to }) {
@@ -102,7 +138,8 @@ export async function serve(platform: Platform): Promise<void> {
     else
       return command === "close" ? close?.() : handlers![command as keyof Handlers](fields, id);
   };
-  const features: Feature[] = ["store", "views", "grow", "growing", "background", "surrogates", "can"];
+  const features: Feature[] =
+    ["store", "views", "grow", "growing", "background", "surrogates", "can", "cache", "outbox", "windows", "life"];
   say({ adapter: { name: platform.name, features } });
   for await (const line of createInterface(process.stdin)) {
     const { id, ...rest } = JSON.parse(line) as { id: number };

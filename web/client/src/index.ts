@@ -1,4 +1,3 @@
-export type { Attachment } from "./api/attachments.js";
 export { Chat, type ListOptions, type ListTotals } from "./api/chat.js";
 export { connect, signIn } from "./api/connect.js";
 export { Conversation, type FilesOptions } from "./api/conversation.js";
@@ -6,7 +5,7 @@ export type { Shown } from "./api/timeline.js";
 export { View, type ViewOptions } from "./api/view.js";
 export type { Credentials, Login, Options, SignInOptions } from "./device/contract.js";
 export type { State } from "./device/state.js";
-export type { UploadOptions } from "./files/upload.js";
+export type { Attachment, UploadOptions } from "./files/upload.js";
 export { indexedDb } from "./store/indexed_db.js";
 export { memory } from "./store/memory.js";
 export type { Change, Entry, Rows, Store, Table } from "./store/store.js";

@@ -3,6 +3,7 @@
 import type { Chat } from "./index.js";
 import { ignore } from "./util/basics.js";
 
+export { fileFrom, type FileSource } from "./files/source.js";
 export { placeOf, type PushPlace } from "./push/place.js";
 export { setPushToken } from "./push/token.js";
 
@@ -55,27 +56,4 @@ export function followNetInfo(chat: Chat, netInfo: NetInfo): () => void {
       chat.reconnect();
     known = network;
   });
-}
-
-export interface FileSource {
-  name?: string;
-  type: string;
-  size: number;
-  /** Returns `length` bytes from the offset `from` on. */
-  read(from: number, length: number): Promise<Uint8Array>;
-}
-
-/** Returns a stand-in for a `Blob`, for `sendFile` and `upload`. React Native's own cannot give its bytes. */
-export function fileFrom(source: FileSource): Blob & { name?: string } {
-  const { name, type, size } = source;
-  const slice = (from: number, to: number) => ({
-    async arrayBuffer() {
-      const length = Math.max(Math.min(to, size) - from, 0);
-      const bytes = new Uint8Array(length ? await source.read(from, length) : []);
-      if (bytes.length !== length)
-        throw new RangeError(`read gave ${bytes.length} bytes of ${name ?? "the file"} at ${from}, not ${length}`);
-      return bytes.buffer;
-    },
-  });
-  return { name, type, size, slice } as Blob & { name?: string };
 }

@@ -63,7 +63,7 @@ suite("shared history", () => node.remove(), () => {
     await mine.send("second stay");
     await becomes(() => said(view), ["before", "first stay", "between", "second stay"]);
     await becomes(() => bob.received, ["first stay", "second stay"]);
-    assert.deepEqual(await cached(bob), ["first stay", "second stay"]);
+    assert.deepEqual(await cached(bob), ["second stay"]);
   });
 
   it("a device that was logged out catches up on its stays only, and has the unread count of a closed room",

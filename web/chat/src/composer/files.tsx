@@ -74,13 +74,12 @@ function Preview({ item: { file }, remove }: { item: Staged; remove: () => void 
 }
 
 export function UploadList({ composer }: { composer: Composer }) {
-  const { uploads } = useSession();
+  const { chat } = useSession();
   return (
     <div class="uploads">
       {composer.uploads.map(upload => {
-        const { id, files, phase, progress, error } = upload;
-        const name = files.length > 1 ? t("fileCount", files.length) : inPlainOrder(files[0]!.file.name ?? "");
-        const maxBytes = files.find(item => item.maxBytes)?.maxBytes;
+        const { id, files, phase, progress, error, maxBytes } = upload;
+        const name = files.length > 1 ? t("fileCount", files.length) : inPlainOrder(files[0]!.file.name);
         return (
           <div key={id} class="task">
             <Icon name="file" />
@@ -90,7 +89,7 @@ export function UploadList({ composer }: { composer: Composer }) {
                 : <progress value={progress} aria-label={name} />}
             </div>
             {Boolean(error) && !maxBytes
-              && <button class="link" onClick={() => uploads.retry(upload)}>{t("retry")}</button>}
+              && <button class="link" onClick={() => chat.retry(upload.key)}>{t("retry")}</button>}
             <IconButton icon="close" label={t("cancel")} onClick={() => composer.cancelUpload(upload)} />
           </div>
         );

@@ -130,7 +130,7 @@ export function usePosition(conversation: Conversation, { view, all, messages, s
       return;
     keeper.scrolled();
     setAtEnd(keeper.follows);
-    const { range } = view;
+    const range = view.range ?? (session.online ? undefined : view.cachedRange);
     const [top, bottom] = keeper.onScreen;
     const isCovered = getComputedStyle(box.current).visibility === "hidden";
     if (!isStill() || !range || view.get() !== all || top >= bottom || isCovered)

@@ -4,7 +4,6 @@ import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 
 import type { Conversation, Shown } from "../client.js";
 import { inBackground, throttle } from "../state/background.js";
-import { useSession } from "../state/session.js";
 import { useSurface } from "../ui/surface.js";
 import { Seen } from "./seen.js";
 
@@ -16,14 +15,13 @@ export interface Sight {
 }
 
 export function useReading(conversation: Conversation) {
-  const session = useSession();
   const surface = useSurface();
   const seen = useMemo(() => new Seen(), []);
   const [isPastGap, setPastGap] = useState(false);
   const cursor = () => seen.cursorFrom(conversation.info?.read ?? 0);
   const markRead = useMemo(() => throttle(150, () => {
     // A read that fires after the user has marked the chat as unread would remove the mark.
-    if (session.online && conversation.unread > 0 && surface.closedAsUnread !== conversation)
+    if (conversation.unread > 0 && surface.closedAsUnread !== conversation)
       inBackground(conversation.read(cursor()));
   }), []);
   useLayoutEffect(() => {
@@ -37,7 +35,7 @@ export function useReading(conversation: Conversation) {
     /** Unread messages lie above the screen. */
     hasSkipped: isPastGap && conversation.unread > 0,
     look({ above, below, range: [first, last] }: Sight): void {
-      const after = above.filter(item => item.type === "message" && item.seq > 0).at(-1)?.seq ?? first - 1;
+      const after = Math.max(above.filter(item => item.type === "message" && item.seq > 0).at(-1)?.seq ?? 0, first - 1);
       const upTo = (below.find(item => item.seq > 0)?.seq ?? last + 1) - 1;
       if (surface.attended && after < upTo) {
         seen.add(after, upTo);

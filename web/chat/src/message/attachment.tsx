@@ -38,6 +38,8 @@ export function Attachments({ message, tabIndex }: { message: Shown & Said; tabI
   const parts = useParts();
   const [failed, addFailed] = useFailedLoads();
   const files = filesOf(message);
+  if (message.waiting?.progress !== undefined) // The node does not have them yet.
+    return <>{files.map(file => <div class="attachment"><div class="file"><Label file={file} /></div></div>)}</>;
   const pictures = files.filter(file => showsAsPicture(file) && !failed.includes(file.url ?? ""));
   const open = (file: FileRef) => appTakes({ type: "file", file, message }) || openPart(parts.viewer(),
     ({ Viewer }) => <Viewer view={view!} message={message} index={files.indexOf(file)} />);

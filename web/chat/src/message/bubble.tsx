@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useContext } from "preact/hooks";
 
-import type { Said, Shown } from "../client.js";
+import type { Entry, Said, Shown } from "../client.js";
 import { isFewEmoji } from "../emoji/few.js";
 import { onDemand } from "../parts/on_demand.js";
 import { lacksKey, OpenEncryption } from "../sealed/hooks.js";
@@ -25,8 +25,8 @@ const Poll = onDemand(async parts => (await parts.additions()).Poll);
 const stateIcons = { refused: "alert", waiting: "clock", sent: "check", delivered: "checks", read: "checks" } as const;
 
 /** Undefined for the messages of others. */
-function stateOf({ waiting, receipt }: Shown): keyof typeof stateIcons | undefined {
-  return waiting ? waiting.refused ? "refused" : "waiting" : receipt;
+function stateOf({ waiting, revising, receipt }: Shown): keyof typeof stateIcons | undefined {
+  return waiting ? waiting.refused ? "refused" : "waiting" : receipt && revising ? "waiting" : receipt;
 }
 
 /** The small print of a message, for screen readers. */
@@ -85,10 +85,24 @@ export function Bubble(props: ActiveProps & { quoted: Shown | undefined; inThrea
   );
 }
 
+/** An edit, a recall or a reaction that the node has refused. */
+export function RefusedChange({ entry: { key, fields, refused } }: { entry: Entry }) {
+  const { chat } = useSession();
+  const change = fields.text ?? fields.reaction ?? t("recall");
+  return (
+    <p class="error">
+      <span role="alert"><q dir="auto">{change}</q> {t("notSent", errorText(refused))}</span>
+      <button class="link" onClick={() => chat.drop(key)}>{t("cancel")}</button>
+    </p>
+  );
+}
+
 /** Why a message in the outbox does not go out. */
 export function Refusal({ message, begin }: { message: Shown & Said; begin?: (task: Task) => void }) {
   const { chat } = useSession();
-  const { key, refused, delayed } = message.waiting!;
+  const { key, refused, delayed, progress } = message.waiting!;
+  if (begin && progress !== undefined) // The composer shows the state of an upload.
+    return null;
   if (!refused && (delayed === "too_fast" || delayed === "identity_changed"))
     return <small role="status">{t(delayed === "too_fast" ? "waitsForTurn" : "waitsForReview")}</small>;
   if (!refused)

@@ -17,7 +17,7 @@ import { isTouchScreen } from "../ui/keyboard.js";
 import { below, contextMenu, pointOf, type Point } from "../ui/menu.js";
 import { Replaceable } from "../ui/replaceable.js";
 import { HoverBar, openMessageMenu } from "./actions.js";
-import { Bubble, Refusal, stateText } from "./bubble.js";
+import { Bubble, Refusal, RefusedChange, stateText } from "./bubble.js";
 import { Reactions } from "./reactions.js";
 
 interface Props {
@@ -129,6 +129,7 @@ function Row({ room, message, quoted, grouped, marked, focused, isTabStop, inThr
         openMenu: (anchor: Element) => openMenu(below(anchor)),
       })}>{frame}</Replaceable> : frame}
       {said && said.waiting && <Refusal message={said} begin={begin} />}
+      {message.refused?.map(entry => <RefusedChange key={entry.key} entry={entry} />)}
     </li>
   );
 }

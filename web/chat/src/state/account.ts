@@ -1,5 +1,6 @@
 // Signing in and out.
 
+import { cacheTables } from "../../../client/src/store/store.js";
 import { Chat, memory, ParleyError, type Credentials, type Options } from "../client.js";
 import { removeWorker } from "../push/browser.js";
 import { Push } from "../push/push.js";
@@ -120,7 +121,7 @@ class Account {
         this.#forgetUser();
       this.#end(revoked ? "revoked" : isUnknown ? "restored" : code);
       // The outbox, the cursors and the device's ids stay: the next login sends each waiting message once.
-      const cleared = ["messages", "list", "size", ...revoked ? ["keys"] as const : []] as const;
+      const cleared = ["list", ...cacheTables, ...revoked ? ["keys"] as const : []] as const;
       void chat.close().then(() => chat.store.save(cleared.map(table => [table])));
     });
     redraw();
@@ -128,7 +129,6 @@ class Account {
 
   #end(code: string): Chat | undefined {
     const chat = this.session?.chat;
-    this.session?.uploads.cancelAll();
     void this.push?.end();
     closeNotifications();
     this.session = this.push = undefined;

@@ -64,10 +64,6 @@ export class Session {
         toast(errorText(state));
       redraw();
     });
-    chat.on("refused", entry => {
-      if (entry.member !== "send") // A refused message stays in its chat; a refused change has no place there.
-        chat.drop(entry.key);
-    });
     chat.on("reset", () => {
       ++this.resets;
       this.places.clear();

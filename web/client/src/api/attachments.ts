@@ -1,21 +1,26 @@
 // Makes files ready for a message: uploads them, or takes them over from another message.
 
-import { traitsOf, type NamedBlob, type UploadOptions } from "../files/upload.js";
-import type { FileRef, Said } from "../wire/types.js";
-import type { ChatServices } from "./contract.js";
+import type { SealingModule } from "../device/sealing_contract.js";
+import { bytesAt, fileFrom, type NamedBlob } from "../files/source.js";
+import { traitsOf, type Attachment, type Progress, type UploadOptions } from "../files/upload.js";
+import type { FallbackStore } from "../store/fallback.js";
+import type { Answers } from "../wire/json.js";
+import type { FileRef, Requests, Said, Thumbnail } from "../wire/types.js";
 
-export type Progress = Pick<UploadOptions, "onProgress" | "onPrepare" | "signal">;
-
-/** A file to send, with its thumbnail, its size as a picture, or its length as a recording. */
-export interface Attachment extends Omit<UploadOptions, keyof Progress | "conversation"> {
-  file: NamedBlob;
+/** The parts of a chat that move files. `Chat` documents the members. */
+export interface UploadServices {
+  readonly store: FallbackStore;
+  request<M extends keyof Answers>(member: M, fields: Requests[M]): Promise<Answers[M]>;
+  upload(file: NamedBlob, options?: UploadOptions): Promise<FileRef>;
+  download(file: Thumbnail, options: { bytes: true }): Promise<Blob>;
+  sealingModule(): Promise<SealingModule>;
 }
 
 /**
  * Uploads one file after the other. `plainFor` is the id of a conversation that is not known to be sealed. Without it
  * each file and each thumbnail is encrypted with a key of its own.
  */
-export async function uploadAll(chat: ChatServices, all: Attachment[], plainFor: string | undefined,
+export async function uploadAll(chat: UploadServices, all: Attachment[], plainFor: string | undefined,
   { onProgress, onPrepare, signal }: Progress): Promise<FileRef[]> {
   const total = all.reduce((sum, x) => sum + (x.file.size || 1), 0);
   const uploaded = [];
@@ -31,12 +36,12 @@ export async function uploadAll(chat: ChatServices, all: Attachment[], plainFor:
   return uploaded;
 }
 
-async function uploadSealed(chat: ChatServices, file: NamedBlob, options: UploadOptions): Promise<FileRef> {
+async function uploadSealed(chat: UploadServices, file: NamedBlob, options: UploadOptions): Promise<FileRef> {
   const module = await chat.sealingModule();
   const { name = "file", type } = file;
   const { thumbnail } = options;
-  const { key, cipher } = await module.sealFile(file);
-  const small = thumbnail && await module.sealFile(thumbnail);
+  const { key, cipher } = await module.sealFile(file, true);
+  const small = thumbnail && await module.sealFile(thumbnail, true);
   const uploaded = await chat.upload(cipher, { ...options, thumbnail: small?.cipher });
   return {
     ...uploaded, name, type, key,
@@ -45,15 +50,19 @@ async function uploadSealed(chat: ChatServices, file: NamedBlob, options: Upload
 }
 
 /** Makes the files of a message the user's own. It uploads them anew if they are encrypted, or have to be. */
-export async function takeOver(chat: ChatServices, message: Said, files: FileRef[], plainFor: string | undefined):
+export async function takeOver(chat: UploadServices, message: Said, files: FileRef[], plainFor: string | undefined):
   Promise<FileRef[]> {
   const { conversation } = message;
   const seq = (!message.attachments && message.edited) || message.seq;
+  const copyOf = async (file: Thumbnail) => {
+    const blob = await chat.download(file, { bytes: true });
+    return fileFrom({ ...file, size: blob.size, read: (from, length) => bytesAt(blob, from, length) });
+  };
   const taken = [];
   for (const [i, file] of files.entries())
     if (!plainFor || file.key) {
-      const copy = Object.assign(new Blob([await chat.download(file)], file), { name: file.name });
-      const thumbnail = file.thumbnail && new Blob([await chat.download(file.thumbnail)], file.thumbnail);
+      const copy = await copyOf(file);
+      const thumbnail = file.thumbnail && await copyOf(file.thumbnail);
       taken.push(...await uploadAll(chat, [{ ...traitsOf(file), file: copy, thumbnail }], plainFor, {}));
     } else {
       const place = { conversation, seq, index: i || undefined };

@@ -6,7 +6,8 @@ import type { SealingModule } from "../device/sealing_contract.js";
 import { httpUrl } from "../device/session.js";
 import type { State } from "../device/state.js";
 import { download } from "../files/download.js";
-import { upload, type NamedBlob, type UploadOptions } from "../files/upload.js";
+import type { NamedBlob } from "../files/source.js";
+import { upload, type UploadOptions } from "../files/upload.js";
 import { listPatience, logoutTimeout } from "../limits.js";
 import { FallbackStore } from "../store/fallback.js";
 import { indexedDb } from "../store/indexed_db.js";
@@ -16,10 +17,13 @@ import { tabStorage } from "../store/tab_storage.js";
 import { Writer } from "../store/writer.js";
 import { Feed } from "../tabs/feed.js";
 import { Tabs } from "../tabs/tabs.js";
+import { throwIfAborted } from "../util/abort.js";
 import { getOrAdd, ignore, within } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { inPage } from "../util/page.js";
-import { noModule, rethrowRetryable, toError, toProblem, type ParleyError, type Problem } from "../wire/errors.js";
+import {
+  interrupted, noModule, rethrowRetryable, toError, toProblem, type ParleyError, type Problem,
+} from "../wire/errors.js";
 import { directId, normalize, userId } from "../wire/ids.js";
 import type { ContactChange, ContactList } from "../wire/json.js";
 import { passes, type ListFilter } from "../wire/list_filter.js";
@@ -34,6 +38,7 @@ import { Clock } from "./clock.js";
 import { Conversation } from "./conversation.js";
 import { Outbox } from "./outbox.js";
 import { Permissions } from "./permissions.js";
+import { Uploads } from "./uploads.js";
 
 interface Events {
   state: State;
@@ -60,14 +65,18 @@ interface Events {
   logged: Happened | Unknown;
   /** Another device of the user has logged in for the first time. */
   device_added: Device;
-  /** The node refused a message or a revision for good. A message stays in the views until `drop`. */
+  /** The node refused a message or a revision for good. It stays in the views until `drop`. */
   refused: Entry;
   /**
    * The node was restored from a backup, or is another deployment. Views and lists load anew by themselves. Messages,
    * seqs and links to files that the program has kept are void.
    */
   reset: undefined;
-  /** The store is missing, full or broken. The chat goes on in memory. */
+  /** @internal Rows, messages and profiles were forgotten, after a restore or because the device is logged out. */
+  forgot: undefined;
+  /** @internal A display name or an avatar in `profiles` has changed. */
+  profiles: undefined;
+  /** The store is missing, full or broken, or has no room for a file. The chat goes on in memory. */
   store_failed: undefined;
   /** @internal Keys, identities or groups of sealed conversations have changed. */
   keys: undefined;
@@ -96,8 +105,12 @@ export class Chat extends Emitter<Events> {
   declare readonly user: string;
   declare readonly userId: string;
   declare readonly url: string;
-  /** By name: the people that answers to this tab have had. Nodes do not push changes of profiles. */
+  /** By name: the people of the cache, and of the answers to this tab. Nodes do not push changes of profiles. */
   readonly profiles = new Map<string, Profile>();
+  /** @internal The names of the profiles that the node has given on this connection. */
+  readonly renewed = new Set<string>();
+  /** @internal Resolves when the chat has the stored list, outbox, profiles and rights. */
+  declare readonly cacheLoaded: Promise<unknown>;
   /** @internal */
   declare readonly store: FallbackStore;
   /** @internal */
@@ -118,6 +131,7 @@ export class Chat extends Emitter<Events> {
   #rights = new Permissions(() => this.emit("can", this.can));
   /** The last attempt to connect has failed. */
   #wasOffline = false;
+  #patience: Promise<unknown> | undefined;
   /** The `resets` of the device's identity to which this tab's conversations belong. */
   #resets: number | undefined;
   /** A page keeps no token after a logout, because other people may use the browser. */
@@ -140,10 +154,16 @@ export class Chat extends Emitter<Events> {
     this.store.on("ended", error => signal.aborted || void this.end(toProblem(error)));
     this.#revokesLater = !!options.store && !options.store.delete;
     this.clock = new Clock(this.store, signal, () => this.#conversations.forEach(x => x.expire()));
-    const tabs = this.#tabs = new Tabs(name, this.url, { ...options, user, temporary }, this.store, shared, signal);
+    const uploads = new Uploads(this, isFull => {
+      tabs.takeLead();
+      if (isFull)
+        this.emit("store_failed", undefined);
+    });
+    const tabs: Tabs = this.#tabs =
+      new Tabs(name, this.url, { ...options, user, temporary }, this.store, shared, signal, uploads.upload);
     this.sealing = options.sealing;
-    this.outbox =
-      new Outbox(this.store, tabs, !!options.sealing, entry => this.conversation(entry.conversation).changed());
+    this.outbox = new Outbox(this.store, tabs, uploads, !!options.sealing);
+    this.outbox.on("change", entry => this.conversation(entry.conversation).changed());
     this.#feed = new Feed(shared ? name : undefined, this.store, tabs, signal,
       (message, own) => this.#onMessage(message, !own));
     tabs.on("state", state => this.#onState(state));
@@ -155,11 +175,12 @@ export class Chat extends Emitter<Events> {
     tabs.on("entry", entry => entry.refused && this.emit("refused", entry));
     tabs.on("info", info => this.conversation(info.conversation).update(info));
     tabs.on("revised", id => this.conversation(id).views().forEach(view => view.renew()));
+    tabs.on("dropped", isLoggedOut => isLoggedOut ? this.#forget() : this.#reconnected());
     tabs.on("push", push => this.#onPush(push));
     tabs.on("sealed", id => this.conversation(id).markSealed());
     tabs.on("keys", reopen => this.#onKeys(reopen));
     tabs.on("logout", () => void this.#endAsLoggedOut());
-    void this.#loadList();
+    this.cacheLoaded = Promise.all([this.#loadPeople(), this.#loadList(), this.outbox.load()]);
   }
 
   get state(): State {
@@ -177,6 +198,13 @@ export class Chat extends Emitter<Events> {
       await new Promise<void>(resolve => {
         const stop = this.#tabs.on("state", () => resolve(stop()));
       });
+    return this.state.name === "online";
+  }
+
+  /** @internal The same for a caller that has a cache to show. On a dead network an attempt takes long to fail. */
+  async settledSoon(): Promise<boolean> {
+    if (this.state.name === "connecting")
+      await (this.#patience ??= within(listPatience, this.settled()));
     return this.state.name === "online";
   }
 
@@ -209,6 +237,12 @@ export class Chat extends Emitter<Events> {
     if (answer && options.with?.includes("data"))
       conversations.forEach(row => this.conversation(row.conversation).takeData(row));
     return Object.assign(conversations.map(x => this.conversation(x.conversation)), next && { next });
+  }
+
+  /** @internal The conversations that this tab knows, with those of the stored list. */
+  async known(): Promise<Conversation[]> {
+    await this.cacheLoaded;
+    return [...this.#conversations.values()];
   }
 
   /** For a badge: the number of shown conversations that pass a filter, and of their unread messages. */
@@ -277,7 +311,22 @@ export class Chat extends Emitter<Events> {
     return this.pages("invitations", "invitations", {});
   }
 
-  /** Removes a refused message from the outbox. */
+  /** Resolves when the store has all that was put into the outbox so far, with the copies of its files. */
+  saved(): Promise<void> {
+    return this.outbox.saved();
+  }
+
+  /** Removes an entry from the outbox, and ends its upload. False: its request has left. It needs no connection. */
+  cancel(key: string): Promise<boolean> {
+    return this.outbox.cancel(key);
+  }
+
+  /** Tries a refused message or revision again. */
+  retry(key: string): void {
+    this.outbox.retry(key);
+  }
+
+  /** Removes a refused message or revision from the outbox. */
   drop(key: string): void {
     this.outbox.drop(key);
   }
@@ -302,9 +351,12 @@ export class Chat extends Emitter<Events> {
     }, options);
   }
 
-  /** Fetches a file or a thumbnail of a message. One of a sealed message is checked and decrypted. */
-  async download(file: FileRef | Thumbnail, options?: { signal?: AbortSignal }): Promise<Blob> {
-    const blob = await download(this.link(file.url ?? ""), options?.signal);
+  /**
+   * Fetches a file or a thumbnail of a message. One of a sealed message is checked and decrypted. For that, and with
+   * `bytes`, React Native gets a stand-in that has `arrayBuffer`.
+   */
+  async download(file: FileRef | Thumbnail, options?: { signal?: AbortSignal; bytes?: boolean }): Promise<Blob> {
+    const blob = await download(this.link(file.url ?? ""), options?.signal, options?.bytes || !!file.key);
     return file.key ? (await this.sealingModule()).openFile(file, blob) : blob;
   }
 
@@ -338,7 +390,13 @@ export class Chat extends Emitter<Events> {
 
   async profile(name = this.user): Promise<Profile> {
     const setRights = normalize(name) === this.user ? this.#rights.ask() : undefined;
-    const profile = await this.request<Profile>("profile", { name });
+    const profile = await this.request<Profile>("profile", { name }).catch((error: ParleyError) => {
+      // A confined user gets some profiles only with pages.
+      if (error.code === "unknown_user" && !this.renewed.has(normalize(name)) && this.profiles.delete(normalize(name)))
+        this.emit("profiles", undefined);
+      throw error;
+    });
+    this.#takeProfiles([profile]);
     setRights?.(profile.can);
     return profile;
   }
@@ -427,10 +485,7 @@ export class Chat extends Emitter<Events> {
       throw notEncrypted(member);
     const answer = await this.#tabs.request<T & { people?: Profile[] }>(isSealed ? "sealing" : member,
       isSealed ? { method: member, values: [plainFor, fields] } : fields);
-    for (const profile of answer?.people ?? []) {
-      const data = !(fields as Extras).with?.includes("data") && this.profiles.get(profile.name)?.data;
-      this.profiles.set(profile.name, { ...data && { data }, ...profile });
-    }
+    this.#takeProfiles(answer?.people ?? [], fields);
     return answer;
   }
 
@@ -477,14 +532,53 @@ export class Chat extends Emitter<Events> {
   }
 
   #endAsLoggedOut(): Promise<void> {
+    this.profiles.clear();
+    this.outbox.entries.clear();
     const ended = this.end({ code: "logged_out", text: "logged out" });
     this.#feed.clear();
     return ended;
   }
 
-  #fetch(path: string, init: RequestInit, [identity]: Identity[]): Promise<Response> {
-    return fetch(`${this.state.url ?? this.url}/v1/${path}`,
-      { ...init, headers: { ...init.headers, Authorization: `Bearer ${this.user}~${identity?.token}` } });
+  /** A request ends with the chat's connection, because after a change of network it might hang for good. */
+  async #fetch(path: string, init: RequestInit, [identity]: Identity[]): Promise<Response> {
+    throwIfAborted(init.signal ?? undefined);
+    const controller = new AbortController();
+    const abort = () => controller.abort();
+    const stop = this.#tabs.on("state", ({ name }) => name === "online" || abort());
+    init.signal?.addEventListener("abort", abort);
+    try {
+      return await fetch(`${this.state.url ?? this.url}/v1/${path}`, {
+        ...init, signal: controller.signal,
+        headers: { ...init.headers, Authorization: `Bearer ${this.user}~${identity?.token}` },
+      });
+    } catch (error) {
+      throw controller.signal.aborted ? interrupted() : error;
+    } finally {
+      stop();
+      init.signal?.removeEventListener("abort", abort);
+    }
+  }
+
+  #takeProfiles(profiles: Profile[], asked: Extras = {}): void {
+    let isNews = false;
+    for (const profile of profiles) {
+      const known = this.profiles.get(profile.name);
+      const data = !asked.with?.includes("data") && known?.data;
+      isNews ||= known?.display_name !== profile.display_name || known.avatar !== profile.avatar;
+      this.profiles.set(profile.name, { ...data && { data }, ...profile });
+      this.renewed.add(profile.name);
+    }
+    if (isNews)
+      this.emit("profiles", undefined);
+  }
+
+  async #loadPeople(): Promise<void> {
+    const [people, [identity]] = await Promise.all([this.store.read("people"), this.store.read("identity")]);
+    people.forEach(([profile]) => getOrAdd(this.profiles, profile.name, () => profile));
+    this.#rights.assume(identity?.rights);
+    if (this.state.name === "online")
+      this.#renewRights();
+    this.emit("profiles", undefined);
   }
 
   // -- events of the device ----------------------------------------------------------------------
@@ -515,11 +609,17 @@ export class Chat extends Emitter<Events> {
       void this.outbox.load();
       void this.#feed.load();
       void this.#loadList();
-      this.#renewRights();
-      this.#conversations.forEach(x => x.reconnected());
+      this.#patience = undefined;
+      this.renewed.clear();
+      this.#reconnected();
     }
     if (state.code !== "closed")
       this.emit("state", state);
+  }
+
+  #reconnected(): void {
+    this.#renewRights();
+    this.#conversations.forEach(x => x.reconnected());
   }
 
   #renewRights(): void {
@@ -530,9 +630,14 @@ export class Chat extends Emitter<Events> {
   #onReset(resets: number): void {
     this.#resets = resets;
     this.#feed.clear();
+    this.#forget();
+    this.emit("reset", undefined);
+  }
+
+  #forget(): void {
     this.profiles.clear();
     this.#conversations.forEach(x => x.forget());
-    this.emit("reset", undefined);
+    this.emit("forgot", undefined);
   }
 
   /** Without a login, the device's clock was set. Views may have erased messages before their time then. */

@@ -1,11 +1,15 @@
 // One direct chat or room: its row of the list, its views, and what a user can do in it.
 
 import { toBase64 } from "../capnp/base64.js";
+import { inSendingOrder } from "../device/outgoing.js";
 import { hasContent } from "../device/sender.js";
-import type { NamedBlob, UploadOptions } from "../files/upload.js";
-import { maxLiveMessages, maxMembersWithReceipts } from "../limits.js";
+import type { NamedBlob } from "../files/source.js";
+import type { Attachment, UploadOptions } from "../files/upload.js";
+import { listRetryAfter, maxLiveMessages, maxMembersWithReceipts } from "../limits.js";
+import { describe } from "../store/copies.js";
 import type { Entry } from "../store/store.js";
-import { ignore } from "../util/basics.js";
+import { throwIfAborted } from "../util/abort.js";
+import { delay, ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { noModule, rethrowRetryable, toProblem, type ParleyError } from "../wire/errors.js";
 import { normalize, userId } from "../wire/ids.js";
@@ -14,14 +18,16 @@ import {
   asStored, atTime, bodyOf, changesPast, changesPermissions, clientId, expiryOf, hidesMembers, isOnlyForThread,
   lastingOf, referencesOf,
 } from "../wire/messages.js";
+import { allPins } from "../wire/pins.js";
 import { marked, notEncrypted, plainField } from "../wire/protection.js";
 import type {
   Ban, Content, ConversationInfo, Data, Extras, FoundPage, Happened, Invitation, ListRow, Member, Message,
   MessageFilter, Notify, OneOf, Reactor, Readers, Reason, Receipt, Requests, Revision, Role, RoomLink, Said, Scheduled,
   Signal, Stored, Tally, Thread, Unknown,
 } from "../wire/types.js";
-import { takeOver, uploadAll, type Attachment, type Progress } from "./attachments.js";
+import { takeOver } from "./attachments.js";
 import type { ChatServices } from "./contract.js";
+import type { FileHandling } from "./outbox.js";
 import { Permissions } from "./permissions.js";
 import { RoomData } from "./room_data.js";
 import { View, type ViewOptions } from "./view.js";
@@ -47,9 +53,11 @@ interface Owner extends ChatServices {
 }
 
 /** The options of a message with files. */
-export type FilesOptions = Progress & Omit<Content, "file" | "attachments" | "location" | "kind" | "body">;
+export type FilesOptions = FileHandling & Omit<Content, "file" | "attachments" | "location" | "kind" | "body">;
 
 const toContent = (what: string | Content): Content => typeof what === "string" ? { text: what } : what;
+
+const countsAsReading = (x: Message) => x.type !== "event" && !x.aside && !x.apart;
 
 export class Conversation extends Emitter<ConversationEvents> {
   /** Its row of the list, once that is known. */
@@ -107,6 +115,11 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.#permissions.now;
   }
 
+  /** The messages and revisions that were refused for good. They stay until the chat's `drop` or `retry`. */
+  get refused(): Entry[] {
+    return this.entries().filter(entry => entry.refused);
+  }
+
   /** What backends have stored on the room. It stays current once `list` with `data`, or `loadData`, has loaded it. */
   get data(): Data | undefined {
     return this.#data.now.data;
@@ -149,12 +162,15 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.sendFiles([{ ...options, file }], options);
   }
 
-  /** Uploads up to 10 files, and sends them as one message, which may have a `text`. */
+  /** Sends up to 10 files as one message, which may have a `text`. Like `send`, it takes its place at once. */
   async sendFiles(files: (NamedBlob | Attachment)[], options: FilesOptions = {}): Promise<Stored> {
+    throwIfAborted(options.signal);
     const all = files.map(file => "file" in file ? file : { file });
-    const attachments = await uploadAll(this.#chat, all, await this.#idUnlessSealed(), options);
+    if (!all.every(({ file }) => Number.isSafeInteger(file?.size) && "slice" in file))
+      throw new TypeError("a file must be a Blob; in React Native, make it with fileFrom");
     const { text, poll } = options;
-    return this.send({ ...referencesOf(options), ...lastingOf(options), text, poll, attachments });
+    const content = { ...referencesOf(options), ...lastingOf(options), text, poll, attachments: all.map(describe) };
+    return this.#enqueue("send", asStored(content), all, options);
   }
 
   /** Sends a message to another conversation, without its `data` and `poll`. `forwarded` has this user's name. */
@@ -211,10 +227,9 @@ export class Conversation extends Emitter<ConversationEvents> {
     await this.#request("hide", { seqs });
   }
 
-  /** Marks everything as read, or everything up to a message. A caller need not wait for it. */
-  read(seq = this.info?.head ?? 2 ** 50): Promise<void> {
-    const isNews = seq > (this.info?.read ?? 0) || !!this.info?.unread_from;
-    const done = Promise.resolve(isNews && this.#request("read", { seq })).then(ignore);
+  /** Marks everything as read, or everything up to a message. Resolves when the node has that; nobody need wait. */
+  read(seq = this.info?.head): Promise<void> {
+    const done = this.#read(seq);
     done.catch(ignore);
     return done;
   }
@@ -341,15 +356,10 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.#manage("pin", undefined, { seq, pinned: false });
   }
 
-  /** The pinned messages that the user may see, oldest first. */
+  /** The pinned messages that the user may see, oldest first. Without a connection they come from the cache. */
   async pins(): Promise<Message[]> {
-    const all: Message[] = [];
-    for (let more = true; more;) {
-      const page = await this.#request("history", { from: (all.at(-1)?.seq ?? 0) + 1, pinned: true, shared: true });
-      all.push(...page.messages);
-      more = page.more;
-    }
-    return all.filter(x => x.type !== "tombstone");
+    const cached = this.#chat.state.name === "online" ? [] : await this.cachedPins();
+    return cached[0] && !await this.#chat.settledSoon() ? cached : allPins(fields => this.#request("history", fields));
   }
 
   members(which: MemberList = "members", extras?: Extras): Promise<Member[]> {
@@ -434,6 +444,32 @@ export class Conversation extends Emitter<ConversationEvents> {
     return (this.#views = this.#views.filter(x => x.deref())).map(x => x.deref()!);
   }
 
+  /** @internal Its part of the outbox. */
+  entries(): Entry[] {
+    return inSendingOrder([...this.#chat.outbox.entries.values()].filter(entry => entry.conversation === this.id));
+  }
+
+  /** @internal */
+  async cachedPins(): Promise<Message[]> {
+    const pins = await this.#chat.store.read("pins", this.id);
+    return pins.filter(x => expiryOf(x) > this.#chat.clock.now()).sort((a, b) => a.seq - b.seq);
+  }
+
+  /** @internal Takes names, receipts and permissions from the cache. Returns the cached records. */
+  async loadCache(): Promise<Message[]> {
+    const { store, cacheLoaded } = this.#chat;
+    const [cached, [details]] =
+      await Promise.all([store.read("messages", this.id), store.read("details", this.id), cacheLoaded]);
+    if (details && !this.can)
+      this.threadsApart ||= !!details.threadsApart;
+    this.#permissions.assume(details?.can);
+    details?.page?.members.forEach(member => this.#takeMember(member));
+    for (const x of details ? cached : [])
+      if (countsAsReading(x) && x.seq > (this.receipts.get(x.sender_id)?.read ?? Infinity))
+        this.receipt({ user_id: x.sender_id, delivered: x.seq, read: x.seq });
+    return cached[0] || !this.last || this.#chat.state.name === "online" ? cached : [this.last];
+  }
+
   /** @internal */
   changed(): void {
     this.views().forEach(view => view.changed());
@@ -504,7 +540,7 @@ export class Conversation extends Emitter<ConversationEvents> {
         void this.loadMembers();
       if (message.type === "message" && !message.unreadable && isOnlyForThread(message))
         this.threadsApart = !!message.apart;
-      if (message.type !== "event" && !message.aside && !message.apart) // Writing counts as reading.
+      if (countsAsReading(message))
         this.receipt({ user_id, delivered: seq, read: seq });
     } else if (message.type === "revision") { // A recall that lies outside the user's stay.
       this.views().forEach(view => view.erase([message.target], "recalled"));
@@ -549,10 +585,7 @@ export class Conversation extends Emitter<ConversationEvents> {
           if (error.code !== "forbidden") // The user lacks `see_members`.
             throw error;
         });
-      page?.members.forEach(member => {
-        this.names.set(member.user_id, member.name);
-        this.receipt(member);
-      });
+      page?.members.forEach(member => this.#takeMember(member));
       setPermissions(page ? page.permissions : (await this.#chat.request("get_room", { room })).can);
     } catch (error) {
       if (!(error as ParleyError).retryable)
@@ -589,6 +622,29 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.peer ? `@${this.peer}` : this.id;
   }
 
+  #takeMember(member: Member): void {
+    this.names.set(member.user_id, member.name);
+    this.receipt(member);
+  }
+
+  /** A mark without a seq is not stored, because it would cover the messages that come until it leaves. */
+  async #read(seq: number | undefined): Promise<void> {
+    if (seq === undefined || !Number.isSafeInteger(seq))
+      return void await this.#request("read", { seq: seq ?? 2 ** 50 });
+    if (seq < 0 || (seq <= (this.info?.read ?? 0) && !this.info?.unread_from))
+      return;
+    const isStored = this.#chat.outbox.markRead(this.id, seq);
+    // The device sends a stored mark by itself, and answers a request that only asks once that is done.
+    for (let asked = this.#chat.state.name === "online" || !await isStored ? seq : 0; ; asked = 0)
+      try {
+        return void await this.#request("read", { seq: asked });
+      } catch (error) {
+        if (!(error as ParleyError).retryable || !await isStored)
+          throw error;
+        await delay(listRetryAfter);
+      }
+  }
+
   #showTally(seq: number, tally: Tally): Tally {
     this.views().forEach(view => view.setTally(seq, tally));
     return tally;
@@ -603,9 +659,12 @@ export class Conversation extends Emitter<ConversationEvents> {
     return this.#chat.pages("links", "links", { room: this.id, ...fields });
   }
 
-  #enqueue(member: Entry["member"], fields: Entry["fields"]): Promise<Stored> {
+  #enqueue(member: Entry["member"], fields: Entry["fields"], files?: Attachment[], handling?: FileHandling):
+    Promise<Stored> {
     if (normalize(fields.forwarded ?? "") !== this.#chat.user) // The node drops it, so the views must not show it.
       fields = { ...fields, forwarded: undefined };
+    if (member === "send")
+      this.views().forEach(view => view.stay());
     const { sealing } = this.#chat;
     const plain = this.sealed && plainField(fields); // A leading tab of an earlier release would drop the field.
     return this.#chat.outbox.add({
@@ -613,7 +672,7 @@ export class Conversation extends Emitter<ConversationEvents> {
       ...sealing && (this.sealed || !this.info) && { guarded: true },
       ...!sealing && this.sealed && hasContent({ member, fields }) && { refused: noModule },
       ...plain && { refused: toProblem(notEncrypted(plain)) },
-    });
+    }, files, handling);
   }
 
   /** Without the module, the upload asks the node. It waits for a connection as long as that takes. */

@@ -1,55 +1,99 @@
 // The outbox as one tab sees it: adds entries to the store, and settles the promises of `send`.
 
-import { readOutbox, tableOf, type Entry, type Store } from "../store/store.js";
+import type { Phase } from "../device/contract.js";
+import { hasContent } from "../device/sender.js";
+import type { Attachment, Progress } from "../files/upload.js";
+import { sweepCopies } from "../store/copies.js";
+import type { FallbackStore } from "../store/fallback.js";
+import { readOutbox, tableOf, type Entry } from "../store/store.js";
 import type { Tabs } from "../tabs/tabs.js";
+import { reasonOf } from "../util/abort.js";
 import { ignore, randomId } from "../util/basics.js";
-import { toError, type Problem } from "../wire/errors.js";
+import { Emitter } from "../util/emitter.js";
+import { fileProblem, toError, type Problem } from "../wire/errors.js";
 import { storedOf } from "../wire/messages.js";
 import type { Stored } from "../wire/types.js";
+import type { Prepare, Uploads } from "./uploads.js";
+
+export interface FileHandling extends Progress {
+  /** Changes each file before it is copied, as to scale a photo. The message keeps its place meanwhile. */
+  prepare?: Prepare;
+}
+
+/** A call of this tab that waits for its entry. */
+interface Caller extends Progress {
+  resolve(stored: Stored): void;
+  reject(error: unknown): void;
+}
 
 /** Of the newest entry. It outlives a chat, because the next one may write within the same millisecond. */
 let lastTime = 0;
 
-export class Outbox {
+export class Outbox extends Emitter<{ change: Entry }> {
   readonly entries = new Map<string, Entry>();
-  #store: Store;
+  /** By key, for the entries whose files are on their way. */
+  readonly progress = new Map<string, [Phase, number]>();
+  #store: FallbackStore;
   #tabs: Tabs;
+  #uploads: Uploads;
   #seals: boolean;
-  #onChange: (entry: Entry) => void;
-  #promises = new Map<string, [resolve: (stored: Stored) => void, reject: (error: Error) => void]>();
+  #callers = new Map<string, Caller>();
   /** Keys that events have changed since `load` began to read. */
   #changed: Set<string> | undefined;
-  #saved: Promise<unknown>;
+  #saved: Promise<unknown> | undefined;
+  /** The copying and deleting of files, and the saving of read marks. */
+  #work: Promise<unknown>;
   #closed: Problem | undefined;
 
-  constructor(store: Store, tabs: Tabs, seals: boolean, onChange: (entry: Entry) => void) {
+  constructor(store: FallbackStore, tabs: Tabs, uploads: Uploads, seals: boolean) {
+    super();
     this.#store = store;
     this.#tabs = tabs;
+    this.#uploads = uploads;
     this.#seals = seals;
-    this.#onChange = onChange;
     tabs.on("entry", entry => this.#set(entry));
-    tabs.on("done", ([key, message]) => this.#remove(key, message));
-    this.#saved = this.load();
+    tabs.on("done", event => this.#remove(...event));
+    tabs.on("progress", ([key, phase, fraction]) => {
+      const entry = this.entries.get(key);
+      if (entry?.files !== "waiting")
+        return;
+      this.progress.set(key, [phase, fraction]);
+      this.emit("change", entry);
+      this.#callers.get(key)?.[phase === "preparing" ? "onPrepare" : "onProgress"]?.(fraction);
+    });
+    this.#work = sweepCopies(store);
   }
 
-  add(draft: Omit<Entry, "key" | "time">): Promise<Stored> {
+  add(draft: Omit<Entry, "key" | "time">, files: Attachment[] = [], handling: FileHandling = {}): Promise<Stored> {
+    const { signal, prepare } = handling;
+    const time = Math.max(lastTime + 1, Date.now() * 1000);
+    const key = time + randomId();
+    const cancel = () => void this.cancel(key).catch(ignore);
     const result = new Promise<Stored>((resolve, reject) => {
       if (this.#closed)
         throw toError(this.#closed);
-      const time = Math.max(lastTime + 1, Date.now() * 1000);
-      const key = time + randomId();
       // A copy, because the caller may change the content, and a framework's proxy cannot be stored.
-      const entry = JSON.parse(JSON.stringify({ ...draft, key, time })) as Entry;
-      this.#promises.set(key, [resolve, reject]);
-      this.#set(entry);
-      this.#saved = this.#store.save([[tableOf(entry), key, entry]]).then(() => this.#tabs.broadcast("outbox"));
+      const entry = JSON.parse(JSON.stringify({ ...draft, key, time, files: files[0] && "waiting" })) as Entry;
+      this.#callers.set(key, { ...handling, resolve, reject });
+      this.#write(entry);
       if (entry.refused)
         this.#tabs.emit("entry", entry);
-      if (entry.member === "revise") // Only a refused message stays for its author.
-        this.drop(key);
+      else
+        this.#set(entry);
+      if (entry.files && !entry.refused)
+        this.#hold(key, files, prepare);
+      signal?.addEventListener("abort", cancel);
     });
-    result.catch(ignore); // A caller need not wait: refusals are events, too.
+    // A caller need not wait: refusals are events, too.
+    void result.catch(ignore).then(() => signal?.removeEventListener("abort", cancel));
     return result;
+  }
+
+  /** The leading tab stores the mark, and shows it in the list. False: it has not done that. */
+  markRead(conversation: string, seq: number): Promise<boolean> {
+    const isStored = this.#tabs.request<boolean>("mark_read", { conversation, seq }).catch(() => false);
+    this.#include(isStored);
+    return isStored;
   }
 
   drop(key: string): void {
@@ -58,6 +102,34 @@ export class Outbox {
       return;
     this.#saved = this.#store.save([[tableOf(entry), key]]);
     this.#tabs.broadcast("event", ["", "done", [key]]);
+  }
+
+  async cancel(key: string): Promise<boolean> {
+    await this.#saved;
+    const cancelled = this.entries.has(key) && !this.entries.get(key)!.refused
+      && await this.#tabs.request<boolean>("cancel_entry", { key });
+    const isRefused = !!this.entries.get(key)?.refused;
+    this.drop(key);
+    return cancelled || isRefused;
+  }
+
+  /** Gives a refused entry a new counter. `fields` replace its own. */
+  retry(key: string, fields?: Entry["fields"]): void {
+    const before = this.entries.get(key);
+    const held = this.#uploads.held.get(key);
+    if (!before?.refused || this.#closed)
+      return;
+    const { conversation, member, peer, time, guarded, files } = before;
+    const entry = { key, conversation, member, peer, time, guarded, files, fields: fields ?? before.fields };
+    this.#write(entry);
+    this.#set(entry);
+    held?.ready.catch(() => this.#hold(key, held.originals, held.prepare));
+  }
+
+  async saved(): Promise<void> {
+    await Promise.all([this.#saved, this.#work]);
+    if (this.#closed && this.#closed.code !== "closed")
+      throw toError(this.#closed);
   }
 
   /** Catches up with the store. A tab misses events while it is away, and when a leader ends abruptly. */
@@ -78,33 +150,66 @@ export class Outbox {
         this.#remove(key, results.get(key));
   }
 
-  /** Entries stay in the store for the next chat. */
-  close(problem: Problem): Promise<unknown> {
+  /** Entries stay in the store for the next chat, so an ordinary end waits for the copies of their files. */
+  async close(problem: Problem): Promise<void> {
     this.#closed = problem;
-    this.#promises.forEach(([, reject]) => reject(toError(problem)));
-    return this.#saved;
+    this.#callers.forEach(caller => caller.reject(toError(problem)));
+    if (problem.code === "closed")
+      await this.#work;
+    this.#uploads.held.forEach((_, key) => this.#uploads.release(key));
+    await this.#saved;
+  }
+
+  #include(work: Promise<unknown>): void {
+    this.#work = Promise.all([this.#work, work.catch(ignore)]).then(ignore);
+  }
+
+  #write(entry: Entry): void {
+    this.#saved = this.#store.save([[tableOf(entry), entry.key, entry]]).then(() => this.#tabs.broadcast("outbox"));
+  }
+
+  #hold(key: string, files: Attachment[], prepare?: Prepare): void {
+    this.#include(this.#uploads.hold(key, files, prepare, this.#saved!).catch((thrown: unknown) => {
+      this.#callers.get(key)?.reject(thrown);
+      return this.#tabs.request("cancel_entry", { key, refused: fileProblem(thrown) })
+        .finally(this.#uploads.held.get(key)?.release);
+    }));
   }
 
   #set(entry: Entry): void {
     lastTime = Math.max(lastTime, entry.time);
     this.#changed?.add(entry.key);
     this.entries.set(entry.key, entry);
-    if (entry.refused)
-      this.#promises.get(entry.key)?.[1](toError(entry.refused));
-    this.#onChange(entry);
+    const caller = this.#callers.get(entry.key);
+    if (entry.refused) {
+      caller?.reject(toError(entry.refused));
+      this.#callers.delete(entry.key);
+      this.progress.delete(entry.key);
+      const { code } = entry.refused;
+      if (code === "unchanged" || (code === "unknown_message" && !hasContent(entry))) // Nothing is lost with it.
+        return this.drop(entry.key);
+    } else if (entry.files === "waiting" && this.#tabs.hasEarlierLeader) {
+      this.#tabs.takeLead();
+    }
+    this.emit("change", entry);
   }
 
-  #remove(key: string, stored?: Stored): void {
+  #remove(key: string, stored?: Stored, cancelled?: boolean): void {
     const entry = this.entries.get(key);
-    const [resolve, reject] = this.#promises.get(key) ?? [];
+    const caller = this.#callers.get(key);
     this.#changed?.add(key);
     this.entries.delete(key);
-    this.#promises.delete(key);
+    this.#callers.delete(key);
+    this.progress.delete(key);
+    this.#uploads.release(key);
+    if (entry?.files)
+      this.#include(sweepCopies(this.#store));
     if (entry)
-      this.#onChange(entry);
+      this.emit("change", entry);
     if (stored)
-      resolve?.(storedOf(stored));
+      caller?.resolve(storedOf(stored));
     else
-      reject?.(toError({ code: "closed", text: "another tab got the answer" }));
+      caller?.reject(caller.signal?.aborted ? reasonOf(caller.signal) : toError(cancelled
+        ? { code: "cancelled", text: "cancelled" } : { code: "closed", text: "another tab got the answer" }));
   }
 }

@@ -13,6 +13,14 @@ export class Permissions {
     this.#onChange = onChange;
   }
 
+  /** Takes those of the cache, unless the node has named some. */
+  assume(can: string[] | undefined): void {
+    if (can && !this.now && !this.#taken) {
+      this.now = can;
+      this.#onChange();
+    }
+  }
+
   /** Returns a function that takes an answer, unless a push or a later answer has overtaken it. */
   ask(): (can?: string[]) => void {
     const version = ++this.#asked;

@@ -1,19 +1,39 @@
 // Turns the records of a conversation into the messages that people see.
 
+import type { Entry } from "../store/store.js";
 import type { ErrorCode, Problem } from "../wire/errors.js";
 import { atTime, expiryOf, hidesMembers, revised } from "../wire/messages.js";
 import type { Gone, Happened, Message, Revision, Said } from "../wire/types.js";
 
 export type Shown = Exclude<Message, Revision> & {
-  /** Unique in its view. */
+  /** Unique in its view. An own message keeps the key that it had while it was waiting. */
   key: string;
   /** Of the user's own stored messages: how far the furthest other member is. */
   receipt?: "sent" | "delivered" | "read";
   /** The user's own reactions. */
   reacted?: string[];
-  /** Not stored yet: on its way, or refused for good. */
-  waiting?: { key: string; refused?: Problem; delayed?: ErrorCode };
+  /** Not stored yet: on its way, or refused for good. `progress` goes from 0 to 1 until the node has its files. */
+  waiting?: { key: string; refused?: Problem; delayed?: ErrorCode; progress?: number };
+  /** It shows an edit, a recall or a reaction that is still in the outbox. */
+  revising?: boolean;
+  /** The user's revisions of it that were refused for good. They stay until the chat's `drop`. */
+  refused?: Entry[];
 };
+
+/** The row as it will be when the node has stored a revision of the outbox. */
+export function withEntry(row: Shown, entry: Entry): Shown {
+  if (entry.refused)
+    return { ...row, refused: [...row.refused ?? [], entry] };
+  const { change, reaction = "" } = entry.fields;
+  if (row.type !== "message" || (change === "react" && row.reacted?.includes(reaction)))
+    return row;
+  const { key, receipt, refused, edited, protection, reactions, reacted = [] } = row;
+  const count = Math.max((Number(reactions?.[reaction]) || 0) + (change === "react" ? 1 : -1), 0);
+  return {
+    ...revised(row, { ...entry.fields, seq: Infinity, count } as Revision), key, receipt, refused, edited, protection,
+    reacted: change === "react" ? [...reacted, reaction] : reacted.filter(x => x !== reaction), revising: true,
+  } as Shown;
+}
 
 /**
  * The messages from seq `from` on, oldest first, with their revisions applied. `asOf` has the seq up to which a record

@@ -1,18 +1,18 @@
 // A window on a conversation that stays current. It begins at the end, and can be moved to any message.
 // It includes the history that a room shares with members who joined later.
 
-import { inSendingOrder } from "../device/outgoing.js";
 import { messageOf } from "../device/sender.js";
+import type { Entry } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { rethrowRetryable, toError, type Problem } from "../wire/errors.js";
-import { clientId, expiryOf, isOnlyForThread, tombstone } from "../wire/messages.js";
+import { clientId, expiryOf, isOnlyForThread, namesIn, tombstone } from "../wire/messages.js";
 import { marked } from "../wire/protection.js";
 import type {
   ConversationInfo, Extras, Gone, HistoryPage, Message, Receipt, Revision, Said, Tally,
 } from "../wire/types.js";
 import type { ChatServices } from "./contract.js";
-import { currentMessages, eraseExpired, type Shown } from "./timeline.js";
+import { currentMessages, eraseExpired, withEntry, type Shown } from "./timeline.js";
 
 /** As many records as a node gives at once. */
 const maxPage = 256;
@@ -23,6 +23,8 @@ export interface ViewOptions extends Extras {
   last?: number;
   /** Only the replies in the thread of the message with this seq. */
   thread?: number;
+  /** The view opens at the message with this seq. If the cache lacks that, it moves there with the first connection. */
+  at?: number;
 }
 
 /** The parts of a `Conversation` that its views use. */
@@ -37,6 +39,8 @@ interface ViewedConversation {
   readonly live: ReadonlyMap<string, Message>;
   readonly subscriptions: Map<unknown, View>;
   load(seq: number): Promise<Message | undefined>;
+  entries(): Entry[];
+  loadCache(): Promise<Message[]>;
   loadMembers(): Promise<void>;
   loadThreadsApart(): Promise<void>;
 }
@@ -60,6 +64,10 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   #pageSize: number;
   #with: Extras["with"];
   #thread: number | undefined;
+  /** The seq around which the next load reads. */
+  #at: number | undefined;
+  /** By client id: the keys of the rows that were in the outbox. */
+  #keys = new Map<string, string>();
   /** The names whose profiles were asked for since the last login. */
   #asked = new Set<string>();
   #records = new Map<number, Message>();
@@ -90,6 +98,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     this.#pageSize = options.last ?? 50;
     this.#with = options.with;
     this.#thread = options.thread;
+    this.#at = options.at;
     this.#loading = this.#showCachedEnd();
     this.loaded = this.load();
   }
@@ -108,6 +117,15 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   get range(): [first: number, last: number] | undefined {
     const last = this.atEnd ? [...this.#records.keys()].reduce((a, b) => Math.max(a, b), 0) : this.#to;
     return this.#confirmed ? [this.#from, last] : undefined;
+  }
+
+  /** @internal The last seqs that the view shows from the cache without a gap. */
+  get cachedRange(): [first: number, last: number] | undefined {
+    const last = Math.max(0, ...this.#records.keys());
+    let first = last;
+    while (first > this.#from && this.#records.has(first - 1))
+      --first;
+    return last ? [first, last] : undefined;
   }
 
   /** Oldest first. It is the same array until something changes. */
@@ -152,6 +170,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
    */
   jump(seq = Infinity): Promise<boolean> {
     return this.#inTurn(async online => {
+      this.#at = online || seq === Infinity ? undefined : seq;
       if (seq === Infinity && !this.atEnd) {
         await this.#showCachedEnd();
         if (online)
@@ -195,8 +214,10 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     this.#asked.clear();
     return this.#inTurn(async online => {
       if (online)
-        await Promise.all([this.atEnd ? this.#readEnd() : this.#readAgain(), this.#conversation.loadMembers(),
-          this.#thread && this.#conversation.loadThreadsApart()]);
+        await Promise.all([
+          this.#at ? this.#readAround(this.#at) : this.atEnd ? this.#readEnd() : this.#readAgain(),
+          this.#conversation.loadMembers(), this.#thread && this.#conversation.loadThreadsApart(),
+        ]);
     }).catch(ignore);
   }
 
@@ -206,6 +227,11 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
       if (online && this.atEnd && this.#confirmed && this.#records.size > this.#pageSize)
         await this.#readAgain();
     }).catch(ignore);
+  }
+
+  /** @internal The user has written at the end, so the next connection must not move the view away. */
+  stay(): void {
+    this.#at = undefined;
   }
 
   /** @internal Takes the answer to a vote, which may come before its event. */
@@ -285,7 +311,8 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
 
   #inTurn<T>(load: (online: boolean) => Promise<T>): Promise<T> {
     ++this.#loads;
-    return this.#loading = this.#loading.catch(ignore).then(() => this.#chat.settled()).then<T>(load).finally(() => {
+    const isOnline = () => this.#records.size ? this.#chat.settledSoon() : this.#chat.settled();
+    return this.#loading = this.#loading.catch(ignore).then(isOnline).then<T>(load).finally(() => {
       if (!--this.#loads)
         this.#forgetLater();
     });
@@ -333,8 +360,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   #loadPeople(x: Message): void {
     if (!this.#with?.includes("people"))
       return;
-    const lacking = [x.sender, ...x.type === "event" ? x.members : []]
-      .filter(name => name && !this.#chat.profiles.has(name) && !this.#asked.has(name));
+    const lacking = namesIn(x).filter(name => !this.#chat.renewed.has(name) && !this.#asked.has(name));
     lacking.forEach(name => this.#asked.add(name));
     if (lacking[0])
       this.#chat.request("history", { conversation: x.conversation, from: x.seq, to: x.seq, with: this.#with })
@@ -368,13 +394,14 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   }
 
   async #showCachedEnd(): Promise<void> {
-    const cached = await this.#chat.store.read("messages", this.#conversation.id);
+    const cached = await this.#conversation.loadCache();
     await this.#chat.clock.loaded;
     if (!this.atEnd)
       this.#records.clear();
     this.#to = Infinity;
     cached.forEach(message => this.#isElsewhere(message) || this.#keep(message));
     this.#showCached(Infinity);
+    while (this.#records.has(this.#at!) && this.#at! < this.#from && this.#showCached(this.#from));
   }
 
   /** Shows one more page of the records before a seq. Returns whether there are more. */
@@ -447,6 +474,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     known.filter(x => x < earlier.first).forEach(x => this.#records.delete(x));
     this.#from = earlier.first;
     this.#to = later.last;
+    this.#at = undefined;
     this.#more = this.#from > 1;
     this.#complete = 0;
     this.#take(earlier);
@@ -491,23 +519,33 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
       ...this.#messagesFrom(this.#from).filter(x => x.seq <= this.#to),
       ...this.atEnd && !this.#thread ? this.#conversation.live.values() : [],
     ].sort((a, b) => a.time - b.time);
+    const entries = this.#conversation.entries();
+    const known = this.#keys;
+    const keys = this.#keys = new Map(entries.filter(x => x.counter).map(x => [clientId(x), x.key]));
     const rows = stored.map(message => {
       const { seq } = message;
+      const id = clientId(message.client_id);
+      if (known.has(id))
+        keys.set(id, known.get(id)!);
+      const key = keys.get(id) ?? `${seq || id}`;
       const receipt = message.sender !== this.#chat.user || !seq ? undefined
         : others.some(x => x.read >= seq) ? "read" : others.some(x => x.delivered >= seq) ? "delivered" : "sent";
       let row = this.#rows.get(message);
       const shown = marked(message, this.#conversation.sealed);
-      if (!row || row.receipt !== receipt || (row as Said).protection !== (shown as Said).protection)
-        this.#rows.set(message, row = { ...shown, key: `${seq || clientId(message.client_id)}`, receipt } as Shown);
+      if (row?.key !== key || row.receipt !== receipt || (row as Said).protection !== (shown as Said).protection)
+        this.#rows.set(message, row = { ...shown, key, receipt } as Shown);
       return row;
     });
-    const arrived = new Set(stored.map(x => x.client_id && clientId(x.client_id)));
-    for (const entry of inSendingOrder(this.atEnd ? [...this.#chat.outbox.entries.values()] : [])) {
-      const { key, refused, delayed } = entry;
-      if (entry.conversation === this.#conversation.id && entry.member === "send" && !arrived.has(clientId(entry))
-        && (this.#thread ? entry.fields.thread === this.#thread
-          : !(this.#conversation.threadsApart && isOnlyForThread(entry.fields))))
-        rows.push({ ...messageOf(entry, author), key, waiting: { key, refused, delayed } } as Shown);
+    const arrived = new Set(entries[0] && [...stored, ...this.#records.values()].map(x => clientId(x.client_id)));
+    for (const entry of entries.filter(x => !x.counter || !arrived.has(clientId(x)))) {
+      const { key, refused, delayed, fields } = entry;
+      const [phase, fraction] = this.#chat.outbox.progress.get(key) ?? [];
+      const upload = entry.files === "waiting" && { progress: phase === "uploading" ? fraction : 0 };
+      if (entry.member === "revise")
+        rows.forEach((row, at) => row.seq && row.seq === fields.target && (rows[at] = withEntry(row, entry)));
+      else if (this.atEnd && (this.#thread ? fields.thread === this.#thread
+        : !(this.#conversation.threadsApart && isOnlyForThread(fields))))
+        rows.push({ ...messageOf(entry, author), key, waiting: { key, refused, delayed, ...upload } } as Shown);
     }
     return rows;
   }

@@ -1,8 +1,9 @@
 // What a device is given, and what it reports.
 
+import type { Progress } from "../files/upload.js";
 import type { Entry, Store } from "../store/store.js";
 import type { OpenSocket } from "../wire/connection.js";
-import type { ConversationInfo, Frame, Message } from "../wire/types.js";
+import type { ConversationInfo, FileRef, Frame, Message } from "../wire/types.js";
 import type { SealingModule } from "./sealing_contract.js";
 import type { State } from "./state.js";
 
@@ -35,6 +36,12 @@ export interface Options {
 
 export type SignInOptions = Omit<Options, "user"> & { login: Login };
 
+/** Uploads the files of an entry. `plainFor` is the id of its conversation, unless that is sealed. */
+export type Upload = (key: string, plainFor: string | undefined, options: Progress) => Promise<FileRef[]>;
+
+/** Files are hashed before their bytes leave. */
+export type Phase = "preparing" | "uploading";
+
 /** Plain data, because other tabs get it too. */
 export interface DeviceEvents {
   state: State;
@@ -48,6 +55,8 @@ export interface DeviceEvents {
   info: ConversationInfo;
   /** Messages of this conversation may have changed while the device was away. */
   revised: string;
+  /** The cache was dropped. True: the device is logged out. */
+  dropped: boolean;
   push: Frame;
   /** The device has learned that this conversation is sealed. */
   sealed: string;
@@ -55,8 +64,10 @@ export interface DeviceEvents {
   keys: boolean;
   /** An entry of the outbox is new or has changed. */
   entry: Entry;
-  /** An entry has left the outbox: it was stored as this message, or dropped. */
-  done: [key: string, message?: Message];
+  /** The files of an entry have come so far, from 0 to 1. */
+  progress: [key: string, phase: Phase, fraction: number];
+  /** An entry has left the outbox: it was stored as this message, dropped, or cancelled. */
+  done: [key: string, message?: Message, cancelled?: boolean];
 }
 
 export type Emit = <E extends keyof DeviceEvents>(event: E, value: DeviceEvents[E]) => void;

@@ -9,8 +9,10 @@ import type { Session } from "./session.js";
 /** Microseconds after `expires` by which a node has erased a message: twice what it promises. */
 const erasedWithin = 2_000_000;
 
-/** A row that was removed comes once more, as a hidden one, so that open lists drop it. */
-type OnChange = (row: ConversationInfo, isRemoved?: boolean) => void;
+/** `row` is undefined if it was removed. */
+type OnChange = (id: string, row: ConversationInfo | undefined, before: ConversationInfo | undefined) => void;
+
+const versionOf = (x: Message) => x.type === "tombstone" ? Infinity : (x as Said).edited ?? 0;
 
 export class ConversationList {
   #session: Session;
@@ -30,6 +32,14 @@ export class ConversationList {
     this.#rows = new Map(rows.map(row => [row.conversation, row]));
   }
 
+  get isEmpty(): boolean {
+    return !this.#rows.size;
+  }
+
+  get(id: string): ConversationInfo | undefined {
+    return this.#rows.get(id);
+  }
+
   /** Takes a row from the node. Messages may have overtaken it. Few rows come with data, so none keeps it. */
   update({ ...row }: ListRow, isPush?: boolean): void {
     delete row.data;
@@ -42,15 +52,50 @@ export class ConversationList {
     this.#stale.delete(id);
     if (isPush && row.unread) // An announcement may count too few mentions.
       this.#stale.add(id);
-    if (row.head < Math.max(head, last?.seq ?? 0) || row.read < read) {
+    if (row.head < Math.max(head, last?.seq ?? 0)) {
       this.#stale.add(id);
       this.#set({ ...row, head, read, unread, mentions, active, last });
     } else {
+      if (row.read < read) {
+        this.#stale.add(id);
+        Object.assign(row, { head, read, unread, mentions });
+      }
       // An edit that has disappeared is a tombstone too. It was not the last message when it came.
       const wasEdit = (row.last as Gone | undefined)?.expired && row.last!.seq <= head && row.last!.seq !== last?.seq;
       const keepsLast = row.last?.type === "revision" || isSilent(row.last) || wasEdit;
-      this.#set({ ...row, last: keepsLast ? last ?? row.last : row.last ?? last });
+      const kept = last && row.last?.type === "revision" ? revised(last, row.last) : last;
+      this.#set({ ...row, last: keepsLast ? kept ?? row.last : row.last ?? last });
     }
+  }
+
+  /** Shows a read mark that the node does not have yet. The count stays if the cache does not reach back to it. */
+  markRead(id: string, seq: number, cached: Message[]): void {
+    const row = this.#rows.get(id);
+    if (!row)
+      return;
+    const later = cached.filter(x => x.seq > seq && x.type === "message" && !x.apart);
+    const unread = seq >= row.head || cached.some(x => x.seq <= seq) ? Math.min(row.unread, later.length) : row.unread;
+    this.#set({
+      ...row, unread, mentions: Math.min(row.mentions, unread), unread_from: undefined,
+      read: Math.max(row.read, Math.min(seq, row.head)),
+    });
+  }
+
+  /** Takes back as much of a read mark as the node has refused. */
+  limitRead(id: string, read: number): void {
+    const row = this.#rows.get(id);
+    if (row && row.read > read) {
+      this.#stale.add(id);
+      this.#set({ ...row, read });
+    }
+  }
+
+  /** Takes a page of history. It shows if the row's last message was changed while the device was away. */
+  renewLast(id: string, page: Message[]): void {
+    const last = this.#rows.get(id)?.last;
+    const now = page.find(x => x.seq === last?.seq);
+    if (now && versionOf(now) > versionOf(last!))
+      this.opened(now);
   }
 
   /** Takes the next message of its conversation. */
@@ -96,7 +141,6 @@ export class ConversationList {
   /** Takes the last record of a row, which was sealed when the row came. */
   opened(message: Message): void {
     const row = this.#rows.get(message.conversation);
-    const versionOf = (x: Message) => x.type === "tombstone" ? Infinity : (x as Said).edited ?? 0;
     const last = row?.last ?? message;
     if (message.type === "revision" && last.type !== "revision")
       this.#set({ ...row!, last: revised(last, message) });
@@ -129,23 +173,15 @@ export class ConversationList {
       }
   }
 
-  /** Other devices may have read, pinned or muted while this one was away. */
-  connected(): void {
-    const session = this.#session;
-    if (!this.#rows.size || !session.features.includes("changes"))
-      return this.reload();
-    const before = new Set(this.#rows.values());
-    session.request("conversations", { limit: 256, with_cursor: true, changed_since: session.identity.listed })
-      .then(page => {
-        for (const [id, row] of this.#rows) // `update` has replaced the rows of the page.
-          if (page.too_old ? before.has(row) : page.removed?.includes(id)) {
-            this.#rows.delete(id);
-            this.#onChange({ ...row, hidden: true }, true);
-          }
-        session.update({ listed: page.cursor });
-        if (page.more_changes)
-          this.connected();
-      }, () => this.reload());
+  /** The rows as they are now. Each change replaces a row. */
+  all(): ConversationInfo[] {
+    return [...this.#rows.values()];
+  }
+
+  remove(id: string): void {
+    const before = this.#rows.get(id);
+    this.#rows.delete(id);
+    this.#onChange(id, undefined, before);
   }
 
   reload(): void {
@@ -182,7 +218,8 @@ export class ConversationList {
   #set(row: ConversationInfo): void {
     if (hidesMembers(row.last) || row.last?.aside)
       row.last = undefined;
+    const before = this.#rows.get(row.conversation);
     this.#rows.set(row.conversation, row);
-    this.#onChange(row);
+    this.#onChange(row.conversation, row, before);
   }
 }

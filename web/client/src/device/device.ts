@@ -2,26 +2,25 @@
 //
 //   outbox -> Sender -> Session <-> node
 //               |          |
-//               +----> Receiver -> ConversationList, MessageCache, events
+//               +----> Receiver -> ConversationList, Cache, events
 //
 // SealedConversations seals for the Sender, and opens for the Receiver and for the answers to requests.
 
-import { ticksPerOutboxScan, ticksPerUpkeep } from "../limits.js";
-import { CacheExpiry } from "../store/cache_expiry.js";
+import { maxListPageRows, ticksPerOutboxScan, ticksPerUpkeep } from "../limits.js";
 import type { FallbackStore } from "../store/fallback.js";
-import { MessageCache } from "../store/message_cache.js";
-import { clearing, newIdentity, type Rows } from "../store/store.js";
+import { newIdentity, type Rows } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { ignore } from "../util/basics.js";
 import type { ParleyError } from "../wire/errors.js";
 import { conversationId } from "../wire/ids.js";
 import type { Answers } from "../wire/json.js";
-import { beginsStay } from "../wire/messages.js";
 import { forNode } from "../wire/older_nodes.js";
 import { isSealed, notEncrypted, plainAddressee } from "../wire/protection.js";
 import type { Fields, Frame, Gone, HistoryPage, ListRow, Message, Profile, Said } from "../wire/types.js";
-import type { Emit, Options } from "./contract.js";
+import { Cache } from "./cache.js";
+import type { Emit, Options, Upload } from "./contract.js";
 import { ConversationList } from "./conversation_list.js";
+import { ReadMarks } from "./read_marks.js";
 import { Receiver } from "./receiver.js";
 import { revoke } from "./revoke.js";
 import { SealedConversations } from "./sealed_conversations.js";
@@ -32,6 +31,9 @@ import type { State } from "./state.js";
 /** What a device starts from. */
 type Saved = [Rows["identity"][], Rows["cursors"][], Rows["list"][], Rows["size"][]];
 
+/** The device answers these requests without a connection. */
+export const localRequests = ["cancel_entry", "mark_read"];
+
 export class Device {
   declare readonly session: Session;
   declare readonly sender: Sender;
@@ -41,15 +43,19 @@ export class Device {
   #rowsOpened: Promise<unknown> = Promise.resolve();
   #receiver: Receiver;
   #list: ConversationList;
-  #cache: MessageCache;
-  #expiry: CacheExpiry;
+  #cache: Cache;
+  #marks: ReadMarks;
+  /** The changes of the list are still to be asked for on this connection. */
+  #mustCatchUp = false;
+  #store: FallbackStore;
   #writer: Writer;
   #emit: Emit;
   #ticker: ReturnType<typeof setInterval>;
   #ticks = 0;
 
   constructor(url: string, options: Options, store: FallbackStore, writer: Writer,
-    [[identity], cursors, rows, [size]]: Saved, emit: Emit) {
+    [[identity], cursors, rows, [size]]: Saved, emit: Emit, upload: Upload) {
+    this.#store = store;
     const user = this.#user = options.user;
     this.#writer = writer;
     this.#emit = emit;
@@ -59,6 +65,10 @@ export class Device {
       frame: (frame, isPush) => this.#onFrame(frame, isPush),
       resume: () => this.#receiver.resume(),
       reset: () => this.#reset(),
+      loggedOut: () => {
+        this.#forget();
+        emit("dropped", true);
+      },
       skew: skew => {
         emit("skew", skew);
         this.#list.reload(); // A clock that was set may have erased last messages before their time.
@@ -72,15 +82,16 @@ export class Device {
         emit("keys", reopen);
       },
     });
-    this.sender = new Sender(session, store, writer, sealed, options, emit, message => this.#onStored(message));
+    this.sender = new Sender(session, store, writer, sealed, options, emit, upload, message => this.#onStored(message));
     this.#receiver =
       new Receiver(session, writer, sealed, cursors, (message, previous) => this.#deliver(message, previous));
-    this.#cache = new MessageCache(store, writer, size);
-    this.#expiry = new CacheExpiry(store, writer, session);
-    this.#list = new ConversationList(session, user, rows, (row, isRemoved) => {
-      void writer.write(["list", row.conversation, isRemoved ? undefined : row]);
-      emit("info", row);
+    const list = this.#list = new ConversationList(session, user, rows, (id, row, before) => {
+      this.#cache.setRow(id, row, before);
+      if (row ?? before) // A row that was removed comes once more, as a hidden one, so that open lists drop it.
+        emit("info", row ?? { ...before!, hidden: true, last: undefined });
     });
+    this.#cache = new Cache(user, session, store, writer, size, list, (member, fields) => this.request(member, fields));
+    this.#marks = new ReadMarks(session, list);
     this.#ticker = setInterval(() => this.#tick(), 1000);
     this.#tick();
     session.connect();
@@ -91,12 +102,21 @@ export class Device {
       const [messages, end] = await this.#receiver.read(...fields as unknown as Parameters<Receiver["read"]>);
       return [messages.map(message => [message, this.#isOwn(message)]), end];
     }
+    const { conversation, seq } = fields as { conversation: string; seq: number };
+    if (member === "cancel_entry")
+      return this.sender.cancel(fields);
+    if (member === "mark_read")
+      return this.#marks.add(conversation, seq, () => this.#store.read("messages", conversation))
+        .then(() => this.#writer.write());
+    const marking = member === "read" && this.#marks.send(conversation, seq);
+    if (marking)
+      return marking;
     if (member === "doubt") // From a tab whose upload was refused.
       return this.session.doubt(fields.token);
     if (member === "sealing")
       return this.#sealed.call(fields.method as string, fields.values as unknown[]);
     if (member === "is_sealed")
-      return this.#sealed.check(fields.conversation as string);
+      return this.#sealed.check(conversation);
     if (member === "report")
       fields = { ...fields, ...await this.#sealed.evidence(fields) };
     if (member === "set_presence" && fields.state)
@@ -104,10 +124,12 @@ export class Device {
     const plainFor = plainAddressee(this.#user, member, fields);
     if (plainFor && !this.#sealed.isPlain(plainFor) && await this.#sealed.check(plainFor))
       throw notEncrypted(member);
+    const { online } = this.session;
     const answer = await this.session.request(member as keyof Answers, forNode(this.session.features, member, fields))
       .catch((error: ParleyError) => {
         if (plainFor && error.code === "sealed_only")
           this.#sealed.add(plainFor);
+        this.#cache.refused(member, fields, error.code);
         throw error;
       });
     if (member === "create_room" && fields.sealed)
@@ -116,15 +138,14 @@ export class Device {
       && this.session.features.includes("policy"))
       (answer as Profile).can ??= []; // The node leaves an empty list out.
     const page = answer as Partial<HistoryPage>;
-    if (page.messages && fields.conversation)
-      page.messages =
-        await this.#sealed.openAll(page.messages, conversationId(this.#user, fields.conversation as string));
+    if (page.messages && conversation)
+      page.messages = await this.#sealed.openAll(page.messages, conversationId(this.#user, conversation));
     if (member === "search_all") // A search for files also finds sealed messages.
       page.messages = await this.#sealed.openAll(page.messages!);
     if (member === "conversations")
       await this.#rowsOpened;
-    if (member === "history" && fields.back && !fields.to && !fields.until && !fields.thread && !fields.pinned)
-      this.#cacheEnd((answer as HistoryPage).messages);
+    if (online === this.session.online) // The cache may have been dropped while the messages were opened.
+      this.#cache.take(member, fields, answer);
     if (member === "hide")
       this.#onFrame({ member: "hidden", value: fields } as Frame, true);
     return answer;
@@ -134,33 +155,68 @@ export class Device {
     this.request("set_presence", { state: away ? "away" : "active" }).catch(ignore);
   }
 
-  close(): void {
+  /** Resolves when the writer has the last changes of the cache. */
+  close(): Promise<unknown> {
     clearInterval(this.#ticker);
+    this.sender.close();
     this.session.close();
+    this.#expire();
+    return this.#cache.messages.settled;
   }
 
-  /** Leaves out what precedes the user's stay, so the cache stays right when a room stops sharing that. */
-  #cacheEnd(page: Message[]): void {
-    const first = page.filter(message => beginsStay(message, this.#user)).at(-1)?.seq ?? 0;
-    page.forEach(message => message.seq < first || this.#keep(message));
+  /** Other devices may have read, pinned, muted or hidden while this one was away, and messages may have gone. */
+  async #catchUp(): Promise<void> {
+    const [session, list, cache] = [this.session, this.#list, this.#cache];
+    const keepsPeople = this.#store.keeps("people");
+    if (!session.features.includes("changes") || (list.isEmpty && !keepsPeople))
+      return list.reload();
+    const before = list.all();
+    let listed = before[0] && session.identity.listed;
+    for (let more = true; more;) {
+      const { conversations, people, removed, cursor, too_old, more_changes } = await session.request("conversations",
+        { limit: maxListPageRows, with_cursor: true, changed_since: listed, ...keepsPeople && { with: ["people"] } });
+      if (too_old) {
+        before.forEach(row => row === list.get(row.conversation) && list.remove(row.conversation));
+        cache.clear();
+        people?.forEach(profile => cache.people.add(profile));
+        this.#emit("dropped", false);
+      }
+      removed?.forEach(id => list.remove(id));
+      // A page marks rows as revised only if the device had a valid cursor before.
+      for (const { conversation } of too_old || (cursor && !listed) ? before : conversations.filter(x => x.revised)) {
+        cache.empty(conversation);
+        this.#emit("revised", conversation);
+      }
+      cache.messages.after(ignore, () => {
+        session.update({ listed: cursor });
+        cache.refill();
+      });
+      listed = cursor;
+      more = !!more_changes;
+    }
   }
 
-  #keep(message: Message): void {
-    this.#cache.add(message);
-    this.#expiry.add(message);
+  #expire(): void {
+    const now = this.session.expiryTime();
+    this.#cache.messages.expire(now);
+    this.#list.expire(now);
   }
 
   #tick(): void {
     this.session.tick();
-    const now = this.session.expiryTime();
-    this.#expiry.tick(now);
-    this.#list.expire(now);
+    this.#expire();
     if (this.#ticks++ % ticksPerOutboxScan === 0)
       void this.sender.load();
     if (this.session.online) {
       this.sender.pump();
       this.#receiver.tick();
+      this.#marks.tick();
       this.#list.tick();
+      this.#cache.refill();
+      if (this.#mustCatchUp)
+        this.#catchUp().catch(({ retryable, code }: ParleyError) =>
+          (this.#mustCatchUp = retryable && code !== "storage_full") || this.#list.reload());
+      this.#mustCatchUp = false;
       if (this.#ticks % ticksPerUpkeep === 0)
         this.#sealed.upkeep();
     }
@@ -176,8 +232,9 @@ export class Device {
     if (ended?.[0])
       void revoke(state.url!, this.#user, ended).then(left => this.session.update({ ended: left }));
     void this.#sealed.connected();
+    this.#cache.people.renewed.clear();
+    this.#mustCatchUp = true;
     this.#tick();
-    this.#list.connected();
   }
 
   #onFrame(frame: Frame, isPush: boolean): void {
@@ -188,11 +245,17 @@ export class Device {
       return this.#deliver(value);
     if (member === "piece" && this.#sealed.has(value.conversation)) // No message grows there.
       return;
+    if (this.#store.keeps("people"))
+      (value as Partial<HistoryPage>).people?.forEach(profile => this.#cache.people.add(profile));
     if (member === "conversations") {
       value.conversations.forEach(row => this.#onRow(row));
-      // A page with a cursor marks rows as revised only if the device had a valid cursor before.
-      const areAllInDoubt = value.cursor && (value.too_old || !this.session.identity.listed);
-      value.conversations.forEach(row => (row.revised || areAllInDoubt) && this.#emit("revised", row.conversation));
+    } else if (member === "receipt") {
+      this.#cache.receipt(value);
+    } else if (member === "can" && !value.stale) {
+      if (value.conversation)
+        this.#cache.permit(value.conversation, value.can);
+      else
+        this.session.update({ rights: value.can });
     } else if (member === "conversation") {
       this.#onRow(value, isPush);
       if (value.next)
@@ -230,14 +293,14 @@ export class Device {
   }
 
   #erase(conversation: string, seqs: number[], why: Gone["why"]): void {
-    this.#cache.erase(conversation, seqs, why);
+    this.#cache.messages.erase(conversation, seqs, why);
     this.#list.erase(conversation, seqs, why);
   }
 
   #deliver(message: Message, previous?: number): void {
     message = this.#sealed.mark(message);
     if (message.seq) { // Messages of live rooms have none.
-      this.#keep(message);
+      this.#cache.add(message, previous);
       this.#list.add(message);
     }
     this.#emit("message", [message, this.#isOwn(message), previous]);
@@ -247,11 +310,17 @@ export class Device {
     return this.session.identity.devices.includes(message.client_id?.device ?? "");
   }
 
+  #forget(): void {
+    this.#list.clear();
+    this.#cache.clear();
+    void this.#writer.write(["list"]);
+  }
+
   #reset(): void {
     this.#receiver.reset();
-    this.#list.clear();
+    this.#forget();
     this.sender.sealAnew();
-    void this.#writer.write(...clearing(["list", "messages"]));
+    this.session.update({ marks: undefined }); // Their seqs may be those of unread messages now.
     this.#emit("reset", this.session.identity.resets!);
   }
 }

@@ -14,7 +14,8 @@ export class Outgoing {
     for (const entry of now < this.notBefore ? [] : this.entries) {
       if (!inFlight.has(entry))
         return [entry, previous];
-      if (alone || entry.device !== device) // One that is being looked for in history may have to go out again.
+      // One whose files the node has lost, or that is being looked for in history, may have to go out again.
+      if (alone || entry.files || entry.device !== device)
         return;
       previous = entry.counter!;
     }

@@ -39,6 +39,6 @@ export interface SealerServices {
 /** The exports of parley-chat/sealed that the core calls. */
 export interface SealingModule {
   openSealer(user: string, port: Port): Promise<SealerServices>;
-  sealFile(plain: Blob): Promise<{ key: string; cipher: Blob }>;
+  sealFile(plain: Blob, lazy?: boolean): Promise<{ key: string; cipher: Blob }>;
   openFile(file: { key?: string; sha256: string; type: string }, cipher: Blob): Promise<Blob>;
 }

@@ -1,18 +1,20 @@
 // Sends the outbox until each entry is stored or refused for good. Any tab adds entries to the store; only the
 // leader gives them counters and removes them.
 
-import { keptResults, longestWait, maxInFlight } from "../limits.js";
+import { keptResults, longestWait, maxInFlight, maxUploads } from "../limits.js";
 import { readOutbox, tableOf, type Entry, type Store } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { getOrAdd, steadyTime } from "../util/basics.js";
-import { interrupted, ParleyError, rethrowRetryable, toProblem } from "../wire/errors.js";
+import {
+  fileProblem, interrupted, ParleyError, rethrowRetryable, toError, toProblem, type Problem,
+} from "../wire/errors.js";
 import { userId } from "../wire/ids.js";
 import type { Answers } from "../wire/json.js";
 import { filesOf, lastingOf, pick, referencesOf, storedOf } from "../wire/messages.js";
 import { forNode } from "../wire/older_nodes.js";
 import { notEncrypted, plainField } from "../wire/protection.js";
 import type { HistoryPage, Message } from "../wire/types.js";
-import type { Emit, Options } from "./contract.js";
+import type { Emit, Options, Phase, Upload } from "./contract.js";
 import { findSent } from "./find_sent.js";
 import { inSendingOrder, Outgoing } from "./outgoing.js";
 import type { SealedConversations } from "./sealed_conversations.js";
@@ -47,9 +49,16 @@ export class Sender {
   #taken = new Set<string>();
   #inFlight = new Set<Entry>();
   #loads = 0;
+  #upload: Upload;
+  #uploading = new Map<Entry, AbortController>();
+  #uploadedAgain = new WeakSet<Entry>();
+  /** An attempt may still be running for an entry that was cancelled. */
+  #finished = new WeakSet<Entry>();
+  #closed = false;
 
   constructor(session: Session, store: Store, writer: Writer, sealed: SealedConversations, options: Options, emit: Emit,
-    onStored: (message: Message) => void) {
+    upload: Upload, onStored: (message: Message) => void) {
+    this.#upload = upload;
     this.#session = session;
     this.#store = store;
     this.#writer = writer;
@@ -66,15 +75,28 @@ export class Sender {
       return;
     do {
       this.#loads = 1;
-      const taken = new Set(this.#taken);
-      const entries = await readOutbox(this.#store, this.#seals);
-      for (const entry of inSendingOrder(entries.filter(x => !x.refused && !taken.has(x.key)))) {
-        this.#taken.add(entry.key);
-        getOrAdd(this.#queues, entry.conversation, () => new Outgoing()).entries.add({ ...entry });
-        this.#emit("entry", entry);
-      }
+      await this.#take();
       this.pump();
     } while (--this.#loads);
+  }
+
+  /** Ends an entry whose request has not left. With `refused` it stays for its author. */
+  async cancel({ key, refused }: { key?: string; refused?: Problem }): Promise<boolean> {
+    if (!this.#taken.has(key!))
+      await this.#take();
+    const entry = [...this.#queues.values()].flatMap(x => [...x.entries]).find(x => x.key === key && !x.device);
+    if (entry) {
+      this.#uploading.get(entry)?.abort();
+      this.#uploading.delete(entry);
+      this.#finish(Object.assign(entry, { refused }));
+    }
+    this.pump();
+    return !!entry && this.#writer.write();
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#uploading.forEach(x => x.abort());
   }
 
   pump(): void {
@@ -84,7 +106,7 @@ export class Sender {
       while (this.#session.online && this.#inFlight.size < maxInFlight) {
         const next = queue.next(this.#inFlight, this.#session.identity.devices[0]!, steadyTime(),
           !this.#sealed.isPlain(id));
-        if (!next)
+        if (!next || (next[0].files === "waiting" && this.#uploading.size >= maxUploads))
           break;
         void this.#attempt(queue, ...next);
       }
@@ -99,41 +121,82 @@ export class Sender {
           this.#save(Object.assign(entry, { sealed: undefined }));
   }
 
+  async #take(): Promise<void> {
+    const taken = new Set(this.#taken);
+    for (const entry of inSendingOrder(await readOutbox(this.#store, this.#seals)))
+      if (!entry.refused && !taken.has(entry.key) && !this.#taken.has(entry.key)) {
+        this.#taken.add(entry.key);
+        getOrAdd(this.#queues, entry.conversation, () => new Outgoing()).entries.add({ ...entry });
+        this.#emit("entry", entry);
+      }
+  }
+
   async #attempt(queue: Outgoing, entry: Entry, previous: number): Promise<void> {
     this.#inFlight.add(entry);
     try {
-      const mayBeSealed = hasContent(entry) && !this.#sealed.isPlain(entry.conversation);
-      // An attempt from before the sealing can be repeated only sealed. The node may have stored it.
-      const canSeal = this.#seals && !plainField(entry.fields);
-      const orphaned = entry.device && (entry.device !== this.#session.identity.devices[0]
-        || (mayBeSealed && !canSeal && await this.#sealed.check(entry.conversation)));
-      if (!orphaned && (mayBeSealed || filesOf(entry.fields).some(x => x.key)))
-        await this.#seal(entry);
-      const message = await (orphaned ? findSent(this.#session, entry) : this.#send(entry, previous));
-      if (message)
-        this.#finish(queue, entry, entry.sealed ? await this.#sealed.open(message) : message);
-      else
-        entry.device = entry.counter = undefined;
-    } catch (thrown) {
-      const error = thrown as ParleyError;
-      if (error.code === "stale_keys") // It is sealed anew, under the same counter.
-        entry.sealed = undefined;
-      if (error.code === "sealed_only")
-        this.#sealed.add(entry.conversation);
-      if (error.retryable && !(error.code === "too_fast" && error.retryAfterMs > longestWait)) {
-        entry.delayed = error.code;
-        this.#save(entry);
-        queue.notBefore = Math.max(queue.notBefore, steadyTime() + error.retryAfterMs);
-        if (error.retryAfterMs < 1000) // The device's tick ends longer pauses.
-          setTimeout(() => this.pump(), error.retryAfterMs + 5);
-      } else {
-        entry.refused = toProblem(error);
-        this.#save(entry);
-        this.#finish(queue, entry);
-      }
+      await (entry.files === "waiting" ? this.#uploadFiles(entry) : this.#deliver(entry, previous));
+    } catch (error) {
+      if (!this.#closed && !this.#finished.has(entry))
+        this.#fail(queue, entry, error as ParleyError);
     }
+    this.#uploading.delete(entry);
     this.#inFlight.delete(entry);
     this.pump();
+  }
+
+  /** An upload waits for a connection by itself, so its failure is final. */
+  async #uploadFiles(entry: Entry): Promise<void> {
+    const { key, conversation, fields } = entry;
+    const controller = new AbortController();
+    const report = (phase: Phase) => (fraction: number) => this.#emit("progress", [key, phase, fraction]);
+    this.#uploading.set(entry, controller);
+    const files = await this.#upload(key, await this.#sealed.check(conversation) ? undefined : conversation,
+      { signal: controller.signal, onPrepare: report("preparing"), onProgress: report("uploading") })
+      .catch((thrown: unknown) => Promise.reject(toError(fileProblem(thrown))));
+    this.#move(entry,
+      { files: "uploaded", fields: { ...fields, ...fields.file ? { file: files[0] } : { attachments: files } } });
+  }
+
+  async #deliver(entry: Entry, previous: number): Promise<void> {
+    const mayBeSealed = hasContent(entry) && !this.#sealed.isPlain(entry.conversation);
+    // An attempt from before the sealing can be repeated only sealed. The node may have stored it.
+    const canSeal = this.#seals && !plainField(entry.fields);
+    const orphaned = entry.device && (entry.device !== this.#session.identity.devices[0]
+      || (mayBeSealed && !canSeal && await this.#sealed.check(entry.conversation)));
+    if (!orphaned && (mayBeSealed || filesOf(entry.fields).some(x => x.key)))
+      await this.#seal(entry);
+    if (this.#finished.has(entry))
+      return;
+    const message = await (orphaned ? findSent(this.#session, entry) : this.#send(entry, previous));
+    if (message)
+      this.#finish(entry, entry.sealed ? await this.#sealed.open(message) : message);
+    else
+      entry.device = entry.counter = undefined;
+  }
+
+  #fail(queue: Outgoing, entry: Entry, error: ParleyError): void {
+    const { code, retryable, retryAfterMs } = error;
+    if (code === "stale_keys") // It is sealed anew, under the same counter.
+      entry.sealed = undefined;
+    if (code === "sealed_only")
+      this.#sealed.add(entry.conversation);
+    if (retryable && !(code === "too_fast" && retryAfterMs > longestWait)) {
+      entry.delayed = code;
+      this.#save(entry);
+      queue.notBefore = Math.max(queue.notBefore, steadyTime() + retryAfterMs);
+      if (retryAfterMs < 1000) // The device's tick ends longer pauses.
+        setTimeout(() => this.pump(), retryAfterMs + 5);
+    } else if (entry.files && !this.#uploadedAgain.has(entry)
+      && (code === "unknown_file" || (code === "sealed_only" && this.#seals))) {
+      // The node has deleted the unused files or was restored, or the conversation was sealed meanwhile.
+      this.#uploadedAgain.add(entry);
+      if (code === "unknown_file") // The node would repeat its refusal for this counter.
+        entry.device = entry.counter = undefined;
+      this.#move(entry, { files: "waiting", sealed: undefined });
+    } else {
+      entry.refused = toProblem(error);
+      this.#finish(entry);
+    }
   }
 
   /** Seals an entry if its conversation is sealed. It keeps those bytes until the node has answered them. */
@@ -146,11 +209,8 @@ export class Sender {
       throw notEncrypted(plain);
     if (!sealed && filesOf(entry.fields).some(x => x.key))
       throw new ParleyError("malformed", "the file is encrypted: send it with sendFile");
-    if (sealed && this.#seals && !entry.guarded) {
-      void this.#writer.write(["outbox", entry.key]);
-      entry.guarded = true;
-      this.#save(entry);
-    }
+    if (sealed && this.#seals && !entry.guarded)
+      this.#move(entry, { guarded: true });
     if (sealed && !entry.sealed)
       Object.assign(entry, await this.#sealed.seal(entry));
     if (online !== this.#session.online)
@@ -195,18 +255,30 @@ export class Sender {
     this.#writer.after(() => this.#emit("entry", entry));
   }
 
-  #finish(queue: Outgoing, entry: Entry, message?: Message): void {
+  /** Makes changes that may put the entry into another table. */
+  #move(entry: Entry, changes: Partial<Entry>): void {
+    if (this.#finished.has(entry))
+      return;
+    void this.#writer.write([tableOf(entry), entry.key]);
+    this.#save(Object.assign(entry, changes));
+  }
+
+  /** An entry that is neither stored nor refused was cancelled. */
+  #finish(entry: Entry, message?: Message): void {
     const { key } = entry;
-    queue.entries.delete(entry);
+    this.#finished.add(entry);
+    this.#queues.get(entry.conversation)!.entries.delete(entry);
     if (message) {
       const { slot = 0 } = this.#session.identity;
       this.#session.update({ slot: (slot + 1) % keptResults });
       void this.#writer.write(["results", `${slot}`, [key, storedOf(message)]]);
       this.#onStored(message);
     }
-    if (message || entry.member === "revise") { // A refused message stays for its author.
+    if (entry.refused) { // It stays for its author.
+      this.#save(entry);
+    } else {
       void this.#writer.write([tableOf(entry), key]);
-      this.#writer.after(() => this.#emit("done", [key, message]));
+      this.#writer.after(() => this.#emit("done", [key, message, !message]));
     }
     this.#writer.after(() => this.#taken.delete(key));
   }

@@ -19,6 +19,8 @@ interface Owner {
   resume(): object[];
   /** Another deployment or incarnation answers at this address, so what is stored of conversations is void. */
   reset(): void;
+  /** The node has ended the device's token. */
+  loggedOut(): void;
   skew(microseconds: number): void;
 }
 
@@ -94,6 +96,7 @@ export class Session {
 
   /** The network may have changed: connects at once, or tests the connection. */
   wake(): void {
+    this.#failures = 0;
     if (this.#retry)
       this.connect();
     else
@@ -241,6 +244,8 @@ export class Session {
       problem.retryable = this.#expectsLateLogin;
     else if (["revoked", "wrong_credentials", "token_expired"].includes(code) && !this.#credentials) {
       this.update({ token: "" });
+      if (code !== "token_expired" || !this.identity.lent)
+        this.#owner.loggedOut();
       problem.retryable = this.#skipBackoff = code !== "revoked" && !!this.#options.login;
     } else if (this.online ? !["displaced", "locked"].includes(code)
       : code === "token_expired" && "token" in this.#credentials!)

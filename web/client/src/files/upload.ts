@@ -7,6 +7,7 @@ import { ParleyError, type Problem } from "../wire/errors.js";
 import { pick } from "../wire/messages.js";
 import type { FileRef, Picture, Recording } from "../wire/types.js";
 import { Sha256 } from "./sha256.js";
+import type { NamedBlob } from "./source.js";
 
 export interface UploadOptions extends Picture, Recording {
   /** A small picture of the file, of up to 256 KiB. */
@@ -20,7 +21,12 @@ export interface UploadOptions extends Picture, Recording {
   conversation?: string;
 }
 
-export type NamedBlob = Blob & { name?: string };
+export type Progress = Pick<UploadOptions, "onProgress" | "onPrepare" | "signal">;
+
+/** A file to send, with its thumbnail, its size as a picture, or its length as a recording. */
+export interface Attachment extends Omit<UploadOptions, keyof Progress | "conversation"> {
+  file: NamedBlob;
+}
 
 /** Returns the traits of a file that its sender states, and no node checks. */
 export const traitsOf = (x: Picture & Recording): Picture & Recording =>

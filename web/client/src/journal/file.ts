@@ -21,7 +21,7 @@ async function syncFolder(path: string): Promise<void> {
 
 /** Keeps each part in a file of its own. */
 const partsIn = (folder: string): Medium["parts"] => ({
-  read: async key => [await readFile(join(folder, encodeURIComponent(key)))],
+  read: key => readFile(join(folder, encodeURIComponent(key))).then(bytes => [bytes], () => []),
   async save(key = "", bytes) {
     const path = join(folder, encodeURIComponent(key));
     if (!bytes)

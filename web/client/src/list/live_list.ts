@@ -94,11 +94,30 @@ export class LiveList {
         this.#changed();
       }),
       this.#chat.on("state", ({ code }) => code === "logged_out" && this.#forget()),
-      this.#chat.on("reset", () => this.#changed()),
+      this.#chat.on("forgot", () => this.#changed()),
       this.#chat.on("state", ({ name }) => name === "online" && (this.#loaded || this.#error) && this.#reload()),
     ];
     this.#state = undefined;
     this.#reload();
+    void this.#showCached();
+  }
+
+  /** Without a connection there are no pages, so the list has all stored rows then. */
+  async #showCached(): Promise<void> {
+    const rows = (await this.#chat.known()).filter(({ info }) => info && this.#shows(info))
+      .sort((a, b) => byPlace(a.info!, b.info!));
+    const show = (some: Conversation[]) => {
+      if (this.#chat.state.code !== "logged_out")
+        some.forEach(row => this.#known.add(row));
+      this.#changed();
+    };
+    if (!rows[0])
+      return;
+    show(rows.slice(0, this.#options.limit ?? listPageRows));
+    if (!await this.#chat.settledSoon()) {
+      this.#loaded = true;
+      show(rows);
+    }
   }
 
   #stop(): void {

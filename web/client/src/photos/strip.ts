@@ -1,7 +1,7 @@
 // Removes what a photo tells besides its picture: position, time, camera and comments. The picture is not encoded
 // again, and keeps its orientation and its colour profile.
 
-import type { NamedBlob } from "../files/upload.js";
+import type { NamedBlob } from "../files/source.js";
 import { textAt, type Bytes } from "./bytes.js";
 import { stripGif, stripJpeg, stripPng, stripWebp } from "./formats.js";
 import { stripHeif } from "./heif.js";

@@ -96,7 +96,7 @@ export function useComposer(conversation: Conversation, options: ComposerOptions
     const { task, original, alsoInRoom } = composer.draft;
     const uploads = composer.uploads.map(upload => ({
       id: upload.id, files: upload.files, phase: upload.phase, progress: upload.progress, error: upload.error,
-      retry: () => state.uploads.retry(upload), cancel: () => composer.cancelUpload(upload),
+      retry: () => state.chat.retry(upload.key), cancel: () => composer.cancelUpload(upload),
     }));
     return {
       ...actions, text, canSend, bytesLeft, mayWrite, mayAttach, mayAlsoInRoom, suggestions, files: [...files], uploads,

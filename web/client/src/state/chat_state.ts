@@ -45,16 +45,14 @@ export class ChatState {
     chat.on("state", () => {
       if (!isLoggedOut(chat))
         return;
-      this.uploads.cancelAll();
       this.drafts.delete();
-      chat.profiles.clear();
       states.delete(chat);
     });
   }
 
   /** Whether a reload would lose something. The texts of drafts and the outbox are stored. */
   get hasUnsavedWork(): boolean {
-    return this.uploads.hasFiles || [...this.#unfinished.values()].some(draft => draft.edits.size > 0);
+    return this.uploads.hasUnsavedFiles || [...this.#unfinished.values()].some(draft => draft.edits.size > 0);
   }
 
   /** Whether the user has a right outside of rooms. It is true until a node has reported otherwise. */

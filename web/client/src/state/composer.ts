@@ -1,7 +1,7 @@
 // Writing without a screen: the text with its mentions and files, replies and edits, and sending.
 
 import type { Attachment, Content, Said, Shown } from "../index.js";
-import { tombstone } from "../wire/messages.js";
+import { asStored, tombstone } from "../wire/messages.js";
 import { inBackground } from "./background.js";
 import type { ChatState } from "./chat_state.js";
 import { draftKey, type Draft } from "./draft.js";
@@ -60,7 +60,7 @@ export class Composer extends Observable {
   }
 
   get uploads(): Upload[] {
-    return [...this.state.uploads.all].filter(upload => upload.draft === this.key);
+    return this.state.uploads.of(this.room.conversation, this.options.thread);
   }
 
   get bytesLeft(): number {
@@ -140,9 +140,8 @@ export class Composer extends Observable {
 
   /** The caption returns to an empty box. */
   cancelUpload(upload: Upload): void {
-    this.state.uploads.cancel(upload);
-    if (!this.text)
-      this.#write(chosenIn(upload.content, this.state.people));
+    inBackground(this.room.chat.cancel(upload.key).then(cancelled =>
+      cancelled && !this.text && this.#write(chosenIn(upload.content, this.state.people))));
   }
 
   /** Ends the reply, or drops the edit. */
@@ -165,9 +164,8 @@ export class Composer extends Observable {
 
   /** Sends files at once, such as a voice note. The text stays in the box. */
   sendFiles(files: Attachment[], content = this.#place): void {
-    const { key, room: { conversation }, draft: { original, setTask }, options: { prepareFile } } = this;
-    const prepare = (item: Attachment) => prepareFile(item, { original });
-    this.state.uploads.send({ draft: key, conversation, files, content, prepare });
+    const { room: { conversation }, draft: { original, setTask }, options: { prepareFile } } = this;
+    this.state.uploads.send(conversation, files, content, item => prepareFile(item, { original }));
     setTask(undefined);
   }
 
@@ -179,6 +177,10 @@ export class Composer extends Observable {
     const content = { ...this.contentOf(), forwarded: editing?.forwarded, data: editing?.data };
     if (editing && !editing.waiting)
       return this.#save(editing, content);
+    if (editing?.waiting?.progress !== undefined) { // Only its entry has the files.
+      chat.outbox.retry(editing.key, asStored({ ...content, attachments: editing.attachments ?? [editing.file!] }));
+      return this.clear();
+    }
     if (editing?.waiting) // It was refused, and goes out as a new message.
       chat.drop(editing.waiting.key);
     if (files.length > 0) {
@@ -237,6 +239,8 @@ export class Composer extends Observable {
       if (text !== chosenIn(message, this.state.people).text)
         await this.room.conversation.edit(message.seq, { text, mentions, mention_spans, reply_to, forwarded, data });
     } catch (error) {
+      const { chat, conversation } = this.room;
+      conversation.refused.forEach(x => x.fields.target === message.seq && x.fields.text === text && chat.drop(x.key));
       draft.edits.set(editKey(message), chosen);
       if (!this.hasContent && !draft.task)
         draft.setTask({ kind: "edit", message });

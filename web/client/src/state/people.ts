@@ -41,13 +41,12 @@ export class People extends Observable {
     chat.on("state", ({ name }) => {
       if (name !== "online")
         this.presence.clear();
+      else if (this.#profiles.size > 0)
+        this.#renew();
       this.changed();
     });
-    chat.on("reset", () => { // The links to avatars have tickets that the node now refuses.
-      this.#profiles.clear();
-      this.#requestedAt.clear();
-      this.#namesChanged();
-    });
+    chat.on("forgot", () => this.#renew());
+    chat.on("profiles", () => this.#namesChanged());
   }
 
   /** The user's remark, else the display name, else the name. */
@@ -130,6 +129,13 @@ export class People extends Observable {
       new Loaded(this.chat, () => this.#refresh()).subscribe(ignore);
     this.#hasStarted = true;
     return [];
+  }
+
+  /** Each profile is asked for again when it is next shown. Until then the chat's own serves. */
+  #renew(): void {
+    this.#profiles.clear();
+    this.#requestedAt.clear();
+    this.#namesChanged();
   }
 
   /** Confined users get the profiles of others only with pages of messages and members. */

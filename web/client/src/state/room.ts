@@ -172,17 +172,27 @@ export class Room extends Observable {
     const { chat, conversation } = this;
     const view = this.view ?? conversation.view({ last: 1, with: ["people"] });
     this.#isFollowed = true;
+    void this.#showCached();
     this.#loadSoon();
     return [
       view.subscribe(() => this.#lookAt(view)),
       conversation.on("change", () => this.#lookAt(view)),
       onNewHead(conversation, () => this.#onNewRecord()),
-      onChange(chat, conversation, ({ seq }) => this.pins.some(pin => pin.seq === seq) && this.#loadPinsSoon()),
+      onChange(chat, conversation, ({ seq, apply }) => {
+        if (!this.pins.some(pin => pin.seq === seq))
+          return;
+        this.pins = this.pins.map(pin => pin.seq === seq ? apply(pin) : pin).filter(pin => pin.type !== "tombstone");
+        this.changed();
+        this.#loadPinsSoon();
+      }),
       conversation.on("members", this.#loadSoon),
       conversation.on("can", this.changed),
       chat.on("can", this.changed),
       chat.on("state", this.#loadSoon),
-      chat.on("reset", () => this.#lastEvent = 0),
+      chat.on("forgot", () => {
+        this.#lastEvent = 0;
+        Object.assign(this, { pins: [], members: [], announcement: "" }).changed();
+      }),
       chat.on("logged", entry => entry.conversation === conversation.id && this.#loadSoon()),
       chat.on("refused", entry => entry.refused?.code === "muted" && this.#loadSoon()),
       chat.on("contact", ({ name }) => name === conversation.peer && void conversation.loadMembers()),
@@ -205,6 +215,24 @@ export class Room extends Observable {
 
   readonly #loadPinsSoon = throttle(100, () => inBackground(this.loadPins()));
 
+  async #showCached(): Promise<void> {
+    const { chat, conversation } = this;
+    const loads = this.#pinLoads;
+    const [pins, [{ page, announcement = "" } = {}]] =
+      await Promise.all([conversation.cachedPins(), chat.store.read("details", conversation.id), chat.cacheLoaded]);
+    if (isLoggedOut(chat)) // The store is emptied a moment later.
+      return;
+    if (loads === this.#pinLoads)
+      this.pins = pins;
+    if (!this.version) {
+      const members = page?.members ?? [];
+      this.disappearing = page?.disappearing ?? 0;
+      if (!conversation.peer)
+        Object.assign(this, { details: page, announcement, members, me: members.find(x => x.name === chat.user) });
+    }
+    this.changed();
+  }
+
   #onNewRecord(): void {
     const { conversation } = this;
     if (this.#wasMuted || !this.version)
@@ -222,7 +250,7 @@ export class Room extends Observable {
       if (item?.type === "event" && item.seq > this.#lastEvent) {
         this.#lastEvent = item.seq;
         this.#loadSoon();
-      } else if (item?.type === "tombstone" && this.pins.some(pin => pin.seq === item.seq)) {
+      } else if (item?.type === "tombstone" && !("revising" in item) && this.pins.some(pin => pin.seq === item.seq)) {
         this.#loadPinsSoon();
       }
     if (threadsApart !== this.threadsApart)

@@ -1,5 +1,7 @@
-import type { Attachment, Chat, Content, Conversation, ParleyError } from "../index.js";
-import { throwIfAborted } from "../util/abort.js";
+import {
+  ParleyError, type Attachment, type Chat, type Content, type Conversation, type Entry, type FileRef,
+} from "../index.js";
+import { inBackground } from "./background.js";
 import { Observable } from "./observable.js";
 
 const filesPerMessage = 10;
@@ -13,36 +15,45 @@ export interface Staged extends Attachment {
   maxBytes?: number;
 }
 
-/** One message with its files. */
+/** A message of the outbox whose files the node does not have yet. */
 export interface Upload {
   id: number;
-  /** The key of the draft from which it came. */
-  draft: string;
-  conversation: Conversation;
-  files: Staged[];
+  /** The key of its entry. */
+  key: string;
+  files: { file: Pick<FileRef, "name" | "type" | "size"> }[];
   content: Content;
-  prepare: (item: Attachment) => ReturnType<PrepareFile>;
   /** A file is hashed before its bytes leave. Each phase has a progress from 0 to 1. */
   phase: "preparing" | "uploading";
   progress: number;
   error?: Error;
-  controller: AbortController;
+  /** The node's limit, if a file is larger. */
+  maxBytes?: number;
 }
 
-/** Files on their way to the node. They go one message at a time, and go on when the user opens another chat. */
+const limitIn = ({ code, message }: ParleyError) =>
+  (code === "too_large" && Number(/\d+/.exec(message)?.[0])) || undefined;
+
+/** The files that wait in composers, and those on their way through the outbox. */
 export class Uploads extends Observable {
-  readonly all = new Set<Upload>();
   readonly #staged = new Map<string, Staged[]>();
-  #queue = Promise.resolve();
-  #lastId = 0;
+  /** The messages that a reload would lose, because the store lacks their files. */
+  readonly #unsaved = new Set<unknown>();
+  #isStoreFull = false;
 
   constructor(private readonly chat: Chat) {
     super();
+    chat.outbox.on("change", entry => entry.files && this.changed());
+    chat.on("store_failed", () => this.#isStoreFull = true);
   }
 
-  /** Whether any file waits for its caption or is on its way. */
-  get hasFiles(): boolean {
-    return this.all.size > 0 || [...this.#staged.values()].some(files => files.length > 0);
+  /** Whether any file is only in memory. */
+  get hasUnsavedFiles(): boolean {
+    return this.#unsaved.size > 0 || [...this.#staged.values()].some(files => files.length > 0);
+  }
+
+  of(conversation: Conversation, thread: number | undefined): Upload[] {
+    return conversation.entries().filter(({ files, fields }) => files === "waiting" && fields.thread === thread)
+      .map(entry => this.#describe(entry));
   }
 
   staged(draft: string): Staged[] {
@@ -62,72 +73,32 @@ export class Uploads extends Observable {
   }
 
   /** More files than a message takes become several messages, and the first has the caption. */
-  send(message: Pick<Upload, "draft" | "conversation" | "files" | "content" | "prepare">): void {
-    for (let at = 0; at < message.files.length; at += filesPerMessage) {
-      const upload: Upload = {
-        ...message, id: ++this.#lastId, phase: "preparing", progress: 0, error: undefined,
-        controller: new AbortController(), files: message.files.slice(at, at + filesPerMessage),
-        content: at === 0 ? message.content : { thread: message.content.thread },
-      };
-      this.all.add(upload);
-      this.#queue = this.#queue.then(() => this.#send(upload));
+  send(conversation: Conversation, files: Attachment[], content: Content,
+    prepare: (item: Attachment) => ReturnType<PrepareFile>): void {
+    const { chat } = this;
+    for (let at = 0; at < files.length; at += filesPerMessage) {
+      const sent = conversation.sendFiles(files.slice(at, at + filesPerMessage),
+        { ...at === 0 ? content : { thread: content.thread }, prepare });
+      this.#unsaved.add(sent);
+      inBackground(sent.finally(() => this.#unsaved.delete(sent)));
+      inBackground(chat.saved()
+        .then(() => chat.store.keeps("parts") && !this.#isStoreFull && this.#unsaved.delete(sent)));
     }
-    this.changed();
   }
 
-  retry(upload: Upload): void {
-    if (upload.error && this.all.delete(upload))
-      this.send(upload);
+  #describe({ key, time, fields, refused }: Entry): Upload {
+    const [phase = "preparing", progress = 0] = this.chat.outbox.progress.get(key) ?? [];
+    const error = refused && new ParleyError(refused.code, refused.text);
+    const files = (fields.attachments ?? [fields.file!]).map(file => ({ file }));
+    return { id: time, key, files, content: fields, phase, progress, error, maxBytes: error && limitIn(error) };
   }
 
-  cancel(upload: Upload): void {
-    upload.controller.abort();
-    this.all.delete(upload);
-    this.changed();
-  }
-
-  cancelAll(): void {
-    this.all.forEach(upload => this.cancel(upload));
-  }
-
-  /** Hashing a large file takes minutes, so this first asks whether the node takes any file of that size. */
+  /** Asks whether the node takes any file of that size, so that the user need not write a caption first. */
   async #checkSizes(files: Staged[]): Promise<void> {
     for (const item of files.filter(({ file }) => file.size > 1 << 20)) // No node has a lower limit.
       await this.chat.request("put_file", { sha256: "0".repeat(64), size: item.file.size }).catch((error: Error) => {
-        if ((error as ParleyError).code === "too_large")
-          item.maxBytes = Number(/\d+/.exec(error.message)?.[0]);
+        item.maxBytes = limitIn(error as ParleyError);
         this.changed();
       });
-  }
-
-  async #send(upload: Upload): Promise<void> {
-    const { conversation, content, prepare, controller: { signal } } = upload;
-    const report = (phase: Upload["phase"], progress: number) => {
-      const isNews = phase !== upload.phase || Math.floor(progress * 100) !== Math.floor(upload.progress * 100);
-      Object.assign(upload, { phase, progress });
-      if (isNews)
-        this.changed();
-    };
-    try {
-      await this.#checkSizes(upload.files);
-      const maxBytes = upload.files.find(item => item.maxBytes)?.maxBytes;
-      if (maxBytes)
-        throw Object.assign(new Error("too large"), { code: "too_large", maxBytes });
-      const files: Attachment[] = [];
-      for (const item of upload.files) {
-        throwIfAborted(signal);
-        files.push(await prepare(item));
-      }
-      // Once the node has the files, their message is in the outbox and shows its own state.
-      await new Promise<void>((uploaded, fail) => {
-        const onPrepare = (fraction: number) => report("preparing", fraction);
-        const onProgress = (fraction: number) => fraction === 1 ? uploaded() : report("uploading", fraction);
-        conversation.sendFiles(files, { ...content, signal, onPrepare, onProgress }).catch(fail);
-      });
-      this.all.delete(upload);
-    } catch (error) {
-      upload.error = error instanceof Error ? error : new Error(String(error));
-    }
-    this.changed();
   }
 }

@@ -1,12 +1,14 @@
 // A store that never fails: if the real one is missing, full or broken, a copy in memory takes over.
-// Only a store that asks for it with `store_failed` ends the chat instead.
+// Only a store that asks for it with `store_failed` ends the chat instead. The copy also has the optional tables that
+// the real store lacks.
 
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import type { ParleyError } from "../wire/errors.js";
 import { memory } from "./memory.js";
 import {
-  clearing, sealingTables, StoreDeleted, userTables, type Change, type Entry, type Rows, type Store, type Table,
+  cacheTables, clearing, optionalTables, sealingTables, StoreDeleted, userTables, type Change, type Entry, type Rows,
+  type Store, type Table,
 } from "./store.js";
 
 export class FallbackStore
@@ -15,34 +17,49 @@ export class FallbackStore
   /** Has the changes of all tabs, so that any of them can lead without the real store. */
   readonly copy = memory();
   #real: Promise<Store>;
+  #lacking = optionalTables;
 
   constructor(open: () => Store) {
     super();
-    this.#real = Promise.resolve().then(open);
+    this.#real = Promise.resolve().then(open).then(store => {
+      this.#lacking = optionalTables.filter(table => !store.optionalTables?.includes(table));
+      return store;
+    });
+  }
+
+  /** Whether the real store has this table. It is known after the first read or write. */
+  keeps(table: Table): boolean {
+    return !this.failed && this.#has(table);
   }
 
   async read<T extends Table>(table: T, prefix?: string): Promise<Rows[T][]> {
-    const rows = await this.#attempt(store => store.read(table, prefix));
-    if (rows && ["identity", "cursors", "outbox", "sealed_outbox"].includes(table))
+    const rows = await this.#attempt(store => (this.#has(table) ? store : this.copy).read(table, prefix));
+    if (rows && this.#has(table) && ["identity", "cursors", "outbox", "sealed_outbox", "uploads"].includes(table))
       void this.copy.save([[table],
         ...rows.map(row => [table, (row as Entry).key ?? (row as Rows["cursors"])[0] ?? "me", row])] as Change[]);
     return rows ?? this.copy.read(table, prefix);
   }
 
   async save(changes: Change[], fence?: string): Promise<boolean> {
-    if (await this.#attempt(store => store.save(changes, fence)) === false)
+    if (await this.#attempt(store => this.#saveTo(store, changes, fence)) === false)
       return false;
-    const copied = changes.filter(([table]) => table !== "keys" && (this.failed || table !== "messages"));
+    const copied = changes.filter(([table]) =>
+      table !== "keys" && (this.failed || (this.#has(table) && !cacheTables.includes(table))));
     void this.copy.save(copied);
     this.emit("saved", copied);
     return true;
   }
 
+  /** For copies of files, without which the chat can go on. */
+  saveIfItFits(changes: Change[]): Promise<boolean> {
+    return this.#real.then(store => !this.failed && store.save(changes)).catch(() => false);
+  }
+
   /** Deletes the user's data, also from a store that has failed. */
   async clear(): Promise<void> {
-    for (const tables of [userTables, sealingTables]) { // A program's own store may lack the second ones.
+    for (const tables of [[...userTables, ...optionalTables], sealingTables]) { // An app's store may lack the last.
       void this.copy.save(clearing(tables));
-      await this.#real.then(store => store.save(clearing(tables))).catch(ignore);
+      await this.#real.then(store => this.#saveTo(store, clearing(tables))).catch(ignore);
     }
   }
 
@@ -60,10 +77,19 @@ export class FallbackStore
     // Only the login and the keys stay.
     this.#real.then(async store => {
       const [identity] = await this.copy.read("identity");
-      await store.save(clearing(userTables));
-      await store.save([["identity", "me", identity && { ...identity, since: 0 }]]);
+      await store.save(clearing([...userTables, ...store.optionalTables ?? []]));
+      await store.save([["identity", "me", identity && { ...identity, since: 0, listed: undefined }]]);
       await store.save([["sealed_outbox"]]);
     }).catch(ignore);
+  }
+
+  #has(table: Table): boolean {
+    return !this.#lacking.includes(table);
+  }
+
+  #saveTo(store: Store, changes: Change[], fence?: string): Promise<boolean> {
+    void this.copy.save(changes.filter(([table]) => !this.#has(table)));
+    return store.save(changes.filter(([table]) => this.#has(table)), fence);
   }
 
   async #attempt<T>(action: (store: Store) => Promise<T>): Promise<T | void> {

@@ -1,22 +1,24 @@
 import { Database, resultOf } from "./database.js";
-import { sealingTables, userTables, type Store, type Table } from "./store.js";
+import { optionalTables, sealingTables, userTables, type Store, type Table } from "./store.js";
 
 const tables = [...userTables, "terms"];
 
 /**
  * The object store of a table, and what its keys begin with there. The tables for sealing share an object store, in
  * keys above all that a read of it covers. A new object store would need an upgrade, which a suspended tab holds up,
- * and the logout of a tab with an earlier release would not empty it.
+ * and the logout of a tab with an earlier release would not empty it. The optional tables lie where release 0.3.0
+ * empties `keys`, whose range ends with "~" there.
  */
-const placeOf = (table: Table): [string, string] =>
-  sealingTables.includes(table) ? ["size", `~${table} `] : [table, ""];
+const placeOf = (table: Table): [string, string] => optionalTables.includes(table) ? ["size", `~keys }${table} `]
+  : sealingTables.includes(table) ? ["size", `~${table} `] : [table, ""];
 
-const startingWith = (prefix: string) => IDBKeyRange.bound(prefix, prefix + "~");
+const startingWith = (prefix: string) => IDBKeyRange.bound(prefix, prefix + "|");
 
 /** A store in the browser's database. Transactions commit without a callback, so a frozen tab blocks no other. */
 export function indexedDb(name: string, erasable = false): Store {
   const database = new Database(name, tables, erasable);
   return {
+    optionalTables,
     read(table, prefix = "") {
       const [place, start] = placeOf(table);
       return database.run([place], "readonly", transaction => {

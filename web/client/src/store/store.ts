@@ -40,6 +40,12 @@ export interface Identity {
   expiring?: Record<string, number>;
   /** The stored list has all changes up to this cursor. */
   listed?: string;
+  /** The conversations whose cached messages were dropped, and are to be read again. */
+  emptied?: string[];
+  /** By conversation: the read mark that the node does not have yet. */
+  marks?: Record<string, number>;
+  /** The `can` of the user's profile. */
+  rights?: string[];
 }
 
 export const newIdentity = (): Identity => ({ word: randomId() + randomId(), devices: [], counter: 0 });
@@ -71,6 +77,8 @@ export interface Entry {
   sealed?: SealedBody;
   /** The mentions that leave beside `sealed`. */
   named?: string[];
+  /** It came with the bytes of its files. While they are `waiting` for their upload, it lies in `uploads`. */
+  files?: "waiting" | "uploaded";
 }
 
 /** The files of an entry of the outbox. Their bytes are in `parts`. */
@@ -133,11 +141,13 @@ export const optionalTables: Table[] = ["uploads", "copies", "parts", "pins", "d
 /** The tables beside the list whose rows the node can give again. */
 export const cacheTables: Table[] = ["messages", "size", "pins", "details", "people"];
 
-export const tableOf = (entry: Entry): "outbox" | "sealed_outbox" => entry.guarded ? "sealed_outbox" : "outbox";
+export const tableOf = (entry: Entry): "outbox" | "sealed_outbox" | "uploads" =>
+  entry.files === "waiting" ? "uploads" : entry.guarded ? "sealed_outbox" : "outbox";
 
-/** The entries of both outboxes at one moment. */
+/** The entries of all three tables at one moment. */
 export const readOutbox = async (store: Store, withSealed: boolean): Promise<Entry[]> =>
-  (await Promise.all([store.read("outbox"), withSealed ? store.read("sealed_outbox") : []])).flat();
+  (await Promise.all([store.read("outbox"), withSealed ? store.read("sealed_outbox") : [], store.read("uploads")]))
+    .flat().filter(entry => withSealed || !entry.guarded);
 
 /** Writes a row. Without a value it deletes the row, and without a key all rows of the table. */
 export type Change = { [T in Table]: [table: T, key?: string, value?: Rows[T]] }[Table];

@@ -16,6 +16,7 @@ export function tabStorage(name: string): Store {
   onPage("pageshow", markInUse);
   onPage("pagehide", () => remove(name));
   return {
+    optionalTables: ["uploads"],
     read: (table, prefix = "") =>
       Promise.resolve(keys(table + prefix).map(key => JSON.parse(sessionStorage[key] as string) as never)),
     save(changes) {

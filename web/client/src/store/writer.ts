@@ -32,8 +32,11 @@ export class Writer {
       this.#batch = new Map();
       this.#written = this.#written.then(() => this.#commit());
     }
-    for (const change of changes)
-      this.#batch.set(change[0] + change[1], change);
+    for (const change of changes) {
+      const row = `${change[0]} ${change[1] ?? ""}`;
+      this.#batch.delete(row); // It must follow an emptying of its table.
+      this.#batch.set(row, change);
+    }
     return this.#written;
   }
 

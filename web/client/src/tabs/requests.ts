@@ -36,10 +36,12 @@ export class Requests {
     });
   }
 
-  /** Sends those that wait, and fails those that an earlier leader has not answered. */
-  dispatch(leader: string, send: (call: Call) => void): void {
+  /** Sends those that wait, and fails those that an earlier leader has not answered. `only` names some members. */
+  dispatch(leader: string, send: (call: Call) => void, only?: string[]): void {
     for (const pending of this.#pending.values())
-      if (!pending.leader) {
+      if (only && !only.includes(pending.call[1])) {
+        continue;
+      } else if (!pending.leader) {
         pending.leader = leader;
         send(pending.call);
       } else if (pending.leader !== leader) {

@@ -1,8 +1,8 @@
 // Gives a tab the device, wherever that runs. All tabs of a browser are one device, because two connections with
 // one token would replace each other for ever. A program that shares nothing always leads.
 
-import type { DeviceEvents, Emit, Options } from "../device/contract.js";
-import { Device } from "../device/device.js";
+import type { DeviceEvents, Emit, Options, Upload } from "../device/contract.js";
+import { Device, localRequests } from "../device/device.js";
 import { connecting, type State } from "../device/state.js";
 import type { FallbackStore } from "../store/fallback.js";
 import type { Change } from "../store/store.js";
@@ -26,6 +26,9 @@ const otherLeader: Problem = {
   code: "retry", text: "a tab that cannot seal leads this device: show this tab, or close that one", retryable: true,
 };
 
+/** Begins the id of a leader that uploads files and answers `localRequests`. Those up to release 0.3.0 do neither. */
+const withOneOutbox = "+";
+
 export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
   state = connecting;
   #name: string;
@@ -44,9 +47,13 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
   /** The lead may be about to change, so requests wait. */
   #unsure = true;
   #hadDevice = false;
+  #upload: Upload;
+  #resigned: Promise<unknown> | undefined;
 
-  constructor(name: string, url: string, options: Options, store: FallbackStore, shared: boolean, closed: AbortSignal) {
+  constructor(name: string, url: string, options: Options, store: FallbackStore, shared: boolean, closed: AbortSignal,
+    upload: Upload) {
     super();
+    this.#upload = upload;
     this.#name = name;
     this.#url = url;
     this.#options = options;
@@ -63,6 +70,19 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
     onPage("pagehide", () => void this.#suspend(), closed);
     onPage("pageshow", () => this.#channel ?? this.#writer ?? (this.state.name === "refused" || this.#join()), closed);
     this.#join();
+  }
+
+  get hasEarlierLeader(): boolean {
+    return !!this.#leader && !this.#leader.startsWith(withOneOutbox);
+  }
+
+  /** For files that the leader cannot upload. A leader that seals would take the lead back from a tab that cannot. */
+  takeLead(): void {
+    if (!this.#writer && !this.#unsure && this.state.name !== "refused" && !isHidden()
+      && (this.#options.sealing || !this.state.seals)) {
+      this.#unsure = true;
+      this.#election?.join(true);
+    }
   }
 
   request<T>(member: string, fields: object): Promise<T> {
@@ -109,7 +129,7 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
   }
 
   async #lead(): Promise<void> {
-    const id = randomId();
+    const id = withOneOutbox + randomId();
     const leads = () => this.#writer === writer;
     const emit: Emit = (event, value) => {
       if (!leads())
@@ -131,16 +151,18 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
     if (this.#leader && identity?.state?.name === "refused") // This tab may have missed that news.
       return this.#onEvent(id, "state", identity.state);
     this.#options.temporary ||= this.#store.failed;
-    this.#device = new Device(this.#url, this.#options, this.#store, writer, saved, emit);
+    this.#device = new Device(this.#url, this.#options, this.#store, writer, saved, emit, this.#upload);
     this.#device.setAway(isHidden());
   }
 
   async #resign(): Promise<void> {
     const writer = this.#writer;
-    this.#device?.close();
+    const closed = this.#device?.close();
     this.#device = this.#writer = undefined;
     this.#unsure = true;
-    await writer?.stop();
+    if (writer)
+      this.#resigned = closed?.then(() => writer.stop()) ?? writer.stop();
+    await this.#resigned;
   }
 
   /** A page with a socket, a lock or a channel cannot enter the back/forward cache. */
@@ -231,12 +253,21 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
   #dispatch(): void {
     if (this.state.name === "refused")
       this.#requests.fail(this.state as Problem);
-    else if (this.state.name === "online" && !this.#unsure && (!this.#device || this.#device.session.online))
-      this.#requests.dispatch(this.#leader, call => this.#device
-        ? this.#serve(call, answer => this.#requests.answer(answer))
-        : call[1] === "sealing" && !this.state.seals // An earlier release would pass a recovery key on to the node.
-          ? this.#requests.answer([call[0], undefined, otherLeader])
-          : this.post("call", [this.#leader, call]));
+    else if (!this.#unsure)
+      this.#requests.dispatch(this.#leader, call => this.#send(call),
+        this.state.name === "online" && (!this.#device || this.#device.session.online) ? undefined : localRequests);
+  }
+
+  #send(call: Call): void {
+    const [id, member] = call;
+    if (this.#device)
+      this.#serve(call, answer => this.#requests.answer(answer));
+    else if (member === "sealing" && !this.state.seals) // An earlier release would pass a recovery key on to the node.
+      this.#requests.answer([id, undefined, otherLeader]);
+    else if (this.hasEarlierLeader && localRequests.includes(member))
+      this.#requests.answer([id, false]);
+    else
+      this.post("call", [this.#leader, call]);
   }
 
   #serve([id, member, fields]: Call, reply: (answer: Answer) => void): void {

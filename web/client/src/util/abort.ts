@@ -7,7 +7,10 @@ export function withTimeout<T>(ms: number, action: (signal: AbortSignal) => Prom
   return action(controller.signal).finally(() => clearTimeout(timer));
 }
 
+export const reasonOf = (signal: AbortSignal): unknown =>
+  signal.reason ?? Object.assign(new Error("aborted"), { name: "AbortError" });
+
 export function throwIfAborted(signal: AbortSignal | undefined): void {
   if (signal?.aborted)
-    throw signal.reason ?? Object.assign(new Error("aborted"), { name: "AbortError" });
+    throw reasonOf(signal);
 }

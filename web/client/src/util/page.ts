@@ -9,3 +9,9 @@ export function onPage(event: string, listener: () => void, signal?: AbortSignal
   if (inPage())
     addEventListener(event, listener, { signal, capture: true });
 }
+
+/** Runs `action` when no other tab has the lock of this name. Where tabs share no locks, it does nothing. */
+export async function withLock(name: string, action: () => unknown): Promise<undefined> {
+  if (inPage())
+    await navigator.locks?.request(`parley ${name}`, action).catch(() => undefined);
+}

@@ -35,6 +35,12 @@ export const toProblem = (x: ParleyError): Problem => ({
   ...x.stopped && { stopped: true },
 });
 
+/** Describes the failure of an upload. The app's own function that reads or prepares the file may throw anything. */
+export const fileProblem = (thrown: unknown): Problem => {
+  const { code, message = String(thrown) } = Object(thrown) as Partial<ParleyError>;
+  return { code: typeof code === "string" ? code : "bad_file", text: message };
+};
+
 /** The request may or may not have been carried out. */
 export const interrupted = (cause?: Error): ParleyError =>
   new ParleyError("retry", `the connection broke${cause?.message ? `: ${cause.message}` : ""}`, true);

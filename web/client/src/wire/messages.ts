@@ -87,6 +87,10 @@ export const atTime = (x: Message, now: number): Message =>
 
 export const clientId = (x?: { device?: string; counter?: string | number }): string => `${x?.device} ${x?.counter}`;
 
+/** The users whom a record names. A deleted account has no name that a request takes. */
+export const namesIn = (x: Message): string[] =>
+  [x.sender, ...x.type === "event" ? x.members : []].filter(name => name && name !== "(deleted)");
+
 /** Whether a stay of the user in a room begins with this message. */
 export const beginsStay = (x: Message, user: string): boolean =>
   x.type === "event" && ["joined", "added"].includes(x.event_kind) && x.members.includes(user);

@@ -1,0 +1,54 @@
+// The read marks of the outbox. Only the highest one of a conversation counts, so the identity keeps them.
+
+import { ignore } from "../util/basics.js";
+import { rethrowRetryable } from "../wire/errors.js";
+import type { Message } from "../wire/types.js";
+import type { ConversationList } from "./conversation_list.js";
+import type { Session } from "./session.js";
+
+export class ReadMarks {
+  #session: Session;
+  #list: ConversationList;
+  #inFlight = new Map<string, [seq: number, answer: Promise<unknown>]>();
+
+  constructor(session: Session, list: ConversationList) {
+    this.#session = session;
+    this.#list = list;
+  }
+
+  /** `cached` gives the messages by which the list counts those that stay unread. */
+  async add(conversation: string, seq: number, cached: () => Promise<Message[]>): Promise<void> {
+    this.#session.update(
+      { marks: { ...this.#session.identity.marks, [conversation]: Math.max(seq, this.#of(conversation) ?? 0) } });
+    const messages = seq < (this.#list.get(conversation)?.head ?? 0) ? await cached() : [];
+    if (this.#of(conversation) !== undefined)
+      this.#list.markRead(conversation, seq, messages);
+  }
+
+  /** Sends the conversation's mark if that reaches `least`, and returns the node's answer. */
+  send(conversation: string, least = 0): Promise<unknown> | undefined {
+    const seq = this.#of(conversation) ?? -1;
+    if (seq < least)
+      return;
+    if (this.#inFlight.get(conversation)?.[0] !== seq) {
+      const answer = this.#session.request("read", { conversation, seq });
+      this.#inFlight.set(conversation, [seq, answer]);
+      void answer.catch(rethrowRetryable).then(row => {
+        const { [conversation]: highest, ...marks } = this.#session.identity.marks ?? {};
+        if (highest === seq) {
+          this.#session.update({ marks });
+          this.#list.limitRead(conversation, row?.read ?? 0);
+        }
+      }, ignore).then(() => this.#inFlight.get(conversation)?.[1] === answer && this.#inFlight.delete(conversation));
+    }
+    return this.#inFlight.get(conversation)![1];
+  }
+
+  tick(): void {
+    Object.keys(this.#session.identity.marks ?? {}).forEach(conversation => void this.send(conversation));
+  }
+
+  #of(conversation: string): number | undefined {
+    return this.#session.identity.marks?.[conversation];
+  }
+}

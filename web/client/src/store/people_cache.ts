@@ -1,0 +1,46 @@
+// The profiles that the node has given, for a start without a connection.
+
+import { maxCachedProfiles } from "../limits.js";
+import type { Profile } from "../wire/types.js";
+import type { Store } from "./store.js";
+import type { Writer } from "./writer.js";
+
+export class PeopleCache {
+  /** By name: the display names and avatars that were stored on this connection. */
+  readonly renewed = new Map<string, string>();
+  #store: Store;
+  #writer: Writer;
+  #writes = 0;
+
+  constructor(store: Store, writer: Writer) {
+    this.#store = store;
+    this.#writer = writer;
+  }
+
+  add(profile: Profile): void {
+    const looks = `${profile.avatar} ${profile.display_name}`;
+    if (this.renewed.get(profile.name) === looks)
+      return;
+    this.renewed.set(profile.name, looks);
+    void this.#writer.write(["people", profile.name, [{ ...profile, data: undefined, can: undefined }, Date.now()]]);
+    if (this.#writes++ % (maxCachedProfiles / 10) === 0)
+      this.#writer.after(() => this.#prune());
+  }
+
+  forget(name: string): void {
+    this.renewed.delete(name);
+    if (name) // An empty key would empty the table.
+      void this.#writer.write(["people", name]);
+  }
+
+  /** Those of the names for which the node has given no profile on this connection. */
+  doubtful(names: string[]): string[] {
+    return [...new Set(names)].filter(name => !this.renewed.has(name));
+  }
+
+  /** Leaves room for the writes until the next time. */
+  async #prune(): Promise<void> {
+    const newestFirst = (await this.#store.read("people")).sort((a, b) => b[1] - a[1]);
+    newestFirst.slice(maxCachedProfiles * 0.9).forEach(([{ name }]) => this.forget(name));
+  }
+}
