@@ -7,6 +7,7 @@ import { join } from "node:path";
 
 import type * as library from "../client/src/node.js";
 import type * as sealed from "../client/src/sealed.js";
+import type * as stores from "../client/src/store_node.js";
 import { bundle } from "./site.js";
 
 /** This release has no sealed conversations. */
@@ -37,10 +38,18 @@ function bundleAt(archived: string[], entry: string, options: string[]): string 
 export const loadRelease = (): Promise<typeof library> => import(`data:text/javascript,${
   encodeURIComponent(releasedBundle("node.ts", "--platform=node"))}`) as Promise<typeof library>;
 
+/** The same as `releasedBundle` for release 0.3.0. */
+export const lastReleasedBundle = (entry: string, ...options: string[]): string =>
+  bundleAt([firstSealingRelease, "client/src", "vendor/mls"], entry, options);
+
+const loadLast = <T>(entry: string, ...options: string[]) =>
+  import(`data:text/javascript,${encodeURIComponent(lastReleasedBundle(entry, ...options))}`) as Promise<T>;
+
 /** The entry for Node of release 0.3.0. */
-export const loadLastRelease = (): Promise<typeof library> => import(`data:text/javascript,${encodeURIComponent(
-  bundleAt([firstSealingRelease, "client/src"], "node.ts", ["--platform=node"]))}`) as Promise<typeof library>;
+export const loadLastRelease = (): Promise<typeof library> => loadLast("node.ts", "--platform=node");
 
 /** The entry parley-chat/sealed of release 0.3.0. */
-export const loadSealingRelease = (): Promise<typeof sealed> => import(`data:text/javascript,${encodeURIComponent(
-  bundleAt([firstSealingRelease, "client/src", "vendor/mls"], "sealed.ts", []))}`) as Promise<typeof sealed>;
+export const loadSealingRelease = (): Promise<typeof sealed> => loadLast("sealed.ts");
+
+/** The entry parley-chat/store of release 0.3.0. */
+export const loadReleasedStores = (): Promise<typeof stores> => loadLast("store_node.ts", "--platform=node");

@@ -8,7 +8,9 @@ import { it } from "node:test";
 
 import { suite } from "../../test/suite.js";
 import type { Change } from "../src/index.js";
-import { asyncStorageStore, fileStore, type AsyncStorage, type JournalStore } from "../src/store_node.js";
+import { asyncStorageStore, fileStore, sqliteStore, type JournalStore } from "../src/store_node.js";
+import { Items } from "./support/async_storage.js";
+import { openDatabaseAsync } from "./support/expo_sqlite.js";
 
 const folder = mkdtempSync(join(tmpdir(), "parley-journal-"));
 let files = 0;
@@ -26,21 +28,6 @@ async function visit(opening: Promise<JournalStore>, ...changes: Change[]): Prom
     return rows.sort();
   } finally {
     await store.close();
-  }
-}
-
-/** A double of AsyncStorage. It keeps text as UTF-8, as Android does. */
-class Items implements AsyncStorage {
-  readonly all = new Map<string, string>();
-  /** It fails after so many changes. */
-  left = Infinity;
-
-  getItem = (key: string) => Promise.resolve(this.all.get(key) ?? null);
-  setItem = (key: string, value: string) => this.#change(() => this.all.set(key, Buffer.from(value).toString()));
-  removeItem = (key: string) => this.#change(() => this.all.delete(key));
-
-  #change(change: () => unknown): Promise<void> {
-    return this.left-- > 0 ? Promise.resolve(void change()) : Promise.reject(new Error("database or disk is full"));
   }
 }
 
@@ -112,6 +99,18 @@ suite("a journal", () => rmSync(folder, { recursive: true }), () => {
       assert.ok(a === "1" && b === "2" && c === large, `after ${steps} steps`);
       assert.equal(items.all.size, 2, `after ${steps} steps`);
     }
+  });
+
+  it("in AsyncStorage moves to SQLite once, also if the first start fails half way", async () => {
+    const [storage, database] = [new Items(), await openDatabaseAsync(":memory:")];
+    const open = () => sqliteStore(database, { takeOver: { storage, name: "ada" } });
+    await visit(asyncStorageStore(storage, "ada"), row("a", "secret"));
+    storage.left = 0;
+    await assert.rejects(open(), { code: "store_failed" });
+    storage.left = Infinity;
+    assert.deepEqual(await visit(open(), row("a", "later")), ["secret"]);
+    assert.deepEqual(await visit(open()), ["later"]);
+    assert.doesNotMatch([...storage.all.values()].join(), /secret/);
   });
 
   it("in AsyncStorage reports a missing part", async () => {

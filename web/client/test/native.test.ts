@@ -3,21 +3,25 @@
 import "./support/like_native.js";
 
 import assert from "node:assert/strict";
-import { createHash, randomBytes } from "node:crypto";
+import { createHash, randomBytes, randomFillSync } from "node:crypto";
 import { it } from "node:test";
+import { TextDecoder } from "node:util";
 
 import { defer, suite } from "../../test/suite.js";
 import { startJwtNode, User } from "../../test/users.js";
 import { becomes } from "../../test/wait.js";
 import { signIn, type Chat, type Said } from "../src/index.js";
 import { Composer, prepareInPage, stateOf } from "../src/internal.js";
-import { fileFrom } from "../src/native.js";
+import { fileFrom, placeOf } from "../src/native.js";
+import * as sealed from "../src/sealed.js";
 
-const node = await startJwtNode();
+Object.assign(globalThis, { crypto: { getRandomValues: randomFillSync } }); // An app that seals adds this function.
+
+const node = await startJwtNode("--sealed");
 
 async function signedIn(): Promise<Chat> {
   const { jwt } = await User.create(node);
-  const chat = await signIn(node.url, { login: () => ({ jwt }), kind: "mobile" });
+  const chat = await signIn(node.url, { login: () => ({ jwt }), kind: "mobile", sealing: () => sealed });
   defer(() => chat.close());
   return chat;
 }
@@ -46,6 +50,40 @@ suite("as in React Native", () => node.remove(), () => {
     await becomes(() => conversation.last?.text, `for @${bob.name}`);
     const { attachments, mentions } = conversation.last as Said;
     assert.deepEqual([attachments![0]!.size, mentions], [bytes.length, [bob.name]]);
+  });
+
+  it("a file is forwarded into a sealed room and out of it, and comes down with its bytes", async () => {
+    const chat = await signedIn();
+    Object.assign(globalThis, { TextDecoder }); // The library for MLS needs it.
+    defer(() => Reflect.deleteProperty(globalThis, "TextDecoder"));
+    await new sealed.Sealing(chat).setUp(sealed.newRecoveryKey());
+    const [plain, secret] = [await chat.createRoom("plain"), await chat.createRoom("secret", [], { sealed: true })];
+    let { seq } = await plain.sendFile(film);
+    for (const [from, to] of [[plain, secret], [secret, plain]] as const) {
+      ({ seq } = await from.forward(await from.load(seq) as Said, to));
+      const file = (await to.load(seq) as Said).file!;
+      assert.deepEqual([file.name, !!file.key], [about.name, to.sealed]);
+      assert.ok(bytes.equals(Buffer.from(await (await chat.download(file, { bytes: true })).arrayBuffer())));
+    }
+  });
+
+  it("a file that changes between two reads is not encrypted again", async () => {
+    const changing = fileFrom({ ...about, read: (_, length) => Promise.resolve(randomBytes(length)) });
+    const { cipher } = await sealed.sealFile(changing, true);
+    await cipher.arrayBuffer();
+    await assert.rejects(cipher.arrayBuffer(), /has changed/);
+  });
+
+  it("a push leads to its message in each form of Expo, and the text of a message leads nowhere", async () => {
+    const chat = await signedIn();
+    const conversation = chat.with("bob");
+    const data = { user: chat.user, conversation: conversation.id, seq: "7" };
+    const tapped = (request: object) => ({ actionIdentifier: "default", notification: { request } });
+    for (const given of [tapped({ content: { data } }), tapped({ content: { data: null }, trigger: { payload: data } }),
+      tapped({ trigger: { remoteMessage: { data } } }), { data: { dataString: JSON.stringify(data) } }])
+      assert.deepEqual(placeOf(chat, given), { conversation, seq: 7 });
+    for (const given of [null, "text", { dataString: "{" }, tapped({ content: { body: JSON.stringify(data) } })])
+      assert.equal(placeOf(chat, given), undefined);
   });
 
   it("an upload that the platform always refuses fails with the cause", async () => {

@@ -4,15 +4,25 @@
 import { WebSocket } from "ws";
 
 // Node loads its `fetch` at the first use, and that needs TextDecoder then.
-await new Response("").text();
+void new Response("");
 
 Reflect.deleteProperty(globalThis, "TextDecoder");
 Reflect.deleteProperty(globalThis, "structuredClone");
 Reflect.deleteProperty(globalThis, "crypto");
+Reflect.deleteProperty(globalThis, "MessageChannel");
 Reflect.deleteProperty(AbortSignal, "timeout");
 Reflect.deleteProperty(AbortSignal, "any");
 Reflect.deleteProperty(AbortSignal.prototype, "throwIfAborted");
 Reflect.deleteProperty(Blob.prototype, "arrayBuffer");
+
+/** React Native makes a Blob only of strings and blobs. */
+class BlobOfTexts extends Blob {
+  constructor(parts: BlobPart[] = [], options?: BlobPropertyBag) {
+    if (parts.some(part => part instanceof ArrayBuffer || ArrayBuffer.isView(part)))
+      throw new Error("a Blob cannot be made of bytes");
+    super(parts, options);
+  }
+}
 
 /** The WebSocket of `ws` throws an error that has no listener. That of React Native does not. */
 class QuietWebSocket extends WebSocket {
@@ -31,4 +41,4 @@ function androidsFetch(url: string, init: RequestInit = {}): Promise<Response> {
   return isRefused ? Promise.reject(new TypeError("Network request failed")) : nodesFetch(url, init);
 }
 
-Object.assign(globalThis, { WebSocket: QuietWebSocket, fetch: androidsFetch });
+Object.assign(globalThis, { Blob: BlobOfTexts, WebSocket: QuietWebSocket, fetch: androidsFetch });

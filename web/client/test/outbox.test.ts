@@ -1,0 +1,140 @@
+// Files and read marks in the outbox, beyond the scenarios of the conformance suite.
+
+import assert from "node:assert/strict";
+import { it } from "node:test";
+
+import { suite } from "../../test/suite.js";
+import { startJwtNode, User } from "../../test/users.js";
+import { becomes, until } from "../../test/wait.js";
+import { maxUploads, partBytes } from "../src/limits.js";
+import { fileFrom } from "../src/native.js";
+import { memory, type Attachment, type Said, type Store, type Table } from "../src/node.js";
+import { sqliteStore } from "../src/store.js";
+import { Client } from "./support/clients.js";
+import { openDatabaseAsync } from "./support/expo_sqlite.js";
+import { said, withKeys } from "./support/sealing.js";
+
+const node = await startJwtNode("--sealed");
+const bob = await User.create(node);
+
+const named = (name: string, content = name) => Object.assign(new Blob([content]), { name });
+const newStore = async () => sqliteStore(await openDatabaseAsync(":memory:"));
+const storedFrom = async ({ name }: Client) =>
+  (await bob.history(`@${name}`)).map(x => x.text ?? (x as Said).file?.name);
+
+async function goOffline(client: Client): Promise<void> {
+  client.proxy.goDown();
+  await client.is("offline");
+}
+
+suite("the outbox", () => node.remove(), () => {
+  it("seals files and thumbnails from before a restart, if their room was sealed meanwhile", async t => {
+    const store = await newStore();
+    const [ada, eve] = await Promise.all([withKeys(node, { store }), withKeys(node)]);
+    const room = await eve.chat.createRoom("room", [ada.name]);
+    await until(() => ada.chat.conversation(room.id).info);
+    await goOffline(ada);
+    const files = [{ file: named("needle 1"), thumbnail: named("needle 2"), width: 4, height: 3 }, named("empty", "")];
+    await Promise.all([assert.rejects(ada.chat.conversation(room.id).sendFiles(files), { code: "closed" }),
+      ada.chat.close(), eve.sealing.seal(room)]);
+    const [view, fetched] = [room.view(), t.mock.method(globalThis, "fetch")];
+    ada.proxy.down = false;
+    ada.open();
+    await until(() => said(view)[0]);
+    const bodies = fetched.mock.calls.map(call => Buffer.from(call.arguments[1]!.body as ArrayBuffer));
+    assert.ok(bodies[0] && !Buffer.concat(bodies).includes("needle"));
+    const [first, second] = said(view)[0]!.attachments!;
+    const contents = [first!, first!.thumbnail!, second!].map(async x => (await eve.chat.download(x)).text());
+    assert.deepEqual([first!.width, ...await Promise.all(contents)], [4, "needle 1", "needle 2", ""]);
+    await becomes(async () => [await store.read("copies"), await store.read("parts")], [[], []]);
+  });
+
+  it("keeps the order on an app's store that has only the tables of 0.3.0, and gives it no half entry", async () => {
+    const real = memory();
+    const check = (table: Table) => assert.match(table, /^(identity|cursors|outbox|results|list|messages|size|terms)$/);
+    const store: Store = {
+      read: (table, prefix) => (check(table), real.read(table, prefix)),
+      save: (changes, fence) => (changes.forEach(([table]) => check(table)), real.save(changes, fence)),
+    };
+    const ada = await Client.online(node, { store });
+    await goOffline(ada);
+    const sent = [ada.chat.with(bob.name).sendFile(named("file")), ada.chat.with(bob.name).send("text")];
+    await ada.chat.saved();
+    assert.deepEqual((await real.read("outbox")).map(x => x.fields.text), ["text"]);
+    ada.proxy.down = false;
+    await Promise.all(sent);
+    assert.deepEqual([await storedFrom(ada), ada.chat.store.failed], [["file", "text"], false]);
+  });
+
+  it("sends a file for which the disk has no room, and reports that", async () => {
+    const database = await openDatabaseAsync(":memory:");
+    const ada = await Client.online(node, { store: await sqliteStore(database) });
+    await database.execAsync("PRAGMA max_page_count = 50");
+    let reports = 0;
+    ada.chat.on("store_failed", () => ++reports);
+    await ada.chat.with(bob.name).sendFile(named("large", "x".repeat(partBytes)));
+    assert.deepEqual([reports, ada.chat.state.name, ada.chat.store.failed], [1, "online", false]);
+  });
+
+  it("keeps the caption of a file that a kill has left half copied, and sends the next message", async () => {
+    const store = await newStore();
+    const ada = await Client.online(node, { store });
+    const read = (from: number, length: number) =>
+      new Promise<Uint8Array>(give => from || give(new Uint8Array(length)));
+    const sent = ada.chat.with(bob.name).sendFile(fileFrom({ type: "", size: 2 * partBytes, read }), { text: "look" });
+    void ada.chat.with(bob.name).send("next");
+    await until(async () => (await store.read("parts"))[0]);
+    await Promise.all([assert.rejects(sent), ada.chat.end({ code: "offline", text: "killed" })]);
+    ada.open();
+    await becomes(() => storedFrom(ada), ["next"]);
+    const { key, fields, refused } = ada.chat.with(bob.name).refused[0]!;
+    assert.deepEqual([fields.text, refused!.code], ["look", "unknown_file"]);
+    ada.chat.drop(key);
+    await becomes(async () => (await store.read("parts")).length, 0);
+  });
+
+  it("gives the caller what `prepare` throws, tries again on request, and ends with a signal", async () => {
+    const ada = await Client.online(node, { store: await newStore() });
+    const [chat, controller] = [ada.chat.with(bob.name), new AbortController()];
+    await goOffline(ada);
+    const aborted = chat.sendFile(named("aborted"), { signal: controller.signal });
+    controller.abort();
+    await assert.rejects(aborted, { name: "AbortError" });
+    await assert.rejects(chat.sendFile({ uri: "file:///photo" } as never), /fileFrom/);
+    let calls = 0;
+    const prepare = (): Attachment => calls++ ? { file: named("scaled") } : assert.fail("no memory");
+    await assert.rejects(chat.sendFile(named("photo"), { prepare }), /no memory/);
+    await becomes(() => chat.refused.map(x => x.refused!.text), ["no memory"]);
+    ada.chat.retry(chat.refused[0]!.key);
+    ada.proxy.down = false;
+    await becomes(() => storedFrom(ada), ["scaled"]);
+  });
+
+  it("runs few uploads at once, and replaces those that hang when the connection breaks", async t => {
+    const ada = await Client.online(node);
+    const rooms = await Promise.all(Array.from({ length: maxUploads + 1 }, () => ada.chat.createRoom("room")));
+    const { mock } = t.mock.method(globalThis, "fetch",
+      (_: unknown, { signal }: RequestInit) => new Promise((_, reject) => signal!.onabort = reject));
+    const sent = rooms.map(room => room.sendFile(named(room.id)));
+    await until(() => mock.callCount() >= maxUploads);
+    await ada.chat.with(bob.name).send("passes");
+    assert.equal(mock.callCount(), maxUploads);
+    mock.restore();
+    ada.proxy.cut();
+    await Promise.all(sent);
+  });
+
+  it("counts what a read mark leaves unread without a connection", async () => {
+    const ada = await Client.online(node);
+    const chat = ada.chat.with(bob.name);
+    for (const text of "abc")
+      await bob.send(ada, text);
+    await becomes(() => [ada.received.length, chat.unread], [3, 3]);
+    await goOffline(ada);
+    const marks = [chat.read(2), chat.read(1)];
+    await becomes(() => chat.unread, 1);
+    ada.proxy.down = false;
+    await Promise.all(marks);
+    assert.equal((await ada.chat.totals()).unread, 1);
+  });
+});
