@@ -366,7 +366,7 @@ void http_call::refuse(unsigned status, const wire::error& why, const nlohmann::
   http_answer answer{status, std::move(fields_)};
   answer.fields.emplace_back("Content-Type", "application/problem+json");
   if (status == 401)
-    answer.fields.emplace_back("WWW-Authenticate", "Bearer");
+    answer.fields.emplace_back("WWW-Authenticate", R"(Bearer realm="parley")");
   if (why.retryable)
     answer.fields.emplace_back("Retry-After", std::to_string((why.retry_after_ms + 999) / 1000));
   answer.body = body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
