@@ -5,7 +5,6 @@ import "./support/like_native.js";
 import assert from "node:assert/strict";
 import { createHash, randomBytes, randomFillSync } from "node:crypto";
 import { it } from "node:test";
-import { TextDecoder } from "node:util";
 
 import { defer, suite } from "../../test/suite.js";
 import { startJwtNode, User } from "../../test/users.js";
@@ -54,8 +53,6 @@ suite("as in React Native", () => node.remove(), () => {
 
   it("a file is forwarded into a sealed room and out of it, and comes down with its bytes", async () => {
     const chat = await signedIn();
-    Object.assign(globalThis, { TextDecoder }); // The library for MLS needs it.
-    defer(() => Reflect.deleteProperty(globalThis, "TextDecoder"));
     await new sealed.Sealing(chat).setUp(sealed.newRecoveryKey());
     const [plain, secret] = [await chat.createRoom("plain"), await chat.createRoom("secret", [], { sealed: true })];
     let { seq } = await plain.sendFile(film);
