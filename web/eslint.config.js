@@ -21,6 +21,8 @@ export default ts.config(
       }],
     },
   },
+  // These tests import the packed library, which only their run installs.
+  { files: ["native/test/*.{jsx,ts}", "native/*.cjs"], ...ts.configs.disableTypeChecked },
   // The tour shows that a caller need not wait for these promises.
   { files: ["examples/tour/tour.ts"], rules: { "@typescript-eslint/no-floating-promises": "off" } },
   // The receiver has 15 lines, and none to spare for the type of its JSON.

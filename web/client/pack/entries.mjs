@@ -6,6 +6,7 @@
  * @property {string} [node] The module for Node, if that has another one.
  * @property {string} [types] The module that has the types, if `source` lacks some.
  * @property {boolean} [esmOnly] It has no CommonJS form.
+ * @property {boolean} [nativeOnly] It loads only in React Native.
  * @property {import("esbuild").BuildOptions} [options] Further options for esbuild.
  */
 
@@ -29,6 +30,10 @@ export const entries = {
   "./internal": { source: "client/src/internal.ts" },
   "./list": { source: "client/src/list.ts" },
   "./native": { source: "client/src/native.ts" },
+  "./native-ui": {
+    source: "native/src/native_ui.ts", nativeOnly: true,
+    options: { jsx: "automatic", external: ["react", "react-native"] },
+  },
   "./push": { source: "client/src/push.ts" },
   "./react": { source: "client/src/react.ts", options: { banner: { js: '"use client";' } } },
   "./react-ui": {

@@ -10,8 +10,8 @@ import { join, resolve } from "node:path";
 import { it } from "node:test";
 import { pathToFileURL } from "node:url";
 
-import { Node } from "../../test/node.js";
 import { suite } from "../../test/suite.js";
+import { startNode } from "../src/testing.js";
 import { runFirstExample } from "./support/first_example.js";
 
 const checkers = ["publint@0.3.25", "@arethetypeswrong/cli@0.18.5", "typescript@5.9.3", "@types/react@19.3.4"];
@@ -49,8 +49,8 @@ suite("a fresh installation", () => rm(top, { recursive: true }), () => {
     it(`from ${way} sends a message, and has complete types`, async () => {
       const project = projectWith(way, source);
       // An installation blocks this process, which would miss that an earlier node closes its idle connections.
-      const node = await new Node().start();
-      await runFirstExample(node, project).finally(() => node.remove());
+      const node = await startNode();
+      await runFirstExample(node, project).finally(() => node.close());
 
       const installed = join(project, "node_modules/parley-chat");
       const { exports } = JSON.parse(readFileSync(join(installed, "package.json"), "utf8")) as
@@ -79,7 +79,7 @@ suite("a fresh installation", () => rm(top, { recursive: true }), () => {
   it("is built by Metro and the Hermes compiler", t => {
     const project = projectWith("native", tarball, ...nativeTools);
     writeFileSync(join(project, "app.js"),
-      importsOf([".", "./backend", "./growing", "./list", "./native", "./react", "./store"]));
+      importsOf([".", "./backend", "./growing", "./list", "./native", "./react", "./sealed", "./store"]));
     writeFileSync(join(project, "metro.config.js"), `module.exports = {
       cacheStores: [], maxWorkers: 1,
       resolver: { useWatchman: false, unstable_conditionNames: ["react-native"] },

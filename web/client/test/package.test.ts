@@ -65,7 +65,7 @@ suite("the package", () => node.close().then(() => rmSync(cwd, { recursive: true
   it("can be imported on a server, each entry, and lets the process end", () => {
     for (const name of ["react", "react-dom"])
       symlinkSync(resolve("node_modules", name), join(cwd, "node_modules", name));
-    const lines = Object.entries(entries).flatMap(([path, { esmOnly }]) =>
+    const lines = Object.entries(entries).filter(([, x]) => !x.nativeOnly).flatMap(([path, { esmOnly }]) =>
       ["await import", ...esmOnly ? [] : ["require"]].map(load => `${load}("parley-chat${path.slice(1)}");`));
     assert.equal(run(process.execPath, "-e", `(async () => { ${lines.join("")} console.log("done"); })()`), "done\n");
   });

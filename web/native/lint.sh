@@ -1,0 +1,6 @@
+#!/bin/sh
+# Runs the type checker and the linter of web/ on the screens. They need the types that install.sh installs.
+set -eu
+cd "$(dirname "$0")/.."
+node_modules/.bin/tsc -p native/tsconfig.screens.json
+node_modules/.bin/eslint native

@@ -1,0 +1,191 @@
+import { webcrypto } from "node:crypto";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+
+import { act, configure, fireEvent, render, screen, waitFor } from "@testing-library/react-native";
+import { openDatabaseAsync } from "expo-sqlite";
+import { connect } from "parley-chat";
+import { fileFrom } from "parley-chat/native";
+import { ChatScreen } from "parley-chat/native-ui";
+import { ChatProvider } from "parley-chat/react";
+import * as sealed from "parley-chat/sealed";
+import { sqliteStore } from "parley-chat/store";
+import { startNode } from "parley-chat/testing";
+
+import { Proxy } from "../../test/proxy";
+import { timeout } from "../../test/wait";
+import { Chats, openChat } from "../node_modules/.readme/app";
+
+let mockFolder;
+jest.mock("@react-native-community/netinfo", () => ({ addEventListener: () => () => undefined }), { virtual: true });
+jest.mock("expo-sqlite", () => ({
+  openDatabaseAsync: name =>
+    jest.requireActual("../../client/test/support/expo_sqlite").openDatabaseAsync(`${mockFolder}/${name}`),
+}), { virtual: true });
+configure({ asyncUtilTimeout: timeout });
+
+let node, proxy, room, ada, bob, opened;
+
+beforeEach(async () => {
+  globalThis.IS_REACT_ACT_ENVIRONMENT = false; // The node's frames come at any time.
+  node = await startNode({ rooms: { Garden: ["Ada", "Bob"] }, options: ["--sealed"] });
+  proxy = await new Proxy(Number(new URL(node.url).port)).start();
+  [room, ada, bob] = [await node.roomId("Garden"), await node.device("Ada", "laptop"), await node.device("Bob")];
+  opened = [];
+  mockFolder = mkdtempSync(`${tmpdir()}/parley-native-`);
+});
+
+afterEach(async () => {
+  await quit();
+  await node.close();
+  rmSync(mockFolder, { recursive: true });
+});
+
+async function quit() {
+  for (const { chat, store } of opened.splice(0)) {
+    await chat.close();
+    await store.close();
+  }
+}
+
+const loginOf = id => ({ device }) => node.token(id, device);
+
+async function start() {
+  opened.push(await openChat(proxy.url, await node.userName("Ada"), loginOf("Ada")));
+  return opened.at(-1).chat;
+}
+
+async function startSealing(id) {
+  const store = await sqliteStore(await openDatabaseAsync(id));
+  const chat = connect(proxy.url, { user: await node.userName(id), login: loginOf(id), store, sealing: () => sealed });
+  opened.push({ chat, store });
+  return chat;
+}
+
+const screenOf = (chat, props) =>
+  <ChatProvider chat={chat}><ChatScreen conversation={chat.conversation(room)} {...props} /></ChatProvider>;
+
+const press = async text => fireEvent.press(await screen.findByText(text));
+const becomes = (actual, expected) => waitFor(async () => expect(await actual()).toEqual(expected));
+const stored = async () => (await bob.listMessages(room)).messages.filter(x => x.type === "message");
+const unread = async () => (await ada.listConversations()).unread;
+
+async function write(text) {
+  await act(async () => fireEvent.changeText(screen.getByLabelText("Message"), text));
+  await act(async () => fireEvent.press(screen.getByText("Send")));
+}
+
+const bytes = Uint8Array.from({ length: 70_000 }, (_, i) => i % 251);
+const pickFiles = async () => [fileFrom({
+  name: "plan.pdf", type: "application/pdf", size: bytes.length, read: async (at, count) => bytes.slice(at, at + count),
+})];
+
+async function attach() {
+  await press("Attach");
+  await screen.findByText("Discard");
+}
+
+test("the README's app starts offline with history and names, and sends later", async () => {
+  await bob.sendMessage(room, { text: "Grüße 🌷" });
+  for (const down of [false, true]) {
+    await quit();
+    proxy.down = down;
+    render(<Chats chat={await start()} />);
+    await press("Garden");
+    await screen.findByText("Bob");
+    await screen.findByText("Grüße 🌷");
+  }
+  await screen.findByText(/^Offline/);
+  await write("Thanks");
+  await screen.findByText("Waiting");
+  proxy.down = false;
+  await screen.findByText(/· Sent$/);
+  expect((await stored()).map(x => x.text)).toEqual(["Grüße 🌷", "Thanks"]);
+});
+
+test("a covered timeline marks nothing as read", async () => {
+  await bob.sendMessage(room, { text: "Hello" });
+  const chat = await start();
+  render(screenOf(chat, { focused: false }));
+  await screen.findByText("Hello");
+  await chat.saved();
+  await chat.request("ping");
+  expect([await unread(), chat.conversation(room).unread]).toEqual([1, 1]);
+  screen.rerender(screenOf(chat));
+  await becomes(unread, 0);
+});
+
+test("files, edits and reactions wait without a network, and a waiting message can be cancelled", async () => {
+  await ada.sendMessage(room, { text: "Tpyo" });
+  render(screenOf(await start(), { pickFiles }));
+  await press("Tpyo");
+  proxy.down = true;
+  proxy.cut();
+  await screen.findByText(/^Offline/);
+  await press("Edit");
+  await write("Typo");
+  await press("Typo");
+  await press("👍");
+  await screen.findByText("👍 1");
+  for (const text of ["The wrong one", "The plan"]) {
+    await attach();
+    await write(text);
+  }
+  await press("The wrong one");
+  await press("Cancel");
+  await becomes(() => screen.queryAllByText("The wrong one").length, 0);
+  proxy.down = false;
+  await becomes(async () => (await stored()).map(x => [x.text, x.reactions, x.attachments?.[0].size]),
+    [["Typo", { "👍": 1 }, undefined], ["The plan", undefined, bytes.length]]);
+  for (const text of ["Typo", "Delete", "Delete for everyone"])
+    await press(text);
+  await becomes(async () => (await stored()).map(x => x.text), ["The plan"]);
+});
+
+test("refused work stays until it is discarded, and a user who may not write has no box", async () => {
+  const { seq } = await ada.sendMessage(room, { text: "Old" });
+  proxy.down = true;
+  const conversation = (await start()).conversation(room);
+  conversation.edit(seq, "New");
+  conversation.send("Too late");
+  await quit();
+  await node.backend.putRoomType("closed", { roles: [{ name: "member", can: ["leave"] }] });
+  await node.backend.changeRoom(room, { type: "closed" });
+  proxy.down = false;
+  render(screenOf(await start()));
+  await screen.findByText("You cannot write here.");
+  for (const left of [2, 1]) {
+    await becomes(() => screen.queryAllByText(/^Not sent/).length, left);
+    fireEvent.press(screen.getAllByText("Discard")[0]);
+  }
+  await becomes(() => screen.queryAllByText(/Not sent|Too late|New|Old/).length, 1);
+  await press("Old");
+  expect(screen.queryByText(/Edit|👍/)).toBeNull();
+});
+
+test("a sealed text and file reach the other phone, and an offline start shows them", async () => {
+  expect(sealed.newRecoveryKey).toThrow(/getRandomValues/);
+  globalThis.crypto = { getRandomValues: array => webcrypto.getRandomValues(array) };
+  const [own, other] = [await startSealing("Ada"), await startSealing("Bob")];
+  for (const chat of [own, other])
+    await new sealed.Sealing(chat).setUp(sealed.newRecoveryKey());
+  const conversation = own.with(other.user);
+  await new sealed.Sealing(own).seal(conversation);
+  room = conversation.id;
+  render(screenOf(own, { pickFiles }));
+  await attach();
+  await write("Geheim 🔒");
+
+  const onOpenFile = jest.fn(file => other.download(file));
+  render(screenOf(other, { onOpenFile }));
+  await press("plan.pdf");
+  const file = await onOpenFile.mock.results[0].value;
+  expect(Buffer.from(await file.arrayBuffer()).equals(bytes)).toBe(true);
+  expect(JSON.stringify(await stored())).not.toMatch(/Geheim|plan/);
+
+  await quit();
+  proxy.down = true;
+  render(screenOf(await startSealing("Bob")));
+  await screen.findByText("Geheim 🔒");
+  await screen.findByText("Encrypted end to end");
+});
