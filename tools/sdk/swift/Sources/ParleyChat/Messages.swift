@@ -56,7 +56,8 @@ extension Message {
             var next = json.with(["edited": x.seq])
             for name in replacedByEdits { next[name] = x.json[name] }
             for name in ["reply_to", "forwarded"] where x.json[name] != .null { next[name] = x.json[name] }
-            if let file = content.file, x.text != nil { next["attachments"] = [file.json] }  // A caption keeps the file.
+            // A caption keeps the file.
+            if let file = content.file, x.text != nil { next["attachments"] = [file.json] }
             return Message(json: next)
         case .react, .unreact:
             var counts = content.reactions ?? [:]

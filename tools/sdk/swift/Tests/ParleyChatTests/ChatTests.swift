@@ -129,13 +129,14 @@ import Testing
     }
 }
 
-@Test func typingReachesTheOtherWindow() async throws {
+@Test func aReadMarkAndTypingReachTheOtherWindow() async throws {
     try await Stage.play { s in
         let (ada, bob) = (try await s.connect(s.ada), try await s.connect(s.bob))
         let window = try bob.window(s.ada)
-        try await ada.awaitOnline()
+        try await ada.send("Hello", to: s.bob)  // A stranger would get no receipts.
         try await bob.send("Well?", to: s.ada)
-        try await first(of: window.states) { $0.rows.last?.receipt == .delivered }
+        try await ada.markRead(2, in: s.bob).value
+        try await first(of: window.states) { $0.rows.last?.receipt == .read }
         ada.typing(in: s.bob)
         try await first(of: window.states) { $0.typing == [ada.user] }
     }
