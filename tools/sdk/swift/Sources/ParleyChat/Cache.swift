@@ -17,26 +17,32 @@ final class Cache: Live {
         for (id, extent) in rows.load(Key.cachedExtent, as: Extent.self) { add(id, extent) }
         rows.beforeCommit = { [weak self] in self?.save() }
         session.onLoggedOut = { [weak self] in self?.drop() }
+        outbox.onUnchanged = { [weak self] in self?.all[$0.conversation]?.receiveUnchanged($0) }
     }
 
     /// Pruning makes room for a while.
     private var isCrowded: Bool { rows.cachedSize > maxSize / 5 * 4 }
     private var tellsChanges: Bool { session.offers("changes") }
     /// Each window refreshes its own conversation.
-    private var waiting: [CachedConversation] { all.values.filter { $0.isStale && $0.pagers.isEmpty } }
+    private var waiting: [CachedConversation] { all.values.filter { $0.reader.isStale && $0.pagers.isEmpty } }
 
     var isStale: Bool { list.isCurrent && !waiting.isEmpty }
 
     func of(_ id: String) -> CachedConversation { all[id] ?? add(id, Extent()) }
 
     func refresh() async throws {
-        guard let x = waiting.min(by: { ($0.failedAt, $1.extent.active) < ($1.failedAt, $0.extent.active) }) else {
+        let next = waiting.min { ($0.reader.failedAt, -$0.extent.active) < ($1.reader.failedAt, -$1.extent.active) }
+        guard let x = next else { return }
+        if x.extent.isLeft { return x.evict() }
+        let rank = all.values.filter { $0.extent.active > x.extent.active }.count
+        if x.extent.isNew && (isCrowded || rank >= Limits.preloadedConversations) {
+            for other in waiting where other.extent.isNew { other.evict() }
             return
         }
-        if x.extent.isLeft || x.extent.head == 0 && x.extent.answered.isEmpty && isCrowded { return x.evict() }
-        x.failedAt = steadyTime()
-        try await x.refresh()
-        x.failedAt = 0
+        defer { withExtendedLifetime(x) {} }
+        x.reader.failedAt = steadyTime()
+        try await x.reader.refresh()
+        x.reader.failedAt = 0
     }
 
     func receive(_ frame: ServerFrame) {
@@ -66,7 +72,7 @@ final class Cache: Live {
         x.extent.isLeft = row.lastSeq > 0
         x.extent.active = row.active
         if row.revised == true {  // An account may have been erased.
-            people.doubt(x.tail.records.map { $0.sender } + [known?.partner].compactMap { $0 })
+            people.doubt(x.id, x.tail.records, [known?.partner].compactMap { $0 })
         }
         if row.revised == true || hasMoved { x.invalidate() }
         if row.trimmed == true { x.trim(row.firstSeq) }

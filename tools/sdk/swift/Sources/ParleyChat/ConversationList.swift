@@ -106,7 +106,8 @@ final class ConversationList: Live {
     }
 
     private func named(_ row: Conversation) -> ListRow {
-        let people = cache?.people.show((row.last?.names ?? []) + [row.partner].compactMap { $0 }) ?? [:]
+        let (records, partners) = ([row.last].compactMap { $0 }, [row.partner].compactMap { $0 })
+        let people = cache?.people.show(row.conversation, records, partners) ?? [:]
         return ListRow(
             conversation: row, title: row.partner.flatMap { people[$0]?.shownName } ?? row.title, people: people)
     }

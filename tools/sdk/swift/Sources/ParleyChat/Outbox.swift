@@ -2,6 +2,7 @@
 @ChatActor
 final class Outbox: Listener {
     var onStored: (Entry, Sent) -> Void = { _, _ in }
+    var onUnchanged: (Entry) -> Void = { _ in }
     /// The entries, oldest first.
     private(set) var entries: [Entry]
 
@@ -251,6 +252,7 @@ final class Outbox: Listener {
 
     private func refuse(_ entry: Entry, _ error: ParleyError) {
         entry.outcome?.fail(error)
+        if error.code == .unchanged { onUnchanged(entry) }
         entry.isFolded = false
         entry.unsent.refusal = Refusal(json: ["code": error.code, "text": error.text, "retryable": error.isRetryable])
         save(entry)

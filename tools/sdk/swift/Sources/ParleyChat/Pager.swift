@@ -20,21 +20,22 @@ final class Pager: Live {
     }
 
     private var capacity: Int { max(Limits.maxWindowMessages, 2 * pageSize) }
+    private var reader: HistoryReader { conversation.reader }
     private var tail: Timeline { conversation.tail }
 
     var isAtEnd: Bool { timeline.head >= tail.head }
-    var isLoading: Bool { wantsOlder > 0 || wantsNewer > 0 || conversation.isBehind && timeline.records.isEmpty }
+    var isLoading: Bool { wantsOlder > 0 || wantsNewer > 0 || reader.isBehind && timeline.records.isEmpty }
 
     var isStale: Bool {
         fill()
-        return conversation.isStale || wantsOlder > 0 || wantsNewer > 0 || doubted > 0
+        return reader.isStale || wantsOlder > 0 || wantsNewer > 0 || doubted > 0
     }
 
     /// Moves to a message, or with nil to the end.
     func jump(_ seq: Int?) {
         let at = min(seq ?? .max, tail.head)
         anchor = seq == at ? nil : seq
-        if anchor != nil { conversation.check() }
+        if anchor != nil { reader.isUnchecked = true }
         timeline = Timeline(from: at + 1, head: at, thread: thread)
         wantsNewer = min(pageSize / 2, tail.head - at)
         wantsOlder = pageSize - wantsNewer
@@ -59,7 +60,7 @@ final class Pager: Live {
     /// Takes what the cache has of the wanted pages.
     func fill() {
         if let anchor, anchor <= tail.head { jump(anchor) }
-        if !conversation.isBehind { anchor = nil }  // No message has that seq.
+        if !reader.isBehind { anchor = nil }  // No message has that seq.
         take(tail)
         timeline.expire(at: session.now())
     }
@@ -67,7 +68,7 @@ final class Pager: Live {
     func receive(_ frame: ServerFrame) {}
 
     func refresh() async throws {
-        if conversation.isStale { return try await conversation.refresh() }
+        if reader.isStale { return try await reader.refresh() }
         limit = min(max(pageSize, 2 * limit), Limits.page)
         if wantsOlder > 0 {
             take(try await read(from: 1, to: timeline.from - 1, back: true))
@@ -79,7 +80,7 @@ final class Pager: Live {
     }
 
     private func read(from: Int, to: Int, back: Bool) async throws -> Timeline? {
-        try await conversation.read(from: from, to: to, back: back, limit: limit, thread: thread)
+        try await reader.read(from: from, to: to, back: back, limit: limit, thread: thread)
     }
 
     private func take(_ source: Timeline?) {

@@ -15,7 +15,7 @@ final class People: Live {
     private let rows: Rows
     private var profiles: [String: Profile]
     private var shown: Set<String> = []  // On this connection.
-    private var wanted: Set<String> = []
+    private var wanted: [String: (id: String, seq: Int)] = [:]  // With a record that names each user, or with 0.
 
     init(_ session: Session, _ rows: Rows) {
         (self.session, self.rows) = (session, rows)
@@ -24,16 +24,16 @@ final class People: Live {
 
     var isStale: Bool { !wanted.isEmpty }
 
-    /// Returns the known profiles among these.
-    func show(_ names: [String]) -> [String: Profile] {
-        for name in names where shown.insert(name).inserted && isUserName(name) {
-            wanted.insert(name)
-            session.changed.fire()
-        }
-        return names.reduce(into: [:]) { $0[$1] = profiles[$1] }
+    /// Returns the known profiles of the users whom `records` of a conversation name, and of these `members`.
+    func show(_ id: String, _ records: [Message], _ members: [String]) -> [String: Profile] {
+        let named = places(records, members)
+        want(id, named)
+        return named.reduce(into: [:]) { $0[$1.name] = profiles[$1.name] }
     }
 
-    func doubt(_ names: [String]) { _ = show(names.filter { profiles[$0] != nil }) }
+    func doubt(_ id: String, _ records: [Message], _ members: [String]) {
+        want(id, places(records, members).filter { profiles[$0.name] != nil })
+    }
 
     func clear() { (profiles, shown) = ([:], []) }
 
@@ -43,11 +43,12 @@ final class People: Live {
     }
 
     func refresh() async throws {
-        let names = Array(wanted.prefix(session.offers("apps") ? Limits.profilesPerRequest : 1))
-        let found = try await ask(names) ?? []
-        wanted.subtract(names)
-        for name in Set(names).subtracting(found.map { $0.name }) { forget(name) }
-        for profile in found { put(profile) }
+        let names = Array(wanted.keys.prefix(session.offers("apps") ? Limits.profilesPerRequest : 1))
+        take(try await ask(names))
+        for name in names {
+            if let (id, seq) = wanted[name], session.offers("apps") { take(try await readPage(id, seq)) }
+            if wanted.removeValue(forKey: name) != nil { forget(name) }
+        }
         for name in profiles.keys where profiles.count > Limits.maxCachedProfiles && !shown.contains(name) {
             forget(name)
         }
@@ -56,6 +57,29 @@ final class People: Live {
     private func ask(_ names: [String]) async throws -> [Profile]? {
         if session.offers("apps") { return try await session.ask("people", ["names": names])?.people?.people }
         return try await session.ask("profile", ["name": names.first])?.profile.map { [$0] }
+    }
+
+    /// A confined user gets most profiles only with a page that names them.
+    private func readPage(_ id: String, _ seq: Int) async throws -> [Profile]? {
+        let fields: JSON = ["with": ["people"], "limit": Limits.cachedPage]
+        if seq == 0 { return try await session.ask("members", fields.with(["room": id]))?.members?.people }
+        return try await session.history(id, fields.with(["from": seq, "shared": true]))?.people
+    }
+
+    private func places(_ records: [Message], _ members: [String]) -> [(name: String, seq: Int)] {
+        let named: [(String, Int)] = records.flatMap { x in x.names.map { ($0, x.seq) } }
+        return named + members.map { ($0, 0) }
+    }
+
+    private func want(_ id: String, _ places: [(name: String, seq: Int)]) {
+        for (name, seq) in places where shown.insert(name).inserted && isUserName(name) {
+            wanted[name] = (id, seq)
+            session.changed.fire()
+        }
+    }
+
+    private func take(_ found: [Profile]?) {
+        for profile in found ?? [] where wanted.removeValue(forKey: profile.name) != nil { put(profile) }
     }
 
     private func put(_ profile: Profile) {

@@ -125,43 +125,35 @@ final class Timeline {
 }
 
 /// Returns `stored` with the entries of the outbox applied. `isAppended` chooses the new messages that follow.
-///
-/// `keys` has the keys that own messages had in the outbox.
-func rowsOf(
-    _ stored: [Message], _ pending: [(entry: Entry, draft: Message)], _ keys: [ClientId: Int],
-    isAppended: (Message) -> Bool
-) -> [WindowRow] {
-    var rows = stored.map { WindowRow(id: $0.clientId.flatMap { keys[$0] }.map(ownKey) ?? key(of: $0), message: $0) }
-    var reactions: [String: RevisionKind] = [:]
-    func changeRow(_ seq: Int?, _ how: (Message) -> Message) {
-        if let seq, let i = rows.lastIndex(where: { $0.message.seq == seq }) { rows[i].message = how(rows[i].message) }
-    }
+func rowsOf(_ stored: [WindowRow], _ pending: [(Entry, draft: Message)], isAppended: (Message) -> Bool) -> [WindowRow] {
+    var rows = stored
     for (entry, draft) in pending {
-        if let x = draft.revision {
-            if entry.isRefused { continue }
-            let before = x.reaction.flatMap { reactions.updateValue(x.change, forKey: "\(x.target) \($0)") }
-            if before != x.change { changeRow(x.target) { $0.foreseen(x) } }
-        } else {
-            if !entry.isRefused { changeRow(draft.threadRoot) { $0.with(["replies": $0.replyCount + 1]) } }
-            guard isAppended(draft) else { continue }
-            let unsent = entry.sent == nil ? entry.unsent : nil
-            let progress = entry.copies.isEmpty || unsent == nil ? nil : entry.progress
-            rows.append(WindowRow(id: ownKey(entry.key), message: draft, unsent: unsent, progress: progress))
+        if !entry.isRefused, let target = draft.revision?.target ?? draft.threadRoot {
+            if let i = rows.lastIndex(where: { $0.message.seq == target }) { rows[i].foresee(draft) }
         }
+        guard draft.revision == nil, isAppended(draft) else { continue }
+        let unsent = entry.sent == nil ? entry.unsent : nil
+        let progress = entry.copies.isEmpty || unsent == nil ? nil : entry.progress
+        rows.append(WindowRow(id: ownKey(entry.key), message: draft, unsent: unsent, progress: progress))
     }
     return rows
 }
 
-private func ownKey(_ key: Int) -> String { "own-\(key)" }
+func ownKey(_ key: Int) -> String { "own-\(key)" }
 
-private func key(of x: Message) -> String {
+func key(of x: Message) -> String {
     x.seq > 0 ? String(x.seq) : "live-\(x.sender)-\(x.time)-\(x.clientId?.counter ?? "")"
 }
 
-extension Message {
-    /// Returns the message as it will be once the node has stored an own revision.
-    fileprivate func foreseen(_ draft: RevisionMessage) -> Message {
-        let count: Int = (content?.reactions?[draft.reaction ?? ""] ?? 0) + (draft.change == .react ? 1 : -1)
-        return revised(draft.with(["seq": (content?.edited ?? seq) + 1, "count": count]))
+extension WindowRow {
+    /// Makes the row as it will be once the node has stored an own reply or revision.
+    fileprivate mutating func foresee(_ draft: Message) {
+        if draft.revision == nil { message = message.with(["replies": message.replyCount + 1]) }
+        guard let revision = draft.revision, let content = message.content else { return }
+        let reaction = revision.reaction ?? ""
+        var count = content.reactions?[reaction] ?? 0
+        if revision.change == .react && reacted.insert(reaction).inserted { count += 1 }
+        if revision.change == .unreact && reacted.remove(reaction) != nil { count -= 1 }
+        message = message.revised(revision.with(["seq": (content.edited ?? content.seq) + 1, "count": count]))
     }
 }

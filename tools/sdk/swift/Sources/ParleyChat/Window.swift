@@ -49,10 +49,10 @@ public final class ChatWindow {
         let live = conversation.live.filter { thread == nil && pager.isAtEnd && !session.hasPassed($0.expiry) }
         var stored = pager.timeline.shown()
         if !live.isEmpty { stored = (stored + live).sorted { $0.time < $1.time } }
-        let pending = conversation.pending().map { ($0, $0.draft(session.me.user, session.ownId)) }
-        var rows = rowsOf(stored, pending, conversation.keys) { isAppended($0) }
+        let pending = conversation.own.pending().map { ($0, $0.draft(session.me.user, session.ownId)) }
+        var rows = rowsOf(stored.map { conversation.own.row(of: $0) }, pending) { isAppended($0) }
         let (pins, typing, marks) = (conversation.pins.records, members.typing(), members.marks)
-        let named = people.show((rows.map(\.message) + pins).flatMap { $0.names } + typing)
+        let named = people.show(conversation.id, rows.map(\.message) + pins, typing)
         for (i, row) in rows.enumerated() {
             rows[i].name = named[row.message.sender]?.shownName
             if row.message.content?.sender == session.me.user { rows[i].receipt = marks.receipt(of: row.message.seq) }

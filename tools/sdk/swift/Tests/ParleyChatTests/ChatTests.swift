@@ -142,6 +142,23 @@ import Testing
     }
 }
 
+@Test func anOwnReactionIsKnownAfterARestartAndCountsOnce() async throws {
+    try await Stage.play { s in
+        let ada = try await s.connect(s.ada)
+        try await ada.react("yes", to: ada.send("Agreed?", to: s.bob).seq, in: s.bob)
+        try await ada.send("Good", to: s.bob)
+        try await first(of: ada.window(s.bob).states) { $0.rows.last?.message.ordinal == 2 }
+        await ada.close()
+        let next = try await s.connect(s.ada, .offline)
+        let window = try next.window(s.bob)
+        #expect(window.state.rows[0].reacted == ["yes"])
+        for on in [true, false] {
+            try await next.enqueueReaction("yes", to: 1, in: s.bob, on: on)
+            #expect(window.state.rows[0].message.content?.reactions == (on ? ["yes": 1] : [:]))
+        }
+    }
+}
+
 @Test func mentionsGetPresentNames() {
     let spans: JSON = [["user": "bob", "offset": 3, "length": 4], ["user": "bob", "offset": 7, "length": 99]]
     let message = ContentMessage(json: ["text": "é @bob!", "mention_spans": spans])
