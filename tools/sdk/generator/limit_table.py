@@ -212,6 +212,8 @@ SECTIONS = {
               "A suspended tab stays fenced for this many changes of the leader."),
         Limit("max_cached_messages", 200, JS + KT),
         Limit("cached_page", 50, KT, "The cache reads so many records of a conversation at first."),
+        Limit("preloaded_conversations", 50, KT,
+              "A new device reads the ends of so many conversations before any is opened."),
         Limit("default_cache_size", 4_000_000, KT,
               "Characters of all cached messages. A chat has its whole store in memory."),
         Limit("max_cached_profiles", 2000, JS + KT,

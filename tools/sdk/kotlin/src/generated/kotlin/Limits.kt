@@ -120,6 +120,9 @@ internal const val MAX_CACHED_MESSAGES = 200
 /** The cache reads so many records of a conversation at first. */
 internal const val CACHED_PAGE = 50
 
+/** A new device reads the ends of so many conversations before any is opened. */
+internal const val PRELOADED_CONVERSATIONS = 50
+
 /** Characters of all cached messages. A chat has its whole store in memory. */
 internal const val DEFAULT_CACHE_SIZE = 4_000_000
 

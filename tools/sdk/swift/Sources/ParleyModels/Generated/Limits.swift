@@ -86,6 +86,8 @@ package enum Limits {
     package static let maxCachedMessages = 200
     /// The cache reads so many records of a conversation at first.
     package static let cachedPage = 50
+    /// A new device reads the ends of so many conversations before any is opened.
+    package static let preloadedConversations = 50
     /// Characters of all cached messages. A chat has its whole store in memory.
     package static let defaultCacheSize = 4_000_000
     /// Further profiles stay only while they are shown.
