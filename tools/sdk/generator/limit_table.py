@@ -73,6 +73,8 @@ SECTIONS = {
         Limit("max_in_flight", OfNode("credit_sends"), ALL),
         Limit("max_outbox", 10_000, PY_KT),
         Limit("kept_results", 256, JS),
+        Limit("kept_refusals", 100, JS,
+              "So many refused revisions stay in the outbox, because a bot may never drop one."),
         Limit("longest_wait", seconds(60), ALL,
               "Slow mode may ask for hours, and a message that waits holds up all behind it."),
         Limit("shortest_wait", ms(50), PY_KT),

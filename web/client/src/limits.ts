@@ -30,6 +30,8 @@ export const closeDelay = 1000;
 
 export const maxInFlight = 64;
 export const keptResults = 256;
+/** So many refused revisions stay in the outbox, because a bot may never drop one. */
+export const keptRefusals = 100;
 /** Slow mode may ask for hours, and a message that waits holds up all behind it. */
 export const longestWait = 60_000;
 /** A tab may close after it has saved an entry and before it has told the leader. */
